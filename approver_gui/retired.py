@@ -473,8 +473,8 @@ def without(kept: comparing.StoredFacts, payees: Sequence[Payee]) -> comparing.S
 
     ``payees`` are those of a newly approved payload.
     """
-    known = comparing._payees_of(kept)  # noqa: SLF001
-    name_hashes = comparing._name_hashes  # noqa: SLF001
+    known = comparing._payees_of(kept)  # noqa: SLF001 -- only retired code needs it
+    name_hashes = comparing._name_hashes  # noqa: SLF001 -- only retired code needs it
     paid = (
         {number for payee in payees for number in name_hashes(payee.name, kept.salt)}
         if known
@@ -931,9 +931,9 @@ class PersonalDrill(OpenCeremony):
 
     def finish(self) -> Sentence:
         try:
-            self._flow.finish_drill(self._ceremony_id)
+            self.flow.finish_drill(self._ceremony_id)
         finally:
-            self._flow.close()
+            self.flow.close()
         return say("The approval key of {user} works.").put(user=self._username)
 
 

@@ -107,7 +107,7 @@ def _create(
     if name is not None and open_store:
         store, shared = open_store(), code
         store.card(name)
-        store._require_file(name)  # noqa: SLF001  # before any secret is requested
+        store.require_key_file(name)  # before any secret is requested
         if shared is None:
             prompt = "Current recovery code"
             shared = passphrases.ask_secret(terminal, prompt, arguments.recovery_code_fd)

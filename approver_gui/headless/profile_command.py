@@ -182,7 +182,7 @@ def _read(
     files = read_baseline_files(arguments.files, profiles.chooser(key, changes))
     if read_as == "payments":  # The first reading has found the columns of amounts.
         for file in files:
-            if file.reading and (columns := file.reading._amounts):  # noqa: SLF001
+            if file.reading and (columns := file.reading.amount_columns):
                 amounts.append(file.layout.saved(ColumnChoice(amount=columns)))
         files = read_baseline_files(arguments.files, profiles.chooser(key, changes))
     for texts in unused.values():

@@ -27,7 +27,7 @@ def attributed(file: RejectionFile, users: Iterable[RosterUser]) -> RejectionFil
 
 def as_typed(file: RejectionFile) -> RejectionFile:
     """Return a rejection under the name that was typed into it."""
-    return _with_hint(file, "") if file._signer else file  # noqa: SLF001
+    return _with_hint(file, "") if file.attributed_to else file
 
 
 def _with_hint(file: RejectionFile, hint: str) -> RejectionFile:

@@ -165,9 +165,9 @@ class SmartCardKeys:
 
     def kept(self) -> tuple[SmartCardKey, ...]:
         """Return the stored smart card keys, sorted by name. Invalid files are skipped."""
-        return tuple(key for _path, key in self._files() if key)
+        return tuple(key for _path, key in self.key_files() if key)
 
-    def _files(self) -> Iterator[tuple[Path, SmartCardKey | None]]:
+    def key_files(self) -> Iterator[tuple[Path, SmartCardKey | None]]:
         """Yield each file with its key, or with None if it is damaged or unreadable."""
         for path in sorted(self._folder.glob(f"*{SUFFIX}")) if self._folder.is_dir() else ():
             try:
@@ -285,7 +285,7 @@ class SmartCardKeys:
 
     def take_out(self, name: str) -> None:
         """Remove the reference to a smart card key. The key remains on the smart card."""
-        for path, key in self._files():
+        for path, key in self.key_files():
             if key and key.name == name:  # also in a renamed or copied file
                 path.unlink(missing_ok=True)
 

@@ -99,8 +99,8 @@ class FieldRecord:
         for path, value in self._take_own():
             yield f"{prefix}{path}", value
         for child in self.children:
-            if child.children or not child._is_listed:  # noqa: SLF001
-                yield from child._take(f"{prefix}{child.path}/")  # noqa: SLF001
+            if child.children or not child._is_listed:  # noqa: SLF001 -- same class
+                yield from child._take(f"{prefix}{child.path}/")  # noqa: SLF001 -- same class
 
 
 def record_table(

@@ -10,4 +10,4 @@ def same_person_name(voter: Approver) -> str | None:
     Use it only for rules that exclude an approval. A name that awaits approval must never
     satisfy a requirement.
     """
-    return voter.person or voter._unapproved_person  # noqa: SLF001
+    return voter.person or voter.unapproved_person

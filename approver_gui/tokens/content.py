@@ -74,7 +74,7 @@ class RejectionScope:
     digests: frozenset[str] = frozenset()
 
     @property
-    def _has_payload(self) -> bool:
+    def has_payload(self) -> bool:
         return bool(self.digests) and self.key != _NO_KEY
 
     def overlaps(self, other: "RejectionScope") -> bool:

@@ -55,7 +55,7 @@ class Approver:
     # whether the user may use the token's key; None if unknown
     has_key: bool | None = None
     # a name that the approval policy does not record for the key; set only without ``person``
-    _unapproved_person: str | None = field(default=None, kw_only=True, repr=False)
+    unapproved_person: str | None = field(default=None, kw_only=True, repr=False)
     name: str = field(init=False, repr=False, compare=False)  # lower case, for comparisons
 
     def __post_init__(self) -> None:

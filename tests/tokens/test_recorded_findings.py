@@ -303,7 +303,7 @@ COUNT_CASES = {
     },
     **{f"{n} failed signatures": partial(diagnosed, n) for n in (64, 65)},
     "default approver": lambda: [
-        getattr(Approver("User1"), it.name) for it in fields(Approver) if it.name[0] != "_"
+        getattr(Approver("User1"), it.name) for it in fields(Approver) if not it.kw_only
     ],
     "default policy": lambda: [astuple(Policy()), astuple(SheetCount())],
     "roles": lambda: [

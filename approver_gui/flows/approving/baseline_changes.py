@@ -167,11 +167,11 @@ def _first_change(
 def _payee_changes(
     file: BaselineFile, added: _Run, earlier: Sequence[_Run], older: OlderPayments
 ) -> Iterator[BaselineChange]:
-    listed = file._list  # noqa: SLF001
+    listed = file.payee_list
     payments = listed.payments if listed else payments_of(file.preview.traits)
     payees, forms = by_payee(payments), [(salt, run.forms) for salt, run in earlier]
     notations = Notations((payment.payee for payment in payments), forms)
-    earlier = [(salt, run._in_notations(salt, notations)) for salt, run in earlier]  # noqa: SLF001
+    earlier = [(salt, run.in_notations(salt, notations)) for salt, run in earlier]
     aliases, holders = (listed.aliases, listed.holders) if listed else ((), ())
     keys = {
         salt: {salted_hash(salt, paid.identity): at for at, paid in enumerate(payees)}

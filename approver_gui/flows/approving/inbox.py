@@ -595,7 +595,7 @@ class _InboxBuilder:
 
 def _deadline(file: ListedRequest) -> datetime | None:
     """Return the end of a token's countdown. Requests and policy changes last for days."""
-    return None if file.is_request or file._is_policy else file.expires  # noqa: SLF001
+    return None if file.is_request or file.is_policy_change else file.expires
 
 
 def _is_answered(request: ListedRequest, operation: _ListedOperation) -> bool:

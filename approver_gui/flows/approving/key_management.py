@@ -138,7 +138,7 @@ class LastBackup:
     at: datetime  # when the backup was created or restored, in UTC
     was_used: bool = False  # whether the key was restored from this backup
     opens_as_now: bool = True  # whether it has the current passphrase and recovery code
-    _has_earlier_code: bool = False
+    has_earlier_code: bool = False
     is_uncertain: bool = False  # whether only an interrupted passphrase change outdates it
 
     @property
@@ -150,7 +150,7 @@ class LastBackup:
         message = what.put(when=self.at)
         if self.opens_as_now:
             return message
-        if self._has_earlier_code:
+        if self.has_earlier_code:
             return say("{backup}, with an earlier recovery code").put(backup=message)
         if self.is_uncertain:
             return say("{backup}, before an interrupted change of passphrase").put(
@@ -383,7 +383,7 @@ class KeyManager:
         """Return a warning if deleting a key would destroy its only usable copy."""
         if name not in self.keys_without_backup():
             with suppress(JournalError):
-                if (last := self.last_backups().get(name)) and last._has_earlier_code:  # noqa: SLF001
+                if (last := self.last_backups().get(name)) and last.has_earlier_code:
                     return say(
                         "The current recovery code does not open the backup of {key}. Back up"
                         " the key again, unless you still have the earlier code."

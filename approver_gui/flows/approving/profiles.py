@@ -88,12 +88,12 @@ class BaselineFile:
         return f"{saved.headings} {_columns_text(saved.choice)}"
 
     @property
-    def _list(self) -> "PayeeList | None":
-        return self.reading._list if self.reading else None  # noqa: SLF001
+    def payee_list(self) -> "PayeeList | None":
+        return self.reading.payee_list if self.reading else None
 
     def as_run(self, salt: bytes) -> PaymentRun:
-        if self._list:
-            return self._list.as_run(salt)
+        if self.payee_list:
+            return self.payee_list.as_run(salt)
         details = RunDetails(self.day.toordinal() if self.day else None, is_learned=True)
         return PaymentRun.of(payments_of(self.preview.traits), salt, details)
 
@@ -155,7 +155,7 @@ def _read_baseline_file(path: Path, choose: ColumnChooser | None) -> BaselineFil
     preview, day = reading.preview, due_day(reading.preview.traits.payments)
     digest, due = hashlib.sha256(data).hexdigest(), date.fromordinal(day) if day else None
     # A list whose accounts are all blocked is useful too.
-    listed = reading._list  # noqa: SLF001
+    listed = reading.payee_list
     problem = None if listed and listed.skipped else _problem(path, preview)
     return BaselineFile(path, digest, due, preview, reading, choice, problem)
 
@@ -490,14 +490,14 @@ def _has_runs(entry: HistoryEntry, file: BaselineFile, salt: bytes) -> bool:
 
 def _learned_history(file: BaselineFile, salt: bytes, at: datetime) -> KeyHistory:
     details = RunDetails(file.day.toordinal() if file.day else None, is_learned=True)
-    if not (listed := file._list):  # noqa: SLF001
+    if not (listed := file.payee_list):
         return key_history.history_of(file.preview, salt, at.date(), details)
     traits = replace(
         file.preview.traits, payees=(*listed.entries,), payments=(*listed.payments,)
     )
     preview = replace(file.preview, traits=traits)
     run = listed.as_run(salt)
-    history = key_history.history_of(preview, salt, at.date(), replace(details, _run=run))
+    history = key_history.history_of(preview, salt, at.date(), replace(details, built_run=run))
     return replace(history, payments=replace(history.payments, runs=(run,)))
 
 

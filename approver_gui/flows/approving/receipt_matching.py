@@ -255,7 +255,7 @@ def _find_payload(
     if (expected := receipt.sheet.sheet.payload) is None:
         return None
     store = ReviewedPayloads.beside(journal.path, received) if journal else None
-    copies = store._copies(expected.sha256.hex()) if store else ()  # noqa: SLF001
+    copies = store.copies_of(expected.sha256.hex()) if store else ()
     for candidate in (*copies, path.with_name(portable_file_name(expected.name))):
         with suppress(FileAccessError):
             if (seen := read_signed_file(candidate, receipt)).sha256 == expected.sha256:

@@ -83,7 +83,7 @@ class ListedRequest:
     sender: str = ""  # the requester that the file names
     is_registration: bool = False
     made_at: datetime | None = None  # as stated by the sheet or request
-    _is_policy: bool = False
+    is_policy_change: bool = False
 
     @property
     def is_open(self) -> bool:
@@ -160,7 +160,7 @@ def listed(path: Path, token: Token, sheet: OperationRequest | None) -> ListedRe
         sender=sheet.requester if sheet else "",
         made_at=sheet.made_at if sheet else None,
         is_registration=isinstance(token, RegistrationToken),
-        _is_policy=isinstance(token, PolicyToken),
+        is_policy_change=isinstance(token, PolicyToken),
     )
 
 

@@ -456,7 +456,7 @@ def _check_rejections(
     It is only a note if the approver saw that warning in a later ``review`` and accepted it.
     """
     message = say("You rejected this operation at {when}: {reason}")
-    if scope._has_payload:  # noqa: SLF001
+    if scope.has_payload:
         message = say("You rejected this payload at {when}: {reason}")
     entries = records.in_scope(scope, Act.TOKEN_REJECTED)
     # T15 reports a rejection of this very file.

@@ -157,7 +157,7 @@ class ReviewedPayloads:
         payload = attached.file.sheet.payload if attached else None
         if attached is None or payload is None or attached.seen is PayloadFacts.SAME:
             return related
-        for path in self._copies(payload.sha256.hex()):
+        for path in self.copies_of(payload.sha256.hex()):
             with suppress(OSError):
                 data = read_limited(path, MAX_DRAWN_BYTES)
                 if (len(data), hashlib.sha256(data).digest()) == (payload.size, payload.sha256):
@@ -203,7 +203,7 @@ class ReviewedPayloads:
             with suppress(OSError):
                 (self._folder / name).unlink()
 
-    def _copies(self, digest: str) -> Iterator[Path]:
+    def copies_of(self, digest: str) -> Iterator[Path]:
         yield from (self._folder / it for it in _names(self._folder) if it.startswith(digest))
         for place, scan in self._scans():
             yield from (place / item.name for item in scan.payloads if item.sha256 == digest)

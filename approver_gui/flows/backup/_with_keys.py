@@ -211,7 +211,7 @@ def missing_keys(place: Path, store: KeyStore) -> list[tuple[GivenBackup, ...]]:
     for backup in _key_backups(place):
         backups.setdefault(backup.fingerprint, []).append(backup)
     for key in store.cards():
-        if key.fingerprint in backups and store._has_secret(key.name):  # noqa: SLF001
+        if key.fingerprint in backups and store.is_secret_available(key.name):
             del backups[key.fingerprint]
     return [*map(tuple, backups.values())]
 

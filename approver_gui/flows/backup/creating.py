@@ -1,8 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Creating a backup, and deleting the ones that it supersedes."""
 
-# ruff: noqa: SLF001  # The configuration's newer fields are private to this package.
-
 import os
 import re
 import sys
@@ -67,7 +65,7 @@ def create_backup(
     *,
     remember: bool = False,
     show: Callable[[RecordsBackup], None] = lambda _backup: None,
-    _is_automatic: bool = False,
+    is_automatic: bool = False,
 ) -> RecordsBackup:
     """Write a backup to a folder, read it back and record it.
 
@@ -89,7 +87,7 @@ def create_backup(
         key = records_cipher.key_of(new_code) if new_code else bytes.fromhex(config.key)
         if not key:
             raise RefusedError(*_NOT_SET_UP)
-        if _is_automatic and (why := _why_unavailable(places, folder)):
+        if is_automatic and (why := why_unavailable(places, folder)):
             raise FileAccessError(say("Cannot back up the records"), *why)
         backup, length = _write(places, journal, now, folder.absolute(), key)
         try:
@@ -99,7 +97,7 @@ def create_backup(
             if silent := silent_folder_of(folder):  # The caller has already reported a failure.
                 raise SilentFolderError(silent)  # noqa: TRY301
             show(backup)
-            config = _noting(replace(config, key=key.hex()), places, backup, _is_automatic)
+            config = _noting(replace(config, key=key.hex()), places, backup, is_automatic)
             if remember:
                 config = _choosing(config, places, backup.file)
             # A copy next to the records must not replace the backup on the chosen drive.
@@ -116,7 +114,7 @@ def create_backup(
             if backup.not_included:
                 facts["not_included"] = "; ".join(storable_paths(backup.not_included))
             journal.record(Act.RECORDS_BACKED_UP, **facts, fingerprint=code_id(key))
-            if _is_automatic:
+            if is_automatic:
                 with suppress(OSError, ApproverError):  # The next backup tries again.
                     _save(_pruned(config, journal), places, is_new_code=False)
     return backup
@@ -156,12 +154,16 @@ def _noting(
     """Add a backup's name and omissions. A root CA folder is no news after a manual backup."""
     if not is_automatic:
         cas = map(Path, load(places.settings_file).settings.ca_folders)
-        return replace(config, _left_out=(), _known_cas=storable_paths(cas))
+        return replace(config, not_included=(), reported_ca_folders=storable_paths(cas))
     left_out = storable_paths(
-        it for it in backup.not_included if str(it) not in config._known_cas
+        it for it in backup.not_included if str(it) not in config.reported_ca_folders
     )
-    names = (*config._automatic, backup.file.name) if backup.holds else config._automatic
-    return replace(config, _left_out=left_out, _automatic=names)
+    names = (
+        (*config.automatic_backups, backup.file.name)
+        if backup.holds
+        else config.automatic_backups
+    )
+    return replace(config, not_included=left_out, automatic_backups=names)
 
 
 def _choosing(config: BackupConfig, places: AppFolders, file: Path) -> BackupConfig:
@@ -170,8 +172,10 @@ def _choosing(config: BackupConfig, places: AppFolders, file: Path) -> BackupCon
         config,
         folder=str(file.parent),
         is_on_other_drive=not is_on_home_drive(places, file.parent),
-        _chosen_with=file.name,
-        _automatic=tuple(it for it in config._automatic if os.path.lexists(file.parent / it)),
+        first_backup=file.name,
+        automatic_backups=tuple(
+            it for it in config.automatic_backups if os.path.lexists(file.parent / it)
+        ),
     )
 
 
@@ -180,7 +184,7 @@ def back_up_automatically(places: AppFolders, journal: Journal, now: datetime) -
     config = BackupConfig.load(places)
     if not config.folder:
         raise RefusedError(*_NOT_SET_UP)
-    return create_backup(places, journal, now, Path(config.folder), _is_automatic=True)
+    return create_backup(places, journal, now, Path(config.folder), is_automatic=True)
 
 
 def _pruned(config: BackupConfig, journal: Journal) -> BackupConfig:
@@ -189,13 +193,13 @@ def _pruned(config: BackupConfig, journal: Journal) -> BackupConfig:
         Path(config.folder),
         records_cipher.signature_of(bytes.fromhex(config.key)),
     )
-    names = [name for name in config._automatic if (folder / name).is_file()]
+    names = [name for name in config.automatic_backups if (folder / name).is_file()]
     for name in superseded(names):
         path = folder / name[0]
         if header_of(path).startswith(signature) and find_noted(journal.path, name["seal"]):
             path.unlink()
         names.remove(name[0])
-    return replace(config, _automatic=tuple(names))
+    return replace(config, automatic_backups=tuple(names))
 
 
 def require_backup_folder(places: AppFolders, folder: Path) -> None:
@@ -218,10 +222,10 @@ def is_on_home_drive(places: AppFolders, folder: Path) -> bool:
 def is_backup_folder_available(places: AppFolders) -> bool:
     """Return whether the remembered folder exists on the drive that was chosen."""
     folder = BackupConfig.load(places).folder
-    return bool(folder) and not _why_unavailable(places, Path(folder))
+    return bool(folder) and not why_unavailable(places, Path(folder))
 
 
-def _why_unavailable(places: AppFolders, folder: Path) -> tuple[Sentence, Sentence] | None:
+def why_unavailable(places: AppFolders, folder: Path) -> tuple[Sentence, Sentence] | None:
     """Return the problem and its fix, or None if the folder is on the chosen drive."""
     config = BackupConfig.load(places)
     is_mount_point = config.is_on_other_drive and is_on_home_drive(places, folder)
@@ -240,7 +244,7 @@ def _why_unavailable(places: AppFolders, folder: Path) -> tuple[Sentence, Senten
 
 def _has_own_backup(config: BackupConfig, places: AppFolders, folder: Path) -> bool:
     """Recognise the chosen drive by its backups, because other drives get the same path."""
-    if names := [*filter(None, (config._chosen_with, *config._automatic))]:
+    if names := [*filter(None, (config.first_backup, *config.automatic_backups))]:
         return any(os.path.lexists(folder / name) for name in names)
     # The settings of 0.4.0 have no names.
     signature = records_cipher.signature_of(bytes.fromhex(config.key))

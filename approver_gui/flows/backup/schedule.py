@@ -26,7 +26,7 @@ class BackupOutlook:
     failure: tuple[Sentence, ...] = ()  # why the due backup was not made
     overdue_since: datetime | None = None
     has_code: bool = False
-    _left_out: tuple[str, ...] = ()  # of the last backup, if it was automatic
+    not_included: tuple[str, ...] = ()  # of the last backup, if it was automatic
 
 
 class BackupSchedule:
@@ -59,7 +59,7 @@ class BackupSchedule:
                 status = backup_status(self._places)
         except ApproverError as error:
             return BackupOutlook(False, (error.detail, error.hint))
-        first, left_out = status.first_unsaved, status._left_out  # noqa: SLF001
+        first, left_out = status.first_unsaved, status.not_included
         if first is None:
             self._attempt, self._failure = None, ()
         since = first.at if first and status.is_overdue(self._clock()) else None
@@ -75,7 +75,7 @@ class BackupSchedule:
         from approver_gui.flows.backup import archive, creating  # noqa: PLC0415  # slow to load
 
         try:
-            why = in_folder(folder, lambda: creating._why_unavailable(self._places, folder))  # noqa: SLF001
+            why = in_folder(folder, lambda: creating.why_unavailable(self._places, folder))
         except SilentFolderError as error:
             why = (error.detail, error.hint)
         if why:

@@ -22,6 +22,12 @@ from approver_gui.settings import AppFolders
 _REMINDER_AFTER = timedelta(days=7)
 _DECISION = re.compile(b'{"act":"(?:%b)".*' % "|".join(sorted(DECISIONS)).encode())
 _MAX_FILE_BYTES, _LINE_END_BYTES = 1024 * 1024, 80
+_STORED_AS = {  # the keys in backup.json that differ from their field's name
+    "first_backup": "_chosen_with",
+    "automatic_backups": "_automatic",
+    "not_included": "_left_out",
+    "reported_ca_folders": "_known_cas",
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,10 +40,10 @@ class BackupConfig:
     made_at: str = ""  # of the last backup with an intact journal, in ISO 8601
     length: int = 0  # of the journal in that backup, up to the end of its last entry
     seal: str = ""
-    _chosen_with: str = ""  # the name of the backup with which the folder was chosen
-    _automatic: tuple[str, ...] = ()  # the names of the automatic backups there, oldest first
-    _left_out: tuple[str, ...] = ()  # the omissions of the last backup, if it was automatic
-    _known_cas: tuple[str, ...] = ()  # the root CA folders that a manual backup has reported
+    first_backup: str = ""  # the name of the backup with which the folder was chosen
+    automatic_backups: tuple[str, ...] = ()  # their names in the folder, oldest first
+    not_included: tuple[str, ...] = ()  # the omissions of the last backup, if it was automatic
+    reported_ca_folders: tuple[str, ...] = ()  # those that a manual backup has reported
     missing_keys: tuple[str, ...] = ()  # fingerprints that the folder lacked at its last backup
 
     @classmethod
@@ -45,11 +51,12 @@ class BackupConfig:
         """Read the file. If it is missing or damaged, the next backup needs a new code."""
         with suppress(OSError, ValueError, TypeError, AttributeError, RecursionError):
             stored = json.loads(read_limited(places.backup_config_file, _MAX_FILE_BYTES))
+            stored |= {name: stored[key] for name, key in _STORED_AS.items() if key in stored}
             known = asdict(cls()).items()
             config = cls(
                 **{name: type(empty)(stored.get(name, empty)) for name, empty in known}
             )
-            "".join((*config._automatic, *config._left_out))  # TypeError for other types
+            "".join((*config.automatic_backups, *config.not_included))  # may raise TypeError
             if config.made_at:
                 datetime.fromisoformat(config.made_at)
             if re.fullmatch("[0-9a-f]{64}", config.key):
@@ -60,7 +67,8 @@ class BackupConfig:
         return replace(self, made_at=made_at.isoformat(), length=length, seal=seal)
 
     def dump(self) -> bytes:
-        return json.dumps(asdict(self), indent=2).encode() + b"\n"
+        stored = {_STORED_AS.get(name, name): value for name, value in asdict(self).items()}
+        return json.dumps(stored, indent=2).encode() + b"\n"
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,7 +80,7 @@ class BackupStatus:
     made_at: datetime | None  # of the last backup that was created or restored here
     first_unsaved: Entry | None  # the oldest decision that has no backup
     last_unsaved: Entry | None  # the newest one
-    _left_out: tuple[str, ...] = ()  # of the last backup, if it was automatic
+    not_included: tuple[str, ...] = ()  # of the last backup, if it was automatic
 
     def is_overdue(self, now: datetime) -> bool:
         """Return whether a decision has had no backup for seven days."""
@@ -91,7 +99,7 @@ def backup_status(places: AppFolders) -> BackupStatus:
             last = next(decisions_in(line for some in lines for line in reversed(some)), first)
     folder = Path(config.folder) if config.folder else None
     made_at = datetime.fromisoformat(config.made_at) if config.made_at else None
-    return BackupStatus(bool(config.key), folder, made_at, first, last, config._left_out)  # noqa: SLF001
+    return BackupStatus(bool(config.key), folder, made_at, first, last, config.not_included)
 
 
 def decisions_in(blocks: Iterable[bytes]) -> Iterator[Entry]:

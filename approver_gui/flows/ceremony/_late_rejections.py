@@ -116,7 +116,7 @@ def late_in_record(
     record: CoordinatorRecord, ceremony_id: str, entries: Sequence[Entry]
 ) -> tuple[LateRejection, ...]:
     """Return a ceremony's late rejections, given the journal entries that name it."""
-    rejections = (*record.rejections, *record._unverified)  # noqa: SLF001
+    rejections = (*record.rejections, *record.unverified_rejections)
     token = record.token(ceremony_id) if rejections else None
     if token is None:
         return ()
@@ -126,7 +126,7 @@ def late_in_record(
     overridden = {name for part in parts for name in part.overridden}
     late = []
     for rejection in rejections:
-        since, ids = rejection._since, rejection._ids  # noqa: SLF001
+        since, ids = rejection.request_position, rejection.all_ids
         if 0 < since < begun < rejection.added.number and overridden.isdisjoint(ids):
             closed = next((it for it in closings if it.text("rejection") in ids), None)
             late.append(
@@ -269,7 +269,7 @@ class RecentFolders:
         places = reply_places(
             {op_id: index.destinations(op_id) for op_id in ids}, roots, drives
         )
-        files, damaged = self._reader[1]._read(places, ()) if ids else ((), ())  # noqa: SLF001
+        files, damaged = self._reader[1].read_rejections(places, ()) if ids else ((), ())
         self.silent = self._reader[1].silent if ids else places.silent
         self._lasting = [path for path in damaged if path in self.damaged]
         self.damaged = [path for path in damaged if str(unreadable_words(path)) not in passed]
@@ -277,7 +277,9 @@ class RecentFolders:
         self._unchecked = []
         for file in sorted(self._found - self._recorded, key=unverified_id):
             digest = file.rejection.token.hex()
-            if (since := index._positions.get(digest)) and unverified_id(file) not in settled:  # noqa: SLF001
+            if (since := index.journal_positions.get(digest)) and unverified_id(
+                file
+            ) not in settled:
                 related = index.ids_in(RejectionScope(index.record_of(digest).key))
                 if any(since < begun.get(op_id, 0) for op_id in related):
                     self._unchecked.append(file)

@@ -68,7 +68,11 @@ def with_excuses(ceremony: Ceremony, journal: Journal) -> Ceremony:
         if journal.summary(SheetSigners).excuses(name, cluster_ids)
         and not _has_damaged_sheet(ceremony)
     )
-    return ceremony if names == excused(ceremony) else replace(ceremony, _excused=names)
+    return (
+        ceremony
+        if names == ceremony.excused_from_sheet
+        else replace(ceremony, excused_from_sheet=names)
+    )
 
 
 def _has_damaged_sheet(ceremony: Ceremony) -> bool:
@@ -80,13 +84,11 @@ def _has_damaged_sheet(ceremony: Ceremony) -> bool:
     )
 
 
-def excused(ceremony: Ceremony) -> tuple[str, ...]:
-    return ceremony._excused  # noqa: SLF001
-
-
 def unexcused(ceremony: Ceremony) -> tuple[str, ...]:
     """Return the users whose missing sheet is a warning."""
-    return tuple(name for name in ceremony.token_only if name not in excused(ceremony))
+    return tuple(
+        name for name in ceremony.token_only if name not in ceremony.excused_from_sheet
+    )
 
 
 def excused_words(names: Collection[str]) -> Sentence:

@@ -32,7 +32,7 @@ class _Store(Protocol):
     """The part of ``RejectionStore`` that is used here."""
 
     folder: Path
-    _journal: Journal
+    journal: Journal
 
     @property
     def index(self) -> CoordinatorIndex: ...
@@ -64,7 +64,7 @@ def keep_unverified(store: _Store, file: RejectionFile, rejected: RejectedFile) 
             write_atomically(path, as_typed(file).data, replace=True)
     if path.exists() and not is_journalled(store, file):
         facts, scope = as_typed(file).rejection, rejection_scope(rejected.statement.sheet)
-        store._journal.record(  # noqa: SLF001
+        store.journal.record(
             Act.REJECTION_UNVERIFIED,
             content=scope.content,
             rejection=unverified_id(file),
@@ -77,7 +77,7 @@ def keep_unverified(store: _Store, file: RejectionFile, rejected: RejectedFile) 
 
 def is_journalled(store: _Store, file: RejectionFile) -> bool:
     """Return whether the journal lists a rejection as unverified."""
-    return unverified_id(file) in store.index._unverified  # noqa: SLF001
+    return unverified_id(file) in store.index.unverified_rejections
 
 
 def discard_unverified(store: _Store, file: RejectionFile) -> None:

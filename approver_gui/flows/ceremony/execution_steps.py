@@ -68,7 +68,7 @@ def check_before_executing(
         and not isinstance(ceremony.operation, Drill)
     ]
     findings = reader.check(flow, ready) if ready else FinalFindings()
-    if error := findings._obstacle_to_asking():  # noqa: SLF001
+    if error := findings.obstacle_to_confirming():
         raise error
     return findings
 

@@ -91,7 +91,7 @@ class FinalFindings:
     absent: tuple[Destination, ...] = ()
     unverified: tuple[RejectionFile, ...] = ()
     silent: tuple[Path, ...] = ()  # the folders that did not respond
-    _cause: Sentence = field(default=unverified_cause(()), kw_only=True, compare=False)
+    why_unverified: Sentence = field(default=unverified_cause(()), kw_only=True, compare=False)
 
     @property
     def warnings(self) -> tuple[Sentence, ...]:
@@ -108,7 +108,7 @@ class FinalFindings:
         return (
             *map(unreadable_words, self.unreadable),
             *(silent_words(folder) for folder in self.silent if folder not in named),
-            *(unverified_words(file, self._cause) for file in self.unverified),
+            *(unverified_words(file, self.why_unverified) for file in self.unverified),
             *(absent.put(drive=drive_name(d.root), time=d.copied_at) for d in self.absent),
             *(say("The transaction has a stop: {why}").put(why=s) for s in stops[:MAX_NAMED]),
         )
@@ -132,19 +132,19 @@ class FinalFindings:
         # An executor has judged the unverified ones, so only the policy makes them block.
         if self.unverified and blocks:
             hint = say("Import the current roster, or give a reason for executing anyway.")
-            detail = unverified_words(self.unverified[0], self._cause)
+            detail = unverified_words(self.unverified[0], self.why_unverified)
             return RefusedError(say("A rejection cannot be verified"), detail, hint)
         return None
 
-    def _obstacle_to_asking(self) -> RefusedError | None:
+    def obstacle_to_confirming(self) -> RefusedError | None:
         """Return the obstacle for a window, which can ask why to ignore an unverified file."""
-        return replace(self, unverified=()).obstacle() or self.obstacle("any reason")
+        return replace(self, unverified=()).obstacle()
 
-    def _facts(self) -> dict[str, Fact]:
+    def journal_facts(self) -> dict[str, Fact]:
         """Return the journal facts about possible rejections that an execution passes."""
         files = (*map(unreadable_words, self.unreadable[:_MAX_DAMAGED]),)
         files += tuple(
-            unverified_words(it, self._cause) for it in self.unverified[:_MAX_DAMAGED]
+            unverified_words(it, self.why_unverified) for it in self.unverified[:_MAX_DAMAGED]
         )
         files += tuple(map(silent_words, self.silent[:_MAX_DAMAGED]))
         return {"findings": tuple(map(str, files))} if files else {}
@@ -227,7 +227,7 @@ class FinalReader:
             if store.add_returned(file, state.roster) is not RejectionOutcome.KNOWN
         )
         current = tuple(
-            replace(state.ceremony(ceremony.id), _unverified=unverified)
+            replace(state.ceremony(ceremony.id), unverified_rejections=unverified)
             for ceremony in ceremonies
         )
         absent = {
@@ -243,7 +243,7 @@ class FinalReader:
             tuple(absent.values()),
             unverified,
             self.silent,
-            _cause=unverified_cause(state.roster.members),
+            why_unverified=unverified_cause(state.roster.members),
         )
 
     def _places(self, store: RejectionStore, sheets: Iterable[OperationRequest]) -> ReplyPlaces:
@@ -267,7 +267,7 @@ class FinalReader:
         """
         places = places or self._places(store, sheets)
         scopes = [store.index.scope_of(rejection_scope(sheet)) for sheet in sheets]
-        files, unreadable = self._read(places, scopes)
+        files, unreadable = self.read_rejections(places, scopes)
         check_again(store, roster)
         self._unverified = []
         for file, listing in files:
@@ -316,10 +316,10 @@ class FinalReader:
         """
         roots = (*self._watched, *self._nearby)
         places = reply_places(dict.fromkeys(ids, ()), roots, self._drives())
-        files, unreadable = self._read(places, [*map(rejection_scope, sheets)])
+        files, unreadable = self.read_rejections(places, [*map(rejection_scope, sheets)])
         return [file for file, _listing in files], unreadable
 
-    def _read(
+    def read_rejections(
         self, places: ReplyPlaces, scopes: Sequence[RejectionScope]
     ) -> tuple[list[tuple[RejectionFile, FolderListing]], tuple[Path, ...]]:
         complete, others = dict.fromkeys(places.folders), dict.fromkeys(places.other_folders())

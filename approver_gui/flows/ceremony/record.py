@@ -85,10 +85,10 @@ class RecordedRejection:
     overridden: Entry | None = None  # the execution that overrode it with a reason
     is_delivered: bool = False  # whether an executor has recorded it
     # the journal position of the rejected request or token; 0 if it is another computer's
-    _since: int = field(default=0, kw_only=True, compare=False)
+    request_position: int = field(default=0, kw_only=True, compare=False)
 
     @property
-    def _ids(self) -> set[str]:
+    def all_ids(self) -> set[str]:
         """Its ID and, if it could not be verified at first, the ID that it had then."""
         return {self.id, self.added.text("was_unverified")} - {""}
 
@@ -123,7 +123,7 @@ class CoordinatorRecord:
     requests: tuple[RecordedRequest, ...] = ()
     tokens: tuple[RecordedToken, ...] = ()
     rejections: tuple[RecordedRejection, ...] = ()
-    _unverified: tuple[RecordedRejection, ...] = field(default=(), kw_only=True)
+    unverified_rejections: tuple[RecordedRejection, ...] = field(default=(), kw_only=True)
 
     def token(self, ceremony_id: str) -> RecordedToken | None:
         return next((token for token in self.tokens if token.ceremony == ceremony_id), None)
@@ -180,8 +180,12 @@ class CoordinatorIndex:
         self._signing: dict[str, tuple[str, ...]] = {}  # content digests by signed digest
         self._contents: dict[str, str] = {}  # content digests by operation ID
         self._rejected: set[str] = set()  # the content digests that have rejections
-        self._unverified: dict[str, RecordedRejection] = {}  # by ID, until they are verified
-        self._positions: dict[str, int] = {}  # in the journal, by request or token digest
+        self.unverified_rejections: dict[
+            str, RecordedRejection
+        ] = {}  # by ID, until they are verified
+        self.journal_positions: dict[
+            str, int
+        ] = {}  # in the journal, by request or token digest
         self._login = 0
 
     @property
@@ -220,9 +224,9 @@ class CoordinatorIndex:
     def record_for(self, scope: RejectionScope) -> CoordinatorRecord:
         """Return the record for a scope's content, which need not be in the journal yet."""
         record, related = self._own(scope.content), self._related(scope)
-        stored = tuple(self._unverified.values())
+        stored = tuple(self.unverified_rejections.values())
         if unverified := tuple(it for it in stored if it.added.text("content") in related):
-            record = replace(record, _unverified=unverified)
+            record = replace(record, unverified_rejections=unverified)
         if self._rejected.isdisjoint(related[1:]):
             return record
         rejections = [it for content in related for it in self._own(content).rejections]
@@ -313,7 +317,7 @@ class CoordinatorIndex:
         if entry.act == Act.LOGGED_IN:
             self._login = entry.number
         elif entry.act == Act.REVIEW_REQUESTED:
-            self._positions.setdefault(request, entry.number)
+            self.journal_positions.setdefault(request, entry.number)
             self._keys[request] = key = entry.text("content") or request
             self._contents[operation_id(request)], record = key, self._own(key)
             self._put(
@@ -394,16 +398,18 @@ class CoordinatorIndex:
             token, operation_id=op_id, number=number, needed=needed, login=self._login
         )
         self._contents[op_id] = key
-        self._positions.setdefault(token.digest, entry.number)
+        self.journal_positions.setdefault(token.digest, entry.number)
         self._put(replace(record, tokens=(*record.tokens, token)))
 
     def _add_rejection(self, entry: Entry) -> None:
         record, rejection = self._own(entry.text("content")), RecordedRejection(entry)
-        rejection = replace(rejection, _since=self._positions.get(rejection.rejected, 0))
+        rejection = replace(
+            rejection, request_position=self.journal_positions.get(rejection.rejected, 0)
+        )
         if entry.act == Act.REJECTION_UNVERIFIED:
-            self._unverified.setdefault(rejection.id, rejection)
+            self.unverified_rejections.setdefault(rejection.id, rejection)
             return
-        if earlier := self._unverified.pop(entry.text("was_unverified"), None):
+        if earlier := self.unverified_rejections.pop(entry.text("was_unverified"), None):
             related = map(self._own, self._related(RejectionScope(record.key)))
             tokens = (token for it in related for token in it.tokens if token.is_executed)
             ends = (token.ended for token in tokens if earlier.id in token.overridden)

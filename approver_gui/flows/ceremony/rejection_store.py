@@ -68,7 +68,7 @@ def rejection_id(file: RejectionFile) -> str:
     """
     if isinstance(file, RebuiltRejection):
         return file.id
-    return hashlib.sha256(file.encoding + file._signer.encode()).hexdigest()  # noqa: SLF001
+    return hashlib.sha256(file.encoding + file.attributed_to.encode()).hexdigest()
 
 
 class RejectionStore:
@@ -78,20 +78,20 @@ class RejectionStore:
     """
 
     def __init__(self, journal: Journal) -> None:
-        self._journal, self.folder = journal, journal.path.with_name(FOLDER)
+        self.journal, self.folder = journal, journal.path.with_name(FOLDER)
 
     @property
     def index(self) -> CoordinatorIndex:
         """The current records of the journal's operations."""
-        return index_of(self._journal)
+        return index_of(self.journal)
 
     def keep(self, file: RejectedFile) -> None:
         """Store a request, or a token and its sheet, in case it is rejected."""
         name, data = file.digest.hex(), operation_file.in_envelope(file.statement.body, ())
         kind = "request" if isinstance(file.statement, ReviewRequest) else "sheet"
-        self._write(f"{name}.{kind}.json", data)
+        self.write_file(f"{name}.{kind}.json", data)
         if file.token:
-            self._write(f"{name}.token.json", codec.dump(file.token))
+            self.write_file(f"{name}.token.json", codec.dump(file.token))
 
     def add_returned(
         self, file: RejectionFile, roster: Roster, rejected: RejectedFile | None = None
@@ -141,7 +141,7 @@ class RejectionStore:
             is_request = rejected.digest == digest and isinstance(
                 rejected.statement, ReviewRequest
             )
-        self._journal.record(
+        self.journal.record(
             Act.REJECTION_ADDED,
             content=scope.content,
             rejection=rejection_id(file),
@@ -154,7 +154,7 @@ class RejectionStore:
 
     def _keep_signed(self, file: RejectionFile) -> None:
         if not isinstance(file, RebuiltRejection):
-            self._write(f"{rejection_id(file)}.rejected.json", file.data)
+            self.write_file(f"{rejection_id(file)}.rejected.json", file.data)
 
     def record_for(self, sheet: OperationRequest) -> CoordinatorRecord:
         """Return an operation's record, with all the rejections in its scope."""
@@ -166,7 +166,7 @@ class RejectionStore:
         for old in self.index.unscoped_rejections:
             rejected = self.rejected_file(old.rejected)
             if rejected and (facts := rejection_scope(rejected.statement.sheet).facts()):
-                self._journal.record(Act.REJECTION_ADDED, **{**old.added.facts, **facts})
+                self.journal.record(Act.REJECTION_ADDED, **{**old.added.facts, **facts})
 
     def standing(
         self,
@@ -232,7 +232,7 @@ class RejectionStore:
     def _read(self, name: str) -> bytes:
         return read_file(self.folder / name, MAX_FILE_BYTES)
 
-    def _write(self, name: str, data: bytes) -> None:
+    def write_file(self, name: str, data: bytes) -> None:
         with suppress(FileAccessError):
             if self._read(name) == data:
                 return

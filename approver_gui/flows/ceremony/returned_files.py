@@ -138,7 +138,7 @@ class _FileRouter:
 
     def __init__(self, flow: CoordinateFlow, reviews: ReviewRequests | None) -> None:
         self._rejections, self._reviews = flow.rejections, reviews
-        self._state, self._signatures = flow.require_login(), flow._signatures  # noqa: SLF001
+        self._state, self._signatures = flow.require_login(), flow.recent_signatures
         self._live = self._state.live()
         self._ceremonies = {ceremony.id: ceremony for ceremony in self._state.ceremonies}
         self._reviewed = {c.review.request.digest: c for c in self._live if c.review}

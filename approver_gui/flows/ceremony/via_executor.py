@@ -111,7 +111,7 @@ def request_for(
         return request
     if not (isinstance(request, requests.Sign) and isinstance(operation, SignPayload)):
         return request
-    files = (*execution.verified_rejections, *execution._unverified)  # noqa: SLF001
+    files = (*execution.verified_rejections, *execution.unverified_rejections)
     rejections = tuple(file.data for file in files)
     payload = operation.payload.given_bytes
     evidence = requests.SignEvidence(dump(execution.sheet), payload, rejections)

@@ -184,7 +184,7 @@ class ClusterRecognition:
             self._record_new(cluster)
         self._migrate_roster(cluster, survey)
         with suppress(RefusedError, KeyStoreError, FileAccessError):  # reported when it is used
-            self.keeper._note_users(marks.users)  # noqa: SLF001
+            self.keeper.record_missing_users(marks.users)
         return cluster
 
     def expect_new_hsms(self, roster: "Roster | None" = None) -> None:

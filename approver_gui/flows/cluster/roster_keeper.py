@@ -89,7 +89,7 @@ class SeenPolicy:
     at: datetime
     # SHA-256 of its rules, quorum and approvers, in hex; empty if an earlier version saw it
     terms_digest: str = ""
-    _joins: str = ""  # the digest of the policy that it joined, if any
+    joined_digest: str = ""  # the digest of the policy that it joined, if any
 
 
 class PolicyMemory:
@@ -244,7 +244,7 @@ def _is_joined(roster: Roster, known: SeenPolicy) -> bool:
         if _terms_digest(terms) != known.terms_digest:
             continue
         # Anyone can write a history, so the known approvers must have signed the join.
-        if step.digest.hex() == known._joins or (  # noqa: SLF001
+        if step.digest.hex() == known.joined_digest or (
             joined_digest(step.change) == known.digest
             and len(votes(step.token, step.keys, terms).approvers) >= LEAST_TO_CHANGE
         ):
@@ -384,7 +384,7 @@ class FileRosterKeeper:
     def __init__(self, path: Path, journal: Journal, *, is_only: bool = False) -> None:
         self.path, self._is_only = path, is_only
         self._memory = PolicyMemory(journal)
-        self._journal = journal
+        self.journal = journal
         self._loaded: bytes | None = None
         # Returns the names of the cluster's users at the last connection, if they are known.
         self._last_users: Callable[[], Collection[str]] = tuple
@@ -450,7 +450,7 @@ class FileRosterKeeper:
 
     def export(self, path: Path) -> None:
         """Write the stored roster to a new file."""
-        write_and_record(path, dump(self.load()), self._journal, Act.ROSTER_EXPORTED)
+        write_and_record(path, dump(self.load()), self.journal, Act.ROSTER_EXPORTED)
 
     def _keep(
         self,
@@ -492,13 +492,13 @@ class FileRosterKeeper:
             }
             for version in filter(None, (now, data)):
                 keep_roster_version(earlier_rosters_folder(self.path), version)
-            self._journal.record(Act.ROSTER_CHANGE_DECIDED, **facts)
+            self.journal.record(Act.ROSTER_CHANGE_DECIDED, **facts)
             write_atomically(self.path, data, replace=True)
             self._loaded = data
             self._memory.require_latest(roster, self.cluster, old)
             for key_facts in _key_changes(old, roster):
-                self._journal.record(Act.KEY_CHANGED, **key_facts)
-            self._journal.record(event, **facts)
+                self.journal.record(Act.KEY_CHANGED, **key_facts)
+            self.journal.record(event, **facts)
 
     def changed_meanwhile(self) -> RefusedError:
         return RefusedError(
@@ -507,21 +507,21 @@ class FileRosterKeeper:
             say("Reload the roster, check what changed, and repeat your change."),
         )
 
-    def _are_users_newer(self) -> bool:
+    def is_user_list_newer(self) -> bool:
         """Return whether the cluster's users were listed after the roster last gained a key."""
         listings = (Act.SESSION_OPENED, Act.USERS_MISSING)
         acts = (*listings, Act.KEY_CHANGED, Act.ROSTER_IMPORTED, Act.RULES_SEEN)
-        entries = self._journal.find(
+        entries = self.journal.find(
             *acts, cluster=self.cluster.known_as if self.cluster else ""
         )
         return bool(entries) and entries[-1].act in listings
 
-    def _note_users(self, names: Collection[str]) -> None:
+    def record_missing_users(self, names: Collection[str]) -> None:
         """Record once that a new listing lacks users whom the policy names."""
         terms = present_terms(self._read()[1])
         missing = sorted({person.username for person in terms.people} - {*names})
-        if names and missing and not (terms.is_free or self._are_users_newer()):
-            self._journal.record(Act.USERS_MISSING, users=tuple(missing))
+        if names and missing and not (terms.is_free or self.is_user_list_newer()):
+            self.journal.record(Act.USERS_MISSING, users=tuple(missing))
 
     def _require_no_policy(self) -> None:
         """Raise MissingRosterError if the journal records a policy that was not waived."""
@@ -529,7 +529,7 @@ class FileRosterKeeper:
         if cluster is None:
             return
         acts = (Act.ROSTER_CHANGED, Act.ROSTER_IMPORTED, Act.RULES_SEEN, Act.ROSTER_WAIVED)
-        entries = self._journal.find(*acts, cluster=cluster.known_as)
+        entries = self.journal.find(*acts, cluster=cluster.known_as)
         if entries and entries[-1].act == Act.ROSTER_WAIVED:
             return
         saved = next((it.text("sha256") for it in reversed(entries) if it.text("sha256")), "")
@@ -557,7 +557,7 @@ class FileRosterKeeper:
         )
 
     def _recorded_cluster(self) -> SheetCluster | None:
-        entries = self._journal.find(Act.RULES_SEEN, Act.POLICY_RESET) if self._is_only else ()
+        entries = self.journal.find(Act.RULES_SEEN, Act.POLICY_RESET) if self._is_only else ()
         return (
             _cluster_in(entries[-1]) if entries and entries[-1].text("rules_sha256") else None
         )
@@ -567,7 +567,7 @@ class FileRosterKeeper:
         facts = _seen_facts(roster.steps[-1]) if roster.steps else {}
         if self.cluster:
             facts |= {"cluster": self.cluster.known_as, "hsms": self.cluster.hsms}
-        self._journal.record(Act.POLICY_RESET, **facts, reason=reason)
+        self.journal.record(Act.POLICY_RESET, **facts, reason=reason)
 
     def _require_policy(self, old: Roster, new: Roster) -> None:
         _require_cluster(new, self.cluster)

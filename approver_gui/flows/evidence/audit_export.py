@@ -98,7 +98,7 @@ class ExportResult:
     operations: int
     holds: bool  # whether the period's journals are intact
     notes: tuple[Sentence, ...]  # everything that is missing or damaged
-    _coverage: ExportCoverage = field(default_factory=ExportCoverage)
+    coverage: ExportCoverage = field(default_factory=ExportCoverage)
 
 
 def export_period(
@@ -165,7 +165,7 @@ class _ExportWriter:
             copy(path, self._folder / path.name)
             self._sums[path.name] = file_sha256(self._folder / path.name)
         journals = PeriodJournals(self._folder / _JOURNAL, period)
-        coverage, warnings = journals._coverage(platform.node(), now)  # noqa: SLF001
+        coverage, warnings = journals.coverage(platform.node(), now)
         notes, lines = [*journals.damage, *warnings], []
         if not journals.rows:
             notes.append(say("The journal has no operations in this period."))
@@ -316,8 +316,8 @@ class VerifiedExport:
     warnings: tuple[Sentence, ...]
     # the values to compare with independent sources, by label, in hex
     fingerprints: tuple[tuple[str, str], ...]
-    _coverage: ExportCoverage = field(default_factory=ExportCoverage)
-    _not_checked: tuple[Sentence, ...] = ()  # limits that honest exports have too
+    coverage: ExportCoverage = field(default_factory=ExportCoverage)
+    not_checked: tuple[Sentence, ...] = ()  # limits that honest exports have too
 
 
 def _origin(stated: dict[str, Any]) -> tuple[str, datetime]:
@@ -370,8 +370,8 @@ def verify_export(folder: Path) -> VerifiedExport:
             say("Ask for a new copy of the export."),
         ) from error
     files, damage, warnings = _check_files(folder, listed)
-    journals = PeriodJournals(folder / _JOURNAL, period, _by_start=is_old)
-    coverage, gaps = journals._coverage(*origin)  # noqa: SLF001
+    journals = PeriodJournals(folder / _JOURNAL, period, by_first_entry=is_old)
+    coverage, gaps = journals.coverage(*origin)
     damage += journals.damage
     computed = json.loads(json.dumps(coverage.fields()), object_hook=_without_words)
     if not (is_old or damage) and stated != computed:

@@ -96,7 +96,7 @@ class PeriodRow:
             outcome, approvers = subject.state, ""
             recorded, summaries = subject.rejections, subject.request.rejections
         else:
-            outcome, approvers = subject._status, "; ".join(subject.approvers)  # noqa: SLF001
+            outcome, approvers = subject.exported_outcome, "; ".join(subject.approvers)
             recorded = ceremony_rejections(self.record, subject.id)
             summaries = subject.rejections
         rejections = dict.fromkeys((*summaries, *(it.summary for it in recorded)))
@@ -134,10 +134,12 @@ class PeriodJournals:
     """The rows of a period, and the state of the journals. Raises JournalError.
 
     The journals are read as one, because an operation can continue after one was archived.
-    ``_by_start`` selects the rows by their first entry, as version 0.4.0 did.
+    ``by_first_entry`` selects the rows by their first entry, as version 0.4.0 did.
     """
 
-    def __init__(self, current: Path, period: ExportPeriod, *, _by_start: bool = False) -> None:
+    def __init__(
+        self, current: Path, period: ExportPeriod, *, by_first_entry: bool = False
+    ) -> None:
         self.last_seals: dict[Path, str] = {}
         self.damage: list[Sentence] = []
         self.gaps: list[Sentence] = []  # reasons why operations may be missing
@@ -156,9 +158,9 @@ class PeriodJournals:
         self._remarks: list[Sentence] = []  # on other periods' rows and journals
         self.rows: list[PeriodRow] = []
         for row, decisive, others in self._all_rows(current):
-            if period.includes(row.entries[0] if _by_start else decisive):
+            if period.includes(row.entries[0] if by_first_entry else decisive):
                 self.rows.append(row)
-            elif not _by_start and any(map(period.includes, (row.entries[0], *others))):
+            elif not by_first_entry and any(map(period.includes, (row.entries[0], *others))):
                 message = say(
                     "{id}: This operation has events in this period, but its row is in the"
                     " period that includes {day}. Outcome: {outcome}. Rejections: {rejections}"
@@ -290,7 +292,7 @@ class PeriodJournals:
             if self._period.includes(entry):
                 self._add_gap("executor", None, None, message)
 
-    def _coverage(
+    def coverage(
         self, computer: str, exported_at: datetime | None
     ) -> tuple[ExportCoverage, list[Sentence]]:
         """Return the coverage of an export, and the warnings about it.

@@ -61,7 +61,7 @@ def read_ssh_key(path: Path) -> str:
     raise RefusedError(say("Cannot use this SSH key"), detail.put(path=str(path)), hint)
 
 
-def _admitted_coordinators(home: str) -> frozenset[str]:
+def admitted_coordinators(home: str) -> frozenset[str]:
     """Return the coordinators in an account's ``authorized_keys``, if it can be read."""
     try:
         text = (

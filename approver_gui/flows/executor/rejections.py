@@ -40,7 +40,7 @@ class PinnedRejections:
     def is_verified(self, file: RejectionFile) -> bool:
         return attributed(file, self.users) is not None
 
-    def _is_misfiled(self, file: RejectionFile, rejected: RejectedFile) -> bool:
+    def is_misfiled(self, file: RejectionFile, rejected: RejectedFile) -> bool:
         """Return whether a rejection's request or token is known to be for other content."""
         index, digest = self._store.index, file.rejection.token.hex()
         scope = index.scope_of(_claimed_scope(rejected, ()))
@@ -84,7 +84,7 @@ class PinnedRejections:
         if len(files) != 1 or sheet.key is None or sheet.payload is None:
             why = say("The request must contain one rejection of a signature.")
             raise ExecutorRefusalError("E1", why)
-        if files[0].rejection.token != rejected.digest or self._is_misfiled(files[0], rejected):
+        if files[0].rejection.token != rejected.digest or self.is_misfiled(files[0], rejected):
             why = say("The rejection is for another request or token.")
             raise ExecutorRefusalError("E6", why)
         digests = RejectionScope.from_text(request.scope or "").digests

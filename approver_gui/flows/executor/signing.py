@@ -219,7 +219,7 @@ class ExecutorSigner:
                 sheet = parse_operation(request.sheet or b"")
                 if sheet.sheet.token == issued.token.digest:
                     rejected = receipt_file.RejectedFile(sheet, issued.token)
-                    misfiled = [it for it in files if rejections._is_misfiled(it, rejected)]  # noqa: SLF001
+                    misfiled = [it for it in files if rejections.is_misfiled(it, rejected)]
                     files = [it for it in files if it not in misfiled]
                     files = [file for file in files if rejections.add(file, rejected)]
         if files:

@@ -8,14 +8,9 @@ from approver_gui.keys.roster import Roster, RosterUser, present_terms
 from approver_gui.text import Sentence, say
 
 
-def approved_person(roster: Roster, user: RosterUser) -> str:
-    """Return the person for whom a user's key approves, or "" if there is none."""
-    return roster._person(user)  # noqa: SLF001
-
-
 def awaits_approval(roster: Roster, user: RosterUser) -> bool:
     """Return whether a user's name in the roster takes effect only with a policy change."""
-    return user.key is not None and user.person != approved_person(roster, user)
+    return user.key is not None and user.person != roster.approved_person(user)
 
 
 def person_words(roster: Roster, user: RosterUser) -> Sentence | str:
@@ -23,7 +18,7 @@ def person_words(roster: Roster, user: RosterUser) -> Sentence | str:
     if not awaits_approval(roster, user):
         return user.person
     return say("{person} (awaiting approval: {new})").put(
-        person=approved_person(roster, user) or say("no one"), new=user.person or say("no one")
+        person=roster.approved_person(user) or say("no one"), new=user.person or say("no one")
     )
 
 

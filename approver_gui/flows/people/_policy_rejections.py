@@ -116,7 +116,7 @@ class PolicyObjections:
         rejections = (file.rejection for file in self.rejections)
         facts: dict[str, Fact] = {
             "rejections": tuple(f"{it.username}: {it.reason}" for it in rejections),
-            **self.findings._facts(),  # noqa: SLF001
+            **self.findings.journal_facts(),
             "override_reason": reason,
             "overridden": ids if reason else (),
         }
@@ -145,7 +145,7 @@ class PolicyRejections:
                 self._store.record(verified, scope)
             discard_unverified(self._store, file)
         elif len(self._stored_paths()) < MAX_UNVERIFIED:
-            self._store._write(unverified_path(self._store, file).name, as_typed(file).data)  # noqa: SLF001
+            self._store.write_file(unverified_path(self._store, file).name, as_typed(file).data)
         return verified is not None
 
     def _stored_paths(self) -> list[Path]:
@@ -229,7 +229,7 @@ class PolicyRejections:
             unreadable=tuple(dict.fromkeys(damaged)),
             silent=tuple(folder for folder in reader.silent if folder not in absent),
             unverified=unverified,
-            _cause=unverified_cause(roster.members),
+            why_unverified=unverified_cause(roster.members),
         )
         rejections = tuple(map(self._store.file, standing.values()))
         return PolicyObjections(

@@ -11,7 +11,6 @@ from approver_gui.flows.ceremony.consequences import Consequence, QuorumSubject,
 from approver_gui.flows.ceremony.operations import join_names
 from approver_gui.flows.cluster.cluster_state import ClusterState, roster_with_cluster
 from approver_gui.flows.cluster.known_keys import KeyRecord, KnownKeys
-from approver_gui.flows.people._persons import approved_person
 from approver_gui.flows.people.roster import shown, user_status, warnings
 from approver_gui.hsm.types import Role
 from approver_gui.keys.roster import Roster, RosterUser, present_terms
@@ -128,7 +127,7 @@ def people_overview(state: CoordinateState, kept: Roster, known: KnownKeys) -> P
 def one_person_warnings(roster: Roster, counts: Sequence[Consequence]) -> Iterator[Sentence]:
     """Yield a warning for each person who can sign or change the policy alone."""
     for accounts in _accounts_by_person(roster):
-        name = max(approved_person(roster, it) or it.person for it in accounts)
+        name = max(roster.approved_person(it) or it.person for it in accounts)
         users = join_names([it.username for it in accounts])
         values = {"person": name or say("One person"), "users": users}
         met = [it for it in counts if 1 < it.needed <= sum(map(it.includes, accounts))]

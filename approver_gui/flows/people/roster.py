@@ -31,7 +31,7 @@ from approver_gui.flows.people._held_keys import (
     require_new_keys,
     shared_key_notes,
 )
-from approver_gui.flows.people._persons import approved_person, require_assignable
+from approver_gui.flows.people._persons import require_assignable
 from approver_gui.flows.people.policy import PolicyChanging, policy_request, policy_warnings
 from approver_gui.hsm.types import Service
 from approver_gui.keys.pem import MAX_PEM_BYTES, parse_public_pem
@@ -118,7 +118,7 @@ class RosterChanges:
                 say("No action is needed."),
             )
         new = base.with_key(member.ident, key)
-        require_new_keys(old, new, {member.ident}, self._keeper._journal)  # noqa: SLF001
+        require_new_keys(old, new, {member.ident}, self._keeper.journal)
         return compare_rosters(old, new, state)
 
     def review_file(self, state: CoordinateState, path: Path) -> RosterReview:
@@ -127,7 +127,7 @@ class RosterChanges:
         new = self._keeper.review(path).new
         if isinstance(state, LoggedIn):
             new = _with_cluster_roles(new, state.roster)
-        review, journal = compare_rosters(old, new, state, path), self._keeper._journal  # noqa: SLF001
+        review, journal = compare_rosters(old, new, state, path), self._keeper.journal
         if not isinstance(parse(read_file(path, MAX_FILE_BYTES)), Roster):  # keys added by hand
             require_new_keys(old, new, review.proposed.to_be_named, journal)
         held = held_key_warnings(old, new, journal)
@@ -171,7 +171,7 @@ class RosterChanges:
         if self._keeper.cluster is None and roster.policy == Policy():
             return self._keep(replace(roster, policy=policy), flow)
         changing = PolicyChanging(self._keeper, flow.journal, flow.clock)
-        changing._list_users(flow)  # noqa: SLF001
+        changing.refresh_users(flow)
         changing.put_into_force(changing.draft(policy_request(policy, flow.state)))
         return self._counted(flow)
 
@@ -182,7 +182,7 @@ class RosterChanges:
         flow: CoordinateFlow,
         acknowledged: Acknowledgement | None = None,
     ) -> Roster:
-        changing._list_users(flow)  # noqa: SLF001
+        changing.refresh_users(flow)
         changing.put_into_force(token, acknowledged)
         return self._counted(flow)
 
@@ -252,7 +252,7 @@ def _warnings(state: CoordinateState, roster: Roster) -> Iterator[Sentence]:
         )
         yield message.put(users=unknown)
     yield from _shared_keys(roster)
-    able = {approved_person(roster, member) for member in roster.members if member.key}
+    able = {roster.approved_person(member) for member in roster.members if member.key}
     lost = sorted(roster.policy.required_persons - able)
     if lost:
         message = say(
@@ -277,7 +277,7 @@ def _shared_keys(roster: Roster) -> Iterator[Sentence]:
     for members in owners.values():
         if all(may_share_key(roster, *pair) for pair in combinations(members, 2)):
             continue
-        if len({approved_person(roster, member) or member.ident for member in members}) > 1:
+        if len({roster.approved_person(member) or member.ident for member in members}) > 1:
             message = say(
                 "{users} have the same key, so one of them could approve for all of them."
             )

@@ -12,7 +12,7 @@ from approver_gui.keys.roster import Roster, RosterUser
 
 
 class _EarlierRoster(Roster):
-    def _person(self, user: RosterUser) -> str:
+    def approved_person(self, user: RosterUser) -> str:
         key = user.key.fingerprint() if user.key else None
         people = reversed(self.steps[-1].change.after.people)
         return next(

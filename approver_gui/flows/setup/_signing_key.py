@@ -53,7 +53,7 @@ def signing_key(
     if not key.at or record.listed_at > key.at:
         key = replace(key, label=record.label, manage=record.manage, use=record.use)
     if number_in(record.reference) != number:
-        key = replace(key, reference=reference, _kind="")
+        key = replace(key, reference=reference, kind="")
     if checked and not changed:
         return key
     return replace(
@@ -61,5 +61,5 @@ def signing_key(
         share_with=tuple(sorted(record.shared_with)),
         at=record.listed_at,
         is_listed=True,
-        _changed_shares=changed if checked else frozenset(),
+        changed_shares=changed if checked else frozenset(),
     )

@@ -279,7 +279,7 @@ class ChangeRecord:
         """Return ``open_shares`` as of the first time that the host's commands were shown."""
         return next(filter(None, (entry.texts("listings") for entry in self._own())), ())
 
-    def _policy_request(self) -> Entry | None:
+    def last_policy_request(self) -> Entry | None:
         """Return the note about the latest policy change that was sent to the approvers."""
         return next((entry for entry in reversed(self._own()) if "policy" in entry.facts), None)
 
@@ -529,7 +529,7 @@ class PeopleSteps:
         warnings += account_warnings(self.other_accounts(), self._roster, self._state)
         warnings += (item.words for item in worst if item.verdict is not Verdict.STOP)
         warnings += (step.note for step in self.all if step.note and not step.is_done)
-        warnings += (_MFA.put(user=it.username) for it in self._logins() if self._has_mfa(it))
+        warnings += (_MFA.put(user=it.username) for it in self._logins() if self.has_mfa(it))
         warnings += check.warnings
         return Preview(
             self.rows(),
@@ -558,7 +558,7 @@ class PeopleSteps:
         yield from filter(None, (name_fault(user.username) for user in users))
         if len(set(users)) < len(users):
             yield say("A user is listed twice.")
-        yield from self._login_faults()
+        yield from self.login_obstacles()
         if any(
             step.actor.role is Role.ADMIN for step in self.remaining if step.kind in _BY_ADMIN
         ):
@@ -581,7 +581,7 @@ class PeopleSteps:
         actors = (step.actor for step in self.remaining if step.actor != _NOBODY)
         return list(dict.fromkeys((*self.listers, *actors)))
 
-    def _login_faults(self) -> Iterator[Sentence]:
+    def login_obstacles(self) -> Iterator[Sentence]:
         """Yield a message for each user who must log in, but cannot."""
 
         def users_of(kind: ChangeStep) -> list[UserConfig]:
@@ -597,10 +597,10 @@ class PeopleSteps:
                 yield say("The cluster has no user {user}.").put(user=user.username)
             elif listed and listed.is_locked and user not in users_of(ChangeStep.RESET):
                 yield _LOCKED.put(user=user.username)
-            elif user in without_mfa and self._has_mfa(user):
+            elif user in without_mfa and self.has_mfa(user):
                 yield _NO_MFA.put(user=user.username)
 
-    def _has_mfa(self, user: UserConfig) -> bool:
+    def has_mfa(self, user: UserConfig) -> bool:
         listed = self._state.user(user.username, user.role.value)
         return listed is not None and listed.has_mfa is not False
 

@@ -40,7 +40,7 @@ def planned_change(plan: SetupPlan, flow: SetupFlow, facts: Facts) -> PeopleChan
 
     Raises RefusedError if the plan does not identify a leaver or a lost key.
     """
-    wanted, known = plan.wishes.key, flow._known_keys()  # noqa: SLF001
+    wanted, known = plan.wishes.key, flow.known_keys()
     key = facts.key or signing_key(None, wanted, known)
     has_keys = key or (wanted and known.keys and known.covers(wanted.owner, facts.survey))
     if not (facts.is_activated and (has_keys or known_key(flow.entries()))):
@@ -81,7 +81,7 @@ def _joining(
     plan: SetupPlan, flow: SetupFlow, facts: Facts, key: KnownKey | None, pending: PeopleChange
 ) -> Iterator[Newcomer]:
     saved, noted, admin = facts.wishes, facts.noted, facts.user(ADMIN)
-    known, journal = flow._known_keys(), flow.means.journal  # noqa: SLF001
+    known, journal = flow.known_keys(), flow.means.journal
     needs_approvals = (facts.survey and facts.survey.quorum_value(Service.USER)) != 1
     for user in plan.wishes.users:
         name = user.username if user.role is Role.CRYPTO_USER else ""

@@ -194,7 +194,7 @@ class PeopleRunner(SetupRunner):
         steps, is_started = self.steps, self._record.is_started
         if steps.next is None and self._record.has_ended:
             return self._finished()
-        for owner in () if is_started or any(steps._login_faults()) else steps.listers:  # noqa: SLF001
+        for owner in () if is_started or any(steps.login_obstacles()) else steps.listers:
             if owner.username not in self._listed and self.facts.user(owner):
                 if (stop := self._ask(owner)) is None:
                     self._list_keys(owner)
@@ -261,11 +261,11 @@ class PeopleRunner(SetupRunner):
         self.flow.look_here()
         pending = token.pending if token and not token.is_expired else None
         if isinstance(pending, PolicyRenewal) and token and not token.is_superseded:
-            pending._recount()  # noqa: SLF001
+            pending.recount()
         elif isinstance(pending, OpenCeremony) and pending.ceremony.is_live:
-            pending._flow.reload_roster()  # noqa: SLF001
+            pending.flow.reload_roster()
             files = WatchedFolder(self.folder).look()
-            pending.take(file for file in files if file[0] in pending._unusable)  # noqa: SLF001
+            pending.take(file for file in files if file[0] in pending.unusable_files)
         return True
 
     def _was_shown(self, warning: Sentence) -> bool:
@@ -292,7 +292,7 @@ class PeopleRunner(SetupRunner):
                 is_new = step.kind in (ChangeStep.CREATE, ChangeStep.RESET)
                 password = self._ask(step.actor)
                 visit = self._ask_visit(step) if is_new else None
-                if visit and (not password or self._has_mfa(step.actor)):
+                if visit and (not password or self.steps.has_mfa(step.actor)):
                     return visit  # an MFA challenge must not wait for the visit
                 if password:
                     return password
@@ -308,7 +308,7 @@ class PeopleRunner(SetupRunner):
                     say("Give a reason for overriding the rejection."),
                 )
             if self._token and isinstance(pending := self._token.pending, PolicyRenewal):
-                pending._acknowledged = acknowledge((), reason, warnings=stop.warnings)  # noqa: SLF001
+                pending.acknowledgement = acknowledge((), reason, warnings=stop.warnings)
             self._shown.update(map(str, stop.warnings))
 
     def acknowledge_advice(self) -> None:
@@ -412,7 +412,7 @@ class PeopleRunner(SetupRunner):
             needs_password=True,
             registers=ChangeStep.REGISTER in kinds,
             quorum=0,
-            _is_reset=step.kind is ChangeStep.RESET,
+            is_password_reset=step.kind is ChangeStep.RESET,
         )
 
     def give_password(self, password: Secret) -> None:
@@ -433,7 +433,11 @@ class PeopleRunner(SetupRunner):
 
     def _refuse_leavers_password(self, user: UserConfig) -> None:
         """Refuse the current password as the new one. At most one login fails per change."""
-        if self.change.has_executor or self._has_mfa(user) or _DIFFERS in self._record.done():
+        if (
+            self.change.has_executor
+            or self.steps.has_mfa(user)
+            or _DIFFERS in self._record.done()
+        ):
             return
         try:
             self._list_keys(user)
@@ -443,9 +447,6 @@ class PeopleRunner(SetupRunner):
         message = say("The leaver knows this password of {user}.").put(user=user.username)
         hint = say("Give the successor's new password for this user.")
         raise RefusedError(say("Cannot make this change"), message, hint)
-
-    def _has_mfa(self, user: UserConfig) -> bool:
-        return self.steps._has_mfa(user)  # noqa: SLF001
 
     @contextmanager
     def _new_session(self, mfa: MfaLogin | None = None) -> Iterator[CoordinateFlow]:
@@ -468,7 +469,7 @@ class PeopleRunner(SetupRunner):
         else:
             with self._secrets.borrowed(user) as password:
                 login = user.username, user.role, Secret(password.reveal())
-                if self._has_mfa(user):
+                if self.steps.has_mfa(user):
                     challenge = session.log_in_with_mfa(*login).challenge.file
                     self._hand_out(MfaLogin(session, user, challenge))
                     if self.options.announce:
@@ -585,7 +586,9 @@ class PeopleRunner(SetupRunner):
         token = changing.draft(wanted, steps.omitted(step))
         PolicyRejections(means.journal).add_released(token, self._record.rejections())
         pending = PolicyRenewal(changing, self._earlier_request(token) or token, means.journal)
-        if any(it.rejection.token == pending.digest for it in pending._objections().rejections):  # noqa: SLF001
+        if any(
+            it.rejection.token == pending.digest for it in pending.check_objections().rejections
+        ):
             pending = PolicyRenewal(changing, token, means.journal)
         if pending.missing:
             made_at = change_of(pending.token).made_at.isoformat()
@@ -600,7 +603,7 @@ class PeopleRunner(SetupRunner):
 
         Returns None if none was sent, or if it differs or has expired.
         """
-        if entry := self._record._policy_request():  # noqa: SLF001
+        if entry := self._record.last_policy_request():
             at = datetime.fromisoformat(entry.text("made_at"))
             token = new_policy_token(
                 replace(change_of(draft), made_at=at, valid_until=at + CHANGE_LIFE)
@@ -612,7 +615,7 @@ class PeopleRunner(SetupRunner):
     def _remove_stale_files(self) -> None:
         """Keep an open policy change and its approvals, which do not depend on a session."""
         with suppress(ApproverError):  # the next token's request tries again
-            entry, keep = self._record._policy_request(), b""  # noqa: SLF001
+            entry, keep = self._record.last_policy_request(), b""
             if entry and self._record.is_started:
                 steps = self.flow.means.keeper.load().steps
                 keep = bytes.fromhex(entry.text("policy"))
@@ -696,8 +699,8 @@ class PeopleRunner(SetupRunner):
         if isinstance(pending, Registration) or step is None:
             return super()._token_stop(token)
         if isinstance(pending, PolicyRenewal):
-            objections = pending._objections()  # noqa: SLF001
-            if not (pending.missing or objections.accepts(pending._acknowledged)):  # noqa: SLF001
+            objections = pending.check_objections()
+            if not (pending.missing or objections.accepts(pending.acknowledgement)):
                 return ReviewStop(objections.messages, objections.needs_reason())
             votes, people = pending.approvals.votes, change_of(pending.token).before.people
             keys = {user.key.fingerprint() for user in self.facts.roster.members if user.key}
@@ -726,9 +729,9 @@ class PeopleRunner(SetupRunner):
         pending = self._token and self._token.pending
         if not isinstance(pending, PolicyRenewal):
             return super().findings_for_script(files)
-        has_quorum, objections = self.offer(files), pending._objections()  # noqa: SLF001
+        has_quorum, objections = self.offer(files), pending.check_objections()
         acknowledged = acknowledge((), self.options.override_reason, is_unattended=True)
-        pending._acknowledged = acknowledged  # noqa: SLF001
+        pending.acknowledgement = acknowledged
         if has_quorum or any(
             it.rejection.token == pending.digest for it in objections.rejections
         ):

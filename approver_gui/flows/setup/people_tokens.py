@@ -31,15 +31,15 @@ class PolicyRenewal:
         self.file = dump(token)
         self._files = [("", self.file)]
         self.approvals = changing.collect(self._files)
-        self._acknowledged = Acknowledgement(warnings=frozenset())
+        self.acknowledgement = Acknowledgement(warnings=frozenset())
 
-    def _objections(self) -> PolicyObjections:
+    def check_objections(self) -> PolicyObjections:
         """Return the objections. With enough approvals, the final check runs again first."""
         if not self.missing:
-            self._recount()
-        return self.approvals._objections  # noqa: SLF001
+            self.recount()
+        return self.approvals.objections
 
-    def _recount(self) -> None:
+    def recount(self) -> None:
         self.approvals = self._changing.collect(self._files)
 
     @property
@@ -71,13 +71,13 @@ class PolicyRenewal:
         known = {data for _name, data in self._files}
         if new := [(name, data) for name, data in fresh if name in names and data not in known]:
             self._files += new
-            self._recount()
+            self.recount()
 
     def tick(self, now: datetime) -> bool:
         return now < self.ends_at
 
     def finish(self) -> Sentence:
-        roster = self._changing.put_into_force(self.approvals.token, self._acknowledged)
+        roster = self._changing.put_into_force(self.approvals.token, self.acknowledgement)
         number = roster.policy_number
         return say("Approval policy number {number} is now in effect.").put(number=number)
 

@@ -534,7 +534,7 @@ class SetupRunner(ClusterStage):
         approved = tuple(vote.voter.username for vote in tally.votes)
         findings = self._open_findings(token.final_check(self._ports.drives), pending)
         users, rejections = self.approvers(step), pending.ceremony.verified_rejections
-        tally = replace(tally, findings=(*tally.findings, *pending._unusable.values()))  # noqa: SLF001
+        tally = replace(tally, findings=(*tally.findings, *pending.unusable_files.values()))
         return ApprovalsStop(step, users, approved, tally, token.view(), rejections, findings)
 
     def _open_findings(
@@ -615,7 +615,7 @@ class SetupRunner(ClusterStage):
                     loose = {name for name, data in files if read_signatures(data)}
                     is_reply |= bool(approvals_of(pending.ceremony.original, files))
                     is_reply |= any(name in loose for name, _file in pending.ceremony.files)
-                    is_reply |= any(name in pending._unusable for name, _data in files)  # noqa: SLF001
+                    is_reply |= any(name in pending.unusable_files for name, _data in files)
                 if not is_reply:
                     raise wrong_state_error(
                         say("These files do not approve the open token."),
@@ -646,7 +646,7 @@ class SetupRunner(ClusterStage):
         if not self.options.override_reason:
             pending.require_unblocked()
         rejections = map(rejection_words, pending.ceremony.verified_rejections)
-        unusable = (finding.words for finding in pending._unusable.values())  # noqa: SLF001
+        unusable = (finding.words for finding in pending.unusable_files.values())
         messages = (*rejections, *unusable, *(findings.warnings if findings else ()))
         return has_quorum and not self._open_findings(findings, pending), messages
 
@@ -723,7 +723,7 @@ class SetupRunner(ClusterStage):
             self.flow.make_key(login)  # an existing key is compared with the plan
         return None
 
-    def _find_key(self, password: Secret) -> None:
+    def find_planned_key(self, password: Secret) -> None:
         """List the owner's keys, and accept the plan's key if only its people must change."""
         plan, config = self.plan, self.plan.wishes.key
         owner = owner_of(plan.wishes)
@@ -734,7 +734,7 @@ class SetupRunner(ClusterStage):
             shares = found.private.shared_with
             require_same(replace(config, share_with=shares), found.private)
             if plan.leaving or plan.lost_keys or {*shares} != {*config.share_with}:
-                self.flow._note(config, found)  # noqa: SLF001
+                self.flow.record_key(config, found)
 
     def generate_key(self) -> None:
         with self._answering(KeyStop), self._login(owner_of(self.plan.wishes)) as owner:

@@ -230,7 +230,7 @@ class VisitStop:
     registers: bool  # False if the user is only created, without an approval key
     quorum: int  # the number of passwords with this role that are a quorum; 0 if there is none
     others: tuple[UserConfig, ...] = ()
-    _is_reset: bool = False  # True if the user exists, and only the password is new
+    is_password_reset: bool = False  # True if the user exists, and only the password is new
 
 
 @dataclass(frozen=True, slots=True)

@@ -159,7 +159,7 @@ def read_payee_list(
             if day >= today:
                 listed.payees[payee] = None
                 if payee.route:
-                    listed.bics[payee.whole] = (*columns._bics(row).values(),)  # noqa: SLF001
+                    listed.bics[payee.whole] = (*columns.bic_fields(row).values(),)
                 every = (*own, *(it for it in holders if account in held[it]))
                 listed.entries.update((Payee(it, *account), None) for it in every)
                 continue

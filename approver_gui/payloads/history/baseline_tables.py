@@ -89,8 +89,8 @@ class BaselineReading:
     columns: ColumnChoice = ColumnChoice((), (), (), ())  # noqa: RUF009 - immutable
     skipped: tuple[SkippedRow, ...] = ()
     is_statement: bool = False
-    _list: PayeeList | None = None  # set for a CSV payee list
-    _amounts: tuple[int, ...] = ()  # the amount columns if the table is read as payments
+    payee_list: PayeeList | None = None  # set for a CSV payee list
+    amount_columns: tuple[int, ...] = ()  # the amount columns if the table is read as payments
 
     @property
     def samples(self) -> tuple[tuple[str, str, str, str], ...]:
@@ -119,7 +119,7 @@ class BaselineReading:
         has_credits = any((it.amount or 0) < 0 for it in payments)
         is_doubtful = has_credits and len({it.due for it in payments}) > 1
         kind = [statement] * self.is_statement + [doubt] * is_doubtful
-        kind += self._list.notes if self._list else ()
+        kind += self.payee_list.notes if self.payee_list else ()
         return (*kind, *filter(None, [unclear]), *amount)
 
 
@@ -245,7 +245,10 @@ def _accounts(row: Row, columns: Columns) -> Iterator[tuple[str, str]]:
         if has_iban_form(account):
             yield account, ""
             continue
-        bank, has_iban = columns._bank_of(row, index), account_number(titles[index]) in ibans  # noqa: SLF001
+        bank, has_iban = (
+            columns.bank_columns(row, index),
+            account_number(titles[index]) in ibans,
+        )
         # The BIC belongs to the IBAN, and a number without a bank is not an account.
         codes = [row[i] for i in bank if not (has_iban and BIC.search(titles[i].words))]
         if codes or not has_iban:

@@ -240,7 +240,7 @@ def _of_run(
         directions=frozenset(_directions(payments)),
         is_truncated=len(payments) < len(every),
         unlabelled=unlabelled or None,
-        runs=(details._run or PaymentRun.of(payments, salt, details),),  # noqa: SLF001
+        runs=(details.built_run or PaymentRun.of(payments, salt, details),),
     )
 
 
@@ -348,7 +348,7 @@ def in_notations_of(
             for new in hashes
             if old in history.accounts and new not in history.accounts
         }
-        own = tuple(run._in_notations(salt, notations) for run in history.runs or ())  # noqa: SLF001
+        own = tuple(run.in_notations(salt, notations) for run in history.runs or ())
         accounts = {**history.accounts, **added} if added else history.accounts
         converted.append((salt, replace(history, accounts=accounts, runs=own or None)))
     return converted, notations.spellings

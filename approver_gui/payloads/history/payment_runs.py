@@ -172,7 +172,7 @@ class RunDetails:
     is_learned: bool = False  # whether it is part of a baseline
     unverified: frozenset[str] = frozenset()  # the identities of payees who were only a note
     first_total: Decimal = Decimal()  # the sum paid to them; only older versions read it
-    _run: "PaymentRun | None" = field(default=None, repr=False)  # if it is already built
+    built_run: "PaymentRun | None" = field(default=None, repr=False)  # if it is already built
 
 
 def _ending(payments: Sequence[Payment]) -> str:
@@ -240,7 +240,7 @@ class PaymentRun:
             forms=_accounts.national_forms(payees, salt),
         )
 
-    def _in_notations(self, salt: bytes, notations: _accounts.Notations) -> "PaymentRun":
+    def in_notations(self, salt: bytes, notations: _accounts.Notations) -> "PaymentRun":
         """Return the run with its accounts in the notations of another file."""
         if not (new := notations.replacements(salt, is_former=self.forms is None)):
             return self

@@ -156,7 +156,7 @@ class Columns:
         names = (" ".join([row[index] for index in parts]).strip() for parts in self.names)
         return next(filter(None, names), "")
 
-    def _bank_of(self, row: Row, account: int) -> tuple[int, ...]:
+    def bank_columns(self, row: Row, account: int) -> tuple[int, ...]:
         """Return the columns with an account's bank. "Account 2" takes "Sort code 2"."""
         number = _bank_columns.account_number
         for bank in self.banks:
@@ -167,7 +167,7 @@ class Columns:
                 return bank
         return ()
 
-    def _bics(self, row: Row) -> dict[int, tuple[str, str]]:
+    def bic_fields(self, row: Row) -> dict[int, tuple[str, str]]:
         """Return the BICs of the payee's banks as routing fields, by column."""
         return {
             index: ("bic", plain_account(row[index]))

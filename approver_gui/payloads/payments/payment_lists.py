@@ -273,10 +273,10 @@ class ListReading:
             former_bank = " ".join([row[index] for index in codes])
         elif codes or columns.banks:
             main = next((index for index in columns.accounts if row[index]), 0)
-            bank = columns._bank_of(row, main)  # noqa: SLF001
+            bank = columns.bank_columns(row, main)
             route = "" if has_iban_form(account) else " ".join(row[i] for i in bank).strip()
             former = " ".join(row[index] for index in codes)
-            bics = columns._bics(row)  # noqa: SLF001
+            bics = columns.bic_fields(row)
             routing += [bic for index, bic in bics.items() if index not in bank]
             codes = [index for index in codes if index not in bank and index not in bics]
         if others := [row[index] for index in codes if index not in columns.own_banks]:

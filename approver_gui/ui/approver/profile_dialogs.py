@@ -137,7 +137,7 @@ class _FileDetails(QWidget):
     def show_file(self, comparison: FileComparison) -> None:
         reading, layout = comparison.file.reading, comparison.file.layout
         self._choice.setVisible(bool(layout.headings))
-        amounts = reading._amounts if reading else ()  # noqa: SLF001
+        amounts = reading.amount_columns if reading else ()
         kinds = [((), tr("Payee list, without amounts")), (amounts, tr("Payments"))]
         self._read_as.offer(kinds if amounts else kinds[:1])
         self._read_as.choose(reading.columns.amount if reading else ())

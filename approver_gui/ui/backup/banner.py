@@ -109,7 +109,7 @@ class BackupBanner(QWidget):
             return
         window.hide()
         outlook = self._schedule.run(is_closing=True)
-        failure, left_out = outlook.failure, outlook._left_out  # noqa: SLF001
+        failure, left_out = outlook.failure, outlook.not_included
         is_reported = self._outlook.failure and not self._is_postponed
         if failure and not is_reported:
             hint = say("The backup is tried again when you next start Approver GUI.")
@@ -139,7 +139,7 @@ class BackupBanner(QWidget):
         if outlook.failure:
             sentences = (tr("The automatic backup failed."), *map(translate, outlook.failure))
             messages["failure"] = " ".join(sentences)
-        if left_out := outlook._left_out:  # noqa: SLF001
+        if left_out := outlook.not_included:
             messages[f"left out {left_out}"] = " ".join(map(translate, _omissions(left_out)))
         if self._is_offered and not (outlook.is_automatic or messages):
             messages["offer"] = tr(
@@ -161,7 +161,7 @@ class BackupBanner(QWidget):
         if text != self._panel.accessibleName():
             self._panel.tell(text, "note" if "offer" in messages else "doubt")
         self.setVisible(bool(text) and not self._is_postponed)
-        self._reported.update(() if self._is_postponed else outlook._left_out)  # noqa: SLF001
+        self._reported.update(() if self._is_postponed else outlook.not_included)
 
     # --- Dialogs ---
 

@@ -23,7 +23,7 @@ HOLDERS = "Name;IBAN;Account holder\n"
 
 
 def names(text):
-    return {it.name for it in read_baseline(text.encode())._list.entries}
+    return {it.name for it in read_baseline(text.encode()).payee_list.entries}
 
 
 @pytest.mark.parametrize(

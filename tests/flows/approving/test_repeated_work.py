@@ -51,7 +51,7 @@ def test_single_read_applies_only_to_its_thread_and_ends_with_an_error(approver,
     history, content = EarlierPayloads.beside(approver.journal.path), history_file.read_bytes()
 
     def change_history_and_fail() -> None:
-        with history._read_once(), ThreadPoolExecutor() as pool:
+        with history.cached_reads(), ThreadPoolExecutor() as pool:
             assert history.approved_for(REFERENCE)
             history_file.unlink()
             assert not pool.submit(history.approved_for, REFERENCE).result()
@@ -66,7 +66,7 @@ def test_single_read_applies_only_to_its_thread_and_ends_with_an_error(approver,
 def test_remember_reads_the_history_again_under_its_lock(approver, history_file):
     history, opened = EarlierPayloads.beside(approver.journal.path), open_payments(approver, 2)
     fingerprint = approver.store.card("user1").fingerprint
-    with history._read_once():
+    with history.cached_reads():
         assert history.approved_for(REFERENCE)
         with history_file.open("ab") as file:
             file.write(b"unfinished")

@@ -129,15 +129,15 @@ def test_error_is_kept_if_the_backup_has_already_disappeared(old):
 
 def test_settings_list_only_the_automatic_backups_that_exist(old):
     old.back_up(remember=True).file.rename(old.drive / "first")
-    configure(old, _chosen_with="first")
+    configure(old, first_backup="first")
     files = [automatic(old) for _ in range(3)]
     (old.drive / "first").unlink()
     files.pop(0).unlink()
     files.append(automatic(old))
-    assert BackupConfig.load(old.places)._automatic == tuple(it.name for it in files)
+    assert BackupConfig.load(old.places).automatic_backups == tuple(it.name for it in files)
     files.pop(0).unlink()
     old.back_up(None, remember=True)
-    assert BackupConfig.load(old.places)._automatic == tuple(it.name for it in files)
+    assert BackupConfig.load(old.places).automatic_backups == tuple(it.name for it in files)
 
 
 def test_rotation_forgets_but_keeps_a_backup_with_another_code_or_journal(old):
@@ -150,10 +150,10 @@ def test_rotation_forgets_but_keeps_a_backup_with_another_code_or_journal(old):
     for number, (digits, content) in enumerate(contents):
         names.append(f"records-20200101T0000{number:02}Z-{digits}.backup")
         (old.drive / names[-1]).write_bytes(content)
-    configure(old, _automatic=tuple(names))
+    configure(old, automatic_backups=tuple(names))
     newest = automatic(old).name
     assert [name for name in names if not (old.drive / name).exists()] == [names[3]]
-    assert BackupConfig.load(old.places)._automatic == (names[0], *names[4:], newest)
+    assert BackupConfig.load(old.places).automatic_backups == (names[0], *names[4:], newest)
 
 
 def test_root_ca_folder_is_left_out_without_news_after_a_manual_backup(old, tmp_path):
@@ -162,13 +162,13 @@ def test_root_ca_folder_is_left_out_without_news_after_a_manual_backup(old, tmp_
     settings = replace(load(old.places.settings_file).settings, ca_folders=folders)
     save(old.places.settings_file, settings)
     automatic(old)
-    assert BackupConfig.load(old.places)._left_out == folders
+    assert BackupConfig.load(old.places).not_included == folders
     entry = [*old.journal.find(Act.RECORDS_BACKED_UP)][-1]
     assert entry.text("not_included") == "; ".join(folders)
     for back_up in (lambda: old.back_up(None), lambda: automatic(old)):
         back_up()
         config = BackupConfig.load(old.places)
-        assert (config._left_out, config._known_cas) == ((), folders)
+        assert (config.not_included, config.reported_ca_folders) == ((), folders)
 
 
 def test_released_settings_recognise_a_drive_by_its_code_but_not_by_other_files(old, tmp_path):

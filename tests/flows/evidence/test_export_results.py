@@ -87,7 +87,7 @@ class DatedHome(RecordsHome):
         return PeriodJournals(self.journal.path, days(first, last), **options)
 
     def gaps(self, first, last):
-        return self.read(first, last)._coverage("", at(28))[0].fields()["gaps"]
+        return self.read(first, last).coverage("", at(28))[0].fields()["gaps"]
 
     def export(self, first, last, now=None):
         return export_period(self.places, days(first, last), self.out, lambda: now or at(28))
@@ -130,13 +130,13 @@ def test_coverage_file_and_notes_state_both_uncovered_ends(home):
     assert (result.operations, result.holds) == (0, True)
     assert texts(result.notes) == [*notes, NO_OPERATIONS]
     verified = verify_export(home.out)
-    assert (verified.period, verified._coverage) == (days(1, 2), result._coverage)
+    assert (verified.period, verified.coverage) == (days(1, 2), result.coverage)
     assert (verified.damage, verified.unproven, texts(verified.warnings)) == ((), (), notes)
     readme = (home.out / "README.txt").read_text()
     paragraphs = [" ".join(it.split()) for it in readme.split("\n\n")]
     assert paragraphs[:6] == [
         "Approver GUI: operations from 2026-03-01 to 2026-03-02 (UTC)",
-        str(result._coverage.words()),
+        str(result.coverage.words()),
         "Missing or damaged at the time of the export:",
         *texts(result.notes),
     ]
@@ -161,7 +161,7 @@ def test_coverage_file_and_notes_state_both_uncovered_ends(home):
 )
 def test_covered_span_includes_both_ends(tmp_path, exported_at, span, reasons):
     home = DatedHome(tmp_path, at(2, 0))
-    coverage, _warnings = home.read(2, 2)._coverage("pc", exported_at)
+    coverage, _warnings = home.read(2, 2).coverage("pc", exported_at)
     assert (coverage.span, [it.reason for it in coverage.gaps]) == (span, reasons)
 
 
@@ -171,7 +171,7 @@ def test_coverage_without_an_export_time_ends_with_the_journal(home):
         "The journal ends at {time}, and the export does not record when it was made. Any later"
         " operations are missing."
     )
-    assert home.read(2, 4)._coverage("", None)[0].fields() == {
+    assert home.read(2, 4).coverage("", None)[0].fields() == {
         "computer": None,
         "journal": home.journal_id,
         "exported_at": None,
@@ -303,7 +303,7 @@ def test_ceremony_has_its_row_in_the_period_of_its_last_attempt(home):
         home.add(day, Act.EXECUTION_BEGUN, ceremony=ceremony)
     home.add(6, Act.CEREMONY_PUT_AWAY, ceremony=ceremony)
     (row,) = home.read(5, 5).rows
-    outcome = row.subject._status
+    outcome = row.subject.exported_outcome
     assert row.cells() == cells | {
         "time": utc(at(2)),
         "id": ceremony,
@@ -318,9 +318,9 @@ def test_ceremony_has_its_row_in_the_period_of_its_last_attempt(home):
     )
     for by_start, row_day, remark_days in ((False, 5, (2, 4)), (True, 2, ())):
         for day in range(2, 7):
-            journals = home.read(day, day, _by_start=by_start)
+            journals = home.read(day, day, by_first_entry=by_start)
             assert len(journals.rows) == (day == row_day)
-            assert texts(journals._coverage("", at(28))[1]) == [remark] * (day in remark_days)
+            assert texts(journals.coverage("", at(28))[1]) == [remark] * (day in remark_days)
 
 
 def test_usual_periods_differ_in_the_middle_of_a_year():

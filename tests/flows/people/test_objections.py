@@ -338,7 +338,7 @@ def test_request_is_refused_without_a_requester_or_a_cluster(env):
 
 def test_only_a_forked_roster_is_joined(env):
     path = env.lay(env.roster)
-    assert refusal(env.changing._draft_join, path, "user1", "") == (
+    assert refusal(env.changing.draft_join, path, "user1", "") == (
         "The approval policy has not forked",
         f"{path} can be imported without approvals.",
         "Import the roster.",
@@ -350,7 +350,7 @@ def test_join_needs_no_saved_request_and_keeps_only_this_computers_proofs(env):
     other.keep(other.keeper.load().proved(["crypto-user/user2"], ISSUED_AT))
     digest = other.change(STRICT).steps[-1].digest.hex()
     env.keep(own := env.roster.proved(["crypto-user/user1"], ISSUED_AT))
-    token = env.changing._draft_join(other.path, "user1", "Agreed")
+    token = env.changing.draft_join(other.path, "user1", "Agreed")
     assert change_of(token).reason == f"Joins policy {digest} Agreed"
     joined = env.changing.put_into_force(signed(token, "user2", "user3"))
     assert (joined.policy, joined.members) == (STRICT, own.members)

@@ -90,7 +90,7 @@ def test_outdated_roster_error_names_the_deleted_users():
     [("Ann", None, "Ann"), (None, "Bob", "Bob"), (None,) * 3],
 )
 def test_same_person_name_falls_back_to_the_unapproved_name(person, unapproved, expected):
-    voter = Approver("user1", person=person, _unapproved_person=unapproved)
+    voter = Approver("user1", person=person, unapproved_person=unapproved)
     assert same_person_name(voter) == expected
 
 

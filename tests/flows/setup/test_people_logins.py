@@ -118,7 +118,9 @@ def test_departed_owners_key_is_an_open_step_until_it_is_replaced(tmp_path):
     runner = team.open(change)
     runner.options = RunOptions(is_scripted=True)
     stop = team.until(lambda stop: isinstance(stop, stops.VisitStop)).stop
-    assert stop == stops.VisitStop(user("user1"), 1, 1, True, True, True, 0, _is_reset=True)
+    assert stop == stops.VisitStop(
+        user("user1"), 1, 1, True, True, True, 0, is_password_reset=True
+    )
     with refusing(
         "Cannot make this change",
         "The leaver knows this password of user1.",

@@ -86,7 +86,7 @@ def test_signing_key_reports_the_users_who_gained_or_lost_it():
         share_with=("bob", "dee"),
         at=LATER,
         is_listed=True,
-        _changed_shares=frozenset({"cy", "dee"}),
+        changed_shares=frozenset({"cy", "dee"}),
     )
 
 

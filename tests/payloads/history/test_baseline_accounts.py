@@ -206,7 +206,7 @@ def test_account_is_replaced_if_no_supplier_keeps_it(later, holders, is_replaced
 
 
 def read(*lines):
-    return read_baseline("\n".join(lines).encode())._list
+    return read_baseline("\n".join(lines).encode()).payee_list
 
 
 def test_list_has_every_name_last_day_and_note():

@@ -176,7 +176,7 @@ class ConfirmExecutionDialog(TaskDialog):
         parent: QWidget | None,
         warnings: Sequence[Sentence] = (),
     ) -> None:
-        is_rejected = any(c.verified_rejections or c._unverified for c in ceremonies)  # noqa: SLF001
+        is_rejected = any(c.verified_rejections or c.unverified_rejections for c in ceremonies)
         question = tr("Execute although only the token was approved?")
         if is_rejected:
             question = tr("Execute despite the rejection?")

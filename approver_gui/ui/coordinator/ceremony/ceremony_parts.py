@@ -25,7 +25,7 @@ from approver_gui.flows.ceremony._late_rejections import (
     late_status,
     late_verdict,
 )
-from approver_gui.flows.ceremony._missing_sheets import excused, excused_words, unexcused
+from approver_gui.flows.ceremony._missing_sheets import excused_words, unexcused
 from approver_gui.flows.ceremony.batch import Execution
 from approver_gui.flows.ceremony.ceremony import (
     Ceremony,
@@ -431,7 +431,9 @@ class ObjectionPanels(QWidget):
             titles = (translate(c.operation.title()) for c in ceremonies if unexcused(c))
             title = ", ".join(titles) if with_titles else ""
             panels.append(("doubt", title, translate(token_only_words(names))))
-        noted = sorted({name for ceremony in ceremonies for name in excused(ceremony)})
+        noted = sorted(
+            {name for ceremony in ceremonies for name in ceremony.excused_from_sheet}
+        )
         note = ("note", "", translate(excused_words(noted)))
         if noted:
             panels.append(note)

@@ -86,7 +86,7 @@ class ExportPeriodDialog(TaskDialog):
         self.go_on()
         self.cancel.setText(tr("Close"))
         lines = [tr("Saved to {path}").format(path=out)]
-        lines.append(translate(result._coverage.words()))  # noqa: SLF001
+        lines.append(translate(result.coverage.words()))
         lines += map(translate, result.notes[:_MAX_NOTES])
         if len(result.notes) > _MAX_NOTES:
             lines.append(tr("README.txt in the folder lists further warnings."))

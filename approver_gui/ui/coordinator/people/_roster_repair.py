@@ -45,7 +45,7 @@ class RosterRepairDialog(TaskDialog):
         context.do(lambda flow: self._drafted(flow, "anyone"), self._show, self.fail)
 
     def _drafted(self, flow: CoordinateFlow, requester: str) -> PolicyToken:
-        self._changing._list_users(flow)  # noqa: SLF001
+        self._changing.refresh_users(flow)
         return self._draft(self._changing, requester)
 
     def _show(self, token: PolicyToken) -> None:
@@ -90,7 +90,7 @@ def offer_join(
         return False
 
     def draft(changing: PolicyChanging, requester: str) -> PolicyToken:
-        return changing._draft_join(path, requester, "")  # noqa: SLF001
+        return changing.draft_join(path, requester, "")
 
     dialog = RosterRepairDialog(context, error, draft, said, parent)
     dialog.note(

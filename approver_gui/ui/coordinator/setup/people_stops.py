@@ -318,7 +318,7 @@ class VisitView(StopView[stops.VisitStop]):
             if self.stop.registers
             else tr("Create {user}")
         )
-        if self.stop._is_reset or not self.stop.is_new:  # noqa: SLF001
+        if self.stop.is_password_reset or not self.stop.is_new:
             text = tr("Save the token for {user}")
         return text.format(user=button_words(self.stop.user.username))
 
@@ -395,7 +395,7 @@ class TokenView(StopView[TokenStop]):
 
     def _add(self, paths: Sequence[Path]) -> None:
         if paths:
-            self.controller._offer_files(paths)  # noqa: SLF001
+            self.controller.offer_files(paths)
 
     def act_words(self) -> str:
         return tr("Request a new token") if self.stop.token.is_expired else ""
@@ -559,7 +559,7 @@ class ApprovalsView(TokenView[stops.ApprovalsStop]):
         self.rejections.tell(
             "\n".join(translate(rejection_words(it)) for it in stop.rejections)
         )
-        can_ask = stop.findings and not stop.findings._obstacle_to_asking()  # noqa: SLF001
+        can_ask = stop.findings and not stop.findings.obstacle_to_confirming()
         self._anyway_row.setVisible(bool(can_ask))
         self.findings.link_checks(item.check_id for item in bad)
         if stop.token.is_expired or self._is_login:

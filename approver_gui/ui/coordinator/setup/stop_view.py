@@ -81,7 +81,7 @@ class SetupController(QObject):
         self.plan: SetupPlan | None = None
         self.progress: Progress | None = None  # None until the cluster has been queried
         self.error: ApproverError | None = None  # the result of the user's last action
-        self._was_offer = False  # whether that action was :meth:`_offer_files`
+        self._was_offer = False  # whether that action was :meth:`offer_files`
         self.drives = FolderWatch(context.worker, context.drives, self)
         self._chosen: tuple[Path, bool] | None = (
             None  # the tokens' folder, and if it is a drive
@@ -227,7 +227,7 @@ class SetupController(QObject):
 
         self.work(partial(job, self.runner), self._take_outcome, secrets)
 
-    def _offer_files(self, paths: Sequence[Path]) -> None:
+    def offer_files(self, paths: Sequence[Path]) -> None:
         """Answer the open token with files that the user chose or dropped."""
         self.answer(lambda runner: runner.add_files(paths))
         self._was_offer = True
