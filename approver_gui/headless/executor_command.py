@@ -156,7 +156,6 @@ class _InstallationCommand:
             )
         reason = "" if reason is None else _required_reason(reason)
         home = self.context.environ.get("HOME", "")
-        self.installation._admitted = authorized_keys.admitted_coordinators(home)  # noqa: SLF001
         lock = frozenset(name.lower() for name in arguments.lock or ())
         self._install(
             InstallationRequest(
@@ -168,6 +167,7 @@ class _InstallationCommand:
                 reset_reason=reason,
                 hsms=arguments.hsms,
                 has_new_hsms=arguments.new_hsms,
+                admitted=authorized_keys.admitted_coordinators(home),
             )
         )
 

@@ -110,10 +110,12 @@ class ClusterRecognition:
         """The ``FileRosterKeeper`` that loads and saves the selected cluster's roster."""
         from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
 
-        keeper = FileRosterKeeper(self._places.roster_file, self.journal)
-        keeper._last_users = lambda: (self.face and self.face.users) or ()  # noqa: SLF001
-        keeper.highest_quorum = lambda: self.known_keys.highest_quorum()  # noqa: PLW0108 -- the cluster can change
-        return keeper
+        return FileRosterKeeper(
+            self._places.roster_file,
+            self.journal,
+            last_users=lambda: (self.face and self.face.users) or (),
+            highest_quorum=lambda: self.known_keys.highest_quorum(),  # noqa: PLW0108 -- the cluster can change
+        )
 
     @property
     def known_keys(self) -> "KnownKeysStore":

@@ -381,14 +381,21 @@ class FileRosterKeeper:
 
     cluster: SheetCluster | None = None  # the cluster that the roster belongs to, once known
 
-    def __init__(self, path: Path, journal: Journal, *, is_only: bool = False) -> None:
+    def __init__(
+        self,
+        path: Path,
+        journal: Journal,
+        *,
+        is_only: bool = False,
+        last_users: Callable[[], Collection[str]] = tuple,
+        highest_quorum: Callable[[], int] = lambda: 0,
+    ) -> None:
         self.path, self._is_only = path, is_only
         self._memory = PolicyMemory(journal)
         self.journal = journal
         self._loaded: bytes | None = None
-        # Returns the names of the cluster's users at the last connection, if they are known.
-        self._last_users: Callable[[], Collection[str]] = tuple
-        self.highest_quorum: Callable[[], int] = lambda: 0  # as last seen on the cluster
+        # These return what was last seen on the cluster, if that is known.
+        self.last_users, self.highest_quorum = last_users, highest_quorum
 
     def load(self) -> Roster:
         """Return the roster. Raises RefusedError if its policy is outdated or lost."""

@@ -77,6 +77,7 @@ class InstallationRequest:
     reset_reason: str = ""  # if set, the roster's policy need not follow the pinned one
     hsms: int | None = None  # the number of HSMs that AWS lists for the cluster
     has_new_hsms: bool = False  # whether the roster's policy may name only replaced HSMs
+    admitted: frozenset[str] = frozenset()  # coordinators in authorized_keys; empty if unknown
 
 
 class Installation:
@@ -96,7 +97,6 @@ class Installation:
         self.to_lock: frozenset[str] = frozenset()
         self.assumed_hsms: int | None = None  # set if AWS's number of HSMs is unknown
         self._logins: dict[str, Secret] = {}  # the passwords that worked
-        self._admitted: frozenset[str] = frozenset()  # in authorized_keys; empty if unknown
         self._hint = RESUME  # for failed checks
 
     def __enter__(self) -> "Installation":
@@ -316,14 +316,14 @@ class Installation:
         if not request.is_init:  # Version 0.3.0 recorded coordinators only in the journal.
             sessions = self._journal.find(Act.SESSION_OPENED)
             names = {entry.text("coordinator") for entry in sessions}
-            self._coordinators = (names | config.coordinators | self._admitted) - {""}
+            self._coordinators = (names | config.coordinators | request.admitted) - {""}
         is_required = request.is_init and roster.policy.excludes_requester
         for name in sorted(self._coordinators | request.non_approvers):
             users = readiness.users_of(name, config, roster)
             why = readiness.coordinator_fault(name, config, roster)
             if why and (request.is_init or name == "local"):
                 (self.failures if is_required else self.warnings).append(why)
-            elif why and (name in self._admitted or not self._admitted):
+            elif why and (name in request.admitted or not request.admitted):
                 message = say(
                     "If {name} has left, delete their SSH key from authorized_keys, or they can"
                     " still request tokens and signatures."

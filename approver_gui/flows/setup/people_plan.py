@@ -5,9 +5,7 @@ Only additions, ``leaving`` and ``lost_key`` count. A name that the plan omits c
 """
 
 from collections.abc import Iterator
-from contextlib import suppress
 
-from approver_gui.flows.cluster import cluster_connection
 from approver_gui.flows.people.policy import has_rules
 from approver_gui.flows.people.roster import MAX_PERSON_CHARACTERS
 from approver_gui.flows.setup._other_accounts import (
@@ -18,7 +16,7 @@ from approver_gui.flows.setup._other_accounts import (
 from approver_gui.flows.setup._signing_key import signing_key
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.facts import Facts, KnownKey, known_key
-from approver_gui.flows.setup.flow import SetupFlow
+from approver_gui.flows.setup.flow import SetupFlow, knows_executor
 from approver_gui.flows.setup.people_change import (
     LostKey,
     Newcomer,
@@ -52,7 +50,9 @@ def planned_change(plan: SetupPlan, flow: SetupFlow, facts: Facts) -> PeopleChan
     lost = tuple(_lost(plan, flow, facts, pending))
     if not (joining or leaving or lost):
         return None
-    has_executor = knows_executor(flow) if plan.has_executor is None else plan.has_executor
+    has_executor = (
+        knows_executor(flow.means.meeting) if plan.has_executor is None else plan.has_executor
+    )
     return PeopleChange(joining, leaving, lost, plan.acting_admin, (), has_executor)
 
 
@@ -158,13 +158,3 @@ def _is_named(fingerprint: str, stated: str) -> bool:
     """Return whether a text is a key's hex fingerprint or its comparison words."""
     names = (fingerprint, first_words(bytes.fromhex(fingerprint))) if fingerprint else ()
     return "".join(stated.lower().split()) in {"".join(it.lower().split()) for it in names}
-
-
-def knows_executor(flow: SetupFlow) -> bool:
-    """Return whether this computer has reached the cluster through an executor."""
-    cluster = flow.means.meeting.face if flow.means.meeting else None
-    for way in cluster.ways if cluster else ():
-        with suppress(ValueError):
-            if isinstance(cluster_connection.parse(way), cluster_connection.ViaExecutor):
-                return True
-    return False

@@ -108,9 +108,7 @@ class CoordinatorContext(WindowContext):
             return describe_at_aws(self.office, cluster_id) if self.office else None
 
         means = self._connect, self.journal, self.clock, self.keeper, self.meeting
-        flow = CoordinateFlow(*means, made=self.made, describe=describe)
-        flow._excuses_sheets = True  # noqa: SLF001
-        return flow
+        return CoordinateFlow(*means, made=self.made, describe=describe, excuses_sheets=True)
 
     @cached_property
     def reviews(self) -> "ReviewRequests":
