@@ -14,6 +14,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from functools import lru_cache
 
+from approver_gui.tokens import LOCAL_ID_PREFIX
 from approver_gui.tokens.sheet import OperationRequest
 
 _NO_KEY = "-"  # in the scope of an operation that signs nothing
@@ -125,7 +126,7 @@ def rejection_scope(sheet: OperationRequest, digests: Iterable[bytes] = ()) -> R
         operation = sheet.operation, arguments, sheet.requester.lower()
         targets = ((it, key.reference if key else "") for it in (cluster.ident, *cluster.hsms))
         digests_by_target = (json_digest((target, *operation)) for target in targets)
-        has_real_id = cluster.ident and not cluster.ident.startswith("cluster-here-")
+        has_real_id = cluster.ident and not cluster.ident.startswith(LOCAL_ID_PREFIX)
         fingerprint = json_digest(cluster.ident.lower()) if has_real_id else ""
         return RejectionScope(content, _NO_KEY, fingerprint, frozenset(digests_by_target))
     signed = {payload.sha256.hex(), sheet.argument("digest"), *(it.hex() for it in digests)}

@@ -40,6 +40,7 @@ from approver_gui.flows.files import changing, numbered, read_file
 from approver_gui.incoming import records
 from approver_gui.incoming.records import Most, Omitted, Text
 from approver_gui.text import Sentence, say
+from approver_gui.tokens import LOCAL_ID_PREFIX
 
 if TYPE_CHECKING:
     from approver_gui.hsm.answers import HsmInfo
@@ -493,7 +494,7 @@ def _new(
     if not re.fullmatch(_IDENT, local_id) or any(
         cluster.ident == local_id for cluster in known
     ):
-        local_id = f"cluster-here-{secrets.token_hex(6)}"
+        local_id = f"{LOCAL_ID_PREFIX}{secrets.token_hex(6)}"
     taken, names = (
         {cluster.name.casefold() for cluster in known},
         _default_name(connection, marks),

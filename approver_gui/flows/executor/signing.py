@@ -77,7 +77,7 @@ from approver_gui.keys.roster import Roster
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import ServiceToken
 from approver_gui.text import Sentence, say
-from approver_gui.tokens import approval_count, codec
+from approver_gui.tokens import LOCAL_ID_PREFIX, approval_count, codec
 from approver_gui.tokens.operation_file import dump as dump_sheet
 from approver_gui.tokens.operation_file import parse_operation
 from approver_gui.tokens.sheet import (
@@ -92,7 +92,7 @@ from approver_gui.tokens.sheet import (
 _USAGE = Service.KEY_USAGE
 _JOINED = Sentence("{first} {second}")
 _CLUSTER_ID = re.compile("cluster-[a-z0-9-]+")
-_LOCAL_ID = re.compile("cluster-here-[0-9a-f]{12}")
+_LOCAL_ID = re.compile(LOCAL_ID_PREFIX + "[0-9a-f]{12}")
 _transaction_parts = lru_cache(maxsize=1)(transaction_operations)  # Each part repeats the file.
 
 

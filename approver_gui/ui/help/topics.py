@@ -10,7 +10,7 @@ TOPICS: dict[str, str] = {
     "RestoreRecordsDialog": "approver-reference#back-up-and-restore-your-records",
     "RecordsRestoredDialog": "approver-reference#back-up-and-restore-your-records",
     # --- Approver ---
-    "_ExistingKeyDialog": "approver#use-a-key-that-you-already-have",
+    "ExistingKeyDialog": "approver#use-a-key-that-you-already-have",
     "ImportKeyDialog": "approver#use-a-key-that-you-already-have",
     "NewKeyDialog": "approver#create-and-back-up-your-key",
     "BackupDialog": "approver#create-and-back-up-your-key",
