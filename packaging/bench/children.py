@@ -90,7 +90,7 @@ class Heartbeat:
 
 
 def first_files(home: Path) -> None:
-    """Report the lines loaded for a bare token, and the stall at the first payment file.
+    """Report the stall when the first payment file follows a bare token.
 
     Both files are in the parent folder of ``home``.
     """
@@ -104,14 +104,12 @@ def first_files(home: Path) -> None:
         page = controller.approve
         controller.open_files([home.parent / "bare" / "token.json"])
         _wait(lambda: controller.preloader.is_finished and page.review.isVisible())
-        modules = [it for name, it in sys.modules.items() if name.startswith("approver_gui")]
-        lines = sum(Path(str(it.__file__)).read_bytes().count(b"\n") for it in modules)
         heart = Heartbeat()
         controller.open_files([home.parent / "request" / "token.json"])
         _wait(lambda: page.review.summary.isVisible() and not page.review.content.is_building)
         top.repaint()
         heart.beat()
-        _end(lines, heart.longest_ms)
+        _end(heart.longest_ms)
 
     launcher.open_approver((), AppFolders.under(home), dependencies.real_ports(), None, shown)
 

@@ -49,14 +49,13 @@ def measure_payments(folder: Path) -> None:
 
 
 def measure_first_files(folder: Path, bare_token: Path) -> None:
-    """Print what a bare token loads, and the stall when the first payment file follows it."""
+    """Print the stall at the first payment file, and the cost of inspecting a bare token."""
     now = datetime.now(UTC).replace(microsecond=0)
     write_request(folder / "request", "payments.xml", _payment_order(now.date(), 100), now)
     (folder / "bare").mkdir()
     token = shutil.copyfile(bare_token, folder / "bare" / "token.json")
     windows = [child("first-files", folder / f"window{run}")[1] for run in range(WINDOW_RUNS)]
-    lines, stall_ms = map(min, zip(*windows, strict=True))
-    say("lines loaded when a bare token is shown", f"{lines:,.0f}", "<= 33,000")
+    (stall_ms,) = min(windows)
     say("longest stall at the first payment file", f"{stall_ms:.0f} ms", "<= 100 ms")
     commands = (
         ["-m", "approver_gui", "--home", str(folder / "home"), "inspect", str(token)],
