@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Background workers and timers. This is the only module that starts threads.
+"""Background workers and timers. No other module in ``ui`` starts threads.
 
 A worker runs its jobs in order on one background thread. Results are delivered to the window's
 thread through a queued signal. Jobs never prompt the user.
