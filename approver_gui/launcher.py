@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 
 from approver_gui import dependencies
 from approver_gui._home_lock import mark_if_used
+from approver_gui.airgap import detect_airgap
 from approver_gui.dependencies import Ports
 from approver_gui.errors import UsageError
 from approver_gui.headless.exit_codes import ExitCode
@@ -21,7 +22,7 @@ from approver_gui.headless.missing_packages import (
     library_missing,
     named_missing,
 )
-from approver_gui.settings import AppFolders
+from approver_gui.settings import AppFolders, load
 from approver_gui.system import IS_WINDOWS
 from approver_gui.text import say
 
@@ -59,9 +60,7 @@ def open_approver(
     is_given_up = ports.give_up_network()
     gc.set_threshold(*GC_THRESHOLDS)
     _require_platform(ports)
-    from approver_gui.airgap import detect_airgap
     from approver_gui.flows.files import media
-    from approver_gui.settings import load
     from approver_gui.ui.approver.context import ApproverContext
     from approver_gui.ui.approver.window import ApproverController, MainWindow
     from approver_gui.ui.shell.app import run
@@ -110,7 +109,6 @@ def open_coordinator(
         return ExitCode.USAGE
     gc.set_threshold(*GC_THRESHOLDS)
     _require_platform(ports)
-    from approver_gui.settings import load
     from approver_gui.ui.coordinator.window import CoordinatorWindow, DeferredStart
     from approver_gui.ui.shell.app import run
 
@@ -198,9 +196,7 @@ def open_practice(
     is_given_up = ports.give_up_network()
     gc.set_threshold(*GC_THRESHOLDS)
     _require_platform(ports)
-    from approver_gui.airgap import detect_airgap
     from approver_gui.flows.practice.process import display_settings
-    from approver_gui.settings import load
     from approver_gui.ui.practice.app import run_practice
 
     dependencies.require_whole_records(places)

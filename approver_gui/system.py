@@ -178,7 +178,7 @@ def _windows_drives(kernel: "CDLL") -> tuple[tuple[Path, str, str], ...]:
 
     The drive that Windows runs from is never listed.
     """
-    import ctypes  # noqa: PLC0415  # most commands do not need it
+    import ctypes
 
     windows = ctypes.create_unicode_buffer(_NAME_LENGTH)
     kernel.GetSystemWindowsDirectoryW(windows, _NAME_LENGTH)
@@ -203,7 +203,7 @@ def _is_on_usb(kernel: "CDLL", drive: str) -> bool:
 
     The volume is opened without access rights, so this needs no administrator.
     """
-    import ctypes  # noqa: PLC0415
+    import ctypes
 
     mode = (0, _SHARE_READ_AND_WRITE, None, _OPEN_EXISTING, 0, None)
     if (opened := kernel.CreateFileW(f"\\\\.\\{drive}", *mode)) == _NO_HANDLE:
@@ -238,7 +238,7 @@ def block_file_access(allowed: Iterable[Path] = ()) -> bool:
     """
     if sys.platform != "linux":
         return False
-    import ctypes  # noqa: PLC0415  # most commands do not need it
+    import ctypes
 
     libc = ctypes.CDLL(None, use_errno=True)
 

@@ -36,7 +36,7 @@ def hash160(data: bytes) -> bytes:
 @cache
 def _library() -> tuple[_HashFunction, _HashFunction]:
     try:
-        from Crypto.Hash import RIPEMD160, keccak  # noqa: PLC0415
+        from Crypto.Hash import RIPEMD160, keccak
     except ImportError as error:
         message = say(
             "Transactions cannot be read because the package pycryptodome is not installed."

@@ -116,7 +116,7 @@ class KeyringStore:
         if not services:
             yield iter(())
             return
-        import secretstorage  # noqa: PLC0415  # ``keyring`` installs it only on Linux
+        import secretstorage  # ``keyring`` installs it only on Linux
 
         names = services[0].schemes[services[0].scheme]
         query = {names["service"]: SERVICE, names["username"]: account}

@@ -166,7 +166,7 @@ def verifies(
 
 def _ed25519ph() -> ModuleType:
     try:
-        from approver_gui.keys import ed25519ph  # noqa: PLC0415  # rarely needed
+        from approver_gui.keys import ed25519ph
     except ImportError as error:
         raise KeyStoreError(
             say("Ed25519ph requires an additional package"),

@@ -98,7 +98,7 @@ class CardSigner:
         with a temporary key of the same size, and that signature is replaced by the smart
         card's.
         """
-        from cryptography import x509  # noqa: PLC0415  # not needed at start-up
+        from cryptography import x509
 
         template = rsa_key.generate(self.public.bits).certify(builder)
         body, whole = template.tbs_certificate_bytes, template.public_bytes(Encoding.DER)
@@ -111,7 +111,7 @@ class CardSigner:
 
         This works like :meth:`certify`, but also replaces the temporary public key.
         """
-        from cryptography import x509  # noqa: PLC0415  # not needed at start-up
+        from cryptography import x509
 
         temporary = rsa_key.generate(self.public.bits)
         template, keys = temporary.ask(builder), (temporary.public.spki, self.public.spki)
@@ -128,7 +128,7 @@ class CardSigner:
         self._client.close()
 
     def _sign_digest(self, hash_name: str, digest: bytes) -> bytes:
-        from approver_gui.keys.signatures import digest_info  # noqa: PLC0415
+        from approver_gui.keys.signatures import digest_info
 
         return self._client.sign(digest_info(hash_name, digest))
 

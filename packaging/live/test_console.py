@@ -15,12 +15,12 @@ OWN = "/usr/lib/approver-live"
 
 def serve() -> None:
     """Serve requests for as long as the machine runs."""
-    import base64  # noqa: PLC0415  # imported late so that the init process is not delayed
-    import contextlib  # noqa: PLC0415
-    import io  # noqa: PLC0415
-    import time  # noqa: PLC0415
-    import traceback  # noqa: PLC0415
-    import tty  # noqa: PLC0415
+    import base64  # imported late so that the init process is not delayed
+    import contextlib
+    import io
+    import time
+    import traceback
+    import tty
 
     while not os.path.exists("/dev/ttyS1") or not os.path.exists("/proc/self"):  # noqa: PTH110
         time.sleep(0.2)

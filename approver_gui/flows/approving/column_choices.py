@@ -79,7 +79,7 @@ def with_chosen_columns(related: RelatedFiles, profile: KeyProfile | None) -> Re
         return related
     preview = attached.picture
     if preview.traits.kind == "csv":
-        from approver_gui.payloads.history import baseline_tables  # noqa: PLC0415
+        from approver_gui.payloads.history import baseline_tables
 
         layout = TableLayout(baseline_tables.read_baseline(preview.raw).headings)
         recalled = layout.recall(saved) or ColumnChoice()

@@ -60,7 +60,7 @@ def check_payload(enclosed: AttachedSheet | None) -> Iterator[Finding]:
     if enclosed is None or enclosed.picture is None or payload is None:
         return
     # Imported late, because compiling its patterns would delay the window's start.
-    from approver_gui.payloads.history.stated_figures import contradictions  # noqa: PLC0415
+    from approver_gui.payloads.history.stated_figures import contradictions
 
     yield from check_draft_payload(enclosed)
     preview = enclosed.picture

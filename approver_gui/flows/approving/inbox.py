@@ -659,7 +659,7 @@ def check_receipt(
     Raises ApproverError if the receipt or the journal cannot be read or written. A stop is
     returned even if it cannot be recorded.
     """
-    from approver_gui.flows.approving import receipt_matching  # noqa: PLC0415  # slow to import
+    from approver_gui.flows.approving import receipt_matching
 
     match = receipt_matching.match_receipt(receipt.path, journal, keys, received=received)
     match = receipt_matching.record_match(match, journal, received)

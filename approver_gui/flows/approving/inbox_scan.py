@@ -31,6 +31,7 @@ from approver_gui.flows.exchange.operation_names import folder_id, labelled_id
 from approver_gui.flows.exchange.watched_folder import FolderContent, FolderState, scan_folder
 from approver_gui.flows.files import mount_table, portable_file_name, read_file
 from approver_gui.flows.folder_timeout import SilentFolderError, time_limited
+from approver_gui.flows.receipts import receipt_file
 from approver_gui.signing.token_file import (
     MAX_FILE_BYTES,
     LoginToken,
@@ -328,8 +329,6 @@ def _token_copy(path: Path, token: Token) -> _TokenCopy | None:
 
 
 def _receipt(path: Path, untrusted: bytes, stamp: tuple[int, ...]) -> _Parsed:
-    from approver_gui.flows.receipts import receipt_file  # noqa: PLC0415  # slow to import
-
     try:
         file = receipt_file.parse(untrusted)
     except ApproverError as error:
@@ -343,8 +342,6 @@ def _receipt(path: Path, untrusted: bytes, stamp: tuple[int, ...]) -> _Parsed:
 
 def _large_file(path: Path, stamp: tuple[int, ...]) -> _Parsed:
     """Parse a receipt that is larger than a token may be, or return why it is not listed."""
-    from approver_gui.flows.receipts import receipt_file  # noqa: PLC0415  # slow to import
-
     is_receipt = "receipt" in path.name.lower()
     if not (is_receipt or _is_expected(path, b"")):
         return None

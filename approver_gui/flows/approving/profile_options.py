@@ -128,7 +128,7 @@ def _amount(untrusted: str) -> Decimal:
 
 
 def _currency(untrusted: str) -> str:
-    from approver_gui.payloads.payments.amounts import currency_of  # noqa: PLC0415
+    from approver_gui.payloads.payments.amounts import currency_of
 
     if currency_of(code := untrusted.strip().upper()) != code or not code.isalpha():
         message = say("{value} is not a currency code, such as EUR.")
@@ -146,7 +146,7 @@ def _built_in(untrusted: str) -> ProfileOptionError:
 
 
 def _chain(untrusted: str) -> NamedChain:
-    from approver_gui.coins.networks import EthereumNetwork  # noqa: PLC0415
+    from approver_gui.coins.networks import EthereumNetwork
 
     if not (match := _CHAIN.fullmatch(untrusted)) or not _is_plain(untrusted):
         message = say("{value} is not a chain in the form ID=NAME,SYMBOL.")
@@ -157,8 +157,8 @@ def _chain(untrusted: str) -> NamedChain:
 
 
 def _token(untrusted: str) -> NamedToken:
-    from approver_gui.coins.ethereum_transaction import checksum_address  # noqa: PLC0415
-    from approver_gui.coins.networks import EthereumNetwork  # noqa: PLC0415
+    from approver_gui.coins.ethereum_transaction import checksum_address
+    from approver_gui.coins.networks import EthereumNetwork
 
     match = _TOKEN.fullmatch(untrusted)
     if not match or not _is_plain(untrusted) or int(match[4]) > MAX_DECIMALS:

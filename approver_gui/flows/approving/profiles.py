@@ -146,7 +146,7 @@ def read_baseline_files(
 
 
 def _read_baseline_file(path: Path, choose: ColumnChooser | None) -> BaselineFile:
-    from approver_gui.payloads.history.baseline_tables import read_baseline  # noqa: PLC0415
+    from approver_gui.payloads.history.baseline_tables import read_baseline
 
     data = read_file(path, MAX_DRAWN_BYTES)
     reading, choice = read_baseline(data), None

@@ -53,7 +53,7 @@ def signed_rejection(
     Returns None if no key is unlocked, the user name is invalid, or the token is for a
     registration or a login.
     """
-    from approver_gui.keys.operation_approvals import signature_over  # noqa: PLC0415
+    from approver_gui.keys.operation_approvals import signature_over
 
     if key is None or not isinstance(token, ServiceToken | PolicyToken | ReviewRequest):
         return None

@@ -31,6 +31,7 @@ from approver_gui.flows.approving.token_queue import (
 from approver_gui.flows.exchange.listing import list_folder
 from approver_gui.flows.files import read_file
 from approver_gui.flows.folder_timeout import require_response
+from approver_gui.flows.receipts import receipt_file
 from approver_gui.journal import Act, Journal
 from approver_gui.signing.checks import TOKEN_LIFE, Verdict, is_hsm_name, read_entries
 from approver_gui.signing.token_file import MAX_FILE_BYTES, RegistrationToken, ServiceToken
@@ -244,8 +245,6 @@ def list_chosen(
 
 def _is_awaited(path: Path, journal: Journal) -> bool:
     """Return whether a receipt is for a pending approval, or has an error to report."""
-    from approver_gui.flows.receipts import receipt_file  # noqa: PLC0415  # slow to import
-
     with suppress(ApproverError):
         digest = receipt_file.parse(
             read_file(path, receipt_file.MAX_FILE_BYTES)

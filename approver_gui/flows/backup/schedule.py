@@ -72,7 +72,7 @@ class BackupSchedule:
         return start is not None and not timedelta(0) <= self._clock() - start < delay
 
     def _back_up(self, folder: Path, seal: str, *, is_closing: bool) -> None:
-        from approver_gui.flows.backup import archive, creating  # noqa: PLC0415  # slow to load
+        from approver_gui.flows.backup import archive, creating
 
         try:
             why = in_folder(folder, lambda: creating.why_unavailable(self._places, folder))

@@ -340,7 +340,7 @@ class PracticeSession:
 
 
 def _for_transaction(sheet: OperationRequest, file: SampleFile) -> OperationRequest:
-    from approver_gui.coins.transactions import read_transaction  # noqa: PLC0415
+    from approver_gui.coins.transactions import read_transaction
 
     point = b"\x02" + _WALLET_KEY[-64:-32]  # compressed; y is even
     (digest,) = read_transaction(file.data, point, file.network).digests

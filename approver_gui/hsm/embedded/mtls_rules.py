@@ -63,7 +63,7 @@ def _uses_mtls(state: ClusterData, environment: Environment) -> bool:
 
 
 def _certifying() -> ModuleType:
-    from approver_gui.keys import certifying  # noqa: PLC0415  # keeps X.509 out of console start-up
+    from approver_gui.keys import certifying
 
     return certifying
 

@@ -7,20 +7,18 @@ from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, TypeVar
+from typing import TypeVar
 
 from PySide6.QtCore import QObject, Signal
 
 from approver_gui.flows.approving.inbox import Inbox
+from approver_gui.flows.approving.inbox_reader import InboxReader
 from approver_gui.flows.approving.request_list import ListedRequest
 from approver_gui.flows.approving.stored_payloads import unrecorded_files
 from approver_gui.flows.files import KEYS_ON_STICK, drive_name
 from approver_gui.flows.folder_timeout import ask_quickly
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.controls.worker import BackgroundSearch, Failed, Timer, Worker
-
-if TYPE_CHECKING:
-    from approver_gui.flows.approving.inbox_reader import InboxReader
 
 DRIVES_MS, POLL_MS = 500, 1500
 PARTIAL_S = 0.5  # the time after which a long scan first shows what it has found so far
@@ -168,12 +166,10 @@ class RequestFinder(QObject):
         queued = tuple(self._queued())
         replies = {digest: reply.name for digest, reply in self.replies.items()}
 
-        def build(reader: "InboxReader") -> _Found:
+        def build(reader: InboxReader) -> _Found:
             return reader.build(queued, replies), unrecorded_files(received)
 
         def steps() -> Iterator[_Found | None]:
-            from approver_gui.flows.approving.inbox_reader import InboxReader  # noqa: PLC0415
-
             self._reader = reader = self._reader or InboxReader(
                 context.journal, context.clock, lambda: context.care.inventory().cards, received
             )

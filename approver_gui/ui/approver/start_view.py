@@ -165,7 +165,7 @@ class StartView(QWidget):
             self.setFocus()
 
     def _list_problems(self) -> None:
-        from approver_gui.ui.approver.inbox_dialogs import UnlistedFilesDialog  # noqa: PLC0415
+        from approver_gui.ui.approver.inbox_dialogs import UnlistedFilesDialog
 
         UnlistedFilesDialog(self._problems, self).open()
 

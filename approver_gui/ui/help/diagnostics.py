@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Information about the program and the system for bug reports."""
 
+import platform
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 
@@ -18,8 +19,6 @@ def diagnostics(environ: Mapping[str, str]) -> str:
 
 
 def _facts(environ: Mapping[str, str]) -> Iterator[tuple[str, str]]:
-    import platform  # noqa: PLC0415  # imported late, as in _installed
-
     yield "program", f"Approver GUI {__version__}"
     system = f"{platform.system()} {platform.release()}, {platform.machine()}"
     with suppress(OSError):  # Windows has no os-release file
@@ -41,7 +40,7 @@ def _facts(environ: Mapping[str, str]) -> Iterator[tuple[str, str]]:
 def _installed(package: str) -> str:
     # Imported late because it loads the email and socket modules, which the windows do not
     # need.
-    from importlib.metadata import PackageNotFoundError, version  # noqa: PLC0415
+    from importlib.metadata import PackageNotFoundError, version
 
     try:
         return f"{package} {version(package)}"

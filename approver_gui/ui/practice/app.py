@@ -22,6 +22,7 @@ from approver_gui.flows.practice.first_lesson import FirstLesson
 from approver_gui.flows.practice.isolation import PracticeApproveFlow, PracticeKeyManager
 from approver_gui.flows.practice.session import PracticeSession
 from approver_gui.settings import Settings
+from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.controls.theme import (
     apply_theme,
     install_translations,
@@ -75,8 +76,7 @@ class PracticeWindows(QObject):
         self.splash.show()
 
     def _open(self) -> None:
-        from approver_gui.ui.approver.context import ApproverContext  # noqa: PLC0415
-        from approver_gui.ui.approver.window import ApproverController, MainWindow  # noqa: PLC0415
+        from approver_gui.ui.approver.window import ApproverController, MainWindow
 
         session, user, window = self.session, self.session.user, MainWindow()
         context = ApproverContext(
@@ -104,8 +104,8 @@ class PracticeWindows(QObject):
             if self._has_first_lesson:
                 self.first_lesson = FirstLessonGuide(FirstLesson(session), self.guide)
         else:
-            from approver_gui.ui.practice import cluster_lesson  # noqa: PLC0415
-            from approver_gui.ui.practice import coordinator as both  # noqa: PLC0415
+            from approver_gui.ui.practice import cluster_lesson
+            from approver_gui.ui.practice import coordinator as both
 
             cluster_session = cast("ClusterPracticeSession", session)
             guide = both.ClusterPracticeGuide(cluster_session, window, context, self._display)
@@ -173,7 +173,7 @@ def _session_class() -> type[PracticeSession]:
     Returns the approver-only class if the coordinator's modules cannot be imported.
     """
     try:
-        from approver_gui.flows.practice import cluster_session  # noqa: PLC0415
+        from approver_gui.flows.practice import cluster_session
     except ImportError:
         return PracticeSession
     return cluster_session.ClusterPracticeSession

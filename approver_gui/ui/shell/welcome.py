@@ -75,7 +75,7 @@ class WelcomeCard(Surface):
 
 
 def practise(parent: QWidget) -> None:
-    from approver_gui.ui.shell.practice_start import start_practice  # noqa: PLC0415  # rarely needed
+    from approver_gui.ui.shell.practice_start import start_practice
 
     start_practice(parent.window())
 

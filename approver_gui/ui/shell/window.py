@@ -423,7 +423,7 @@ class WindowController(QObject):
             set_text_size(app, self.context.settings.text_size)
 
     def open_settings(self) -> None:
-        from approver_gui.ui.shell.settings_dialog import SettingsDialog  # noqa: PLC0415  # rarely needed
+        from approver_gui.ui.shell.settings_dialog import SettingsDialog
 
         has_keys = self.guide == "approver"
         SettingsDialog(self.context, self.window, has_keys=has_keys).open()
@@ -434,7 +434,7 @@ class WindowController(QObject):
         The help window belongs to the ``source`` window, because a modal dialog would block it
         otherwise.
         """
-        from approver_gui.ui.help import topics, window  # noqa: PLC0415  # rarely needed
+        from approver_gui.ui.help import topics, window
 
         owner = source or self.window
         topic = page or topics.current_topic(owner) or self.guide
@@ -450,6 +450,6 @@ class WindowController(QObject):
         shown.activateWindow()
 
     def open_about(self) -> None:
-        from approver_gui.ui.help.window import AboutDialog  # noqa: PLC0415  # rarely needed
+        from approver_gui.ui.help.window import AboutDialog
 
         AboutDialog(self.window).open()

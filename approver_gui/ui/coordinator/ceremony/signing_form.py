@@ -550,6 +550,6 @@ class SignForm(OperationForm):
 
 
 def _prepare_order(path: Path, now: datetime) -> "PreparedDraft":
-    from approver_gui.flows.certificates.root_ca import prepare_file  # noqa: PLC0415  # loads pki
+    from approver_gui.flows.certificates.root_ca import prepare_file
 
     return prepare_file(path, now)

@@ -73,7 +73,7 @@ class NetworkChoice(QWidget):
         self.chain.textChanged.connect(lambda _text: self.changed.emit())
 
     def showEvent(self, event: QShowEvent) -> None:
-        from approver_gui.coins.networks import NAMED_NETWORKS  # noqa: PLC0415
+        from approver_gui.coins.networks import NAMED_NETWORKS
 
         named = ((network.name, translate(network.label)) for network in NAMED_NETWORKS)
         self.list.offer(

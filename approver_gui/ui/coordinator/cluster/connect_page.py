@@ -253,7 +253,7 @@ class KnownClusterList(QWidget):
         self.setVisible(bool(reached))
 
     def _add(self, cluster: KnownCluster) -> None:
-        from approver_gui.ui.coordinator.cluster.cluster_page import swatch, words_of  # noqa: PLC0415
+        from approver_gui.ui.coordinator.cluster.cluster_page import swatch, words_of
 
         self.choice.addItem(swatch(cluster.colour), words_of(cluster), cluster.ways[0])
 
@@ -509,7 +509,7 @@ class ConnectPage(Page):
     # --- Actions ---
 
     def _practise(self) -> None:
-        from approver_gui.ui.shell.practice_start import start_practice  # noqa: PLC0415  # rarely needed
+        from approver_gui.ui.shell.practice_start import start_practice
 
         start_practice(self.window())
 
