@@ -352,6 +352,11 @@ def test_psbt_without_an_input_of_the_key_is_refused(inputs):
     "source",
     [
         (COIN, p2wsh(SHARED), {b"\5": THIEFS}),
+        (COIN, p2wsh(SHARED), {b"\5": b""}),
+        (COIN, p2sh(p2wsh(SHARED)), {b"\4": p2wsh(SHARED), b"\5": THIEFS}),
+        (COIN, p2sh(p2wsh(SHARED)), {b"\5": SHARED}),
+        (COIN, p2sh(SHARED), {b"\4": SHARED, b"\5": SHARED}),
+        (COIN, OTHER.p2pkh, {b"\5": SHARED}),
         (COIN, OTHER.p2sh_p2wpkh, {b"\4": OWN.p2wpkh}),
         (COIN, OWN.p2wpkh, {b"\5": SHARED}),
         (COIN, OWN.p2pkh, {b"\4": OWN.p2wpkh}),

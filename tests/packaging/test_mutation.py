@@ -31,7 +31,8 @@ def test_every_target_and_its_tests_exist():
         "tests/flows/evidence/test_receipt.py"
         in nearest["approver_gui/flows/receipts/receipt.py"]
     )
-    assert all(nearest.values())
+    for source, files in nearest.items():
+        assert any(b"\ndef test_" in (ROOT / file).read_bytes() for file in files), source
 
 
 def test_target_that_was_moved_is_an_error(tmp_path):

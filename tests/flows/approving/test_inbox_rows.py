@@ -256,6 +256,23 @@ def test_expired_token_is_not_offered_if_it_was_used_or_superseded(event):
     assert notes(event, token(until=-10)) == notes(event)
 
 
+@pytest.mark.parametrize(
+    ("events", "is_offered"),
+    [
+        ([signed(-30, T2)], True),
+        ([accepted(-50, until=-40)], True),
+        ([rejected(-40, T3), signed(-30, T2)], True),
+        ([signed(-40, T2), rejected(-30, T3)], False),
+        ([accepted(-50), withdrawn(-30)], False),
+        ([signed(-40, T2), matched(-30, T2)], False),
+    ],
+)
+def test_expired_token_is_offered_if_the_last_event_is_an_acceptance_or_an_approval(
+    events, is_offered
+):
+    assert ("TOKEN_EXPIRED" in notes(*events, token(until=-10))) is is_offered
+
+
 @pytest.mark.parametrize("until", [0, 1 - DAY])
 def test_token_without_a_review_is_offered_for_a_day_but_does_not_need_the_approver(until):
     result = inbox(token(until=until))

@@ -207,6 +207,17 @@ def test_quorum_must_sign_both_token_and_sheet_if_a_sheet_is_required(strict):
     assert state.ceremonies[-1].stage.name == "executed"
 
 
+def test_signer_of_several_copies_of_a_sheet_is_reported_once(strict):
+    copies = (["user2"], ["user2", "user3"], ["user3", "user2"])
+    strict.add(*(approved_sheet(strict.ceremony.sheet, *names) for names in copies))
+    findings = [it for it in strict.ceremony.tally.findings if it.check_id == "M21"]
+    assert [(it.file, it.username) for it in findings] == [
+        ("0.json", "user2"),
+        ("1.json", "user3"),
+        ("2.json", None),
+    ]
+
+
 def test_edited_sheet_blocks_execution(strict):
     strict.add_token()
     whole = json.loads(approved_sheet(strict.ceremony.sheet, "user2", "user3"))

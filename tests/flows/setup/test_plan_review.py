@@ -65,6 +65,11 @@ def test_admin_quorum_follows_the_number_of_admins(tmp_path):
     assert not replace(declined, reason="A test").with_person("kim", Role.ADMIN).admin_quorum
 
 
+@pytest.mark.parametrize(("shares", "expected"), [(64, []), (65, ["Too many users"])])
+def test_new_key_can_be_shared_with_at_most_64_users(tmp_path, shares, expected):
+    assert titles(problems(a_draft(tmp_path, users=shares + 1))) == expected
+
+
 def test_removing_the_owner_makes_the_next_user_the_owner(tmp_path):
     key = a_draft(tmp_path).without_person("user1", Role.CRYPTO_USER).config().key
     assert (key.owner, key.share_with) == ("user2", ("user3",))

@@ -204,6 +204,17 @@ def test_changes_that_the_existing_cluster_would_refuse_are_problems(harness, tm
         assert [str(problem.title) for problem in problems(changed)] == [title]
 
 
+def test_limit_on_shares_is_not_reported_as_too_many_users_for_an_existing_key(
+    harness, tmp_path
+):
+    harness.with_key()
+    facts = open_setup(harness.target, ports_of(harness)).look()
+    draft = a_draft(tmp_path, users=66).with_target(harness.target).with_facts(facts)
+    for label, is_reported in ((facts.key.label, False), ("new", True)):
+        titles = [str(problem.title) for problem in problems(replace(draft, label=label))]
+        assert ("Too many users" in titles) is is_reported
+
+
 def test_opened_plan_uses_its_ca_once_it_exists_but_a_new_plan_creates_one(harness, tmp_path):
     harness.chosen()
     authorities, new = harness.flow().authorities(), a_draft(tmp_path, authority_name="ours")

@@ -7,7 +7,7 @@ from datetime import timedelta
 
 import pytest
 
-from approver_gui.errors import ApproverError, NewPasswordError
+from approver_gui.errors import ApproverError, HsmRefusedError, NewPasswordError
 from approver_gui.flows.ceremony.operations import key_cautions
 from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.run_state import ADMIN, RunOptions
@@ -15,7 +15,7 @@ from approver_gui.flows.setup.steps import SetupStep, rehearse
 from approver_gui.flows.setup.stops import PasswordStop, PasswordUse, VisitStop
 from approver_gui.signing.messages import Secret
 from approver_gui.tokens.codec import digests, parse
-from tests.flows.setup.runs import NOT_NOW, Run, refusing
+from tests.flows.setup.runs import NOT_NOW, Run, password_of, refusing
 from tests.flows.setup.test_runner import USER1, USER2, USER3
 from tests.hsm.approvers import approved, key_of, public_pem, signed
 
@@ -28,6 +28,27 @@ def run(tmp_path):
     run = Run(tmp_path)
     yield run
     run.runner.close()
+
+
+def test_new_password_is_checked_by_logging_in_if_the_cluster_was_activated_meanwhile(run):
+    run.until(PasswordStop, is_new=True)
+    with closing(run.new_runner()) as other:
+        other.flow.activate(password_of("admin"))
+    with pytest.raises(HsmRefusedError):
+        run.runner.give_password(password_of("someone else"))
+    assert run.runner.progress.passwords_held == ()
+
+
+def test_existing_password_never_activates_a_cluster_that_was_restored_meanwhile(run):
+    run.until(PasswordStop, is_new=True)
+    unactivated = run.site.state.read_bytes()
+    run.until(VisitStop)
+    run.restart()
+    run.until(PasswordStop, is_new=False)
+    run.site.state.write_bytes(unactivated)
+    with pytest.raises(HsmRefusedError):
+        run.runner.give_password(password_of("admin"))
+    assert not run.runner.flow.look().is_activated
 
 
 def test_visit_and_registration_state_their_position_and_explain_each_refusal(run):
