@@ -617,10 +617,6 @@ _WITH_KEY_FILE = {
 }
 """Messages that replace those about registered keys, which only the cluster knows."""
 _NO_PUBLIC_KEY = say("The signature from {name} is not verified, because it has no public key.")
-_ENTRY_ROLE = say(
-    "The file gives {name} the role {claimed}, but this token needs the role {role}. Correct"
-    " the role in the file."
-)
 _OTHER_KEY = say(
     "This signature is listed under {name} but was made with the key in {file}. If that is the"
     " key of {name}, correct its user name. Otherwise, ask the signer to use their own name."
@@ -695,5 +691,6 @@ def _without_key(
     if signer := _loose_files.signer_of(signature, token, roster):
         return "M11", _OTHER_KEY.put(name=name, file=key_files[signer.name])
     if wanted and roles and wanted not in roles:
-        return "M10", _ENTRY_ROLE.put(name=name, claimed=min(roles), role=wanted)
+        message = approval_count.WRONG_ENTRY_ROLE
+        return "M10", message.put(name=name, claimed=min(roles), role=wanted)
     return _loose_files.plain_approval(name, wanted or min(roles, default=None), signature)

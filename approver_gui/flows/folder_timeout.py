@@ -20,8 +20,8 @@ from typing import Generic, TypeVar, cast
 from approver_gui.errors import FileAccessError
 from approver_gui.text import say
 
-S = TypeVar("S")
-T = TypeVar("T")
+_S = TypeVar("_S")
+_T = TypeVar("_T")
 TIMEOUT_S = 3.0
 _STEP_S, _QUICK_S = 0.1, 0.3
 _ABANDONED: dict[Thread, Path] = {}
@@ -39,10 +39,10 @@ class SilentFolderError(FileAccessError):
         self.folder = folder
 
 
-class _FolderThread(Thread, Generic[T]):
-    def __init__(self, job: Callable[[], T]) -> None:
+class _FolderThread(Thread, Generic[_T]):
+    def __init__(self, job: Callable[[], _T]) -> None:
         super().__init__(name="folder", daemon=True)
-        self.outcome: Future[T] = Future()
+        self.outcome: Future[_T] = Future()
         self._job, self._calls = job, 0
         self._cpu_clock: int | None = None
 
@@ -82,7 +82,7 @@ def silent_folder_of(path: Path) -> Path | None:
     return None
 
 
-def in_folder(folder: Path, job: Callable[[], T], timeout_s: float = TIMEOUT_S) -> T:
+def in_folder(folder: Path, job: Callable[[], _T], timeout_s: float = TIMEOUT_S) -> _T:
     """Run a job that accesses ``folder``, and return its result or raise its exception.
 
     The job may take any time while it makes progress. Raises SilentFolderError if it is blocked
@@ -107,23 +107,23 @@ def in_folder(folder: Path, job: Callable[[], T], timeout_s: float = TIMEOUT_S) 
     return thread.outcome.result()
 
 
-def time_limited(folder: Path, job: Callable[[], T], timeout_s: float = TIMEOUT_S) -> T:
+def time_limited(folder: Path, job: Callable[[], _T], timeout_s: float = TIMEOUT_S) -> _T:
     """Use :func:`in_folder` in a window's worker. A command waits, and can be interrupted."""
     if current_thread() is main_thread() or isinstance(current_thread(), _FolderThread):
         return job()
     return in_folder(folder, job, timeout_s)
 
 
-def time_limited_steps(folder: Path, steps: Generator[S, None, T]) -> Generator[S, None, T]:
+def time_limited_steps(folder: Path, steps: Generator[_S, None, _T]) -> Generator[_S, None, _T]:
     """Run each step of a generator with :func:`time_limited`."""
     try:
         while True:
             yield time_limited(folder, lambda: next(steps))
     except StopIteration as end:
-        return cast("T", end.value)
+        return cast("_T", end.value)
 
 
-def ask_quickly(folder: Path, question: Callable[[], T], default: T) -> T:
+def ask_quickly(folder: Path, question: Callable[[], _T], default: _T) -> _T:
     """Return a result that the window's thread can do without, or ``default`` if it is late."""
     try:
         # A name inside the folder is used, so that a slow folder stays available to other jobs.

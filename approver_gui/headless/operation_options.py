@@ -46,7 +46,7 @@ from approver_gui.hsm.types import Hash, KeyClass, Mechanism, MtlsLevel, Role, S
 from approver_gui.keys.pem import public_der
 from approver_gui.signing.messages import Secret
 from approver_gui.signing.token_file import MAX_FILE_BYTES
-from approver_gui.text import say
+from approver_gui.text import Sentence, say
 from approver_gui.tokens.request_file import REQUEST_ENDING, ReviewRequest, parse_request
 
 _ADDED_OPTIONS = (
@@ -67,10 +67,8 @@ def refuse_options(arguments: Namespace, names: Iterable[str], other: str) -> No
         value = getattr(arguments, name, None)
         if value not in (None, "") and value is not False:
             message = say("{option} is not allowed with {other}.")
-            raise UsageError(
-                say("Invalid combination of options"),
-                message.put(option=f"--{name.replace('_', '-')}", other=other),
-                say("See approver-gui execute --help."),
+            raise _invalid_combination(
+                message.put(option=f"--{name.replace('_', '-')}", other=other)
             )
 
 
@@ -123,11 +121,7 @@ class RequestedOperation:
                 message = say(
                     "{option} is required with {others} and is not allowed otherwise."
                 )
-                raise UsageError(
-                    say("Invalid combination of options"),
-                    message.put(option=option, others=others),
-                    say("See approver-gui execute --help."),
-                )
+                raise _invalid_combination(message.put(option=option, others=others))
 
     @property
     def role(self) -> Role:
@@ -302,6 +296,11 @@ def find_key(wanted: str, state: LoggedIn, *, or_public: bool = False) -> tuple[
     )
 
 
+def _invalid_combination(detail: Sentence) -> UsageError:
+    hint = say("See approver-gui execute --help.")
+    return UsageError(say("Invalid combination of options"), detail, hint)
+
+
 def _output_options(
     arguments: Namespace, form: OutputForm, *, signs: bool
 ) -> tuple[OutputForm, bytes, bytes]:
@@ -319,11 +318,7 @@ def _output_options(
     ):
         if is_given and not is_allowed:
             message = say("{option} is allowed only with {others}.")
-            raise UsageError(
-                say("Invalid combination of options"),
-                message.put(option=option, others=others),
-                say("See approver-gui execute --help."),
-            )
+            raise _invalid_combination(message.put(option=option, others=others))
     public_pem = read_file(public, MAX_FILE_BYTES) if public else b""
     if public:
         public_der(public_pem)  # refuses any other file before login
@@ -398,10 +393,8 @@ class ReviewedOperation:
             review_requests.require_requester(stored, arguments.username, arguments.role)
         if signs is not (arguments.out is not None):
             message = say("{option} is required with {others} and is not allowed otherwise.")
-            raise UsageError(
-                say("Invalid combination of options"),
-                message.put(option="--out", others=say("a request to sign")),
-                say("See approver-gui execute --help."),
+            raise _invalid_combination(
+                message.put(option="--out", others=say("a request to sign"))
             )
 
     @property

@@ -45,7 +45,7 @@ from approver_gui.settings import AppFolders, load
 from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, say
 
-T = TypeVar("T")
+_T = TypeVar("_T")
 _WRITE_TIMEOUT_S = 20.0  # A healthy USB drive can block for seconds while it flushes.
 _NEVER = datetime.min.replace(tzinfo=UTC)  # the time of a journal that is only read
 SEAL = re.compile(rb'"seal":"([0-9a-f]{64})"}')
@@ -131,7 +131,7 @@ def _keys_not_in(folder: Path, places: AppFolders) -> tuple[str, ...]:
     return tuple(sorted(key.hex() for key in keys))
 
 
-def write_with_timeout(folder: Path, write: Callable[[], T]) -> T:
+def write_with_timeout(folder: Path, write: Callable[[], _T]) -> _T:
     """Write to a folder, or raise SilentFolderError. The write may then still end later."""
     in_folder(folder, lambda: contact(folder))
     return in_folder(folder, write, _WRITE_TIMEOUT_S)

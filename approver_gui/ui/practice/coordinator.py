@@ -21,7 +21,7 @@ from approver_gui.ui.practice.guide import PracticeGuide
 from approver_gui.ui.practice.lesson import LessonAction
 from approver_gui.ui.shell.window import BaseWindow
 
-T = TypeVar("T")
+_T = TypeVar("_T")
 
 
 class ClusterPracticeGuide(PracticeGuide):
@@ -66,13 +66,13 @@ class ClusterPracticeGuide(PracticeGuide):
 
     def submit(
         self,
-        job: Callable[[], T],
-        done: Callable[[T], None],
+        job: Callable[[], _T],
+        done: Callable[[_T], None],
         failed: Callable[[ApproverError], None],
     ) -> None:
         context = self._coordinating
 
-        def finished(result: T) -> None:
+        def finished(result: _T) -> None:
             if context.flow.state is context.state:
                 done(result)
             else:  # publish the state only if it has changed, to avoid needless rendering

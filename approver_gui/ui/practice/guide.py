@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from approver_gui.ui.approver.window import ApproverController
     from approver_gui.ui.practice.screen import WindowArrangement
 
-T = TypeVar("T")
+_T = TypeVar("_T")
 POLL_MS = 400
 
 
@@ -202,8 +202,8 @@ class PracticeGuide(QObject):
 
     def submit(
         self,
-        job: Callable[[], T],
-        done: Callable[[T], None],
+        job: Callable[[], _T],
+        done: Callable[[_T], None],
         failed: Callable[[ApproverError], None],
     ) -> None:
         """Run a job in the session's thread."""

@@ -47,13 +47,9 @@ class PeopleAction(Enum):
 def _wording(kind: PeopleAction) -> tuple[str, str]:
     """Return the form's title, and who will be needed."""
     match kind:
-        case PeopleAction.ADD:
-            return tr("Add a person"), tr(
-                "You will need an admin, each key's owner, enough approvers, and the newcomer"
-                " with an approval key on their own computer."
-            )
-        case PeopleAction.REPLACE:
-            return tr("Replace {user}"), tr(
+        case PeopleAction.ADD | PeopleAction.REPLACE:
+            title = tr("Add a person") if kind is PeopleAction.ADD else tr("Replace {user}")
+            return title, tr(
                 "You will need an admin, each key's owner, enough approvers, and the newcomer"
                 " with an approval key on their own computer."
             )
