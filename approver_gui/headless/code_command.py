@@ -12,12 +12,7 @@ from pathlib import Path
 
 from approver_gui.codes import parcel
 from approver_gui.codes.parcel import SignedAnswer
-from approver_gui.codes.pictures import (
-    ImageScanner,
-    encode_grid,
-    png,
-    terminal_lines,
-)
+from approver_gui.codes.pictures import ImageScanner, encode_grid, png, terminal_lines
 from approver_gui.codes.series import MAX_BYTES, CodeSeries, ReadCodes, TypedCodes, split
 from approver_gui.errors import ApproverError, FileAccessError, RefusedError, TokenFileError
 from approver_gui.flows.approving.code_exchange import (

@@ -10,9 +10,7 @@ from typing import cast
 
 from approver_gui.errors import FileAccessError, RefusedError, UsageError
 from approver_gui.flows.ceremony import artefacts, batch, operations, review_requests
-from approver_gui.flows.ceremony.ceremony import (
-    LoggedIn,
-)
+from approver_gui.flows.ceremony.ceremony import LoggedIn
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.mtls_checks import find_anchor
 from approver_gui.flows.ceremony.operations import Operation, SignPayload

@@ -14,10 +14,7 @@ from approver_gui.files import make_folder_like_parent
 from approver_gui.flows.ceremony._late_rejections import late_rejections, late_status
 from approver_gui.flows.ceremony._listed_keys import listed_keys_note
 from approver_gui.flows.ceremony._unverified_rejections import unverified_in
-from approver_gui.flows.ceremony.ceremony import (
-    LoggedIn,
-    RosterKeeper,
-)
+from approver_gui.flows.ceremony.ceremony import LoggedIn, RosterKeeper
 from approver_gui.flows.ceremony.checks import cautions
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.executor_rejections import (

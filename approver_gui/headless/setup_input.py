@@ -10,11 +10,7 @@ from functools import partial
 from pathlib import Path
 from typing import Protocol
 
-from approver_gui.errors import (
-    ApproverError,
-    HsmOutcomeUnknownError,
-    UsageError,
-)
+from approver_gui.errors import ApproverError, HsmOutcomeUnknownError, UsageError
 from approver_gui.files import make_public_folder
 from approver_gui.flows.approving.flow import ApproveFlow
 from approver_gui.flows.ceremony.operations import require_new_password
@@ -23,23 +19,12 @@ from approver_gui.flows.exchange.watched_folder import Files, WatchedFolder
 from approver_gui.flows.files import read_file, writing
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.open_token import files_in_use
-from approver_gui.flows.setup.plan import (
-    PlanSecrets,
-    SetupPlan,
-    parse_secrets,
-)
-from approver_gui.flows.setup.registration import (
-    Registration,
-    verified_pair,
-)
+from approver_gui.flows.setup.plan import PlanSecrets, SetupPlan, parse_secrets
+from approver_gui.flows.setup.registration import Registration, verified_pair
 from approver_gui.flows.setup.stops import OpenToken
 from approver_gui.headless import merge_command
 from approver_gui.headless.passphrases import ask_new_secret, ask_secret
-from approver_gui.headless.terminal import (
-    Terminal,
-    read_rest,
-    refuse_terminal,
-)
+from approver_gui.headless.terminal import Terminal, read_rest, refuse_terminal
 from approver_gui.headless.token_output import bare_comparison
 from approver_gui.journal import Journal
 from approver_gui.keys.passphrase import require_usable

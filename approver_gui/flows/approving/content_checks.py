@@ -8,12 +8,8 @@ from collections.abc import Iterator
 from pathlib import PurePath
 
 from approver_gui.flows.approving.draft_checks import check_draft_payload
-from approver_gui.flows.approving.sheet import (
-    AttachedSheet,
-)
-from approver_gui.flows.approving.transaction_checks import (
-    check_transaction,
-)
+from approver_gui.flows.approving.sheet import AttachedSheet
+from approver_gui.flows.approving.transaction_checks import check_transaction
 from approver_gui.payloads.formats import format_of
 from approver_gui.payloads.preview import (
     MAX_DRAWN_BYTES,
@@ -22,18 +18,9 @@ from approver_gui.payloads.preview import (
     PayloadPreview,
     capped,
 )
-from approver_gui.signing.checks import (
-    Finding,
-    doubt,
-    good,
-    note,
-)
+from approver_gui.signing.checks import Finding, doubt, good, note
 from approver_gui.text import Sentence, misleading, say
-from approver_gui.tokens.sheet import (
-    OperationRequest,
-    SheetPayload,
-    check_operation,
-)
+from approver_gui.tokens.sheet import OperationRequest, SheetPayload, check_operation
 
 _KINDS = {
     **dict.fromkeys((".pdf",), b"%PDF"),

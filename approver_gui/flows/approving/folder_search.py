@@ -33,11 +33,7 @@ from approver_gui.flows.folder_timeout import SilentFolderError, in_folder
 from approver_gui.incoming.file_types import FileKind, identify_file
 from approver_gui.incoming.mail import is_mail
 from approver_gui.incoming.text import ParseError, decode_text, plain_bytes
-from approver_gui.payloads.preview import (
-    HEAD_BYTES,
-    MAX_DRAWN_BYTES,
-    PayloadPreview,
-)
+from approver_gui.payloads.preview import HEAD_BYTES, MAX_DRAWN_BYTES, PayloadPreview
 from approver_gui.signing.token_file import MAX_FILE_BYTES, ServiceToken
 from approver_gui.text import Sentence, say
 from approver_gui.tokens import operation_file, policy, rejection, request_file

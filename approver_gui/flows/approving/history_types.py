@@ -7,10 +7,7 @@ from datetime import datetime
 from typing import TYPE_CHECKING
 
 from approver_gui.text import Sentence
-from approver_gui.tokens.sheet import (
-    OperationRequest,
-    SheetKey,
-)
+from approver_gui.tokens.sheet import OperationRequest, SheetKey
 
 if TYPE_CHECKING:
     from approver_gui.payloads.history.comparing import (

@@ -23,11 +23,7 @@ from approver_gui.flows.approving.record import (
     records_of,
     values_of,
 )
-from approver_gui.flows.approving.sheet import (
-    AttachedSheet,
-    RelatedFiles,
-    recorded_question,
-)
+from approver_gui.flows.approving.sheet import AttachedSheet, RelatedFiles, recorded_question
 from approver_gui.flows.exchange.operation_names import labelled_id
 from approver_gui.flows.files import portable_file_name
 from approver_gui.journal import Act, Entry, Fact, Journal

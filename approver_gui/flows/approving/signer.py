@@ -10,16 +10,11 @@ from collections.abc import Sequence
 from enum import Enum
 from typing import TYPE_CHECKING
 
-from approver_gui.errors import (
-    KeyStoreError,
-)
+from approver_gui.errors import KeyStoreError
 from approver_gui.keys.store import KeyInfo
 from approver_gui.settings import LastUser, Settings
 from approver_gui.signing.checks import service_of
-from approver_gui.signing.token_file import (
-    RegistrationToken,
-    ServiceToken,
-)
+from approver_gui.signing.token_file import RegistrationToken, ServiceToken
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.codec import Token
 from approver_gui.tokens.policy import change_of

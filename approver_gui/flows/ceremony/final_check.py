@@ -22,16 +22,10 @@ from pathlib import Path
 from typing import Protocol
 
 from approver_gui.errors import FileAccessError, RefusedError, TokenFileError
-from approver_gui.flows.ceremony._unverified_rejections import (
-    check_again,
-    unverified_in,
-)
+from approver_gui.flows.ceremony._unverified_rejections import check_again, unverified_in
 from approver_gui.flows.ceremony.ceremony import Ceremony, LoggedIn
 from approver_gui.flows.ceremony.objections import Acknowledgement
-from approver_gui.flows.ceremony.rejection_store import (
-    RejectionOutcome,
-    RejectionStore,
-)
+from approver_gui.flows.ceremony.rejection_store import RejectionOutcome, RejectionStore
 from approver_gui.flows.ceremony.transactions import transaction_of
 from approver_gui.flows.exchange.listing import MAX_NAMES, FolderListing, list_folder
 from approver_gui.flows.exchange.operation_names import folder_id

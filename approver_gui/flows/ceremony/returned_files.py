@@ -52,11 +52,7 @@ from approver_gui.tokens.codec import parse, service_digest
 from approver_gui.tokens.file_matching import is_token_like, token_of
 from approver_gui.tokens.operation_file import dump, is_sheet, parse_operation
 from approver_gui.tokens.policy import is_policy
-from approver_gui.tokens.rejection import (
-    RejectionFile,
-    is_rejection,
-    parse_rejection,
-)
+from approver_gui.tokens.rejection import RejectionFile, is_rejection, parse_rejection
 from approver_gui.tokens.request_file import REQUEST_ENDING, ReviewRequest, is_request
 
 _REPLY_ENDINGS = (REQUEST_ENDING, ".rejected.json")

@@ -35,14 +35,7 @@ from approver_gui.flows.people._persons import require_assignable
 from approver_gui.flows.people.policy import PolicyChanging, policy_request, policy_warnings
 from approver_gui.hsm.types import Service
 from approver_gui.keys.pem import MAX_PEM_BYTES, parse_public_pem
-from approver_gui.keys.roster import (
-    MAX_FILE_BYTES,
-    Changes,
-    Roster,
-    RosterUser,
-    changes,
-    parse,
-)
+from approver_gui.keys.roster import MAX_FILE_BYTES, Changes, Roster, RosterUser, changes, parse
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.policy_token import PolicyToken

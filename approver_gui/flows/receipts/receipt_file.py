@@ -28,19 +28,13 @@ from approver_gui.incoming.records import (
     exactly,
 )
 from approver_gui.incoming.text import ParseError, base64_bytes
-from approver_gui.signing.checks import (
-    Verdict,
-)
+from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import ServiceToken
 from approver_gui.text import Sentence, say
 from approver_gui.tokens import codec, operation_file
 from approver_gui.tokens.rejection import RejectionFile
 from approver_gui.tokens.request_file import ReviewRequest, is_request, parse_request
-from approver_gui.tokens.sheet import (
-    PayloadFacts,
-    SignedOperationRequest,
-    check_sheet,
-)
+from approver_gui.tokens.sheet import PayloadFacts, SignedOperationRequest, check_sheet
 
 FORMAT = "approver-gui/receipt/1"
 MAX_FILE_BYTES = 4 * 1024 * 1024

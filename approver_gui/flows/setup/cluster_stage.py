@@ -13,11 +13,7 @@ from pathlib import Path
 from approver_gui.cluster import reading
 from approver_gui.cluster.authority import Subject
 from approver_gui.cluster.certificates import KNOWN_ROOTS, ROOT_FILE_NAMES, Root
-from approver_gui.cluster.port import (
-    AwsClusterState,
-    CertificateRole,
-    Description,
-)
+from approver_gui.cluster.port import AwsClusterState, CertificateRole, Description
 from approver_gui.errors import (
     ApproverError,
     HsmRefusedError,

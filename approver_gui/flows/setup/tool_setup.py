@@ -42,12 +42,7 @@ from approver_gui.flows.cluster.cluster_state import (
 )
 from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
 from approver_gui.flows.setup import registration
-from approver_gui.flows.setup.facts import (
-    UNACTIVATED,
-    Sent,
-    keys_sent,
-    proved_admins,
-)
+from approver_gui.flows.setup.facts import UNACTIVATED, Sent, keys_sent, proved_admins
 from approver_gui.flows.setup.login import Login, Sessions, journalled, log_in, log_out
 from approver_gui.hsm.answers import HOLDER_FIELDS, QUORUM_FIELDS, Key
 from approver_gui.hsm.port import HsmSession

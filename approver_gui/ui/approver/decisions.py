@@ -12,12 +12,7 @@ from PySide6.QtWidgets import QWidget
 
 from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.approving._bare_signature import signature_file
-from approver_gui.flows.approving.batches import (
-    BatchResult,
-    both_errors,
-    save_all,
-    sign_all,
-)
+from approver_gui.flows.approving.batches import BatchResult, both_errors, save_all, sign_all
 from approver_gui.flows.approving.flow import (
     ApproveState,
     NoToken,

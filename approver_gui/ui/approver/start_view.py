@@ -25,12 +25,7 @@ from approver_gui.ui.controls.page_stack import PageStack, ScrollArea
 from approver_gui.ui.controls.panels import DropArea, MessagePanel
 from approver_gui.ui.controls.theme import colours, tr, translate
 from approver_gui.ui.controls.widgets import Icon, Label, button
-from approver_gui.ui.shell.welcome import (
-    WelcomeCard,
-    WelcomeView,
-    centred,
-    practise,
-)
+from approver_gui.ui.shell.welcome import WelcomeCard, WelcomeView, centred, practise
 
 if TYPE_CHECKING:
     from approver_gui.text import Sentence

@@ -19,13 +19,7 @@ from approver_gui.ui.controls.panels import DropArea, Panel
 from approver_gui.ui.controls.password_fields import NewPasswordField, pasting_problem
 from approver_gui.ui.controls.tables import FindingsTable
 from approver_gui.ui.controls.theme import tr, translate
-from approver_gui.ui.controls.widgets import (
-    CENTRE,
-    DigestLabel,
-    Label,
-    button,
-    copy_text,
-)
+from approver_gui.ui.controls.widgets import CENTRE, DigestLabel, Label, button, copy_text
 
 if TYPE_CHECKING:
     from approver_gui.flows.setup.by_hand import Instruction

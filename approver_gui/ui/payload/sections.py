@@ -21,12 +21,7 @@ from approver_gui.payloads.display import (
     unescaped_text,
 )
 from approver_gui.payloads.history.comparing import lists_no_content
-from approver_gui.payloads.preview import (
-    Field,
-    PayloadPreview,
-    PreviewSection,
-    Value,
-)
+from approver_gui.payloads.preview import Field, PayloadPreview, PreviewSection, Value
 from approver_gui.text import local_time, safe_text
 from approver_gui.ui.controls.layouts import (
     FlowLayout,
@@ -40,12 +35,7 @@ from approver_gui.ui.controls.layouts import (
 from approver_gui.ui.controls.page_stack import ScrollArea, scaled
 from approver_gui.ui.controls.tables import Column, Table
 from approver_gui.ui.controls.theme import tr, translate
-from approver_gui.ui.controls.widgets import (
-    MAX_LABEL_CHARACTERS,
-    Label,
-    button,
-    set_accessible,
-)
+from approver_gui.ui.controls.widgets import MAX_LABEL_CHARACTERS, Label, button, set_accessible
 from approver_gui.ui.controls.worker import Timer
 from approver_gui.ui.payload.paged_text import PagedText
 

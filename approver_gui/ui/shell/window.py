@@ -36,10 +36,7 @@ from approver_gui.errors import ApproverError, FileAccessError
 from approver_gui.settings import TEXT_SIZES
 from approver_gui.text import Sentence, safe_text, say
 from approver_gui.translations import resources
-from approver_gui.ui.controls.cluster_badge import (
-    ClusterBadge,
-    ColourStripe,
-)
+from approver_gui.ui.controls.cluster_badge import ClusterBadge, ColourStripe
 from approver_gui.ui.controls.layouts import hbox, vbox
 from approver_gui.ui.controls.page_stack import (
     PageStack,

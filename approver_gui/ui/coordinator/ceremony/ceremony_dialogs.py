@@ -19,11 +19,7 @@ from approver_gui.flows.ceremony.objections import Acknowledgement, acknowledge
 from approver_gui.flows.ceremony.operation_folders import send_tokens
 from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.payload import PayloadSource
-from approver_gui.flows.ceremony.sheets import (
-    HandedOutToken,
-    attached_files,
-    pack_tokens,
-)
+from approver_gui.flows.ceremony.sheets import HandedOutToken, attached_files, pack_tokens
 from approver_gui.flows.ceremony.signatures import propose_name
 from approver_gui.flows.ceremony.transactions import comparison_digest as whole_digest
 from approver_gui.flows.ceremony.transactions import transaction_of
@@ -45,13 +41,7 @@ from approver_gui.ui.controls.page_stack import (
 from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.tables import Column, Table
 from approver_gui.ui.controls.theme import fixed_font, tr, translate
-from approver_gui.ui.controls.widgets import (
-    RIGHT,
-    Label,
-    button,
-    button_words,
-    set_property,
-)
+from approver_gui.ui.controls.widgets import RIGHT, Label, button, button_words, set_property
 from approver_gui.ui.controls.worker import Timer
 from approver_gui.ui.coordinator.ceremony.ceremony_parts import ObjectionPanels
 from approver_gui.ui.coordinator.ceremony.ceremony_words import (

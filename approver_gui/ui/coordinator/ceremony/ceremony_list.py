@@ -12,10 +12,7 @@ from approver_gui.flows.ceremony._late_rejections import (
     late_status,
     late_verdict,
 )
-from approver_gui.flows.ceremony.batch import (
-    Batch,
-    Execution,
-)
+from approver_gui.flows.ceremony.batch import Batch, Execution
 from approver_gui.flows.ceremony.page_state import CeremonyPageState, RequestRow
 from approver_gui.text import safe_text
 from approver_gui.ui.controls.fields import SideList

@@ -4,9 +4,7 @@
 from collections.abc import Sequence
 from pathlib import Path
 
-from PySide6.QtWidgets import (
-    QWidget,
-)
+from PySide6.QtWidgets import QWidget
 
 from approver_gui.flows.approving.sheet import AttachedSheet
 from approver_gui.flows.ceremony._late_rejections import LateRejection, late_verdict
@@ -48,9 +46,7 @@ from approver_gui.ui.coordinator.ceremony.ceremony_parts import (
     Footer,
     ScrolledView,
 )
-from approver_gui.ui.coordinator.ceremony.ceremony_words import (
-    time_and_zone,
-)
+from approver_gui.ui.coordinator.ceremony.ceremony_words import time_and_zone
 from approver_gui.ui.coordinator.ceremony.signing_form import OutputChoice
 
 SIGNATURE_LINES = 4

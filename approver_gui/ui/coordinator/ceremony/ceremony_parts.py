@@ -10,12 +10,7 @@ from pathlib import Path
 
 from PySide6.QtCore import QRectF, Qt, QTimer, Signal
 from PySide6.QtGui import QColor, QPainter, QPaintEvent, QResizeEvent
-from PySide6.QtWidgets import (
-    QBoxLayout,
-    QLayout,
-    QSizePolicy,
-    QWidget,
-)
+from PySide6.QtWidgets import QBoxLayout, QLayout, QSizePolicy, QWidget
 
 from approver_gui.codes.pictures import is_installed
 from approver_gui.flows.approving.overview import overview
@@ -27,10 +22,7 @@ from approver_gui.flows.ceremony._late_rejections import (
 )
 from approver_gui.flows.ceremony._missing_sheets import excused_words, unexcused
 from approver_gui.flows.ceremony.batch import Execution
-from approver_gui.flows.ceremony.ceremony import (
-    Ceremony,
-    Deadline,
-)
+from approver_gui.flows.ceremony.ceremony import Ceremony, Deadline
 from approver_gui.flows.ceremony.drive_copies import HandOverState
 from approver_gui.flows.ceremony.event_log import CeremonyEventLog
 from approver_gui.flows.ceremony.execution_steps import is_vetoed

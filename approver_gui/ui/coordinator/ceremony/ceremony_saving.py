@@ -11,12 +11,7 @@ from PySide6.QtCore import Signal
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony import receipts
 from approver_gui.flows.ceremony.artefacts import duplicate_crls
-from approver_gui.flows.ceremony.batch import (
-    Batch,
-    Execution,
-    overview,
-    save_transaction,
-)
+from approver_gui.flows.ceremony.batch import Batch, Execution, overview, save_transaction
 from approver_gui.flows.ceremony.ceremony import Executed, LoggedIn
 from approver_gui.flows.ceremony.execution_steps import may_repeat, request_again
 from approver_gui.flows.ceremony.operations import SignPayload

@@ -17,16 +17,10 @@ from approver_gui.flows.ceremony.ceremony import Ceremony, CoordinateState, Logg
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.event_log import NewEvents, reply_events
 from approver_gui.flows.ceremony.request_groups import RequestGroup, read_group, request_title
-from approver_gui.flows.ceremony.request_replies import (
-    ReplyState,
-    ReviewerStatus,
-    ReviewStatus,
-)
+from approver_gui.flows.ceremony.request_replies import ReplyState, ReviewerStatus, ReviewStatus
 from approver_gui.flows.ceremony.request_store import StoredRequest
 from approver_gui.flows.ceremony.returned_files import AddedReply
-from approver_gui.flows.ceremony.review_requests import (
-    needs_password,
-)
+from approver_gui.flows.ceremony.review_requests import needs_password
 from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, local_time, say
 from approver_gui.ui.controls.dialogs import ask_to_discard

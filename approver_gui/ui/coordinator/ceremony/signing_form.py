@@ -32,10 +32,7 @@ from approver_gui.flows.ceremony.payload import FileSource, PayloadSource, paylo
 from approver_gui.flows.ceremony.signatures import OutputForm
 from approver_gui.flows.files import read_file
 from approver_gui.hsm.answers import Key
-from approver_gui.hsm.types import (
-    Hash,
-    Mechanism,
-)
+from approver_gui.hsm.types import Hash, Mechanism
 from approver_gui.payloads.formats import Purpose
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.messages import Secret

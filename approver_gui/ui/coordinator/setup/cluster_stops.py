@@ -30,10 +30,7 @@ from approver_gui.ui.controls.fields import ComboBox
 from approver_gui.ui.controls.layouts import FlowLayout
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.panels import MessagePanel
-from approver_gui.ui.controls.password_fields import (
-    NewPassphraseField,
-    ProtectionField,
-)
+from approver_gui.ui.controls.password_fields import NewPassphraseField, ProtectionField
 from approver_gui.ui.controls.recovery_code import RecoveryCodeField
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import (

@@ -14,12 +14,7 @@ from approver_gui.errors import ApproverError
 from approver_gui.flows.setup import cost
 from approver_gui.flows.setup.cluster import TearDownPlan, TearDownResult
 from approver_gui.flows.setup.config import MAX_REASON_CHARACTERS
-from approver_gui.flows.setup.flow import (
-    FILE_NAMES,
-    ROOT_FILE_NAMES,
-    Root,
-    SetupFlow,
-)
+from approver_gui.flows.setup.flow import FILE_NAMES, ROOT_FILE_NAMES, Root, SetupFlow
 from approver_gui.settings import LONGEST_REMINDER_H, Settings
 from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.controls.fields import ComboBox, FileField, NumberField
