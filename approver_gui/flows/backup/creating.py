@@ -158,24 +158,19 @@ def _noting(
     left_out = storable_paths(
         it for it in backup.not_included if str(it) not in config.reported_ca_folders
     )
-    names = (
-        (*config.automatic_backups, backup.file.name)
-        if backup.holds
-        else config.automatic_backups
-    )
+    names = config.automatic_backups + ((backup.file.name,) if backup.holds else ())
     return replace(config, not_included=left_out, automatic_backups=names)
 
 
 def _choosing(config: BackupConfig, places: AppFolders, file: Path) -> BackupConfig:
     """Choose a backup's folder and drive for automatic backups."""
+    present = tuple(it for it in config.automatic_backups if os.path.lexists(file.parent / it))
     return replace(
         config,
         folder=str(file.parent),
         is_on_other_drive=not is_on_home_drive(places, file.parent),
         first_backup=file.name,
-        automatic_backups=tuple(
-            it for it in config.automatic_backups if os.path.lexists(file.parent / it)
-        ),
+        automatic_backups=present,
     )
 
 

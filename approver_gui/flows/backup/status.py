@@ -53,9 +53,7 @@ class BackupConfig:
             stored = json.loads(read_limited(places.backup_config_file, _MAX_FILE_BYTES))
             stored |= {name: stored[key] for name, key in _STORED_AS.items() if key in stored}
             known = asdict(cls()).items()
-            config = cls(
-                **{name: type(empty)(stored.get(name, empty)) for name, empty in known}
-            )
+            config = cls(**{it: type(empty)(stored.get(it, empty)) for it, empty in known})
             "".join((*config.automatic_backups, *config.not_included))  # may raise TypeError
             if config.made_at:
                 datetime.fromisoformat(config.made_at)

@@ -277,9 +277,8 @@ class RecentFolders:
         self._unchecked = []
         for file in sorted(self._found - self._recorded, key=unverified_id):
             digest = file.rejection.token.hex()
-            if (since := index.journal_positions.get(digest)) and unverified_id(
-                file
-            ) not in settled:
+            since = index.journal_positions.get(digest)
+            if since and unverified_id(file) not in settled:
                 related = index.ids_in(RejectionScope(index.record_of(digest).key))
                 if any(since < begun.get(op_id, 0) for op_id in related):
                     self._unchecked.append(file)

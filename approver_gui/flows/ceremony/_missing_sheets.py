@@ -68,11 +68,7 @@ def with_excuses(ceremony: Ceremony, journal: Journal) -> Ceremony:
         if journal.summary(SheetSigners).excuses(name, cluster_ids)
         and not _has_damaged_sheet(ceremony)
     )
-    return (
-        ceremony
-        if names == ceremony.excused_from_sheet
-        else replace(ceremony, excused_from_sheet=names)
-    )
+    return ceremony if names == ceremony.excused else replace(ceremony, excused=names)
 
 
 def _has_damaged_sheet(ceremony: Ceremony) -> bool:
@@ -81,13 +77,6 @@ def _has_damaged_sheet(ceremony: Ceremony) -> bool:
     return any(isinstance(file, DamagedSheetError) for _name, file in ceremony.files) or any(
         finding.check_id in ("M23", "M26") and finding.file in signed
         for finding in ceremony.tally.findings
-    )
-
-
-def unexcused(ceremony: Ceremony) -> tuple[str, ...]:
-    """Return the users whose missing sheet is a warning."""
-    return tuple(
-        name for name in ceremony.token_only if name not in ceremony.excused_from_sheet
     )
 
 

@@ -62,7 +62,7 @@ def keep_unverified(store: _Store, file: RejectionFile, rejected: RejectedFile) 
         with writing(path):
             make_private_folder(store.folder)
             write_atomically(path, as_typed(file).data, replace=True)
-    if path.exists() and not is_journalled(store, file):
+    if path.exists() and unverified_id(file) not in store.index.unverified_rejections:
         facts, scope = as_typed(file).rejection, rejection_scope(rejected.statement.sheet)
         store.journal.record(
             Act.REJECTION_UNVERIFIED,
@@ -73,11 +73,6 @@ def keep_unverified(store: _Store, file: RejectionFile, rejected: RejectedFile) 
             **{"token" if rejected.token else "review_request": facts.token.hex()},
             **scope.facts(),
         )
-
-
-def is_journalled(store: _Store, file: RejectionFile) -> bool:
-    """Return whether the journal lists a rejection as unverified."""
-    return unverified_id(file) in store.index.unverified_rejections
 
 
 def discard_unverified(store: _Store, file: RejectionFile) -> None:

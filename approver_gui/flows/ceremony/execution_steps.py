@@ -4,7 +4,6 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
-from approver_gui.flows.ceremony._missing_sheets import unexcused
 from approver_gui.flows.ceremony.batch import (
     Batch,
     BatchStatus,
@@ -85,7 +84,7 @@ def needing_confirmation(ceremonies: Sequence[Ceremony]) -> list[Ceremony]:
         and not isinstance(ceremony.operation, Drill)
         and not ceremony.who.is_executor
     ]
-    return ready if any(c.verified_rejections or unexcused(c) for c in ready) else []
+    return ready if any(c.verified_rejections or c.unexcused for c in ready) else []
 
 
 def execute_ceremony(

@@ -9,7 +9,6 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.ceremony._missing_sheets import unexcused
 from approver_gui.flows.ceremony.ceremony import Ceremony
 from approver_gui.hsm.executor_protocol import NO_OVERRIDE
 from approver_gui.journal import Fact
@@ -78,7 +77,7 @@ def require_acknowledged(ceremony: Ceremony, acknowledged: Acknowledgement | Non
             )
     if acknowledged is None:
         return ""
-    unseen = [n for n in unexcused(ceremony) if (ceremony.id, n) not in acknowledged.token_only]
+    unseen = [n for n in ceremony.unexcused if (ceremony.id, n) not in acknowledged.token_only]
     if unseen:
         raise RefusedError(
             say("An approval covers only the token"),

@@ -180,12 +180,8 @@ class CoordinatorIndex:
         self._signing: dict[str, tuple[str, ...]] = {}  # content digests by signed digest
         self._contents: dict[str, str] = {}  # content digests by operation ID
         self._rejected: set[str] = set()  # the content digests that have rejections
-        self.unverified_rejections: dict[
-            str, RecordedRejection
-        ] = {}  # by ID, until they are verified
-        self.journal_positions: dict[
-            str, int
-        ] = {}  # in the journal, by request or token digest
+        self.unverified_rejections: dict[str, RecordedRejection] = {}  # by ID
+        self.journal_positions: dict[str, int] = {}  # by request or token digest
         self._login = 0
 
     @property
@@ -403,9 +399,8 @@ class CoordinatorIndex:
 
     def _add_rejection(self, entry: Entry) -> None:
         record, rejection = self._own(entry.text("content")), RecordedRejection(entry)
-        rejection = replace(
-            rejection, request_position=self.journal_positions.get(rejection.rejected, 0)
-        )
+        position = self.journal_positions.get(rejection.rejected, 0)
+        rejection = replace(rejection, request_position=position)
         if entry.act == Act.REJECTION_UNVERIFIED:
             self.unverified_rejections.setdefault(rejection.id, rejection)
             return

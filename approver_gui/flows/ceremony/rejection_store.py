@@ -19,7 +19,6 @@ from approver_gui.errors import FileAccessError, TokenFileError
 from approver_gui.files import make_private_folder, write_atomically
 from approver_gui.flows.ceremony._unverified_rejections import (
     discard_unverified,
-    is_journalled,
     keep_unverified,
     unverified_id,
 )
@@ -148,7 +147,11 @@ class RejectionStore:
             username=file.rejection.username,
             reason=file.rejection.reason,
             **{"review_request" if is_request else "token": digest.hex()},
-            **({"was_unverified": unverified_id(file)} if is_journalled(self, file) else {}),
+            **(
+                {"was_unverified": unverified_id(file)}
+                if unverified_id(file) in self.index.unverified_rejections
+                else {}
+            ),
             **scope.facts(),
         )
 

@@ -433,11 +433,8 @@ class PeopleRunner(SetupRunner):
 
     def _refuse_leavers_password(self, user: UserConfig) -> None:
         """Refuse the current password as the new one. At most one login fails per change."""
-        if (
-            self.change.has_executor
-            or self.steps.has_mfa(user)
-            or _DIFFERS in self._record.done()
-        ):
+        is_protected = self.change.has_executor or self.steps.has_mfa(user)
+        if is_protected or _DIFFERS in self._record.done():
             return
         try:
             self._list_keys(user)
@@ -586,9 +583,8 @@ class PeopleRunner(SetupRunner):
         token = changing.draft(wanted, steps.omitted(step))
         PolicyRejections(means.journal).add_released(token, self._record.rejections())
         pending = PolicyRenewal(changing, self._earlier_request(token) or token, means.journal)
-        if any(
-            it.rejection.token == pending.digest for it in pending.check_objections().rejections
-        ):
+        rejections = pending.check_objections().rejections
+        if any(it.rejection.token == pending.digest for it in rejections):
             pending = PolicyRenewal(changing, token, means.journal)
         if pending.missing:
             made_at = change_of(pending.token).made_at.isoformat()

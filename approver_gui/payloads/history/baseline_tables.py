@@ -245,10 +245,8 @@ def _accounts(row: Row, columns: Columns) -> Iterator[tuple[str, str]]:
         if has_iban_form(account):
             yield account, ""
             continue
-        bank, has_iban = (
-            columns.bank_columns(row, index),
-            account_number(titles[index]) in ibans,
-        )
+        bank = columns.bank_columns(row, index)
+        has_iban = account_number(titles[index]) in ibans
         # The BIC belongs to the IBAN, and a number without a bank is not an account.
         codes = [row[i] for i in bank if not (has_iban and BIC.search(titles[i].words))]
         if codes or not has_iban:

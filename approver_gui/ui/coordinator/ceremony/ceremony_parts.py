@@ -20,7 +20,7 @@ from approver_gui.flows.ceremony._late_rejections import (
     late_status,
     late_verdict,
 )
-from approver_gui.flows.ceremony._missing_sheets import excused_words, unexcused
+from approver_gui.flows.ceremony._missing_sheets import excused_words
 from approver_gui.flows.ceremony.batch import Execution
 from approver_gui.flows.ceremony.ceremony import Ceremony, Deadline
 from approver_gui.flows.ceremony.drive_copies import HandOverState
@@ -419,13 +419,11 @@ class ObjectionPanels(QWidget):
             if ceremony.override_reason is not None:
                 sentences.append(override_words(ceremony.override_reason))
             panels += [("stop", title, translate(message)) for message in sentences]
-        if names := sorted({name for ceremony in ceremonies for name in unexcused(ceremony)}):
-            titles = (translate(c.operation.title()) for c in ceremonies if unexcused(c))
+        if names := sorted({name for ceremony in ceremonies for name in ceremony.unexcused}):
+            titles = (translate(c.operation.title()) for c in ceremonies if c.unexcused)
             title = ", ".join(titles) if with_titles else ""
             panels.append(("doubt", title, translate(token_only_words(names))))
-        noted = sorted(
-            {name for ceremony in ceremonies for name in ceremony.excused_from_sheet}
-        )
+        noted = sorted({name for ceremony in ceremonies for name in ceremony.excused})
         note = ("note", "", translate(excused_words(noted)))
         if noted:
             panels.append(note)
