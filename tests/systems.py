@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Pytest marks for tests that cannot run on every system. Each gives a reason.
 
-``linux_only`` can also mark a whole module. On other systems that module is not imported, so it
-may use Linux-only imports.
+``linux_only`` can also mark a whole module, alone or in a list. On other systems that module is
+not imported, so it may use Linux-only imports.
 """
 
 import ctypes
@@ -15,7 +15,9 @@ import pytest
 _IS_LINUX = sys.platform == "linux"
 _IS_WINE = sys.platform == "win32" and hasattr(ctypes.windll.ntdll, "wine_get_version")
 _LEFT_OUT = {"linux_only": not _IS_LINUX, "not_under_wine": _IS_WINE}
-_WHOLE_MODULE = re.compile(r'^pytestmark = pytest\.mark\.linux_only\(\s*"(.+?)",?\s*\)$', re.M)
+_WHOLE_MODULE = re.compile(
+    r'^pytestmark = (?:\[[^]]*?)?pytest\.mark\.linux_only\(\s*"(.+?)",?\s*\)', re.M
+)
 
 
 def has_mode(path, mode):

@@ -8,8 +8,9 @@ import sys
 import tempfile
 import time
 from argparse import ArgumentParser
-from collections.abc import Sequence
-from contextlib import ExitStack
+from collections.abc import Iterator, Sequence
+from contextlib import ExitStack, contextmanager
+from pathlib import Path
 
 from tooling.machine import tell
 from tooling.processes import ROOT, empty_home, offscreen, patience
@@ -19,6 +20,8 @@ FUZZ_MINUTES = 10.0
 _SEED = "--hypothesis-seed"
 _SEEDS = 2**32  # the number of values that PYTHONHASHSEED accepts
 _MOST_WORKERS = 8
+_MEMORY = Path("/dev/shm")  # noqa: S108 - only a private folder is created there
+_NEEDED_BYTES = 3 * 2**30  # for the files of all tests, with a margin
 _QUICK = {
     "ruff check": ("ruff", "check", "."),
     "ruff format --check": ("ruff", "format", "--check", "."),
@@ -51,6 +54,27 @@ def selection(rest: Sequence[str]) -> list[str]:
     return [word for word in rest if word != "--long"] if rest else ["-m", "not long"]
 
 
+def type_checks(rest: Sequence[str]) -> list[Sequence[str]]:
+    """Return the options of each mypy run. The one for Windows counts as a long test."""
+    return [(), _FOR_WINDOWS] if rest else [()]
+
+
+@contextmanager
+def files_in_memory(memory: Path = _MEMORY, needed: int = _NEEDED_BYTES) -> Iterator[list[str]]:
+    """Yield the pytest arguments that put ``tmp_path`` where ``fsync`` takes no time.
+
+    The files are removed afterwards. There are no arguments unless ``memory`` is writable, has
+    ``needed`` free bytes and allows the tests to run their scripts.
+    """
+    status = os.statvfs(memory) if os.access(memory, os.W_OK) else None
+    if not status or status.f_flag & os.ST_NOEXEC or status.f_bavail * status.f_frsize < needed:
+        yield []
+        return
+    # The names are short because socket paths are limited to 107 characters.
+    with tempfile.TemporaryDirectory(prefix="approver-", dir=memory) as folder:
+        yield [f"--basetemp={folder}/t"]
+
+
 def order_of_sets(rest: Sequence[str]) -> dict[str, str]:
     """Return the ``PYTHONHASHSEED`` setting for the seed in pytest's arguments.
 
@@ -76,6 +100,7 @@ def check(python: str, rest: Sequence[str]) -> list[str]:
     tell("pytest and mypy, in parallel")
     with (
         empty_home(os.environ) as home,
+        files_in_memory() as in_memory,
         tempfile.TemporaryFile("w+") as mypy_output,
         ExitStack() as stack,
     ):
@@ -89,11 +114,10 @@ def check(python: str, rest: Sequence[str]) -> list[str]:
                     stdout=mypy_output,
                 )
             )
-            for options in ((), _FOR_WINDOWS)
+            for options in type_checks(rest)
         ]
-        tests = stack.enter_context(
-            subprocess.Popen(pytest(python, selection(rest)), cwd=ROOT, env=variables)
-        )
+        command = pytest(python, [*in_memory, *selection(rest)])
+        tests = stack.enter_context(subprocess.Popen(command, cwd=ROOT, env=variables))
         with patience((*types, tests)):
             if not any(process.wait() for process in types) and tests.poll() is None:
                 tell("mypy passed")

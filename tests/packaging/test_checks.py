@@ -2,6 +2,7 @@
 """Tests for passing arguments to pytest and for fuzzing with new seeds."""
 
 import sys
+from pathlib import Path
 
 import pytest
 from tooling import checks
@@ -31,6 +32,29 @@ def test_user_arguments_come_last_and_override_defaults():
 )
 def test_python_hash_seed_is_derived_from_the_hypothesis_seed(arguments, order):
     assert checks.order_of_sets(arguments) == {"PYTHONHASHSEED": order}
+
+
+def test_long_run_adds_the_long_tests_and_the_type_check_for_windows():
+    assert checks.selection([]) == ["-m", "not long"]
+    assert checks.selection(["--long"]) == []
+    assert ["win32" in options for options in checks.type_checks([])] == [False]
+    assert ["win32" in options for options in checks.type_checks(["--long"])] == [False, True]
+
+
+@pytest.mark.linux_only("only Linux has /dev/shm")
+def test_files_in_memory_are_removed_afterwards(tmp_path):
+    with checks.files_in_memory(tmp_path, needed=1) as (argument,):
+        folder = Path(argument.removeprefix("--basetemp="))
+        assert folder.is_relative_to(tmp_path)
+        folder.mkdir()
+    assert not [*tmp_path.iterdir()]
+
+
+@pytest.mark.linux_only("only Linux has /dev/shm")
+@pytest.mark.parametrize(("name", "needed"), [("missing", 1), (".", 2**80)])
+def test_missing_or_small_memory_is_not_used(tmp_path, name, needed):
+    with checks.files_in_memory(tmp_path / name, needed) as arguments:
+        assert arguments == []
 
 
 def run_alone(folder, source):

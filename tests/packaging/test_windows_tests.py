@@ -30,6 +30,8 @@ def test_every_linux_only_module_gives_a_reason():
         ("import pytest\n", ""),
         (f'import fcntl\n\n{LINUX_ONLY_MARK}"it has locks")\n', "it has locks"),
         (f'{LINUX_ONLY_MARK}\n    "a long reason"\n)\n', "a long reason"),
+        ('pytestmark = [\n    pytest.mark.long,\n    pytest.mark.linux_only("a"),\n]\n', "a"),
+        ('pytestmark = [pytest.mark.long]\n@pytest.mark.linux_only("one test")\n', ""),
         ('@pytest.mark.linux_only("one test")\n', ""),
     ],
 )

@@ -146,10 +146,18 @@ def test_notes_do_not_name_an_executors_cluster_after_its_file(old, new):
     )
 
 
-@pytest.mark.linux_only("/dev/shm is the other drive")
-def test_mount_point_without_its_drive_gets_no_automatic_backup(old, in_memory):
+@pytest.fixture
+def other_drive(tmp_path):
+    """Yield a folder on another file system than ``tmp_path``, which may be in memory."""
+    is_in_memory = tmp_path.stat().st_dev == Path("/dev/shm").stat().st_dev
+    with TemporaryDirectory(dir="/tmp" if is_in_memory else "/dev/shm") as folder:
+        yield Path(folder)
+
+
+@pytest.mark.linux_only("/dev/shm is one of the two drives")
+def test_mount_point_without_its_drive_gets_no_automatic_backup(old, other_drive):
     old.drive.rmdir()
-    old.drive.symlink_to(in_memory)
+    old.drive.symlink_to(other_drive)
     old.back_up(remember=True)
     old.decide()
     schedule = BackupSchedule(old.places, old.journal, lambda: old.now)
@@ -157,6 +165,6 @@ def test_mount_point_without_its_drive_gets_no_automatic_backup(old, in_memory):
     old.drive.mkdir()
     assert "is not available" in str(schedule.run(is_closing=True).failure[0])
     old.drive.rmdir()  # It is empty.
-    old.drive.symlink_to(in_memory)
+    old.drive.symlink_to(other_drive)
     assert not schedule.run(is_closing=True).failure
-    assert len([*in_memory.iterdir()]) == 2
+    assert len([*other_drive.iterdir()]) == 2
