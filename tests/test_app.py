@@ -76,6 +76,7 @@ def python(source, *argv, home, **environ):
     )
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("argv", "absent"),
     [
@@ -181,6 +182,7 @@ def test_file_arguments_without_command_open_in_approver_window(console):
     assert console.acts()[:2] == ["journal_begun", "token_opened"]
 
 
+@pytest.mark.long
 @pytest.mark.linux_only("the coordinator requires Linux")
 def test_coordinator_window_connects_and_closes_session_on_exit(console, tmp_path):
     owned_cluster(state := tmp_path / "a.cluster")

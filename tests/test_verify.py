@@ -47,6 +47,7 @@ def test_example_verifies_the_sample_without_loading_qt_or_the_hsm_driver():
     assert [name for name in modules.split() if name.startswith(unwanted)] == []
 
 
+@pytest.mark.long
 def test_strict_mypy_accepts_the_example_and_rejects_misspelt_names(tmp_path):
     pytest.importorskip("mypy")
     names = ", ".join(f"signing.{name}" for name in signing.__all__)

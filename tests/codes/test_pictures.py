@@ -202,6 +202,7 @@ except PermissionError:
 """
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("task", ["images", "picture", "camera", "cameras"])
 def test_confined_reader_cannot_open_the_users_files(tmp_path, task):
     (tmp_path / "key").write_text("secret")
@@ -247,6 +248,7 @@ def test_reader_does_not_inherit_the_environment(monkeypatch):
         assert [*reader.messages()] == []
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("kind", ["JPEG", "BMP"])
 def test_confined_reader_decodes_image_formats_other_than_png(tmp_path, kind):
     series = split(parcel.pack({"payload": b"text"}))

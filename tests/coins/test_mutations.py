@@ -66,6 +66,7 @@ def test_change_to_any_byte_is_refused_or_shown_unless_it_has_no_effect(name, di
     assert len(observer.seen) > 1
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name", SAMPLES)
 def test_change_to_any_fields_is_refused_or_shown_unless_it_has_no_effect(name, dice, cases):
     original, network, mutate = SAMPLES[name]

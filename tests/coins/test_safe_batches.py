@@ -206,6 +206,7 @@ def assert_exact(data):
     return calls
 
 
+@pytest.mark.long
 def test_change_to_any_byte_of_a_batch_is_a_stop_or_changes_the_calls_shown(dice):
     calls = dice.sample(list(CALLS.values()), 3)
     data = multi_send(b"".join(packed(*call) for call in calls))

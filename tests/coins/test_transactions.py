@@ -189,6 +189,7 @@ except refusals.TransactionError as error:
 """
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("kind", ["psbt in hex", "transaction"])
 def test_missing_pycryptodome_is_a_stop_that_names_the_extra(kind):
     text, _original, network = TEXTS[kind]

@@ -115,6 +115,7 @@ def test_search_for_nonsense_finds_nothing(manual, query):
     assert manual.search(query) == []
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("language", ["en", "de"])
 def test_index_terms_find_their_sections(language):
     text = (resources() / "search" / f"{language}.txt").read_text("utf-8")

@@ -589,6 +589,7 @@ def test_operation_rules_apply_in_random_sequences(cases):
         assert Operations.seen[event], Operations.seen
 
 
+@pytest.mark.long
 @pytest.mark.linux_only("the coordinator requires Linux")
 @pytest.mark.parametrize("order", list(permutations(range(3))), ids=str)
 def test_accepted_warning_stays_accepted_when_its_sentence_changes(order):

@@ -71,6 +71,7 @@ def test_null_device_receives_no_new_code_but_later_backups(create, keyed, tmp_p
         assert create(out=null).code == DONE
 
 
+@pytest.mark.long
 @pytest.mark.linux_only("it reads /proc")
 @pytest.mark.parametrize("job", ['"$@"', 'piped=$("$@")', '"$@" >>"$0" 2>&1'])
 def test_first_backup_fails_under_cron(keyed, tmp_path, job):

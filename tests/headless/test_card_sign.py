@@ -22,7 +22,7 @@ from tests.keys.soft_card import (
 from tests.keys.stand_ins import QUICK, no_box
 
 __all__ = ["odd_card", "soft_card"]
-pytestmark = needs_odd_card
+pytestmark = [needs_odd_card, pytest.mark.long]
 WHO = ("--key", "mine", "--as", "user1", "--role", "crypto-user")
 
 
@@ -44,7 +44,6 @@ def test_one_pin_signs_token_and_sheet(console, store, laid, tmp_path):
     assert votes(sheet, [me]).approvers == (me,)
 
 
-@pytest.mark.long
 def test_use_card_selects_key_by_smart_card_label(console, store, odd_card):
     add_soft_card("111111", "other card")
     cards = {card.label: card for card in store.on_cards.look_by(odd_card.module)}

@@ -33,6 +33,8 @@ from tests.headless.test_request_command import (
 )
 from tests.hsm.approvers import approved, approved_sheet
 
+pytestmark = pytest.mark.long
+
 UNLIMITED = wallet.ethereum_payment(
     wallet.USDC, 0, wallet.call_data("095ea7b3", wallet.PAYEE, 2**256 - 1)
 )

@@ -59,6 +59,7 @@ def receipt_of(out):
     return out.with_name(f"{out.name}.receipt.json")
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("kind", ["rsa-2048", "ec-secp384r1", "ec-ed25519", "ml-dsa-65"])
 def test_every_key_type_signs_each_kind_of_output_and_finish_rebuilds_it_from_a_receipt(
     terminal, kind

@@ -12,6 +12,8 @@ from tests.headless.codes import DONE, REFUSED
 from tests.headless.test_roster_command import CoordinatorEnv, output_of
 from tests.hsm.approvers import key_of
 
+pytestmark = pytest.mark.long
+
 REASON = "Keep my veto"
 OVERRIDE = ("--override-reason", "Agreed by telephone")
 

@@ -34,6 +34,8 @@ from tests.hsm.approvers import approved, key_of
 from tests.payloads.real_life import SUPPLIERS, payments
 from tests.ui.coordinator.ceremony.test_objections import rejected
 
+pytestmark = pytest.mark.long
+
 
 def create(terminal: Counter, *options: object, who: str = "user1") -> Path:
     cluster, role = terminal.desk, "admin" if who in ADMINS else "crypto-user"
@@ -272,7 +274,6 @@ def run_in_session(terminal, coordinator, run, command, *options):
     )
 
 
-@pytest.mark.long
 def test_reviewed_request_is_signed_after_its_token_is_reissued(tmp_path):
     terminal, coordinator = Counter(tmp_path), Console(tmp_path / "coordinator")
     cluster, drive = terminal.desk, terminal.stick

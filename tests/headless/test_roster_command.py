@@ -237,6 +237,7 @@ def test_expired_policy_change_is_refused(strict):
     assert (ended.code, "This policy change has expired" in ended.err) == (REFUSED, True)
 
 
+@pytest.mark.long
 def test_execute_refuses_roster_with_outdated_or_missing_policy(console, tmp_path):
     cluster = FileCluster(state := tmp_path / "a.cluster")
     cluster.session().ask(Activate(password("admin")))

@@ -19,6 +19,8 @@ from tests.headless.codes import DONE, REFUSED, TOO_FEW, USAGE
 from tests.headless.test_roster_command import CoordinatorEnv, output_of
 from tests.hsm.approvers import key_of
 
+pytestmark = pytest.mark.long
+
 NAMES = ("user1", "user2", "user3")
 EVERYONE = (*ADMINS, *USERS)
 STAYING = tuple(name for name in EVERYONE if name != "user3")

@@ -11,7 +11,7 @@ from tests.flows.setup.runs import CLUSTER, SUBNETS, Run
 from tests.headless.setup_site import NearSite, now
 from tests.hsm.embedded import owned
 
-pytestmark = pytest.mark.linux_only
+pytestmark = [pytest.mark.linux_only, pytest.mark.long]
 
 
 def test_cluster_initialised_elsewhere_uses_the_plans_certificate_if_it_matches(tmp_path):

@@ -42,6 +42,8 @@ from tests.hsm.approvers import public_pem, signed
 from tests.hsm.embedded.owned import quick_foundry
 from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE
 
+pytestmark = pytest.mark.long
+
 NAME = "cluster-abc234"
 OWN_CA = 'name = "issuing"\ncommon_name = "Rehearsal issuing CA"\n'
 COMPANY_CA = 'certificate = "company.pem"\nsigned = "signed.crt"\n'
@@ -64,7 +66,6 @@ def site(tmp_path):
     return site
 
 
-@pytest.mark.long
 def test_test_signature_is_stored_without_a_reminder_and_its_export_verifies(
     completed_run, tmp_path
 ):
@@ -130,7 +131,6 @@ def test_dry_run_shows_every_step_and_changes_nothing(site):
     assert ended.out.endswith("Nothing was changed because --dry-run was given.\n")
 
 
-@pytest.mark.long
 def test_setup_pauses_for_registrations_and_accepts_signed_files_with_any_name(site):
     ended = site.run("--wait", 0)
     assert ended.code == TOO_FEW
@@ -164,7 +164,6 @@ def test_setup_pauses_for_registrations_and_accepts_signed_files_with_any_name(s
     assert site.acts().count("initialisation_begun") == 1
 
 
-@pytest.mark.long
 def test_setup_collects_admin_approvals_to_raise_the_user_quorum_value(tmp_path):
     site = NearSite(tmp_path, admins=("admin", "officer1", "officer2"), quorum="admins = 2\n")
     site.give_keys(*site.everybody)
@@ -183,7 +182,6 @@ def test_setup_collects_admin_approvals_to_raise_the_user_quorum_value(tmp_path)
     assert "User management requires no approvals" not in site.run_bare("--dry-run").out
 
 
-@pytest.mark.long
 def test_setup_shows_the_words_and_token_start_that_approvers_see(tmp_path):
     site, seen = NearSite(tmp_path), []
     site.give_keys(*site.everybody)
@@ -262,7 +260,6 @@ def site_with_faults(folder, *faults):
     return site
 
 
-@pytest.mark.long
 def test_unrecognised_error_after_a_change_exits_with_outcome_unknown(tmp_path):
     site = site_with_faults(tmp_path, Fault(FaultKind.ERROR_AFTER, command="cluster activate"))
     ended = site.run("--wait", 0)
@@ -272,7 +269,6 @@ def test_unrecognised_error_after_a_change_exits_with_outcome_unknown(tmp_path):
         assert cluster.status().is_activated
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("more", [(), (FaultKind.ERRORS_AT_START,)], ids=["json", "text"])
 @pytest.mark.parametrize(
     ("kind", "cause"),
@@ -344,7 +340,6 @@ def test_token_file_is_named_after_user_and_removed_when_wait_ends(site):
     assert site.acts().count("registration_cancelled") == 2
 
 
-@pytest.mark.long
 def test_no_token_is_requested_if_the_signing_key_cannot_be_unlocked(tmp_path):
     site = NearSite(tmp_path)
     site.give_keys(*USERS)
@@ -459,7 +454,6 @@ def test_warning_is_accepted_only_if_plan_gives_reason(aws_site):
     assert len(aws_site.plane.sent) == 1
 
 
-@pytest.mark.long
 def test_setup_resumes_after_company_ca_signs_csr(site):
     site.give_keys(*USERS)
     site.write_plan()
@@ -518,7 +512,6 @@ def test_plan_without_id_creates_one_cluster_and_gets_its_id(empty_site):
     assert (len(plane.created), plane.zones) == (1, ["zone-a"])
 
 
-@pytest.mark.long
 def test_second_hsm_is_added_in_the_same_run_once_aws_reports_active(empty_site):
     site, plane = empty_site, move_to_aws(empty_site, f'id = "{NAME}"\nhsms = 2\n')
     plane.create_hsm(NAME, "zone-a")
@@ -541,7 +534,6 @@ def test_second_hsm_is_added_in_the_same_run_once_aws_reports_active(empty_site)
     assert "configure-cli -a 192.0.2.11 192.0.2.12" in ended.err
 
 
-@pytest.mark.long
 def test_plan_pays_for_hsms_only_if_it_states_their_number(empty_site):
     site, plane = empty_site, move_to_aws(empty_site, f'id = "{NAME}"\n')
     assert (site.run().code, plane.zones) == (TOO_FEW, [])
@@ -585,7 +577,6 @@ def test_json_result_contains_the_error_of_a_stopped_step(site):
     assert (report["exit_code"], "C4" in report["error"]["detail"]) == (REFUSED, True)
 
 
-@pytest.mark.long
 def test_prompts_ask_one_person_at_a_time_and_repeat_a_wrong_password(site):
     site.give_keys(*USERS)
     site.write_plan()
@@ -703,7 +694,6 @@ def test_cluster_is_not_initialised_with_a_ca_that_the_plan_no_longer_names(
     assert site.plane.sent == [outdated.read_bytes()] != [earlier]
 
 
-@pytest.mark.long
 def test_finished_plan_reports_a_key_type_and_a_rule_that_it_cannot_apply(tmp_path):
     site = NearSite(tmp_path)
     site.give_keys(*USERS)
@@ -722,7 +712,6 @@ def test_finished_plan_reports_a_key_type_and_a_rule_that_it_cannot_apply(tmp_pa
     assert "rsa-2048 / rsa-4096" in site.run().out
 
 
-@pytest.mark.long
 def test_finished_plan_warns_if_the_cluster_has_too_few_hsms(tmp_path):
     site = NearSite(tmp_path)
     site.give_keys(*USERS)
@@ -743,7 +732,6 @@ def test_plan_confirms_its_roots_again_if_the_journal_is_lost(site):
     assert "wait   Register quorum keys" in site.run("--wait", 0).out
 
 
-@pytest.mark.long
 def test_no_test_token_is_requested_if_the_approvers_keys_are_unknown(tmp_path):
     site = NearSite(tmp_path)
     site.give_keys(*USERS)

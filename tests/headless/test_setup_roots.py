@@ -7,6 +7,8 @@ from tests.cluster.foundry import DAY, lay_down, papers, trust_in
 from tests.cluster.test_roots import AFTER_EXPIRY, HSM2M_ROOT, under_aws_name
 from tests.headless.setup_site import Site
 
+pytestmark = pytest.mark.long
+
 CLUSTER_ID = "cluster-abcdefghijk"
 
 

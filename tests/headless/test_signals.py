@@ -70,6 +70,7 @@ class ExecuteRunner:
             yield process
 
 
+@pytest.mark.long
 def test_signal_after_a_change_was_sent_is_reported_as_an_unknown_outcome(tmp_path):
     runner = ExecuteRunner(tmp_path)
     with runner.hanging("user create") as process:
@@ -91,6 +92,7 @@ def test_signal_after_a_change_was_sent_is_reported_as_an_unknown_outcome(tmp_pa
     assert transcript.stat().st_mode & 0o077 == 0
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("number", "code", "at"),
     [

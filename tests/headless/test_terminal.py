@@ -129,6 +129,7 @@ def test_terminal_prints_errors_on_two_lines_and_json_as_ascii():
     assert json.loads(out.getvalue()) == value
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("environ", "shown"),
     [({"LC_ALL": "C"}, "M\\xfcller"), ({"LC_ALL": "C.UTF-8"}, UMLAUT)],
@@ -140,6 +141,7 @@ def test_characters_missing_from_locale_are_escaped(tmp_path, environ, shown):
     assert (ended.code, shown in ended.out) == (DONE, True)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("where", "code", "words"),
     [
@@ -160,6 +162,7 @@ def test_closed_or_full_stdout_does_not_crash(tmp_path, where, code, words):
     assert err == b"" or words
 
 
+@pytest.mark.long
 def test_terminal_prompt_hides_passphrase_but_echoes_confirmation(tmp_path):
     session = PtySession(tmp_path, "keys", "create", "mine", "--passphrase-only")
     session.answer(b"key mine: ", PASSPHRASE)
@@ -281,6 +284,7 @@ def test_passphrase_is_not_visible_to_other_processes_or_stored_in_files(tmp_pat
     assert out.stat().st_mode & 0o777 == HANDED_ON
 
 
+@pytest.mark.long
 @pytest.mark.skipif(
     bool(packages_of_missing(WINDOW_LIBRARIES)), reason="needs the libraries of a window"
 )
@@ -311,6 +315,7 @@ runpy.run_module(sys.argv[0], run_name="__main__")
 """
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("module", ["approver_gui", "approver_gui.hsm.embedded"])
 def test_crash_writes_no_core_dump(tmp_path, module):
     keyed = Console(tmp_path / "home")

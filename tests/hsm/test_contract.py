@@ -35,6 +35,8 @@ from tests.hsm.harness import (
 )
 from tests.hsm.ssh_server import why_no_ssh
 
+pytestmark = pytest.mark.long
+
 ADMIN, CU = Role.ADMIN, Role.CRYPTO_USER
 
 

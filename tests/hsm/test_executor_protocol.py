@@ -208,6 +208,7 @@ def test_invalid_response_is_refused(ask, response):
         read_response(ask, line(response))
 
 
+@pytest.mark.long
 def test_nested_response_is_refused_at_every_depth_around_the_recursion_limit():
     limit = sys.getrecursionlimit()
     for depth in (*range(limit - 200, limit + 1), 1_000_000):
@@ -373,6 +374,7 @@ def test_damaged_request_round_trips_or_raises_value_error(data):
         check_request(data.draw(damaged(valid)))
 
 
+@pytest.mark.long
 @given(st.data())
 def test_damaged_response_round_trips_or_raises_value_error(data):
     for ask, valid in VALID_RESPONSES:

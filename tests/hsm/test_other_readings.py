@@ -20,6 +20,8 @@ from approver_gui.hsm.types import Role
 from tests.hsm.embedded_child import ChildCluster
 from tests.hsm.harness import activated, an_ec_key, as_admin, as_user, password, with_user
 
+pytestmark = pytest.mark.long
+
 
 @pytest.fixture
 def cluster(tmp_path):

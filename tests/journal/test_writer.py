@@ -299,6 +299,7 @@ def set_aside_and_record(folder: Path, acknowledge) -> None:
     acknowledge(journal.record("key_made").number)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("tail", [None, b"", b'{"act":"key\n{"act'])
 @pytest.mark.linux_only("what is killed is forked")
 def test_kill_at_any_step_loses_no_acknowledged_entry(tmp_path, tail):

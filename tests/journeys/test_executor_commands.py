@@ -37,6 +37,8 @@ from tests.hsm.approvers import approved, approved_sheet, key_of
 from tests.hsm.ssh_server import SshServer, why_no_ssh
 from tests.keys.stand_ins import QUICK, no_box
 
+pytestmark = pytest.mark.long
+
 PAYMENT = b'{"pay": "10.00", "to": "supplier"}'
 
 
@@ -138,7 +140,6 @@ def checks(host):
     return [entry.text("check") for entry in host.journal.find(Act.EXECUTION_REFUSED)]
 
 
-@pytest.mark.long
 def test_reviewed_request_is_signed_without_a_password_and_both_sides_have_a_receipt(
     coordinator,
 ):
@@ -167,7 +168,6 @@ def test_reviewed_request_is_signed_without_a_password_and_both_sides_have_a_rec
     assert "embedded" in (coordinator.folder / "home/data/clusters.json").read_text()
 
 
-@pytest.mark.long
 def test_batch_signs_every_file(coordinator):
     files = coordinator.folder / "files"
     files.mkdir()
@@ -177,7 +177,6 @@ def test_batch_signs_every_file(coordinator):
     assert (ended.code, signatures(coordinator.host)) == (DONE, 3), ended.err
 
 
-@pytest.mark.long
 def test_root_certificate_is_signed_by_the_cluster_key(coordinator):
     order, draft = coordinator.folder / "root.toml", coordinator.folder / "root.der"
     order.write_text(
@@ -191,7 +190,6 @@ def test_root_certificate_is_signed_by_the_cluster_key(coordinator):
     root.verify_directly_issued_by(root)
 
 
-@pytest.mark.long
 def test_transaction_with_three_inputs_gets_three_signatures(tmp_path):
     with initialised(tmp_path, KeyKind.K256) as host:
         coordinator = Coordinator(host)
@@ -204,7 +202,6 @@ def test_transaction_with_three_inputs_gets_three_signatures(tmp_path):
         assert coordinator.out.stat().st_size > 0
 
 
-@pytest.mark.long
 def test_rejection_binds_another_coordinator_until_its_author_approves(coordinator):
     host = coordinator.host
     rejected = coordinator.sign(by=(), rejected_by=["user3"])
@@ -224,7 +221,6 @@ def test_rejection_reaches_the_executor_despite_override_reason(coordinator):
     assert "--override-reason is ignored" in ended.err
 
 
-@pytest.mark.long
 def test_damaged_rejection_blocks_until_removed_although_the_policy_only_warns(coordinator):
     drive = coordinator.drive = coordinator.folder / "drive"
     drive.mkdir()
@@ -239,7 +235,6 @@ def test_damaged_rejection_blocks_until_removed_although_the_policy_only_warns(c
     assert (ended.code, damaged.exists()) == (DONE, False)
 
 
-@pytest.mark.long
 def test_report_on_the_host_refers_to_the_coordinator_and_the_journal(coordinator):
     assert coordinator.sign().code == DONE
     (done,) = coordinator.host.journal.find(Act.EXECUTION_DONE)
@@ -249,7 +244,6 @@ def test_report_on_the_host_refers_to_the_coordinator_and_the_journal(coordinato
     assert f"journal show --filter {ceremony}" in ended.err
 
 
-@pytest.mark.long
 def test_rejection_ends_when_its_author_has_left_both_rosters(coordinator):
     host = coordinator.host
     assert coordinator.sign(by=(), rejected_by=["user3"]).code == CLUSTER
@@ -268,7 +262,6 @@ def test_broken_journal_on_the_host_is_not_blamed_on_the_coordinator(coordinator
     assert "Journal tab" not in ended.err
 
 
-@pytest.mark.long
 def test_unsupported_operations_are_refused_before_a_token_is_requested(coordinator):
     host, large = coordinator.host, coordinator.folder / "large"
     large.write_bytes(bytes(17 * 2**20))
@@ -292,7 +285,6 @@ def test_role_is_still_required_for_a_direct_connection(coordinator):
     assert (ended.code, "required: --role" in ended.err) == (USAGE, True)
 
 
-@pytest.mark.long
 def test_owners_password_is_in_no_other_file(coordinator):
     assert coordinator.sign().code == DONE
     host = coordinator.host
@@ -303,7 +295,6 @@ def test_owners_password_is_in_no_other_file(coordinator):
     ]
 
 
-@pytest.mark.long
 def test_key_is_shared_on_the_host_and_is_refused_until_the_new_user_is_locked(coordinator):
     host, direct = coordinator.host, Coordinator(coordinator.host, "direct")
     host.add_user("user4")
@@ -359,7 +350,6 @@ def ssh(*argv, typed=""):
     )
 
 
-@pytest.mark.long
 def test_file_is_signed_through_sshd_under_the_coordinators_name(remote):
     ended = remote.sign()
     assert ended.code == DONE, ended.err
@@ -370,7 +360,6 @@ def test_file_is_signed_through_sshd_under_the_coordinators_name(remote):
     assert (removed.code, "The server refused the login" in removed.err) == (CLUSTER, True)
 
 
-@pytest.mark.long
 def test_sshd_gives_no_command_shell_terminal_sftp_or_forwarding(remote, tmp_path):
     marker, host = tmp_path / "marker", remote.destination
     command = ssh(host, f"touch {marker}")

@@ -26,7 +26,7 @@ from approver_gui.ui.payload.paged_text import PagedText
 from tests.fonts import font_environment
 from tests.headless.console import bare_environment
 
-pytestmark = pytest.mark.linux_only("Qt uses fontconfig only on Linux")
+pytestmark = [pytest.mark.linux_only("Qt uses fontconfig only on Linux"), pytest.mark.long]
 
 ROOT = Path(__file__).parents[2]
 APPROVAL = ("user1", "ab12 " * 16, "2026-03-14 12:11:00 UTC", "Illegal.json", "yes")
@@ -90,7 +90,6 @@ def _renderings_with(system_font: str, name: str, folder: Path) -> dict[str, str
     return renderings
 
 
-@pytest.mark.long
 def test_text_looks_the_same_with_a_narrow_and_a_wide_system_font(tmp_path):
     narrow = _renderings_with("Inter", "Narrow", tmp_path / "narrow")
     wide = _renderings_with("DejaVu Sans Mono", "Wide", tmp_path / "wide")

@@ -14,6 +14,8 @@ from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE, secret
 from tests.ui.backup.steps import back_up, greet, restore, user_of, with_backups
 from tests.ui.stage import Stage
 
+pytestmark = pytest.mark.long
+
 if not IS_WINDOWS:
     from tests.ui.coordinator.ceremony.test_objections import REASON, rejected
     from tests.ui.coordinator.shown_pages import CoordinatorEnv
@@ -47,7 +49,6 @@ def rejected_and_closed(stage: Stage) -> Verdict:
     return after["T15"]
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("is_key_chosen", [False, True])
 def test_approver_moves_key_and_rejection_with_one_code(stage, bare_elsewhere, is_key_chosen):
     user, folder = user_of(with_backups(stage)), stage.stick / "backups"
@@ -79,7 +80,6 @@ def test_approver_moves_key_and_rejection_with_one_code(stage, bare_elsewhere, i
         assert new.context.care.missing_records() is None
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("is_key_first", [False, True])
 def test_key_backup_with_its_own_code_is_restored_too(stage, bare_elsewhere, is_key_first):
     user, key = user_of(with_backups(stage)), stage.stick / "user1.key-backup.json"

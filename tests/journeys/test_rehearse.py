@@ -16,6 +16,8 @@ from approver_gui.keys.pem import parse_public_pem
 from tests.headless.console import Console, child, everything_below, start
 from tests.keys.soft_card import needs_soft_card
 
+pytestmark = pytest.mark.long
+
 WITH_CARD = () if needs_soft_card.args[0] else ("--card",)
 """Include the smart card steps if this computer supports them."""
 APPROVERS = ("user2", "user3", "user4")
@@ -38,7 +40,6 @@ def kept_in(ended) -> Path:
     return Path(re.search(r"participants' folders: (\S+)", ended.out)[1])
 
 
-@pytest.mark.long
 def test_rehearsal_passes_every_step(rehearsed):
     ended, _out, home = rehearsed
     assert ended.code == 0, ended.err
@@ -115,7 +116,6 @@ def test_independent_dsse_library_verifies_sheet_signatures(rehearsed):
         sheet.verify(keys, threshold=1)
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(
     ("name", "after"), [("SIGTERM", "create four crypto users"), ("SIGHUP", "1  passed")]
 )

@@ -37,7 +37,7 @@ from tests.journeys.window_user import Effort, WindowUser
 from tests.keys.stand_ins import QUICK, no_box
 
 __all__ = ["journey"]
-pytestmark = pytest.mark.linux_only("the coordinator runs only on Linux")
+pytestmark = [pytest.mark.linux_only("the coordinator runs only on Linux"), pytest.mark.long]
 
 WRITTEN_IN = "/srv/approver"
 OWNERS_PASSWORD = password("owner").reveal().decode()

@@ -18,6 +18,8 @@ from tests.journeys.window_user import Effort, WindowUser
 from tests.keys.stand_ins import PASSPHRASE, secret
 from tests.ui.stage import Stage
 
+pytestmark = pytest.mark.long
+
 RELEASED = Path(__file__).parents[1] / "data/released-drive-0.2.0"
 
 

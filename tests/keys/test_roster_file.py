@@ -85,6 +85,7 @@ def refused(data):
     return str(error.value.detail)
 
 
+@pytest.mark.long
 @given(rosters)
 @settings(max_examples=60)
 def test_roster_round_trips_through_dump_and_parse(roster):

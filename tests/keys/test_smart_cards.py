@@ -34,6 +34,8 @@ from tests.keys.soft_card import (
 )
 from tests.keys.stand_ins import DIGEST, QUICK, Clock, MemoryBox, a_key
 
+pytestmark = pytest.mark.long
+
 __all__ = ["keyed_card", "odd_card", "soft_card"]
 
 
@@ -97,7 +99,6 @@ def test_smart_card_key_cannot_be_backed_up_and_deleting_it_leaves_it_on_the_car
     assert store.cards() == ()
 
 
-@pytest.mark.long
 @needs_odd_card
 def test_each_pin_of_multi_pin_card_is_tried_only_in_its_own_slot(odd_card, tmp_path):
     # It appears as two cards with one serial number. A PIN in the wrong slot costs an attempt.
@@ -145,7 +146,6 @@ def test_pin_is_not_tried_on_a_card_that_has_the_right_serial_number_but_lacks_t
     assert odd_card.slots_of_tried_pins() == []
 
 
-@pytest.mark.long
 @needs_soft_card
 def test_only_signing_keys_are_listed_and_duplicate_ids_are_distinguished(keyed_card, tmp_path):
     add_key(keyed_card, "for encryption", MechanismFlag.DECRYPT | MechanismFlag.ENCRYPT)

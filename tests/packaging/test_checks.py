@@ -75,6 +75,7 @@ def test_fuzz_stops_at_first_failure_and_prints_rerun_command(tmp_path, capfd):
     assert again in output.out.splitlines()
 
 
+@pytest.mark.long
 def test_fuzz_without_failure_stops_at_time_limit(tmp_path, capfd):
     harmless = FOUND.replace("<", ">=")
 

@@ -16,7 +16,7 @@ import pytest
 from tooling import npm_source
 from tooling.machine import SetUpError
 
-pytestmark = pytest.mark.linux_only("dev.py does not run on Windows")
+pytestmark = [pytest.mark.linux_only("dev.py does not run on Windows"), pytest.mark.long]
 needs_npm = pytest.mark.skipif(shutil.which("npm") is None, reason="needs npm")
 MANIFEST = {"name": "sample", "version": "1.0.0"}
 

@@ -37,6 +37,7 @@ from tests.team.test_team import (
 pytestmark = [
     pytest.mark.linux_only("the coordinator requires Linux"),
     pytest.mark.usefixtures("qapp"),
+    pytest.mark.long,
 ]
 
 RUNS = 6  # Each takes twice as long as a run without backups.
@@ -123,7 +124,6 @@ class ExecutorBackupMachine(BackupMachine, ExecutorMachine):
         return [*super().others(), HOST]
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(
     ("machine", "subjects", "roles"),
     [
@@ -140,7 +140,6 @@ def test_restored_computers_keep_the_invariants(machine, subjects, roles, cases,
         assert counts[f"restored current {role}"], counts
 
 
-@pytest.mark.long
 def test_older_backup_is_refused_on_its_computer_and_forgets_on_a_new_one(tmp_path):
     names = "user4", "north", HOST
     team = ExecutorBackupTeam(tmp_path, rejection_blocks=True, shares_mount=False)
@@ -172,7 +171,6 @@ def test_older_backup_is_refused_on_its_computer_and_forgets_on_a_new_one(tmp_pa
     assert (rent.signed, payout.signed) == (set(), {"payout.psbt"})
 
 
-@pytest.mark.long
 def test_rejection_that_a_backup_lacks_is_recognised_on_the_drive(tmp_path):
     with closing(BackupTeam(tmp_path, rejection_blocks=False, shares_mount=False)) as team:
         job, (red, _blue) = team.new_job("north", RENT, has_request=True), team.drives
@@ -199,7 +197,6 @@ def test_restored_approver_compares_a_new_file_with_her_history(tmp_path):
     assert team.counts["restored current approver"] == 1
 
 
-@pytest.mark.long
 def test_restored_approver_saves_her_unsaved_reply_and_misses_a_stored_payload(tmp_path):
     with closing(BackupTeam(tmp_path, rejection_blocks=False, shares_mount=False)) as team:
         job, (red, _blue) = team.new_job("north", RENT, has_request=True), team.drives

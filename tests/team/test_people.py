@@ -29,6 +29,7 @@ from tests.team.team import FrontEnd
 pytestmark = [
     pytest.mark.linux_only("the coordinator requires Linux"),
     pytest.mark.usefixtures("qapp"),
+    pytest.mark.long,
 ]
 
 RUNS, USUAL_RUNS, STEPS = 10, 2, 12
@@ -264,7 +265,6 @@ class PeopleMachine(RuleBasedStateMachine):
         self.team.restart(computer) if computer else self.team.replace_hsm()
 
 
-@pytest.mark.long
 def test_no_key_is_lost_when_people_change(cases, dice):
     counts = run_machine(PeopleMachine, cases(RUNS, USUAL_RUNS), STEPS, dice)
 
@@ -319,7 +319,6 @@ def test_stop_from_an_outdated_listing_ends_when_the_owner_logs_in(team):
     assert team.counts["refreshed after a stop"] == 1
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(
     "move",
     [Move("user5", "user4", ("release-key", "treasury")), Move("admin4", "admin")],
@@ -335,7 +334,6 @@ def test_replacement_is_finished_despite_restarts(team, move):
     assert team.counts[PeopleInvariant.POLICY_OMITS_LEAVER.name] == 1
 
 
-@pytest.mark.long
 def test_only_admin_can_be_replaced_but_not_removed(tmp_path):
     with closing(PeopleTeam(tmp_path, admin_quorum=1, is_lenient=False)) as team:
         for move in Move("", "admin2"), Move("", "admin3"), Move("", "admin"):
@@ -542,7 +540,6 @@ class PersonsMachine(RuleBasedStateMachine):
         team.pay(computer, payload, self.group(computer, *group), overrides=overrides)
 
 
-@pytest.mark.long
 def test_approvals_belong_to_keys_when_names_are_reused(cases, dice):
     runs = cases(PERSONS_RUNS, USUAL_PERSONS_RUNS)
     counts = run_machine(PersonsMachine, runs, PERSONS_STEPS, dice)
@@ -572,7 +569,6 @@ def test_assigned_name_does_not_replace_the_required_approver(bobs_team, how):
         assert not team.change_policy("north", Demands(person="Bob"), signers[:2])
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("by_plan", [False, True], ids=["window", "plan"])
 def test_newcomer_inherits_neither_key_nor_rejection_of_a_leaver(bobs_team, by_plan):
     team, leaver = bobs_team, Signer("user4", "user4")
@@ -585,7 +581,6 @@ def test_newcomer_inherits_neither_key_nor_rejection_of_a_leaver(bobs_team, by_p
     assert team.counts[PersonsInvariant.USED_KEY_IS_REFUSED.name] == 1
 
 
-@pytest.mark.long
 def test_old_roster_does_not_bring_a_leaver_back(bobs_team):
     team, signers = bobs_team, bobs_team.signers("crypto-user")
     assert team.change_people("north", None, "user4", by_plan=False)
@@ -597,7 +592,6 @@ def test_old_roster_does_not_bring_a_leaver_back(bobs_team):
     assert team.change_people("south", Arrival("user5"), "", by_plan=True)
 
 
-@pytest.mark.long
 def test_forked_policies_are_joined_without_the_leaver(bobs_team):
     team = bobs_team
     assert team.change_people("north", None, "user4", by_plan=False)

@@ -186,6 +186,7 @@ def test_1024_approvals_are_counted_and_each_is_verified_only_once():
     assert ids(tally).count("M2") == 2000
 
 
+@pytest.mark.long
 def test_forged_signatures_cause_bounded_work_and_do_not_block_valid_ones():
     asked, (voters, keys) = [], max_approvers()
     file = replace(

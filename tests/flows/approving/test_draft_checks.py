@@ -130,6 +130,7 @@ CRLS = {
 }
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("data", "expected"), CRLS.values(), ids=CRLS)
 def test_crl_is_compared_with_the_last_approved_one(approver, data, expected):
     approve(approver, crl(2, [10, 11]))

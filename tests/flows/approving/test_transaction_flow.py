@@ -193,6 +193,7 @@ def test_each_transaction_is_opened_only_once_if_several_are_confirmed_together(
 # --- The list of requests ---
 
 
+@pytest.mark.long
 def test_transaction_with_100_tokens_and_their_signed_copies_is_listed_as_one_row(approver):
     paths = HUNDRED.write(approver.stick)
     for username in ("user2", "user3"):

@@ -125,6 +125,7 @@ def test_restore_is_refused_until_the_other_process_has_crashed(old, new):
     new.restore(file)
 
 
+@pytest.mark.long
 def test_window_can_restore_and_still_uses_the_home_afterwards(old, new, tmp_path):
     file = old.back_up().file
     command = "--home", new.folder, "backup", "restore", file, "--recovery-code-fd", 0

@@ -24,6 +24,8 @@ from approver_gui.keys.store import KeyStore, Protection, no_keyring
 from tests.flows.backup.homes import CODE, OTHER_CODE, RecordsHome, error_of, files_in
 from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE, QUICK, secret
 
+pytestmark = pytest.mark.long
+
 PASSPHRASES = {"ann": PASSPHRASE, "bob": OTHER_PASSPHRASE}
 
 

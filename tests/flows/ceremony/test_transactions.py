@@ -182,6 +182,7 @@ def test_file_that_changes_after_the_request_does_not_change_the_result(harness)
     assert wallet.PAYEE_SCRIPT in signed.data
 
 
+@pytest.mark.long
 def test_embedded_cluster_returns_both_low_and_high_s(tmp_path):
     harness = TransactionHarness(tmp_path, inputs=32)
     harness.ask()

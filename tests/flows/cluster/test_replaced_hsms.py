@@ -19,6 +19,8 @@ from approver_gui.tokens.voters import Policy
 from tests.flows.cluster.test_cluster_identity import Harness
 from tests.flows.cluster_harness import answering, public_key_of, word
 
+pytestmark = pytest.mark.long
+
 WAY, OTHER_WAY = Local(), OverSsh(("ssh", "staging"))
 
 

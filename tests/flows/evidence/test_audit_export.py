@@ -35,6 +35,8 @@ from tests.headless.codes import DONE, FILE, REFUSED, USAGE
 from tests.headless.console import Console, everything_below
 from tests.hsm.approvers import approved_sheet, key_of
 
+pytestmark = pytest.mark.long
+
 PAYMENTS = b"name,iban,amount,currency\nAda,DE89370400440532013000,%d.50,EUR\n"
 YEAR = ("--from", "2026-01-01", "--to", "2026-12-31")
 

@@ -24,6 +24,8 @@ from tests.flows.evidence.test_audit_export import (
 from tests.headless.codes import DONE, FILE, REFUSED
 from tests.headless.console import Console
 
+pytestmark = pytest.mark.long
+
 DAY = 24 * 60 * 60
 
 

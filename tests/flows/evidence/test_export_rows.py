@@ -28,6 +28,8 @@ from tests.headless.codes import DONE, FILE, REFUSED
 from tests.headless.console import Console
 from tests.hsm.approvers import key_of
 
+pytestmark = pytest.mark.long
+
 __all__ = ["auditor", "coordinator", "out", "year"]
 
 

@@ -26,7 +26,7 @@ from tests.flows.executor.test_archiving import archive
 from tests.flows.executor.test_signing import SHARING
 from tests.hsm.approvers import approved_sheet, key_of
 
-pytestmark = pytest.mark.linux_only("the executor requires Linux")
+pytestmark = [pytest.mark.linux_only("the executor requires Linux"), pytest.mark.long]
 
 
 @pytest.fixture

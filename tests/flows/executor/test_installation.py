@@ -34,6 +34,8 @@ from tests.headless.console import everything_below
 from tests.hsm.approvers import key_of, public_pem, signed
 from tests.hsm.harness import as_user, password
 
+pytestmark = pytest.mark.long
+
 OTHER_CLUSTER = SheetCluster("Test", "cluster-other", ("OTHER-0001",))
 
 

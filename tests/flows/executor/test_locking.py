@@ -23,6 +23,8 @@ from tests.headless.codes import DONE, REFUSED, UNKNOWN
 from tests.headless.console import Console, everything_below, piped
 from tests.hsm.harness import as_user, password, register
 
+pytestmark = pytest.mark.long
+
 
 def failed_logins(host) -> int:
     return len(host.journal.find("login_refused"))
@@ -86,7 +88,6 @@ def failing_sync(monkeypatch, number, error):
             assert failures
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("error", [KeyboardInterrupt(), OSError(errno.ENOSPC, "Disk full")])
 def test_init_is_resumed_after_a_failure_of_any_write(host, monkeypatch, error):
     def two_users(hsm, request):  # halves the number of writes
@@ -110,7 +111,6 @@ def test_init_is_resumed_after_a_failure_of_any_write(host, monkeypatch, error):
     assert number > 20
 
 
-@pytest.mark.long
 def test_update_is_resumed_after_an_interruption_of_any_write(executor, monkeypatch):
     arguments = ("update", "--lock", OWNER, "--lock", "user1")
     for number in itertools.count():
@@ -185,7 +185,6 @@ def test_change_that_takes_effect_late_is_still_recovered(host):
     assert_finished(host)
 
 
-@pytest.mark.long
 def test_owners_password_survives_an_interruption_of_any_write_of_a_resumed_run(
     executor, monkeypatch
 ):
@@ -334,7 +333,6 @@ def test_lost_quorum_key_stops_every_run_until_it_is_registered(host, name, is_r
     assert_finished(host)
 
 
-@pytest.mark.long
 def test_driver_resumes_if_errors_are_unknown_and_changes_end_the_session(host):
     set_faults(host, FaultKind.OTHER_WORDING, FaultKind.PASSWORD_ENDS_SESSION)
     host.cluster.set_fault(Fault(FaultKind.DROP_BEFORE, command="user change-password"))
@@ -365,7 +363,6 @@ def test_pending_password_is_kept_if_another_file_is_missing(host, name):
     assert everything_below(host.folder.path) == files
 
 
-@pytest.mark.long
 def test_driver_faults_are_resumed_and_no_password_is_written_elsewhere(host):
     output, new_passwords = "", set()
     kinds = (FaultKind.DROP_BEFORE, FaultKind.DROP_AFTER, FaultKind.ERROR_AFTER)

@@ -17,6 +17,8 @@ from tests.flows.executor.test_installation import assert_refused, stops, warnin
 from tests.headless.codes import DONE, REFUSED, USAGE
 from tests.hsm.approvers import key_of
 
+pytestmark = pytest.mark.long
+
 EXCLUDING = replace(SHEETS, excludes_requester=True)
 PART = ".approver-gui-0123456789abcdef.part"
 

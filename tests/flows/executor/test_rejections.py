@@ -23,7 +23,7 @@ from tests.flows.executor.served import (
 )
 from tests.hsm.approvers import approved, approved_sheet, key_of
 
-pytestmark = pytest.mark.linux_only("the executor requires Linux")
+pytestmark = [pytest.mark.linux_only("the executor requires Linux"), pytest.mark.long]
 
 
 @pytest.fixture

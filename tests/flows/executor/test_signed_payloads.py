@@ -54,7 +54,7 @@ from tests.hsm.approvers import key_of
 from tests.hsm.embedded.memory import START
 from tests.pki.authority import ROOT
 
-pytestmark = pytest.mark.linux_only("the executor requires Linux")
+pytestmark = [pytest.mark.linux_only("the executor requires Linux"), pytest.mark.long]
 
 KEY = "other-key"
 ECDSA = (Mechanism.ECDSA, Hash.SHA256)
@@ -89,7 +89,6 @@ def sign_and_verify(host, session, operation, data) -> bytes:
     return signature
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("kind", KeyKind)
 def test_every_mechanism_hash_and_form_gives_a_receipt_that_verifies(host, kind):
     session = session_with(host, kind)
@@ -312,7 +311,6 @@ def signed_again(sheet: str, name: str) -> str:
     return base64.b64encode(json.dumps(envelope).encode()).decode()
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("field", ["ask", "token", "sheet", "payload", "rejections"])
 def test_altered_field_gives_refusal_or_signature_of_approved_payload(host, dice, cases, field):
     expected = SignPayload(host.key(), PAYLOAD).request(None)

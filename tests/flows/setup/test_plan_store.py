@@ -278,6 +278,7 @@ class PlannedRun(Run):
             super().answer(stop)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     "released", ["fetched", "signed", "one-user", "registered", "key"], indirect=True
 )

@@ -24,6 +24,8 @@ from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.coordinator.transaction_window import TransactionWindow
 from tests.ui.findings import told
 
+pytestmark = pytest.mark.long
+
 
 @pytest.fixture
 def take(dice, tmp_path):
@@ -48,7 +50,6 @@ def read(stage, button, image) -> ReadCodeDialog:
     return dialog
 
 
-@pytest.mark.long
 def test_rejection_is_returned_as_qr_code(table, approver, take):
     table.ask_to_sign()
     person = approver("user2")
@@ -72,7 +73,6 @@ def test_rejection_is_returned_as_qr_code(table, approver, take):
     assert table.headline == "Rejected by user2: Wrong account"
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("with_other_file", [False, True])
 def test_image_opened_as_token_file_is_scanned(
     table, approver, take, tmp_path, with_other_file
@@ -103,7 +103,6 @@ def test_opening_an_image_payload_opens_its_token_and_does_not_scan_for_qr_codes
     assert person.page.state.path == token
 
 
-@pytest.mark.long
 def test_two_of_three_approve_using_only_qr_codes(table, approver, take):
     stage = table.stage
     table.ask_to_sign()
@@ -130,7 +129,6 @@ def test_two_of_three_approve_using_only_qr_codes(table, approver, take):
     assert table.ending.name == "executed"
 
 
-@pytest.mark.long
 def test_psbt_with_three_inputs_is_approved_using_only_qr_codes(seated, approver, tmp_path):
     window = TransactionWindow(seated)
 
@@ -176,7 +174,6 @@ def test_psbt_with_three_inputs_is_approved_using_only_qr_codes(seated, approver
     assert person.outcomes() == ["receipt"] * 3
 
 
-@pytest.mark.long
 def test_wrong_qr_code_or_image_is_reported_and_not_counted(table, approver, take, tmp_path):
     stage = table.stage
     table.ask_to_sign()
@@ -213,7 +210,6 @@ def test_qr_code_is_hidden_when_token_expires(table):
     assert "Request a new one" in told(shown)
 
 
-@pytest.mark.long
 def test_batch_is_sent_as_one_qr_series_and_reviewed_per_file(table, approver, tmp_path):
     stage = table.stage
     stage.controller.new_operation()
@@ -255,7 +251,6 @@ def test_oversized_payload_is_omitted_from_qr_codes_with_warning(table, tmp_path
     assert not dialog.left_out.isVisible()
 
 
-@pytest.mark.long
 def test_qr_codes_scan_from_screenshots_of_small_dark_windows(table, approver, tmp_path):
     stage = table.stage
     set_appearance(stage.application(), "dark")

@@ -175,6 +175,7 @@ RPM = real_life.rpm_header(
 FIT = real_life.fit({"conf-1": ["kernel"]}, "conf-1", kernel=b"1", board=b"2")
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     "original",
     [real_life.dnskeys(), RPM, real_life.firmware(), pem(DER["CSR"], "CERTIFICATE REQUEST")],
@@ -315,6 +316,7 @@ def test_certificate_facts_agree_with_openssl(command, name):
         assert f"Serial number, {serial}" in shown(DER[name])
 
 
+@pytest.mark.long
 def test_large_crl_agrees_with_openssl():
     payload = crl(4000)
     assert len(payload) > 256 * 1024

@@ -279,6 +279,7 @@ def test_any_changed_cell_or_row_changes_the_preview(payments, separator, data):
     assert after.parts != before.parts or after.doubts
 
 
+@pytest.mark.long
 @settings(max_examples=100, derandomize=True, deadline=None)
 @given(PAYMENTS, SEPARATORS, st.permutations(range(3)), st.booleans())
 def test_payments_agree_with_the_csv_module(payments, separator, order, has_headings):

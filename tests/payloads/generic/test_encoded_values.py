@@ -124,6 +124,7 @@ def test_value_that_cannot_be_shown_makes_the_coverage_partial(value, has_paymen
     assert (bool(preview.doubts), preview.looks_like_payments) == (has_payments, has_payments)
 
 
+@pytest.mark.long
 def test_payments_after_the_limit_of_values_are_a_warning():
     padding = [b64(in_json(number=at, text="padding")) for at in range(MAX_VALUES)]
     preview = build_preview(in_json(padding=padding, file=b64(PAYMENTS)))

@@ -201,6 +201,7 @@ def containers_in(value):
             yield from containers_in(inner)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("encode", [as_json, lambda value: as_token(*reversed(value))])
 @settings(max_examples=150, derandomize=True, deadline=None)
 @given(extra=VALUES, value=VALUES, data=st.data())
@@ -234,6 +235,7 @@ PAYMENTS = st.fixed_dictionaries(
 )
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("encode", [as_json, as_token])
 @settings(max_examples=50, derandomize=True, deadline=None)
 @given(lists=st.lists(st.lists(PAYMENTS, min_size=1, max_size=3), min_size=1, max_size=3))

@@ -129,6 +129,7 @@ def test_changing_any_node_changes_the_preview_or_causes_a_warning(name, data):
     assert shown(after) != shown(before) or after.doubts
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name", DOCUMENTS)
 def test_text_added_to_any_xml_element_appears_in_the_preview(name):
     count = len(list(etree.fromstring(DOCUMENTS[name]).iter(etree.Element)))

@@ -23,7 +23,7 @@ from tests.keys.soft_card import (
 from tests.ui.stage import Stage
 
 __all__ = ["odd_card", "soft_card"]
-pytestmark = needs_odd_card
+pytestmark = [needs_odd_card, pytest.mark.long]
 
 
 @pytest.fixture

@@ -21,6 +21,8 @@ from tests.ui.approver.test_profile_dialogs import offer_baseline, open_salaries
 from tests.ui.findings import told
 from tests.ui.payload.test_content_view import staff
 
+pytestmark = pytest.mark.long
+
 EARLIER = featured(note("V2", say("You reviewed another request with this name yesterday.")))
 REJECTED = featured(
     note("V6", say("Unverified: a file in the folder says that ben rejected this: wrong month"))
@@ -136,7 +138,6 @@ def test_warning_does_not_hide_what_a_token_without_a_sheet_allows(approver):
     assert "may sign anything with this key" in told(approver.page.review.warning.notes)
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("language", ["en", "de"])
 @pytest.mark.parametrize(
     ("findings", "advice"),

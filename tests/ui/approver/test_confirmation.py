@@ -27,6 +27,8 @@ from tests.keys.stand_ins import PASSPHRASE, secret
 from tests.payloads.real_life import SUPPLIERS, payments
 from tests.ui.findings import told
 
+pytestmark = pytest.mark.long
+
 FIRST, SECOND = payments(SUPPLIERS[:1]), payments([(*SUPPLIERS[0][:4], "Invoice 2026-119")])
 
 

@@ -55,6 +55,7 @@ def test_key_is_imported_from_the_welcome_page_in_four_clicks_and_a_file_choice(
     assert words <= 150
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("start", ["token", "menu", "keys"])
 def test_import_returns_to_the_open_token(bare, start):
     user, pem = user_of(bare.open_window()), bare.lay(pem_of(another_key()), "ann.key")
@@ -74,6 +75,7 @@ def test_import_returns_to_the_open_token(bare, start):
     assert bare.page.review.approve.isEnabled()
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("file", "name"),
     [("ann.key.pem", "ann"), ("a.lee.PEM", "a.lee"), ("ann.rsa", "ann"), (".key", "key")],
@@ -104,6 +106,7 @@ def test_welcome_page_opens_a_token(bare):
     assert isinstance(bare.page.state, TokenOpened)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("by_menu", [False, True])
 def test_combine_page_receives_files_until_it_is_closed(bare, by_menu):
     user = user_of(bare.open_window())

@@ -25,6 +25,8 @@ from tests.keys.stand_ins import PASSPHRASE, secret
 from tests.ui.approver.requests import confirm, poll, send_operation, send_request, send_token
 from tests.ui.findings import told
 
+pytestmark = pytest.mark.long
+
 
 def states(approver):
     poll(approver)
@@ -373,7 +375,6 @@ def test_polling_keeps_the_focus_and_does_not_move_a_button_under_the_pointer(in
     assert inbox.window.focusWidget() is pointed is requests.rows[1].open
 
 
-@pytest.mark.long
 def test_widgets_are_created_only_for_the_rows_shown(inbox):
     for number in range(MAX_ROWS + 12):
         send_operation(inbox, f"file{number}")

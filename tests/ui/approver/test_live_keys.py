@@ -22,6 +22,8 @@ from tests.keys.stand_ins import PASSPHRASE, QUICK, secret
 from tests.ui.findings import told
 from tests.ui.stage import Stage, key_dialogs
 
+pytestmark = pytest.mark.long
+
 
 def _open_window(stage: Stage, open_keyring=no_keyring_portable, **options) -> None:
     stage.store = KeyStore(stage.places.keys_folder, open_keyring, stage.clock, QUICK)

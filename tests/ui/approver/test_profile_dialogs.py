@@ -13,6 +13,8 @@ from tests.payloads.real_life import OTHER_IBAN, payments
 from tests.ui.findings import told
 from tests.ui.payload.test_content_view import iban, staff
 
+pytestmark = pytest.mark.long
+
 
 def open_salaries(stage) -> bytes:
     rows = [*staff(8), ("Mira Sandoval", iban(99), "120.00", "EUR", "")]
@@ -150,7 +152,6 @@ def test_columns_can_be_chosen_for_a_table_that_is_not_recognised(approver):
     assert "Account changed" in approver.page.review.warning.title
 
 
-@pytest.mark.long
 def test_removing_a_profile_needs_confirmation_and_keeps_the_history(approver):
     open_salaries(approver)
     approver.approve()

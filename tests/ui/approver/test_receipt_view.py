@@ -16,6 +16,8 @@ from tests.flows.approving.operation import PAYLOAD, USER
 from tests.flows.approving.receipts import a_receipt, write_request
 from tests.ui.findings import told
 
+pytestmark = pytest.mark.long
+
 
 def approve(approver, **options):
     approver.take(write_request(approver.stick / "request", **options))
@@ -33,7 +35,6 @@ def test_review_states_that_a_key_usage_token_can_sign_anything(approver):
     assert "any operation of this service" in limit.text()
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("source", ["file", "folder", "code"])
 def test_matching_receipt_is_recorded_and_clears_pending_approval(approver, source):
     data = dump(approve(approver))
@@ -85,7 +86,6 @@ def test_sha384_receipt_is_recorded_only_after_comparison_with_the_payload(appro
     assert approver.page.match.recorded_at
 
 
-@pytest.mark.long
 def test_journal_tab_counts_only_approvals_that_expect_a_receipt(approver):
     approve(approver)
     approver.click(approver.page.done.next)

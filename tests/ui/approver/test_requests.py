@@ -32,6 +32,8 @@ from tests.ui.approver.requests import (
 from tests.ui.findings import told
 from tests.ui.stage import Stage
 
+pytestmark = pytest.mark.long
+
 
 class _SlowClock(Clock):
     """A clock through which a test can hold the thread that reads it."""
@@ -245,7 +247,6 @@ def test_inbox_does_not_ask_for_the_drive_while_a_rejection_is_being_written(slo
     )
 
 
-@pytest.mark.long
 def test_refusal_remains_when_the_stored_reply_of_its_batch_is_saved(approver):
     dialog = _accept_two_and_let_the_first_expire(approver)
     away = approver.stick.rename(approver.folder / "away")
@@ -285,7 +286,6 @@ def test_full_review_replaces_the_confirmation_if_chosen_or_if_a_new_warning_app
     assert (page.review.isVisible(), page.state.is_confirmation) == (True, False)
 
 
-@pytest.mark.long
 def test_scanning_a_qr_code_keeps_the_open_request_and_unsigned_accepted_requests(approver):
     approver.take(*(send_request(approver, name) for name in "ab"))
     accept_for_later(approver)
@@ -296,7 +296,6 @@ def test_scanning_a_qr_code_keeps_the_open_request_and_unsigned_accepted_request
     assert approver.outcomes() == ["accepted, not signed yet", "waiting", "waiting"]
 
 
-@pytest.mark.long
 def test_approved_token_is_still_listed_as_approved_after_it_is_opened_again(approver):
     token = send_token(approver, "march")
     approver.take(token)
@@ -306,7 +305,6 @@ def test_approved_token_is_still_listed_as_approved_after_it_is_opened_again(app
     assert listed(approver.page) == [("march.txt", "Waiting for receipt")]
 
 
-@pytest.mark.long
 def test_acceptance_is_withdrawn_from_the_list_only_after_confirmation(approver):
     review(approver, "march")
     page = approver.page

@@ -26,6 +26,8 @@ from tests.ui.approver.requests import confirm
 from tests.ui.dressing import letters
 from tests.ui.findings import told
 
+pytestmark = pytest.mark.long
+
 DEFAULT, SMALL = (1120, 760), (1024, 600)
 TAPROOT = b"\x51\x20" + hashlib.sha256(b"1").digest()
 TAPROOT_ADDRESS = "bc1pdwrtyullxn7wr8ttsp807k3l2ar6mf825gh36jwqrefdmdu8td9ss4czav"
@@ -127,7 +129,6 @@ def test_small_table_wraps_addresses_and_amounts_instead_of_truncating_them(
         assert review.area.horizontalScrollBar().maximum() == 0
 
 
-@pytest.mark.long
 def test_last_of_many_wrapped_rows_can_be_scrolled_into_view(stage, qapp):
     outputs = [(1000, b"\x51\x20" + hashlib.sha256(bytes(n)).digest()) for n in range(299)]
     payload = wallet.psbt(
@@ -235,7 +236,6 @@ def test_folder_of_tokens_is_approved_with_one_decision_and_one_passphrase(appro
     assert [row.state.text() for row in page.blank.requests.rows] == ["Waiting for receipt"]
 
 
-@pytest.mark.long
 def test_drive_with_three_signing_attempts_of_100_tokens_each_lists_three_items(approver):
     payload = wallet.bitcoin_payment(inputs=100)
     for attempt in range(3):

@@ -110,6 +110,7 @@ def test_missing_drive_is_reported_once_and_used_when_it_returns(computer):
     assert (len(computer.backups), banner.isVisible()) == (2, False)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("was_reported", [False, True])
 def test_closing_reports_a_missing_drive_unless_the_banner_did(computer, was_reported):
     computer.folder.rename(computer.away)
@@ -156,6 +157,7 @@ def test_other_drive_at_the_same_path_is_used_only_after_it_was_chosen(computer)
     assert (len(computer.backups), banner_of(computer.stage).isVisible()) == (2, False)
 
 
+@pytest.mark.long
 def test_other_drive_is_noticed_if_it_is_connected_while_the_dialog_is_open(computer, qtbot):
     computer.folder.rename(computer.away)
     computer.user.choose_from_menu("Back up")
@@ -244,6 +246,7 @@ def test_code_is_not_saved_if_the_first_backup_fails(stage):
     open_backup(next(stage.stick.glob("*.backup")), Secret(code))
 
 
+@pytest.mark.long
 def test_refused_restore_leaves_the_window_open(computer):
     computer.decide()
     computer.stage.choose(computer.folder)
@@ -254,6 +257,7 @@ def test_refused_restore_leaves_the_window_open(computer):
     assert computer.stage.window.isVisible()
 
 
+@pytest.mark.long
 def test_newer_records_are_set_aside_only_on_request(computer):
     computer.decide()
     computer.stage.choose(computer.folder)
@@ -369,6 +373,7 @@ def test_application_opens_a_new_window_after_a_restore(bare, tmp_path, role):
     assert (child.returncode, "Traceback" in child.stderr) == (0, False), child.stderr
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("role", ROLES)
 def test_window_refuses_to_start_during_an_unfinished_restore(tmp_path, role):
     places = AppFolders.under(tmp_path)
@@ -382,6 +387,7 @@ def test_window_refuses_to_start_during_an_unfinished_restore(tmp_path, role):
 # --- Keys ---
 
 
+@pytest.mark.long
 def test_backing_up_a_key_again_asks_for_the_code_and_the_passphrase(computer):
     user, key_file = computer.user, computer.folder / "user1-2.key-backup.json"
     user.choose_from_menu("Back up")
@@ -468,6 +474,7 @@ def test_folder_with_only_a_key_restores_it(stage):
     user.read("Restore a key from a backup")
 
 
+@pytest.mark.long
 def test_new_code_without_the_key_is_flagged(computer):
     user = computer.user
     computer.stage.turn_to(1)

@@ -21,6 +21,8 @@ from tests.builders import a_service_token, an_approval
 from tests.keys.stand_ins import a_key
 from tests.ui.findings import told
 
+pytestmark = pytest.mark.long
+
 FILES = {"token.json": Random(5).randbytes(300)}
 CONTENT = parcel.pack(FILES)
 
@@ -146,7 +148,6 @@ def test_approval_qr_code_contains_only_own_signature_even_if_others_signed_late
     assert (answer.username, answer.signatures) == ("user1", (ours.signature,))
 
 
-@pytest.mark.long
 def test_qr_image_is_not_saved_in_a_silent_folder(panel, stage, silence):
     stage.choose(stage.stick / "token.png")
     silence(stage.stick)

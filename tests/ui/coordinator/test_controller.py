@@ -32,6 +32,8 @@ from tests.ui.coordinator.stage import CoordinatorStage, ShownWindows
 from tests.ui.findings import told
 from tests.ui.onlooker import acts_of
 
+pytestmark = pytest.mark.long
+
 
 def act(stage: CoordinatorStage, label: str) -> QAction:
     actions = acts_of(stage.window)

@@ -14,6 +14,8 @@ from approver_gui.ui.coordinator.cluster.cluster_page import ClusterNameDialog, 
 from approver_gui.ui.coordinator.window import EndSessionDialog
 from tests.flows.cluster_harness import answering
 
+pytestmark = pytest.mark.long
+
 WAY = Local(cluster_id="cluster-abc")
 
 

@@ -86,6 +86,7 @@ def test_contents_open_a_section_by_keyboard(window):
     assert window.contents.currentItem().text() == window.section.title
 
 
+@pytest.mark.long
 def test_search_works_by_keyboard_and_highlights_matches(window):
     QTest.keySequence(window, "Ctrl+F")
     QTest.keyClicks(window.focusWidget(), "revoke certificate")
@@ -167,6 +168,7 @@ def test_picture_outside_the_resources_is_replaced_by_its_description(tmp_path):
     assert document.toRawText().rstrip().endswith("Description")
 
 
+@pytest.mark.long
 @LANGUAGES
 @pytest.mark.parametrize("guide", GUIDES_WITH_CHECKLIST)
 @pytest.mark.parametrize("paper", [QPageSize.PageSizeId.A4, QPageSize.PageSizeId.Letter])
@@ -207,6 +209,7 @@ def test_every_topic_names_a_widget_class_and_a_section(language):
     assert [topic for topic in topics if not Manual(language).locate(topic)] == []
 
 
+@pytest.mark.long
 def test_f1_opens_the_section_for_the_current_page_in_one_window(approver):
     approver.open()
     for page, topic in ((0, "approver#review-a-request"), (2, "journal#search-the-journal")):
@@ -225,12 +228,14 @@ def test_f1_in_a_modal_dialog_opens_help_that_is_not_blocked(approver):
     assert window.parent() is dialog
 
 
+@pytest.mark.long
 def test_f1_in_a_dialog_without_a_topic_uses_the_page_behind_it(approver):
     approver.open()
     QTest.keySequence(_activated(approver.ask_to_reject()), "F1")
     assert _shows(approver.dialog(HelpWindow), "approver#review-a-request")
 
 
+@pytest.mark.long
 def test_finding_in_a_table_opens_its_check_by_keyboard_and_mouse(approver):
     approver.open()
     approver.page.review.card.checks.click()
@@ -243,6 +248,7 @@ def test_finding_in_a_table_opens_its_check_by_keyboard_and_mouse(approver):
     assert _shows(approver.dialog(HelpWindow), table.rows.rows[0].check_id)
 
 
+@pytest.mark.long
 def test_finding_in_the_banner_opens_its_check(approver):
     approver.tick(hours=2)
     approver.open(a_service_token())

@@ -149,6 +149,7 @@ def test_first_sample_takes_at_most_five_clicks_in_approver_only_practice(alone)
     assert alone.banner.window() is alone.guide.approver
 
 
+@pytest.mark.long
 def test_rejecting_the_tampered_sample_explains_the_changed_account(alone):
     alone.skip_to(TAMPERED)
     assert alone.page.state.verdict is Verdict.DOUBT
@@ -156,6 +157,7 @@ def test_rejecting_the_tampered_sample_explains_the_changed_account(alone):
     assert "You caught it. The account of Placeholder" in alone.banner.text.text()
 
 
+@pytest.mark.long
 def test_accepting_the_tampered_sample_is_a_mistake_that_can_be_repeated(alone):
     alone.skip_to(TAMPERED)
     user, opened = alone.practice.session.user, alone.page.state
@@ -176,6 +178,7 @@ def test_accepting_the_tampered_sample_is_a_mistake_that_can_be_repeated(alone):
     assert alone.banner.property("panel") == "good"
 
 
+@pytest.mark.long
 def test_wrong_answer_about_matching_words_is_corrected(alone):
     assert " \u00b7 ".join(alone.shown_words()) in alone.banner.words.text()
     assert "simulates the coordinator" in alone.banner.note.text()
@@ -185,6 +188,7 @@ def test_wrong_answer_about_matching_words_is_corrected(alone):
     assert alone.banner.text.text().startswith("Correct")
 
 
+@pytest.mark.long
 def test_accepting_the_replaced_request_is_a_mistake(alone):
     alone.skip_to(REPLACED)
     assert alone.page.state.verdict is Verdict.GOOD, alone.page.state.findings
@@ -263,6 +267,7 @@ def test_request_and_reply_are_carried_on_the_practice_drive(request, mode):
     assert player.shown_words() == player.guide.progress.words
 
 
+@pytest.mark.long
 def test_ending_practice_suggests_the_next_steps(alone):
     alone.click(alone.banner.end)
     alone.click(alone.dialog().cancel)

@@ -50,6 +50,7 @@ def test_uncaught_exception_is_shown_and_application_continues(approver, capsys)
     box.close()
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("how", "code", "said"), [("open", 0, ""), ("fail", 1, "the window cannot be made")]
 )

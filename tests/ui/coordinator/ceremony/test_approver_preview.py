@@ -5,6 +5,8 @@ import pytest
 
 from tests.ui.coordinator.shown_pages import OperationPageDriver
 
+pytestmark = pytest.mark.long
+
 AMBIGUOUS = b'{"pay": 1, "pay": 1000000}'
 
 
@@ -57,7 +59,6 @@ def test_review_button_is_hidden_if_the_operation_needs_no_approvals(operation_u
     assert page.ask.property("role") == "primary"
 
 
-@pytest.mark.long
 def test_request_is_stored_without_a_token_and_shown_after_the_next_login(seated):
     controller = seated.controller
     page = controller.operation

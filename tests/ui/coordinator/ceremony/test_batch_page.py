@@ -25,6 +25,8 @@ from tests.pki.foreign_drafts import certificate_of, crl_draft
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
 from tests.ui.findings import column, told
 
+pytestmark = pytest.mark.long
+
 NAMES = ("a.json", "b.json", "c.json")
 
 

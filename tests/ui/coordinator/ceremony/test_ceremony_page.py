@@ -362,6 +362,7 @@ def test_operation_that_needs_no_approvals_is_shown_without_a_ceremony(at):
     assert at.ending.name == "executed"
 
 
+@pytest.mark.long
 def test_files_are_not_added_and_an_error_is_shown_if_the_journal_cannot_be_written(at):
     ceremony = at.begin()
     at.stage.journal.fails_at = ("files_added", "token_void")

@@ -14,6 +14,8 @@ from approver_gui.ui.coordinator.cluster.address_dialog import AddressDialog
 from tests.payloads.numbered import numbered_payments
 from tests.ui.findings import told
 
+pytestmark = pytest.mark.long
+
 SALARIES = numbered_payments(3, "x")
 
 

@@ -17,6 +17,8 @@ from tests.ui.coordinator.ceremony.test_request_screen import rejected, reply, s
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
 from tests.ui.findings import told
 
+pytestmark = pytest.mark.long
+
 
 class TwoDrives:
     """A request on two drives that are connected in turn, at the same mount point."""
@@ -74,7 +76,6 @@ def test_token_and_receipt_reach_both_drives(drives):
     assert (receipt in names_in(drives.folder), page.outcome.steps.marks[-1]) == (True, "good")
 
 
-@pytest.mark.long
 def test_silent_drive_is_named_and_gets_its_receipt_when_it_responds(drives, silence):
     window, page, ceremony = drives.window, drives.window.page, drives.request_token()
     silence(drives.mount)

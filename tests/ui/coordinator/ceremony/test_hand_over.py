@@ -17,6 +17,8 @@ from tests.ui.coordinator.ceremony.test_request_screen import rejected, reply, s
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
 from tests.ui.findings import told
 
+pytestmark = pytest.mark.long
+
 
 @pytest.fixture
 def window(coordinator_ui) -> CoordinatorEnv:
@@ -51,7 +53,6 @@ def copy_token(window):
     return ceremony, folder
 
 
-@pytest.mark.long
 def test_request_tokens_and_receipt_share_one_folder_and_id_across_a_restart(window):
     (stored,), stick = send(window), window.stage.stick
     op_id, view = stored.request.digest.hex()[:8], window.page.request_view

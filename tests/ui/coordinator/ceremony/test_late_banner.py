@@ -17,6 +17,8 @@ from tests.ui.coordinator.ceremony.test_request_screen import rejected
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
 from tests.ui.findings import told
 
+pytestmark = pytest.mark.long
+
 WARNING = "which has been executed: Wrong account"
 
 
@@ -37,7 +39,6 @@ def reject(drives) -> None:
     poll(drives.window)
 
 
-@pytest.mark.long
 def test_rejection_is_noticed_while_another_operation_is_selected(drives):
     page = drives.window.page
     other = drives.window.begin()
@@ -86,7 +87,6 @@ def test_warning_survives_a_restart_until_it_is_closed_with_a_reason(drives):
     assert "late_rejection_closed" in window.stage.acts()
 
 
-@pytest.mark.long
 def test_background_error_does_not_replace_the_error_of_an_action(drives):
     model, page = drives.window.page._model, drives.window.page
     model.fail(RefusedError(say("First"), say("Details"), say("Hint")))

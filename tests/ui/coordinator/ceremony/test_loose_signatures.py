@@ -54,6 +54,7 @@ def table(seated):
     return table
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("form", [bytes, encodebytes, entry])
 @pytest.mark.parametrize("way", ["added", "watched"])
 def test_signature_counts_for_its_key_whatever_the_file_name(table, form, way):
@@ -94,6 +95,7 @@ def test_wrong_signatures_are_explained_and_not_counted(table):
     assert any("d.bin: This signature does not count" in it for it in alarms(table))
 
 
+@pytest.mark.long
 def test_watched_folder_warns_only_about_signatures_meant_for_this_token(table):
     folder, earlier = table.hand_out().parent, key_of("user2").sign(bytes(32))
     unrelated = {"a.bin": NOISE, "payment.sig": b64encode(NOISE), "user2.sig": earlier}
@@ -202,6 +204,7 @@ def test_missing_sheet_is_a_note_until_the_user_has_returned_one(table):
     assert "no record of a sheet from user3." in told(dialog)
 
 
+@pytest.mark.long
 def test_missing_sheet_is_a_warning_if_the_user_has_accepted_a_request(table):
     table.stage.journal.record(Act.REVIEW_REPLY_ADDED, accepted_by=("user3",))
     approve_without_sheets(table)
@@ -286,6 +289,7 @@ def test_signatures_are_reassigned_once_after_swapped_keys_are_corrected(seated)
         assert len(seated.journal.find(Act.FILES_ADDED)) == 2
 
 
+@pytest.mark.long
 def test_one_file_of_entries_counts_for_every_token_of_a_batch(coordinator_ui):
     batch = BatchPageDriver(coordinator_ui)
     ceremonies = batch.begin_all()

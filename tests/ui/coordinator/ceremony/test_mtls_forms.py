@@ -11,6 +11,8 @@ from tests.ui.coordinator.shown_pages import OperationPageDriver
 from tests.ui.findings import texts
 from tests.ui.onlooker import type_twice
 
+pytestmark = pytest.mark.long
+
 (CA_PEM,) = certificates([Ca("Client CA", "P-256")])
 
 

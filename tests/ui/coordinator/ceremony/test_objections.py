@@ -29,6 +29,8 @@ from tests.ui.coordinator.ceremony.test_batch_page import BatchPageDriver
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
 from tests.ui.findings import told
 
+pytestmark = pytest.mark.long
+
 NOW = datetime(2026, 3, 14, 12, tzinfo=UTC)
 REASON = "Account number is wrong, do not sign"
 

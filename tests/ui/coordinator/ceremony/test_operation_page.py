@@ -26,6 +26,8 @@ from tests.ui.coordinator.shown_pages import OperationPageDriver
 from tests.ui.findings import HOSTILE_NAME, SHOWN_NAME, texts, told
 from tests.ui.onlooker import drop_on
 
+pytestmark = pytest.mark.long
+
 
 def choose_key(sign, label: str) -> None:
     sign.key.setCurrentIndex(sign.key.findText(label, Qt.MatchFlag.MatchStartsWith))

@@ -27,6 +27,8 @@ from tests.hsm.approvers import key_of
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
 from tests.ui.findings import told
 
+pytestmark = pytest.mark.long
+
 
 @pytest.fixture
 def window(coordinator_ui) -> CoordinatorEnv:

@@ -46,6 +46,8 @@ from tests.ui.coordinator.ceremony.test_request_screen import reply
 from tests.ui.coordinator.transaction_window import TransactionWindow
 from tests.ui.findings import told
 
+pytestmark = pytest.mark.long
+
 
 @pytest.fixture
 def window(seated) -> TransactionWindow:
@@ -133,7 +135,6 @@ def test_form_reports_unreadable_files_until_the_input_is_corrected(window):
     assert not window.operation.ask.isEnabled()
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(
     "data", [bitcoin_payment(), base64.b64encode(bitcoin_payment()), safe_transaction()]
 )
@@ -170,7 +171,6 @@ def test_stop_requires_a_reason_before_signing_even_if_the_key_needs_no_approval
     assert save(window, "x.txt").read_bytes() == expected_result(window, unsigned, "eip155:1")
 
 
-@pytest.mark.long
 def test_key_without_quorum_signs_all_inputs_immediately(seated):
     window = TransactionWindow(seated, quorum=0)
     window.begin()
@@ -183,7 +183,6 @@ def test_key_without_quorum_signs_all_inputs_immediately(seated):
 # --- The ceremony ---
 
 
-@pytest.mark.long
 def test_psbt_with_three_inputs_is_one_ceremony_with_one_result(window):
     stage, view, outcome = window.stage, window.view, window.outcome
     parts = window.begin()
@@ -216,7 +215,6 @@ def test_psbt_with_three_inputs_is_one_ceremony_with_one_result(window):
     assert (stage.state.ceremonies, window.page.board.batches) == ((), ())
 
 
-@pytest.mark.long
 def test_transaction_is_sent_by_drive_and_collected_from_the_watched_folder(window):
     stage, parts = window.stage, window.begin()
     (drive := stage.folder / "drive").mkdir()
@@ -246,7 +244,6 @@ def test_transaction_is_sent_by_drive_and_collected_from_the_watched_folder(wind
     assert window.page.board.batch.items[0].saved.parent == folder
 
 
-@pytest.mark.long
 def test_transaction_tokens_share_comparison_words_and_are_approved_by_one_qr_reply(window):
     stage, parts = window.stage, window.begin()
     window.press(window.view.show_code)
@@ -273,7 +270,6 @@ def test_transaction_tokens_share_comparison_words_and_are_approved_by_one_qr_re
     assert tuple(spoken.split()[:8]) == words_of(parts)
 
 
-@pytest.mark.long
 def test_rejection_of_one_token_applies_to_the_whole_transaction(window):
     view, parts = window.view, window.begin()
     window.approve("user1", "user2")
@@ -301,7 +297,6 @@ def test_approved_transaction_with_a_stop_needs_a_confirmation(window):
     assert window.outcome.headline.text() == "Signed and verified"
 
 
-@pytest.mark.long
 def test_transaction_is_cancelled_and_requested_again_as_a_whole(window):
     stage, outcome, first = window.stage, window.outcome, window.begin()
     window.approve("user2")
@@ -324,7 +319,6 @@ def test_transaction_is_cancelled_and_requested_again_as_a_whole(window):
     assert (len(stage.state.live()), window.page.ceremony_list.list.count()) == (3, 2)
 
 
-@pytest.mark.long
 def test_partly_signed_transaction_cannot_be_saved(window):
     stage, outcome = window.stage, window.outcome
     window.begin()
@@ -338,7 +332,6 @@ def test_partly_signed_transaction_cannot_be_saved(window):
     assert outcome.again.isVisible()
 
 
-@pytest.mark.long
 def test_report_lists_only_the_ceremonies_of_the_same_attempt_to_sign_a_transaction(window):
     stage, cancelled = window.stage, window.begin()
     stage.answer(QMessageBox.StandardButton.Discard)
@@ -364,7 +357,6 @@ def test_report_lists_only_the_ceremonies_of_the_same_attempt_to_sign_a_transact
     assert named(2) == [ceremony.id for ceremony in cancelled]
 
 
-@pytest.mark.long
 def test_receipts_that_do_not_fit_in_qr_codes_are_refused_with_advice(window):
     window.begin(bitcoin_payment(window.point, 64))
     window.approve("user2", "user3")
@@ -397,7 +389,6 @@ def test_progress_of_token_requests_is_redrawn_by_a_timer(window):
     assert view.phrase.words == words_of(stage.state.live())
 
 
-@pytest.mark.long
 def test_result_can_be_saved_after_logging_in_again(window):
     window.begin()
     window.approve("user2", "user3")
@@ -408,7 +399,6 @@ def test_result_can_be_saved_after_logging_in_again(window):
     assert save(window, "x.psbt").read_bytes() == expected
 
 
-@pytest.mark.long
 def test_lost_session_during_signing_is_shown_for_the_whole_transaction(window):
     window.begin()
     window.approve("user2", "user3")
@@ -418,7 +408,6 @@ def test_lost_session_during_signing_is_shown_for_the_whole_transaction(window):
     assert (window.outcome.login.isVisible(), window.outcome.save.isVisible()) == (True, False)
 
 
-@pytest.mark.long
 def test_psbt_with_three_inputs_is_reviewed_as_one_request_before_tokens_are_requested(window):
     page, request_view = window.page, window.page.request_view
     window.prepare()
@@ -460,7 +449,6 @@ def test_ethereum_result_is_saved_with_its_receipt(window, unsigned, label):
     assert window.form.isVisible()
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(
     ("network", "unsigned"),
     [
@@ -548,7 +536,6 @@ sys.exit(launcher.open_coordinator(None, places, ports, None, shown))
 """
 
 
-@pytest.mark.long
 @pytest.mark.linux_only("the coordinator requires Linux")
 def test_building_all_pages_imports_neither_the_coins_package_nor_pycryptodome(tmp_path):
     command, root = [sys.executable, "-c", _BUILD_PAGES, tmp_path], Path(__file__).parents[4]

@@ -23,6 +23,8 @@ from tests.ui.coordinator.people.test_no_roster import log_in, stage
 from tests.ui.findings import told
 from tests.ui.onlooker import drop_on
 
+pytestmark = pytest.mark.long
+
 __all__ = ["stage"]
 
 USERS = ("admin", "officer1", "officer2", "user1", "user2", "user3")

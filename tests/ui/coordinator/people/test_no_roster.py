@@ -20,6 +20,8 @@ from tests.flows.cluster_harness import a_roster
 from tests.headless.console import run_alone
 from tests.ui.coordinator.stage import CoordinatorStage
 
+pytestmark = pytest.mark.long
+
 
 @pytest.fixture
 def stage(qtbot, tmp_path):

@@ -25,6 +25,8 @@ from tests.tokens.policies import PAYMENTS
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.findings import HOSTILE_NAME, SHOWN_NAME, rows, told
 
+pytestmark = pytest.mark.long
+
 USER3 = "crypto-user/user3"
 
 

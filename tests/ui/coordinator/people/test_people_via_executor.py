@@ -19,6 +19,8 @@ from tests.hsm.harness import password
 from tests.ui.coordinator.executor_stage import ExecutorStage
 from tests.ui.findings import told
 
+pytestmark = pytest.mark.long
+
 __all__ = ["make_executor"]
 
 NEWCOMER = "user9"
@@ -72,7 +74,6 @@ def test_change_is_refused_if_the_cluster_was_only_reached_through_an_executor(s
     assert not stage.dialogs(PeopleChangeDialog)
 
 
-@pytest.mark.long
 def test_change_uses_the_remembered_direct_connection_and_shows_the_hosts_commands(stage):
     direct = parse(stage.host.connect)
     stage.open_window(direct)

@@ -32,6 +32,8 @@ from tests.ui.findings import told
 from tests.ui.habit import holding, type_everywhere
 from tests.ui.onlooker import type_twice
 
+pytestmark = pytest.mark.long
+
 
 @pytest.fixture
 def offline(qtbot, tmp_path):

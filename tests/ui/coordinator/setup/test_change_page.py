@@ -19,6 +19,8 @@ from tests.hsm.approvers import key_of, signed
 from tests.ui.coordinator.setup.people_stage import NEWCOMER, PeopleStage
 from tests.ui.findings import rows, told
 
+pytestmark = pytest.mark.long
+
 KEY = CLUSTER_CONFIG.key.label
 
 
@@ -122,7 +124,6 @@ def test_lost_key_is_replaced_by_a_new_one(stage):
     assert stage.member(USERS[1]).key == key_of(NEWCOMER).public
 
 
-@pytest.mark.long
 def test_takeover_of_an_owners_account_is_reported_as_complete(stage):
     stage.confirm(stage.people_form(PeopleAction.REMOVE, CLUSTER_CONFIG.key.owner))
     while not isinstance(stage.stop, stops.FinishedStop):

@@ -33,6 +33,8 @@ from tests.keys.stand_ins import PASSPHRASE, secret
 from tests.ui.coordinator.setup.stage import SetupStage
 from tests.ui.findings import told
 
+pytestmark = pytest.mark.long
+
 
 def click(stage: SetupStage, label: str) -> None:
     buttons = stage.page.findChildren(QPushButton)
@@ -371,7 +373,6 @@ def test_certificate_stop_cannot_be_accepted(computer, aws):
     assert isinstance(computer.stop, stops.FailureStop)
 
 
-@pytest.mark.long
 def test_initialisation_needs_the_cluster_id_and_a_click(unknown_root, aws):
     stage = unknown_root
     trust_roots(stage)
@@ -392,7 +393,6 @@ def test_initialisation_needs_the_cluster_id_and_a_click(unknown_root, aws):
     assert aws.changes.count("InitializeCluster") == 1
 
 
-@pytest.mark.long
 def test_host_commands_run_only_with_the_address_that_they_show(unknown_root):
     stage = unknown_root
     trust_roots(stage)
@@ -417,7 +417,6 @@ def test_host_commands_run_only_with_the_address_that_they_show(unknown_root):
 # --- Without AWS access ---
 
 
-@pytest.mark.long
 def test_manual_setup_shows_commands_and_accepts_files(stage):
     own_id, plane = stage.backstage.cluster_id, stage.backstage.plane
     certificates = plane.describe(own_id).certificates

@@ -140,6 +140,7 @@ def test_unproven_csr_is_signed_only_after_its_key_fingerprint_is_typed(
     assert ca_computer.backstage.entries()[-1].text("key_proven_by") == "compared"
 
 
+@pytest.mark.long
 def test_csr_is_refused_if_the_certificates_contradict_it(cluster, ca_computer):
     path = save_csr(cluster, ca_computer.stick)
     certificates = cluster.flow().look().described.certificates
@@ -152,6 +153,7 @@ def test_csr_is_refused_if_the_certificates_contradict_it(cluster, ca_computer):
     dialog.leave()
 
 
+@pytest.mark.long
 def test_csr_is_not_signed_if_another_issuing_certificate_is_in_the_folder(
     cluster, ca_computer
 ):

@@ -28,6 +28,8 @@ from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.findings import told
 from tests.ui.onlooker import after_jobs
 
+pytestmark = pytest.mark.long
+
 
 @pytest.fixture
 def visiting(stage: SetupStage) -> SetupStage:
@@ -155,7 +157,6 @@ def test_leaving_tab_clears_typed_password(visiting):
     assert typed_secrets(visiting) == []
 
 
-@pytest.mark.long
 def test_closing_window_during_change_does_not_repeat_it(qtbot, visiting):
     visiting.type_password()
     visiting.page.progress.primary.click()
@@ -170,7 +171,6 @@ def test_closing_window_during_change_does_not_repeat_it(qtbot, visiting):
     restarted.close()
 
 
-@pytest.mark.long
 def test_view_plan_and_new_plan_keep_stored_plan(visiting):
     page, stored = visiting.page, PlanStore(visiting.places).load()
     visiting.click(page.progress.view_plan)
@@ -208,7 +208,6 @@ def test_steps_dialog_shows_evidence_and_saves_report(visiting):
     assert (report.message.property("panel"), path.read_text()) == ("stop", "kept")
 
 
-@pytest.mark.long
 def test_deleting_cluster_pauses_setup_and_does_not_recreate_it(stage):
     stage.backstage.placed()
     stage.resume()
@@ -245,7 +244,6 @@ def test_finish_connects_window_to_cluster(stage):
     assert controller.window.tabs.currentIndex() == CEREMONY
 
 
-@pytest.mark.long
 def test_user_lists_of_setup_and_session_stay_in_sync(visiting):
     context, controller = visiting.context, visiting.page.window().controller
     context.connection = visiting.backstage.target.connection

@@ -31,6 +31,8 @@ from tests.ui.coordinator.setup.stage import SetupStage
 from tests.ui.findings import told
 from tests.ui.layout_checks import layout_problems
 
+pytestmark = pytest.mark.long
+
 
 @pytest.fixture
 def visiting(stage: SetupStage) -> SetupStage:
@@ -64,7 +66,6 @@ def choose_from_menu(stage: SetupStage, label: str, entry: str) -> None:
     stage.settle()
 
 
-@pytest.mark.long
 def test_setup_runs_from_activation_to_finish_by_keyboard(stage):
     stage.backstage.placed()
     stage.resume()
@@ -92,7 +93,6 @@ def test_setup_runs_from_activation_to_finish_by_keyboard(stage):
     assert problems == []
 
 
-@pytest.mark.long
 def test_visit_explains_password_and_requires_valid_repetition(visiting):
     progress, (first, again) = visiting.page.progress, visiting.view.password.fields
     assert "Anyone who knows 2 crypto users' passwords has a quorum." in told(visiting.view)
@@ -127,7 +127,6 @@ def test_wrong_password_is_reported_and_field_keeps_focus(stage):
     assert not stage.page.progress.trouble.isVisible()
 
 
-@pytest.mark.long
 def test_token_goes_to_plan_folder_without_drive(visiting):
     visiting.drives = ()
     visiting.poll()
@@ -135,7 +134,6 @@ def test_token_goes_to_plan_folder_without_drive(visiting):
     assert visiting.stop.token.saved.path.parent == visiting.folder / "exchange"
 
 
-@pytest.mark.long
 def test_silent_drive_is_named_until_it_responds(visiting, silence):
     visiting.enter_password()
     silence(visiting.stick)
@@ -146,7 +144,6 @@ def test_silent_drive_is_named_until_it_responds(visiting, silence):
     assert visiting.stop.token.problem is None
 
 
-@pytest.mark.long
 def test_one_of_several_drives_must_be_chosen(visiting):
     (other := visiting.folder / "other").mkdir()
     visiting.drives += (other,)
@@ -162,7 +159,6 @@ def test_one_of_several_drives_must_be_chosen(visiting):
     assert visiting.page.window().findChild(DriveWatch).destination == visiting.stick
 
 
-@pytest.mark.long
 def test_key_is_registered_only_after_its_words_are_shown(visiting):
     visiting.enter_password()
     assert " ".join(visiting.view.phrase.words) == visiting.stop.token.words
@@ -183,7 +179,6 @@ def test_key_is_registered_only_after_its_words_are_shown(visiting):
     assert visiting.page.progress.side.heading.text() == "1 of 3 keys registered"
 
 
-@pytest.mark.long
 def test_another_persons_key_can_only_be_refused(visiting):
     visiting.visit()
     visiting.enter_password()
@@ -195,7 +190,6 @@ def test_another_persons_key_can_only_be_refused(visiting):
     assert visiting.backstage.asked_for(RegisterQuorumKey) == 1
 
 
-@pytest.mark.long
 def test_reply_is_found_if_drive_returns_under_another_mount_point(visiting):
     visiting.enter_password()
     visiting.write_reply()
@@ -205,7 +199,6 @@ def test_reply_is_found_if_drive_returns_under_another_mount_point(visiting):
     visiting.press("Register key")
 
 
-@pytest.mark.long
 def test_start_of_the_token_is_shown_for_approvers_without_a_sheet(approving):
     token = approving.stop.token
     assert len(token.start) == 24
@@ -213,7 +206,6 @@ def test_start_of_the_token_is_shown_for_approvers_without_a_sheet(approving):
     assert token.start in told(approving.view.phrase)
 
 
-@pytest.mark.long
 def test_approvals_of_expired_token_are_not_shown(approving):
     approving.approve("user2")
     assert "Approved" in told(approving.view)
@@ -224,7 +216,6 @@ def test_approvals_of_expired_token_are_not_shown(approving):
     assert approving.view.caption.text() == "Approvals: 0 of 2"
 
 
-@pytest.mark.long
 def test_rejection_is_shown_and_needs_a_reason_to_execute(approving):
     name, data = rejected(parse(approving.stop.token.saved.path.read_bytes()), "user1")
     (approving.stick / name).write_bytes(data)
@@ -241,7 +232,6 @@ def test_rejection_is_shown_and_needs_a_reason_to_execute(approving):
     assert isinstance(approving.stop, stops.FinishedStop)
 
 
-@pytest.mark.long
 def test_file_chooser_closes_when_reply_is_found(visiting):
     visiting.enter_password()
     visiting.write_reply()
@@ -271,7 +261,6 @@ def test_choosing_another_person_discards_typed_password(visiting):
     assert not any(field.text() for field in visiting.page.findChildren(SecretField))
 
 
-@pytest.mark.long
 def test_unknown_outcome_stops_and_change_is_not_repeated(visiting):
     error = HsmOutcomeUnknownError(say("No response"), say("It timed out."), say("Check it."))
     visiting.backstage.troubles[RegisterQuorumKey] = after(error)
@@ -283,7 +272,6 @@ def test_unknown_outcome_stops_and_change_is_not_repeated(visiting):
     assert visiting.backstage.asked_for(RegisterQuorumKey) == 1
 
 
-@pytest.mark.long
 def test_admin_quorum_is_raised_once_enough_admins_approve(stage):
     admins = tuple(UserConfig(name, Role.ADMIN) for name in ("admin", "officer1"))
     config = replace(
@@ -325,7 +313,6 @@ def test_enter_does_not_confirm_permanent_values(approving):
         assert not controller.is_working
 
 
-@pytest.mark.long
 def test_second_window_keeps_the_open_token_and_its_approval(approving, qtbot):
     approving.approve("user2")
     files = set(approving.stick.rglob("*"))

@@ -34,6 +34,8 @@ from tests.ui.findings import texts, told
 from tests.ui.layout_checks import layout_problems
 from tests.ui.onlooker import BaseDriver, type_twice
 
+pytestmark = pytest.mark.long
+
 
 class PlanDriver(BaseDriver):
     """Shows a Plan page whose AWS endpoint is a local server, and records started plans."""
@@ -279,7 +281,6 @@ def test_new_cluster_confirms_its_cost_at_the_current_price(ui):
     assert plan.subnets == ("subnet-1", "subnet-2")
 
 
-@pytest.mark.long
 def test_refused_aws_access_disables_start_until_it_is_checked_again(ui):
     ui.aws.will(denial("CloudHsmAccessDeniedException"))
     ui.plan_aws()
@@ -298,7 +299,6 @@ def test_start_runs_outstanding_checks_before_it_asks(ui):
     assert (ui.titles("stop"), ui.dialogs(StartDialog)) == (["AWS access"], [])
 
 
-@pytest.mark.long
 def test_typing_does_not_query_aws_and_discards_earlier_results(ui):
     ui.plan_aws()
     assert "AWS access" in told(ui.page.results)
@@ -439,7 +439,6 @@ def test_opening_the_ca_list_keeps_the_choice(ui):
 # --- Plan files ---
 
 
-@pytest.mark.long
 def test_plan_with_a_leaver_is_not_opened_without_that_setting(ui):
     ui.plan_aws()
     before, file = ui.page.draft, ui.folder / "plan.toml"
@@ -452,7 +451,6 @@ def test_plan_with_a_leaver_is_not_opened_without_that_setting(ui):
     assert ui.page.draft == before
 
 
-@pytest.mark.long
 def test_saved_plan_opens_with_the_same_values(ui):
     ui.plan_aws()
     plan, file = ui.page.draft.plan(), ui.folder / "plan.toml"
@@ -466,7 +464,6 @@ def test_saved_plan_opens_with_the_same_values(ui):
     assert ui.start() == plan
 
 
-@pytest.mark.long
 def test_showing_a_plan_changes_none_of_its_values(ui):
     for seed in range(12):
         plan = random_plan(Random(seed), ui.folder)
@@ -566,7 +563,6 @@ def test_keyboard_chooses_where_and_repeating_it_keeps_the_choice(ui):
     assert not ui.find(QAbstractButton, "Rehearsal").isChecked()
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(
     ("size", "scale", "language"),
     [((1024, 545), 1.5, "de"), ((800, 505), 1, "de"), ((1920, 1025), 1, "en")],

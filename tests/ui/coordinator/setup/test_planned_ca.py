@@ -20,6 +20,8 @@ from tests.ui.coordinator.setup.test_cluster_stops import (
 )
 from tests.ui.findings import told
 
+pytestmark = pytest.mark.long
+
 
 def external(stage) -> AuthorityConfig:
     return AuthorityConfig("", "", certificate=stage.folder / "a", signed=stage.folder / "b")

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for the root certificates on the Set-up tab, after AWS's root has expired."""
 
+import pytest
+
 from approver_gui.flows.cluster.cluster_connection import Local
 from approver_gui.flows.setup.target import ByHandChoice, SetupTarget
 from tests.cluster.aws_stand_in import CLUSTER
@@ -9,6 +11,8 @@ from tests.cluster.test_roots import AFTER_EXPIRY, HSM2M_ROOT, under_aws_name
 from tests.ui.coordinator.setup.stage import SetupStage
 from tests.ui.coordinator.setup.test_cluster_stops import trust_roots, type_and_enter
 from tests.ui.findings import told
+
+pytestmark = pytest.mark.long
 
 
 def import_certificates(stage: SetupStage, files) -> None:
