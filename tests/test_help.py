@@ -16,6 +16,7 @@ from approver_gui.headless.command_table import FAULTS
 from approver_gui.hsm.embedded import WHAT_IT_IS
 from approver_gui.keys.algorithms import KeyKind, Mechanism
 from approver_gui.translations import german
+from tests.test_help_german import slugs
 
 ROOT = Path(__file__).parents[1]
 PAGES = ROOT / "resources" / "help"
@@ -111,11 +112,15 @@ def test_every_guide_exists_in_english_and_german():
     assert {path.stem for path in PAGES.glob("*.de.md")} == {f"{page}.de" for page in pages}
 
 
-def test_every_link_points_to_existing_file():
-    readmes = (ROOT / "packaging/README.md", ROOT / "resources/README.md")
+def test_every_link_points_to_existing_file_and_heading():
+    folders = ("approver_gui", "packaging", "resources", "tests")
+    readmes = (ROOT / folder / "README.md" for folder in folders)
     for page in (*ROOT.glob("*.md"), *readmes, *PAGES.glob("*.md")):
-        for target in re.findall(r"\]\(([^)#]+)\)", page.read_text("utf-8")):
-            assert (page.parent / target).is_file(), (page, target)
+        for link in re.findall(r"\]\(([^)]+)\)", page.read_text("utf-8")):
+            name, _, anchor = link.partition("#")
+            target = page.parent / name if name else page
+            assert target.is_file(), (page, link)
+            assert not anchor or anchor in slugs(target.read_text("utf-8")), (page, link)
 
 
 def test_readme_is_short():
