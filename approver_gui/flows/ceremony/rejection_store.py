@@ -140,6 +140,7 @@ class RejectionStore:
             is_request = rejected.digest == digest and isinstance(
                 rejected.statement, ReviewRequest
             )
+        was_unverified = unverified_id(file) in self.index.unverified_rejections
         self.journal.record(
             Act.REJECTION_ADDED,
             content=scope.content,
@@ -147,11 +148,7 @@ class RejectionStore:
             username=file.rejection.username,
             reason=file.rejection.reason,
             **{"review_request" if is_request else "token": digest.hex()},
-            **(
-                {"was_unverified": unverified_id(file)}
-                if unverified_id(file) in self.index.unverified_rejections
-                else {}
-            ),
+            **({"was_unverified": unverified_id(file)} if was_unverified else {}),
             **scope.facts(),
         )
 

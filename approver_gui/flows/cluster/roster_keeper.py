@@ -390,9 +390,8 @@ class FileRosterKeeper:
         last_users: Callable[[], Collection[str]] = tuple,
         highest_quorum: Callable[[], int] = lambda: 0,
     ) -> None:
-        self.path, self._is_only = path, is_only
+        self.path, self.journal, self._is_only = path, journal, is_only
         self._memory = PolicyMemory(journal)
-        self.journal = journal
         self._loaded: bytes | None = None
         # These return what was last seen on the cluster, if that is known.
         self.last_users, self.highest_quorum = last_users, highest_quorum
