@@ -102,7 +102,9 @@ def test_more_than_5000_outputs_are_refused(version):
 
 def test_outputs_larger_than_a_block_are_refused():
     data = psbt([(COIN, OWN)], [(0, b"\x6a" * 1_000_000)])
-    assert refusal(data, BITCOIN).endswith("do not fit in a block.")
+    assert refusal(data, BITCOIN) == (
+        "X2 The outputs have more than 1,000,000 bytes and do not fit in a block."
+    )
 
 
 def test_huge_counts_are_refused_before_anything_is_allocated():
