@@ -9,6 +9,7 @@ Sources: the Python library reference, ``os``, ``fcntl``, ``msvcrt``, ``resource
 Microsoft's Win32 API reference for the functions called through ``ctypes``.
 """
 
+import ctypes
 import errno
 import os
 import re
@@ -22,10 +23,6 @@ from collections.abc import Callable, Iterable, Mapping
 from contextlib import ExitStack, suppress
 from pathlib import Path
 from string import ascii_uppercase
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from ctypes import CDLL
 
 IS_WINDOWS = sys.platform == "win32"
 IS_LINUX = sys.platform == "linux"
@@ -38,7 +35,6 @@ ENDING_SIGNALS = tuple(
 )
 
 if sys.platform == "win32":
-    import ctypes
     import msvcrt
 
     _KERNEL = ctypes.WinDLL("kernel32")
@@ -173,13 +169,11 @@ _QUERY_PROPERTY = 0x2D1400  # IOCTL_STORAGE_QUERY_PROPERTY
 _BUS_TYPE_OFFSET, _USB = 28, 7  # in STORAGE_DEVICE_DESCRIPTOR
 
 
-def _windows_drives(kernel: "CDLL") -> tuple[tuple[Path, str, str], ...]:
+def _windows_drives(kernel: ctypes.CDLL) -> tuple[tuple[Path, str, str], ...]:
     """List the removable drives, and the USB drives that report themselves as fixed.
 
     The drive that Windows runs from is never listed.
     """
-    import ctypes
-
     windows = ctypes.create_unicode_buffer(_NAME_LENGTH)
     kernel.GetSystemWindowsDirectoryW(windows, _NAME_LENGTH)
     drives, letters = [], kernel.GetLogicalDrives()
@@ -198,13 +192,11 @@ def _windows_drives(kernel: "CDLL") -> tuple[tuple[Path, str, str], ...]:
     return tuple(drives)
 
 
-def _is_on_usb(kernel: "CDLL", drive: str) -> bool:
+def _is_on_usb(kernel: ctypes.CDLL, drive: str) -> bool:
     """Return whether a volume such as ``E:`` is on the USB bus, or False if that is unknown.
 
     The volume is opened without access rights, so this needs no administrator.
     """
-    import ctypes
-
     mode = (0, _SHARE_READ_AND_WRITE, None, _OPEN_EXISTING, 0, None)
     if (opened := kernel.CreateFileW(f"\\\\.\\{drive}", *mode)) == _NO_HANDLE:
         return False
@@ -238,8 +230,6 @@ def block_file_access(allowed: Iterable[Path] = ()) -> bool:
     """
     if sys.platform != "linux":
         return False
-    import ctypes
-
     libc = ctypes.CDLL(None, use_errno=True)
 
     def call(*arguments: int | bytes | None) -> int:
