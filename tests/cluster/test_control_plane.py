@@ -56,6 +56,8 @@ from tests.cluster.aws_stand_in import (
     session,
 )
 
+pytestmark = pytest.mark.long
+
 
 def refusal_of(call) -> HsmRefusedError:
     with pytest.raises(HsmRefusedError) as caught:

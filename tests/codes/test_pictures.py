@@ -23,6 +23,8 @@ from approver_gui.tokens.sheet import SheetCluster
 from tests.codes.photographs import HEIGHT, WIDTH, photograph
 from tests.flows.approving.operation import a_sheet, key_token, lay
 
+pytestmark = pytest.mark.long
+
 HERE = Path(__file__).parent
 SERIES = split(parcel.pack({"payload": b"text"}))
 CODE_PNG = png(encode_grid(SERIES.texts[0], SERIES.version))
@@ -58,7 +60,6 @@ def _finder_patterns(count: int) -> bytes:
     return _grey_png(8 * count, 8 * count, rows)
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(
     "untrusted",
     [
@@ -202,7 +203,6 @@ except PermissionError:
 """
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("task", ["images", "picture", "camera", "cameras"])
 def test_confined_reader_cannot_open_the_users_files(tmp_path, task):
     (tmp_path / "key").write_text("secret")
@@ -248,7 +248,6 @@ def test_reader_does_not_inherit_the_environment(monkeypatch):
         assert [*reader.messages()] == []
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("kind", ["JPEG", "BMP"])
 def test_confined_reader_decodes_image_formats_other_than_png(tmp_path, kind):
     series = split(parcel.pack({"payload": b"text"}))

@@ -17,6 +17,8 @@ from tests.headless.codes import DONE, FILE, LOCKED, REFUSED, USAGE
 from tests.headless.console import Console, child, everything_below, piped
 from tests.keys.stand_ins import PASSPHRASE, a_key
 
+pytestmark = pytest.mark.long
+
 
 @pytest.fixture
 def create(keyed, tmp_path):
@@ -71,7 +73,6 @@ def test_null_device_receives_no_new_code_but_later_backups(create, keyed, tmp_p
         assert create(out=null).code == DONE
 
 
-@pytest.mark.long
 @pytest.mark.linux_only("it reads /proc")
 @pytest.mark.parametrize("job", ['"$@"', 'piped=$("$@")', '"$@" >>"$0" 2>&1'])
 def test_first_backup_fails_under_cron(keyed, tmp_path, job):

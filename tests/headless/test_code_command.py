@@ -12,6 +12,8 @@ from tests.flows.harness import pem_of
 from tests.headless.codes import DONE, FILE, REFUSED
 from tests.keys.stand_ins import PASSPHRASE, a_key
 
+pytestmark = pytest.mark.long
+
 WHO = ("--key", "mine", "--as", "user2", "--role", "crypto-user")
 
 

@@ -8,6 +8,8 @@ import pytest
 
 from tests.payloads.real_life import SUPPLIERS, payments
 
+pytestmark = pytest.mark.long
+
 TOKEN = "137:0x" + "12" * 20
 
 

@@ -13,6 +13,8 @@ from tests.headless.codes import DONE, FILE, REFUSED
 from tests.headless.console import Console, everything_below
 from tests.keys.stand_ins import PASSPHRASE
 
+pytestmark = pytest.mark.long
+
 
 @pytest.fixture
 def receipt(keyed, tmp_path):

@@ -29,6 +29,8 @@ from tests.hsm.approvers import key_of, public_pem
 from tests.hsm.embedded.in_file import FileCluster
 from tests.hsm.harness import password
 
+pytestmark = pytest.mark.long
+
 CLUSTER = "cluster-abc2345defg"
 TOKEN, RECEIPT = SAMPLES / "token.json", SAMPLES / "receipt.json"
 PEOPLE = ("user2", "user3")
@@ -237,7 +239,6 @@ def test_expired_policy_change_is_refused(strict):
     assert (ended.code, "This policy change has expired" in ended.err) == (REFUSED, True)
 
 
-@pytest.mark.long
 def test_execute_refuses_roster_with_outdated_or_missing_policy(console, tmp_path):
     cluster = FileCluster(state := tmp_path / "a.cluster")
     cluster.session().ask(Activate(password("admin")))

@@ -18,6 +18,8 @@ from tests.hsm.embedded_child import ChildCluster
 from tests.hsm.harness import activated, as_admin, password
 from tests.hsm.hostile import PATIENT, a_program
 
+pytestmark = pytest.mark.long
+
 
 @pytest.fixture
 def cluster(tmp_path):

@@ -12,6 +12,8 @@ from tests.ui.findings import told
 from tests.ui.onlooker import acts_of
 from tests.ui.stage import Stage
 
+pytestmark = pytest.mark.long
+
 NAMES = ("a.json", "b.json", "c.json")
 
 

@@ -34,6 +34,8 @@ from tests.ui.conftest import _apply_theme, bare
 from tests.ui.findings import told
 from tests.ui.stage import Stage
 
+pytestmark = pytest.mark.long
+
 __all__ = ["_apply_theme", "bare"]
 
 USER = "user2"
@@ -179,7 +181,6 @@ def test_quitting_asks_for_confirmation_before_discarding_a_key_stored_only_in_m
     assert (len(asked), bare.window.isVisible()) == (1, False)
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("size", [(1280, 800), (1024, 768)])
 def test_token_on_an_inserted_drive_is_approved(bare, boot, size):
     bare.store.create(USER, Secret(key_steps.PASSPHRASE), Protection.PASSPHRASE_ONLY)

@@ -28,6 +28,8 @@ from approver_gui.dependencies import RELEASED_AT
 from approver_gui.headless.command_line import COMMANDS, command_parser
 from tests.headless.console import Console
 
+pytestmark = pytest.mark.long
+
 ROOT = Path(__file__).parents[2]
 ABOUT = About("1.2.3", "amd64", "Somebody <somebody@example.org>", 1_700_000_000)
 needs_dpkg = pytest.mark.skipif(shutil.which("dpkg-deb") is None, reason="needs dpkg-deb")

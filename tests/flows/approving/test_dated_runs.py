@@ -14,6 +14,8 @@ from tests.flows.approving.test_baseline_changes import listing, load, read, rev
 from tests.flows.approving.test_profiles import KEY, approve
 from tests.ui.payload.test_content_view import iban
 
+pytestmark = pytest.mark.long
+
 TODAY = NOW.date()
 MONTHS = [date(TODAY.year - 1, month, 1) for month in range(1, 13)]
 YEAR = [(day, "Acme", 1, 4200 + 37 * day.month, "") for day in MONTHS]

@@ -26,6 +26,8 @@ from tests.flows.approving.test_earlier_payloads import DATA, older_history_file
 from tests.flows.approving.test_reviews import send_request
 from tests.pki.test_drafts import CA, FINGERPRINT, STRANGER, certificate, crl, csr
 
+pytestmark = pytest.mark.long
+
 ROOT_KEY = SheetKey("0x220d", "release-key", FINGERPRINT)
 LAST_CA = x509.BasicConstraints(ca=True, path_length=0)
 LEAF = x509.BasicConstraints(ca=False, path_length=None)
@@ -130,7 +132,6 @@ CRLS = {
 }
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(("data", "expected"), CRLS.values(), ids=CRLS)
 def test_crl_is_compared_with_the_last_approved_one(approver, data, expected):
     approve(approver, crl(2, [10, 11]))
@@ -150,7 +151,6 @@ def test_refresh_compares_an_opened_crl_with_a_crl_approved_after_it_was_opened(
     assert [*concerns(approver.flow.refresh(opened))] == ["K4 doubt", "K5 doubt"]
 
 
-@pytest.mark.long
 def test_crl_with_10000_entries_is_shown_and_compared_completely(approver):
     serials = range(2**150, 2**150 + 10_000)
     approve(approver, crl(1, serials))
@@ -163,7 +163,6 @@ def test_crl_with_10000_entries_is_shown_and_compared_completely(approver):
     assert str(summary.detail).startswith("CRL number 2 \u00b7 next update 2026-01-31")
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("limit", ["elements", "bytes"])
 def test_crl_that_is_too_large_to_be_compared_is_a_warning(approver, limit):
     approve(approver, crl(1, [10]))

@@ -60,6 +60,8 @@ from tests.flows.harness import pem_of
 from tests.hsm.approvers import approved, key_of
 from tests.keys.stand_ins import QUICK, MemoryBox, secret
 
+pytestmark = pytest.mark.long
+
 CA = Ca("First CA", "P-256")
 EARLY_PASSWORD, NEW_PASSWORD = "typed too early", "typed just in time"
 
@@ -175,7 +177,6 @@ def stored(custodian):
 # --- Every operation ---
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(
     ("kind", "mechanism", "options"),
     [
@@ -203,7 +204,6 @@ def test_reviewed_payload_is_confirmed_and_signed(coordinator, kind, mechanism, 
     assert (sent.mechanism, sent.salt_bytes) == (mechanism, payload.salt_bytes)
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(
     ("kind", "arguments"),
     [
@@ -224,7 +224,6 @@ def test_reviewed_key_change_is_recognised_and_executed(coordinator, kind, argum
     assert coordinator.flow.state.ceremonies[-1].operation == operation
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("name", ["delete", "quorum", "register", "deregister", "enforcement"])
 def test_reviewed_admin_operation_is_recognised_and_executed(coordinator, name):
     coordinator.log_in("admin")

@@ -27,6 +27,8 @@ from tests.flows.ceremony.test_batch import BatchHarness
 from tests.flows.cluster_harness import CoordinatorHarness, answering, before, lost, refused
 from tests.ui.coordinator.ceremony.test_objections import rejected
 
+pytestmark = pytest.mark.long
+
 zeroed = answering(lambda answer: replace(answer, signature=bytes(64)))
 
 
@@ -182,7 +184,6 @@ def test_file_that_changes_after_the_request_does_not_change_the_result(harness)
     assert wallet.PAYEE_SCRIPT in signed.data
 
 
-@pytest.mark.long
 def test_embedded_cluster_returns_both_low_and_high_s(tmp_path):
     harness = TransactionHarness(tmp_path, inputs=32)
     harness.ask()

@@ -32,6 +32,8 @@ from tests.flows.evidence.test_audit_export import (
 )
 from tests.hsm.approvers import key_of
 
+pytestmark = pytest.mark.long
+
 __all__ = ["coordinator", "out", "year"]
 
 WHOLE_YEAR = ExportPeriod(date(2026, 1, 1), date(2026, 12, 31))

@@ -25,6 +25,8 @@ from tests.headless.console import Console
 from tests.headless.test_execute_transaction import TransactionTerminal
 from tests.hsm.approvers import approved_sheet
 
+pytestmark = pytest.mark.long
+
 
 @pytest.fixture
 def terminal(tmp_path):

@@ -12,7 +12,7 @@ from approver_gui.journal import Act, Journal
 from tests.flows.executor.served import OTHER_PAYLOAD, QUORUM, ServedExecutor
 from tests.flows.executor.test_rejections import reject
 
-pytestmark = pytest.mark.linux_only("the executor requires Linux")
+pytestmark = [pytest.mark.linux_only("the executor requires Linux"), pytest.mark.long]
 
 
 @pytest.fixture

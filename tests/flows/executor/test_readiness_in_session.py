@@ -12,7 +12,7 @@ from tests.flows.cluster_harness import answering
 from tests.flows.executor.served import MEMBERS, QUORUM, USERS, ServedExecutor
 from tests.hsm.approvers import key_of
 
-pytestmark = pytest.mark.linux_only("the executor requires Linux")
+pytestmark = [pytest.mark.linux_only("the executor requires Linux"), pytest.mark.long]
 
 
 @pytest.fixture

@@ -16,7 +16,7 @@ from approver_gui.journal import Act
 from tests.flows.cluster_harness import after, before, refused, unknown
 from tests.flows.executor.served import APPROVERS, ServedExecutor
 
-pytestmark = pytest.mark.linux_only("the executor requires Linux")
+pytestmark = [pytest.mark.linux_only("the executor requires Linux"), pytest.mark.long]
 
 
 @pytest.fixture

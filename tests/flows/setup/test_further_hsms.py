@@ -13,6 +13,8 @@ from approver_gui.flows.setup.plan import HostConfig
 from approver_gui.hsm.host import Layout, layout_of_embedded
 from tests.flows.setup.runs import Run
 
+pytestmark = pytest.mark.long
+
 BOTH = "-a 192.0.2.11 192.0.2.12"
 
 
@@ -69,7 +71,6 @@ def test_second_hsm_waits_for_active_across_a_pause_a_restart_and_a_timeout(run)
     assert run.plane.zones == ["zone-a", "zone-b"]
 
 
-@pytest.mark.long
 def test_host_is_configured_once_more_with_all_hsms_after_a_restart(run):
     log = with_configure_cli(run)
     assert "again" in str(run.until(stops.HostStop).stop.commands.steps[-1].words)
@@ -80,7 +81,6 @@ def test_host_is_configured_once_more_with_all_hsms_after_a_restart(run):
     assert log.read_text().splitlines() == [trusting(run, "-a 192.0.2.11"), trusting(run, BOTH)]
 
 
-@pytest.mark.long
 def test_command_for_all_hsms_is_only_shown_if_the_plan_skips_the_host(run):
     log = with_configure_cli(run)
     run.until(stops.WaitingStop, work=stops.AwsWork.FURTHER_HSM)
@@ -102,7 +102,6 @@ def test_manual_command_for_all_hsms_runs_through_ssh():
     assert "ca.crt" not in layout.manual_configuration("192.0.2.11", is_installed=False)
 
 
-@pytest.mark.long
 def test_setup_continues_if_add_cluster_is_refused_but_the_cluster_responds(run):
     script = '[ "$(wc -l < "$log")" -eq 1 ] || { echo "already exists" >&2; exit 1; }'
     with_configure_cli(run, script, has_address=False)

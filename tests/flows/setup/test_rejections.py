@@ -15,7 +15,7 @@ from tests.flows.setup.runs import Run
 from tests.hsm.approvers import approved_sheet
 from tests.ui.coordinator.ceremony.test_objections import REASON, rejected
 
-pytestmark = pytest.mark.linux_only("coordinators need Linux")
+pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]
 
 
 @pytest.fixture
@@ -35,7 +35,6 @@ def names_of(stop):
     return [user.username for user in stop.approvers]
 
 
-@pytest.mark.long
 def test_rejected_test_signature_waits_until_it_is_executed_with_a_reason(run):
     stop = run.until(ApprovalsStop, step=SetupStep.REHEARSE).stop
     *others, objector = names_of(stop)
@@ -51,7 +50,6 @@ def test_rejected_test_signature_waits_until_it_is_executed_with_a_reason(run):
     assert isinstance(run.runner.run().stop, FinishedStop)
 
 
-@pytest.mark.long
 def test_rejection_ends_when_its_user_approves_a_new_token(run):
     first = run.until(ApprovalsStop, step=SetupStep.REHEARSE).stop
     other, *_rest, objector = names_of(first)
@@ -65,7 +63,6 @@ def test_rejection_ends_when_its_user_approves_a_new_token(run):
     assert isinstance(run.runner.poll().stop, FinishedStop)
 
 
-@pytest.mark.long
 def test_rejection_stops_the_admin_quorum_change(tmp_path):
     run = Run(tmp_path, ("admin2", "admin3"))
     stop = run.until(ApprovalsStop, step=SetupStep.QUORUM).stop
@@ -86,7 +83,6 @@ def test_incomplete_rejection_keeps_the_token_waiting_until_it_is_removed(run):
     assert isinstance(run.runner.poll().stop, FinishedStop)
 
 
-@pytest.mark.long
 @pytest.mark.parametrize(
     ("blocks", "reason", "runs"),
     [(True, "", False), (True, "Checked", True), (False, "", True)],

@@ -35,6 +35,8 @@ from tests.headless.setup_site import now
 from tests.hsm.approvers import approved
 from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE
 
+pytestmark = pytest.mark.long
+
 USER1, USER2, USER3 = (UserConfig(f"user{n}", Role.CRYPTO_USER) for n in (1, 2, 3))
 ONCE = {
     "hsm_creation_begun": 2,
@@ -100,7 +102,6 @@ def live_secrets() -> set[bytes]:
 # --- Whole runs ---
 
 
-@pytest.mark.long
 def test_embedded_run_stops_only_for_people_and_wipes_each_secret_after_its_last_use(run):
     assert run.runner.look().is_paused
     assert not run.site.places.journal_file.exists()
@@ -126,7 +127,6 @@ def test_embedded_run_stops_only_for_people_and_wipes_each_secret_after_its_last
     assert isinstance(run.new_runner().look().stop, stops.FinishedStop)
 
 
-@pytest.mark.long
 def test_aws_run_confirms_permanent_changes_and_has_both_hsms_before_the_first_user(aws_run):
     seen = walk(aws_run)
     names = [name_of(progress.stop) for progress in seen]
@@ -150,7 +150,6 @@ def test_aws_run_confirms_permanent_changes_and_has_both_hsms_before_the_first_u
     assert sorted(bool(receipt.signature) for receipt in receipts) == [False, True]
 
 
-@pytest.mark.long
 def test_new_runner_at_each_stop_repeats_no_change_and_removes_stale_tokens(aws_run):
     interrupted = set()
     while not isinstance(stop := aws_run.runner.run().stop, stops.FinishedStop):
@@ -231,7 +230,6 @@ def test_wait_for_aws_ends_through_polling_and_times_out(aws_run):
     assert isinstance(polled[-1], stops.UnknownRootStop)
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("hsms", [1, 2])
 def test_degraded_hsm_stops_the_run_until_it_is_active(aws_run, hsms):
     stop = aws_run.runner.run().stop
@@ -344,7 +342,6 @@ def test_manual_run_shows_commands_and_accepts_files(aws_run):
 # --- People ---
 
 
-@pytest.mark.long
 def test_wrong_password_is_asked_again_and_is_not_kept(run):
     run.until(stops.RegistrationStop)
     run.restart()
@@ -359,7 +356,6 @@ def test_wrong_password_is_asked_again_and_is_not_kept(run):
     assert (run.runner.run().stop, run.runner.progress.passwords_held) == (stop, ())
 
 
-@pytest.mark.long
 def test_choosing_another_person_cancels_the_token_and_forgets_the_password(run):
     assert run.until(stops.RegistrationStop).stop.others == (USER3, USER1)
     run.runner.choose_person(USER1)
@@ -386,7 +382,6 @@ def test_key_is_registered_only_after_a_valid_reply_and_a_confirmation(run):
     assert member.key.fingerprint() == shown.key_fingerprint
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("kind", [stops.RegistrationStop, stops.ApprovalsStop])
 def test_expired_token_is_removed_and_can_be_replaced(run, kind):
     old = run.until(kind).stop.token
@@ -414,7 +409,6 @@ def test_drive_that_returns_after_a_restart_loses_the_old_token_and_its_signed_c
     assert names == {"notes.json", "user2.pem", new.token.saved.path.name}
 
 
-@pytest.mark.long
 def test_approvals_can_be_exchanged_as_qr_codes(run):
     stop = run.until(stops.ApprovalsStop).stop
     token = stop.token.saved.path.read_bytes()
@@ -425,7 +419,6 @@ def test_approvals_can_be_exchanged_as_qr_codes(run):
     assert run.runner.run().facts.rehearsed.approvers
 
 
-@pytest.mark.long
 def test_token_is_kept_and_saved_again_until_another_runner_has_used_its_own(run):
     first, stop = run.runner, run.until(stops.RegistrationStop).stop
     run.runner = run.new_runner()
@@ -459,7 +452,6 @@ def test_token_is_saved_when_its_drive_is_connected(run):
     assert run.runner.poll().stop.token.saved.path.parent == run.drive
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("kind", [stops.VisitStop, stops.RegistrationStop, stops.ApprovalsStop])
 def test_runner_does_not_repeat_what_another_runner_has_done(run, kind):
     stop = run.until(kind).stop
@@ -480,7 +472,6 @@ def test_runner_does_not_repeat_what_another_runner_has_done(run, kind):
 # --- Secrets, errors and the key ---
 
 
-@pytest.mark.long
 @pytest.mark.parametrize("how", ["pause", "forget", "idle", "plan"])
 def test_no_secret_remains_in_memory(run, how):
     run.until(stops.RegistrationStop)
@@ -506,7 +497,6 @@ def test_pause_cancels_the_token_and_removes_its_file(run):
     assert run.runner.poll().is_paused
 
 
-@pytest.mark.long
 def test_unknown_outcome_stops_the_run_and_is_checked_but_not_repeated(run):
     run.site.troubles[CreateUser] = after(unknown())
     run.site.troubles[GenerateKeyPair] = after(unknown())
@@ -523,7 +513,6 @@ def test_unknown_outcome_stops_the_run_and_is_checked_but_not_repeated(run):
     assert run.changes() == ONCE
 
 
-@pytest.mark.long
 def test_existing_key_that_differs_from_the_plan_is_refused_until_the_label_changes(run):
     run.until(stops.FinishedStop)
     key = replace(run.plan.wishes.key, use=3)

@@ -22,6 +22,8 @@ from approver_gui.ui.journal.page import ArchiveJournalDialog, JournalPage, Seal
 from tests.keys.stand_ins import Clock
 from tests.ui.findings import told
 
+pytestmark = pytest.mark.long
+
 
 @pytest.fixture
 def book(tmp_path) -> Journal:

@@ -39,6 +39,8 @@ from tests.payloads.real_life import (
 from tests.pki.test_drafts import STRANGER, certificate, crl
 from tests.ui.findings import told
 
+pytestmark = pytest.mark.long
+
 
 def iban(number: int) -> str:
     account = f"37040044{number:010}"

@@ -21,6 +21,8 @@ from tests.ui.coordinator.shown_pages import OperationPageDriver
 from tests.ui.findings import texts
 from tests.ui.onlooker import type_twice
 
+pytestmark = pytest.mark.long
+
 
 @pytest.fixture
 def admin_ui(coordinator_ui) -> OperationPageDriver:

@@ -26,6 +26,8 @@ from tests.flows.cluster_harness import answering, before, refused
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.findings import rows, told
 
+pytestmark = pytest.mark.long
+
 
 @pytest.fixture
 def page(coordinator_ui: CoordinatorStage) -> ClusterPage:
