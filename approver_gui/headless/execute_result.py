@@ -146,12 +146,12 @@ def show(
     code: ExitCode,
     words: str,
     *,
-    late_rejections: Iterable[LateRejection] = (),
+    _late: Iterable[LateRejection] = (),
 ) -> None:
     """Print the result. For a folder, print the outcome of each file."""
     warn_of_duplicate_crls(terminal, _saved_pem_files(arguments, result))
     ids = {ceremony.id for ceremony in _ceremonies(result)}
-    late = [rejection for rejection in late_rejections if rejection.ceremony in ids]
+    late = [rejection for rejection in _late if rejection.ceremony in ids]
     if arguments.json:
         head = {"format": FORMAT, "exit_code": int(code), "words": words}
         head["late_rejections"] = [late_fields(rejection) for rejection in late]

@@ -79,11 +79,11 @@ class _Pipe(io.RawIOBase):
 def packed(
     backup: RecordsBackup,
     files: Iterable[tuple[str, Iterable[bytes]]],
-    not_included: Iterable[Path] = (),
+    _left_out: Iterable[Path] = (),
 ) -> Iterator[bytes]:
     """Yield the ZIP archive. Raises FileAccessError if it could not be restored.
 
-    ``not_included`` is read after ``files``, which may add to it.
+    ``_left_out`` is read after ``files``, which may add to it.
     """
     pipe, made_at = _Pipe(), f"{backup.made_at:%Y-%m-%dT%H:%M:%SZ}"
     manifest = {"made_at": made_at, "last_seal": backup.last_seal, "holds": backup.holds}
@@ -93,7 +93,7 @@ def packed(
                 for chunk in chunks:
                     file.write(chunk)
                     yield from pipe.take(CHUNK_BYTES)
-        omissions = {"not_included": listed} if (listed := storable_paths(not_included)) else {}
+        omissions = {"not_included": listed} if (listed := storable_paths(_left_out)) else {}
         archive.writestr(_MANIFEST, json.dumps(manifest | omissions))
     if fault := _fault(archive, pipe.size):
         hint = say("Move files that are not records out of the data and state folders.")

@@ -65,7 +65,7 @@ def create_backup(
     *,
     remember: bool = False,
     show: Callable[[RecordsBackup], None] = lambda _backup: None,
-    is_automatic: bool = False,
+    _is_automatic: bool = False,
 ) -> RecordsBackup:
     """Write a backup to a folder, read it back and record it.
 
@@ -87,7 +87,7 @@ def create_backup(
         key = records_cipher.key_of(new_code) if new_code else bytes.fromhex(config.key)
         if not key:
             raise RefusedError(*_NOT_SET_UP)
-        if is_automatic and (why := why_unavailable(places, folder)):
+        if _is_automatic and (why := why_unavailable(places, folder)):
             raise FileAccessError(say("Cannot back up the records"), *why)
         backup, length = _write(places, journal, now, folder.absolute(), key)
         try:
@@ -97,7 +97,7 @@ def create_backup(
             if silent := silent_folder_of(folder):  # The caller has already reported a failure.
                 raise SilentFolderError(silent)  # noqa: TRY301
             show(backup)
-            config = _noting(replace(config, key=key.hex()), places, backup, is_automatic)
+            config = _noting(replace(config, key=key.hex()), places, backup, _is_automatic)
             if remember:
                 config = _choosing(config, places, backup.file)
             # A copy next to the records must not replace the backup on the chosen drive.
@@ -114,7 +114,7 @@ def create_backup(
             if backup.not_included:
                 facts["not_included"] = "; ".join(storable_paths(backup.not_included))
             journal.record(Act.RECORDS_BACKED_UP, **facts, fingerprint=code_id(key))
-            if is_automatic:
+            if _is_automatic:
                 with suppress(OSError, ApproverError):  # The next backup tries again.
                     _save(_pruned(config, journal), places, is_new_code=False)
     return backup
@@ -179,7 +179,7 @@ def back_up_automatically(places: AppFolders, journal: Journal, now: datetime) -
     config = BackupConfig.load(places)
     if not config.folder:
         raise RefusedError(*_NOT_SET_UP)
-    return create_backup(places, journal, now, Path(config.folder), is_automatic=True)
+    return create_backup(places, journal, now, Path(config.folder), _is_automatic=True)
 
 
 def _pruned(config: BackupConfig, journal: Journal) -> BackupConfig:

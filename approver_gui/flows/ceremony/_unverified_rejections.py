@@ -23,9 +23,8 @@ from approver_gui.tokens.content import RejectionScope, rejection_scope
 from approver_gui.tokens.rejection import MAX_FILE_BYTES, RejectionFile, parse_rejection
 
 UNVERIFIED_ENDING = ".unverified.json"
-MAX_UNVERIFIED = (
-    200  # Anyone can write such files. Further ones are reported from their folder.
-)
+# Anyone can write such files. Further ones are reported from their folder.
+MAX_UNVERIFIED = 200
 
 
 class _Store(Protocol):

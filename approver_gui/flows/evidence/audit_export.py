@@ -370,7 +370,7 @@ def verify_export(folder: Path) -> VerifiedExport:
             say("Ask for a new copy of the export."),
         ) from error
     files, damage, warnings = _check_files(folder, listed)
-    journals = PeriodJournals(folder / _JOURNAL, period, by_start=is_old)
+    journals = PeriodJournals(folder / _JOURNAL, period, _by_start=is_old)
     coverage, gaps = journals.coverage(*origin)
     damage += journals.damage
     computed = json.loads(json.dumps(coverage.fields()), object_hook=_without_words)

@@ -134,10 +134,10 @@ class PeriodJournals:
     """The rows of a period, and the state of the journals. Raises JournalError.
 
     The journals are read as one, because an operation can continue after one was archived.
-    ``by_start`` selects the rows by their first entry, as version 0.4.0 did.
+    ``_by_start`` selects the rows by their first entry, as version 0.4.0 did.
     """
 
-    def __init__(self, current: Path, period: ExportPeriod, *, by_start: bool = False) -> None:
+    def __init__(self, current: Path, period: ExportPeriod, *, _by_start: bool = False) -> None:
         self.last_seals: dict[Path, str] = {}
         self.damage: list[Sentence] = []
         self.gaps: list[Sentence] = []  # reasons why operations may be missing
@@ -156,9 +156,9 @@ class PeriodJournals:
         self._remarks: list[Sentence] = []  # on other periods' rows and journals
         self.rows: list[PeriodRow] = []
         for row, decisive, others in self._all_rows(current):
-            if period.includes(row.entries[0] if by_start else decisive):
+            if period.includes(row.entries[0] if _by_start else decisive):
                 self.rows.append(row)
-            elif not by_start and any(map(period.includes, (row.entries[0], *others))):
+            elif not _by_start and any(map(period.includes, (row.entries[0], *others))):
                 message = say(
                     "{id}: This operation has events in this period, but its row is in the"
                     " period that includes {day}. Outcome: {outcome}. Rejections: {rejections}"

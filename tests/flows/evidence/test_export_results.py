@@ -320,7 +320,7 @@ def test_ceremony_has_its_row_in_the_period_of_its_last_attempt(home):
     )
     for by_start, row_day, remark_days in ((False, 5, (2, 4)), (True, 2, ())):
         for day in range(2, 7):
-            journals = home.read(day, day, by_start=by_start)
+            journals = home.read(day, day, _by_start=by_start)
             assert len(journals.rows) == (day == row_day)
             assert texts(journals.coverage("", at(28))[1]) == [remark] * (day in remark_days)
 
