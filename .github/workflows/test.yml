@@ -23,4 +23,4 @@ jobs:
         with:
           persist-credentials: false
       - name: Run ruff, mypy and pytest
-        run: python3 packaging/dev.py test
+        run: python3 packaging/dev.py test --long
