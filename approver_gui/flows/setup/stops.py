@@ -11,7 +11,7 @@ from datetime import datetime
 from enum import Enum
 from pathlib import Path
 
-from approver_gui.cluster.certificates import Root
+from approver_gui.cluster.certificates import Root, download_names
 from approver_gui.cluster.port import Description
 from approver_gui.errors import ApproverError, HsmOutcomeUnknownError
 from approver_gui.flows.ceremony.final_check import FinalFindings
@@ -110,6 +110,10 @@ class FilesStop:
     missing: tuple[str, ...]  # the AWS names of the files
     missing_roots: tuple[Root, ...]
     instruction: Instruction | None  # the commands that fetch them, if there is no AWS access
+
+    @property
+    def download_names(self) -> list[str]:
+        return download_names(self.missing)
 
 
 @dataclass(frozen=True, slots=True)

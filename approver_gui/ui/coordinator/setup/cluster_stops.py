@@ -8,7 +8,6 @@ from typing import Any
 
 from PySide6.QtWidgets import QLineEdit, QPushButton, QWidget
 
-from approver_gui.cluster.certificates import download_names
 from approver_gui.cluster.port import CertificateRole
 from approver_gui.errors import ApproverError, WrongPassphraseError
 from approver_gui.flows.files import drive_name
@@ -199,7 +198,7 @@ class FilesView(StopView[stops.FilesStop]):
     """The missing certificate files, and the commands that fetch them without AWS access."""
 
     def __init__(self, controller: SetupController, stop: stops.FilesStop) -> None:
-        missing = download_names(stop.missing)
+        missing = stop.download_names
         about = tr("Missing: {files}.").format(files=", ".join(missing))
         super().__init__(controller, stop, tr("Import the certificate files"), about)
         self.commands = CommandLines()
