@@ -46,8 +46,6 @@ from tests.hsm.harness import activated, as_user, password
 from tests.hsm.ssh_server import SshServer, why_no_ssh
 from tests.keys.stand_ins import QUICK
 
-pytestmark = pytest.mark.long
-
 PASSWORD = password("admin").reveal().decode()
 IN_PROCESS = (
     *("public-key-owner-only", "one-key-token", "refusal-uses-token", "no-secp256k1-digest"),
@@ -160,6 +158,7 @@ def test_every_probed_assumption_holds_without_faults(site):
     assert "admin" not in changed
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("wording", [(), ("other-wording",)])
 @pytest.mark.parametrize("switch", IN_PROCESS)
 def test_only_the_injected_faults_are_reported_as_other(site, switch, wording):
@@ -264,6 +263,7 @@ def test_options_of_probe_and_plain_check_cannot_be_mixed(console, options):
 # --- Clean-up ---
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("part", range(4))
 def test_next_run_cleans_up_after_a_kill_following_any_change(site, part):
     site.probe()
@@ -442,6 +442,7 @@ def probe_with_driver(console, state, *faults, way=None, secret=PASSWORD):
     return ended, out.read_text() if out.exists() else ""
 
 
+@pytest.mark.long
 def test_driver_finds_faults_whatever_the_wording(console, state):
     # refusal-uses-token stays assumed only if the session survives the unknown refusal
     faults = {"other-wording", "other-quoting", "no-secp256k1-digest", "password-ends-session"}
@@ -451,6 +452,7 @@ def test_driver_finds_faults_whatever_the_wording(console, state):
     assert having("assumed", json.loads(text)) == PROBED - faults
 
 
+@pytest.mark.long
 def test_missing_password_prompt_is_reported_as_other(console, state):
     ended, text = probe_with_driver(console, state, "needs-terminal", "other-wording")
     assert (ended.code, having("other", json.loads(text))) == (CLUSTER, {"needs-terminal"})
@@ -461,6 +463,7 @@ def test_wrong_password_is_not_mistaken_for_a_missing_prompt(console, state):
     assert (ended.code, text) == (CLUSTER, "")
 
 
+@pytest.mark.long
 def test_next_run_cleans_up_after_sigkill(console, state):
     options = ("--connect", f"embedded:{state}", "--out", state.with_name("result.json"))
     argv = ("--home", console.home, "hsm", "check", "--probe", *options, "--serial", FIRST)
@@ -474,6 +477,7 @@ def test_next_run_cleans_up_after_sigkill(console, state):
     assert "only finishes the clean-up" in ended.err
 
 
+@pytest.mark.long
 def test_probe_through_ssh_reveals_nothing_and_keeps_the_home_folder(
     console, state, tmp_path, monkeypatch
 ):
