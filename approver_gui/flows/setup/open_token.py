@@ -237,15 +237,17 @@ class TokenExchange:
         return sum(entry.act == act for entry in journal.about())
 
 
-def remove_stale_files(cluster: ClusterInfo, *, with_replies: bool, keep: bytes = b"") -> None:
+def remove_stale_files(
+    cluster: ClusterInfo, *, with_replies: bool, keep: bytes = b"", ended: bytes = b""
+) -> None:
     """Delete the files of the set-up's tokens, except open ones and the token ``keep``.
 
     ``with_replies`` includes their signed copies, which approvers would otherwise be offered
     for review. A changed file is kept. A file on a drive that is not connected is deleted by a
-    later call.
+    later call. The token ``ended`` is deleted even if another run still waits for it.
     """
     entries = [entry for entry in cluster.entries() if entry.act == Act.SETUP_TOKEN_SAVED]
-    in_use = {keep.hex(), *locked_tokens(cluster.means.journal)} - {""}
+    in_use = {keep.hex(), *locked_tokens(cluster.means.journal)} - {"", ended.hex()}
     kept = [entry for entry in entries if entry.text("token") in in_use]
     files = set(_recorded_files(entries)) - set(_recorded_files(kept))
     tokens = {entry.text("token") for entry in entries} - {*in_use, ""}

@@ -611,12 +611,13 @@ class PeopleRunner(SetupRunner):
     def _remove_stale_files(self) -> None:
         """Keep an open policy change and its approvals, which do not depend on a session."""
         with suppress(ApproverError):  # the next token's request tries again
-            entry, keep = self._record.last_policy_request(), b""
+            entry, keep, ended = self._record.last_policy_request(), b"", b""
             if entry and self._record.is_started:
                 steps = self.flow.means.keeper.load().steps
                 keep = bytes.fromhex(entry.text("policy"))
-                keep = b"" if any(step.digest == keep for step in steps) else keep
-            remove_stale_files(self.flow, with_replies=not self.options.is_scripted, keep=keep)
+                ended = keep if any(step.digest == keep for step in steps) else b""
+            with_replies = not self.options.is_scripted
+            remove_stale_files(self.flow, with_replies=with_replies, keep=keep, ended=ended)
 
     @property
     def host_code(self) -> str:
