@@ -244,8 +244,9 @@ def test_single_command_rejects_bad_credentials_or_command(env, words, environ, 
 def test_legacy_password_with_a_colon_is_accepted_in_the_cloudhsm_pin_variable(tmp_path):
     environ = {**ENVIRON, "CLOUDHSM_PIN": "admin:a:b"}
     with opened_old_file(tmp_path) as cluster:
-        assert Console(cluster, Person(())).run_once(["key", "list"], environ) is False
-        assert Console(cluster, Person(())).run_once(["quorum", "token-sign", "list"], environ)
+        assert Console(cluster, Person(())).run_once(["key", "list"], environ)
+        truncated = {**environ, "CLOUDHSM_PIN": "admin:a"}
+        assert not Console(cluster, Person(())).run_once(["key", "list"], truncated)
 
 
 # --- Rehearsal commands: faults and the audit log ---
