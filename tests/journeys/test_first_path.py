@@ -50,8 +50,9 @@ def test_setup_uses_the_connected_cluster_and_its_key_makes_a_valid_signature(qt
         user.click("Log in")
         (path := tmp_path / "payment.json").write_bytes(PAYMENT)
         controller = coordinator.window.controller
-        controller.operation.sign.key.setCurrentIndex(0)
         controller.operation.sign.take(path)
+        user.settle()
+        controller.operation.sign.key.setCurrentIndex(0)  # It has another purpose.
         user.settle()
         controller.operation.ask.click()
         user.settle()
