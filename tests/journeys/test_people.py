@@ -65,8 +65,8 @@ class PeopleJourney(SetupJourney):
         user.type("Password", self.password("casey"))
         user.click("Log in")
         (path := self.folder / "payment.json").write_bytes(b'{"pay": "120.00 EUR"}')
-        user.select("Key", "payments-key")
         user.click_and_choose("Choose files", path)
+        user.select("Key", "payments-key")  # It has another purpose.
         user.click("Request token")
         user.click(f"Copy to {self.tokens.name}")
         for name in ("alex", "dana"):
