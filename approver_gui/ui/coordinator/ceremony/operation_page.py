@@ -354,7 +354,9 @@ class OperationPage(FileDropPage):
         # A QStackedWidget would be as tall as the tallest form, and push the preview down.
         self._forms = QWidget()
         self._shown_form: OperationForm = self.sign
-        self._forms_layout = vbox(self._forms, self.sign, spacing=0)
+        # A form with a focus proxy cannot be added later, because Tab would then loop in it.
+        first = self.sign, self.transaction, self.new_key
+        self._forms_layout = vbox(self._forms, *first, spacing=0)
         for form in self._titles:
             form.setVisible(form is self.sign)
             form.changed.connect(self._on_changed)
@@ -409,7 +411,7 @@ class OperationPage(FileDropPage):
     def _added(self, form: OperationForm) -> OperationForm:
         if form.parentWidget() is None:
             self._forms_layout.addWidget(form)
-            fields = (it for it in reading_order(self._forms_layout) if not it.focusProxy())
+            fields = filter(form.isAncestorOf, reading_order(self._forms_layout))
             set_tab_order([self.anew, *fields])
         return form
 
