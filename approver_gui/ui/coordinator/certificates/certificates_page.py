@@ -100,12 +100,14 @@ class CertificatesPage(Page):
 
     def _build_record(self) -> None:
         self.publish = button(tr("Publish CRL..."), self._on_publish)
-        self.export_crl = button(tr("Export CRL..."), lambda: self.reload(self._export_crl))
-        self.crl = MessagePanel("note", acts=(self.export_crl, self.publish))
+        self.export_crl = button(
+            tr("Export CRL..."), lambda: self.reload(self._export_crl), role="link"
+        )
+        self.crl = MessagePanel("note", acts=(self.publish,))
         self._path = ElidedLabel(role="small")
         change = button(tr("Change..."), self._on_choose, role="link")
         change.setAccessibleName(tr("Change folder..."))
-        self.issued = CertificateList(self._path, change)
+        self.issued = CertificateList(self._path, change, self.export_crl)
         self.issued.bar.report_to(self.said, self.trouble)
         self.issued.selection_changed.connect(self._on_selection)
         self.issued.view.activated.connect(lambda _index: self._on_view())
