@@ -80,7 +80,7 @@ def test_single_command_returns_json_and_exit_code(run, owned, tmp_path, capsys)
     assert '"username": "admin"' in shown
     code, shown = run("quorum", "token-sign", "list", environ=ENVIRON)
     assert (code, json.loads(shown)) == (DONE, {"error_code": 0, "data": {"tokens": []}})
-    code, shown = run("key", "list", environ=ENVIRON)
+    code, shown = run("key", "list")  # without a login
     assert (code, json.loads(shown)["error_code"]) == (NOT_DONE, 1)
     assert capsys.readouterr().err == f"{WHAT_IT_IS}\n" * 2
     run("audit-log", "--path", str(tmp_path / "log"))
