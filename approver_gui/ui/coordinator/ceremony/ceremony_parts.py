@@ -670,7 +670,7 @@ class LiveView(ScrolledView):
         self._body.setStretch(self._body.count() - 1, int(self.height() > scaled(_TALL)))
         side = min(scaled(SIDE_WIDTH), round(self.width() * SIDE_SHARE))
         widths = self.show_code.sizeHint().width(), self._copying.sizeHint().width()
-        around = 2 * self.side_layout.contentsMargins().left()
+        around = 2 * (self.side_layout.contentsMargins().left() + self.side.frameWidth())
         side = max(side, self.side.minimumSizeHint().width(), max(widths) + around)
         main = max(scaled(MAIN_PX), self._main.minimumSizeHint().width())
         is_beside = side + main + GAP + 3 * MARGIN <= self.width()
