@@ -70,9 +70,10 @@ class Spender:
 
 
 @pytest.fixture
-def spender(tmp_path, monkeypatch, dice) -> Spender:
+def spender(tmp_path, monkeypatch, dice):
     monkeypatch.chdir(tmp_path)
-    return Spender(tmp_path, dice)
+    yield (spender := Spender(tmp_path, dice))
+    del spender.chain  # Bitcoin Core keeps a pipe open until its node is freed.
 
 
 @pytest.mark.parametrize("version", [0, 2])
