@@ -231,6 +231,7 @@ def unsuitable(*extra):
     return lambda: a_certificate(3652, "/CN=Unfit", *extra)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("make", "why"),
     [
@@ -391,6 +392,7 @@ def test_subordinate_ca_expires_when_its_root_expires(root, below, tmp_path):
 # --- signing ---
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("whose", ["ours", "theirs", "handmade"])
 def test_openssl_verifies_issued_certificate(present, tmp_path, whose):
     if whose == "ours":
@@ -504,6 +506,7 @@ def name_with_tag(tag):
     return foundry.element(0x30, foundry.element(0x31, foundry.named("550403", text)))
 
 
+@pytest.mark.long
 def test_subject_of_any_string_type_is_copied_exactly_or_refused(ca_env):
     ca_env.made()
 
@@ -522,6 +525,7 @@ def test_subject_of_any_string_type_is_copied_exactly_or_refused(ca_env):
     is_carried(name_with_tag(0x12).replace(b"12", b"ab"))
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("odd", "error", "why"),
     [

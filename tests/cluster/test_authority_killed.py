@@ -97,6 +97,7 @@ def test_killed_ca_creation_leaves_complete_ca_unfinished_ca_or_nothing(place, a
     assert seen == left
 
 
+@pytest.mark.long
 def test_ca_can_still_be_deleted_after_its_deletion_is_killed(place):
     import_one(place.parent / "template", lambda _: None)
     seen = set()

@@ -98,6 +98,7 @@ def test_read_folder_rejects_a_folder_with_ambiguous_or_unreadable_contents(tmp_
             read_folder(folder)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("fault", spoil(papers()))
 def test_error_for_an_unreadable_certificate_names_the_file_and_the_cause(fault, tmp_path):
     good = papers()

@@ -144,6 +144,7 @@ def test_unmodified_certificate_sets_pass_all_checks(shape):
     }
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("shape", SHAPES, ids=["hsm1", "hsm2m"])
 @cases(("checks", "expected", "changes", "verdict"), made())
 def test_single_fault_fails_exactly_the_expected_checks(
@@ -163,6 +164,7 @@ SWAPPED = {
 }
 
 
+@pytest.mark.long
 @cases(("spoiled", "check_id", "expected"), SWAPPED)
 def test_misplaced_certificates_are_detected_and_named(spoiled, check_id, expected):
     findings = judged(spoiled)
@@ -402,6 +404,7 @@ def hostile() -> dict[str, bytes]:
     }
 
 
+@pytest.mark.long
 @cases("untrusted", hostile())
 def test_hostile_files_produce_short_messages(untrusted):
     spoiled = replace(papers(), hsm=untrusted)

@@ -103,6 +103,7 @@ IMPOSSIBLE = {
 }
 
 
+@pytest.mark.long
 @cases("algorithm", IMPOSSIBLE)
 def test_invalid_algorithm_parameters_are_rejected(algorithm):
     for text in (with_algorithm(algorithm), papers(hsm={"algorithm": algorithm}).hsm):

@@ -116,6 +116,7 @@ FITTING = {
 WARNINGS = {"different subject", "expires soon", "not marked as a CA"}
 
 
+@pytest.mark.long
 @cases(("issued", "anchor", "check_id", "expected"), FITTING)
 def test_faulty_signed_certificate_fails_the_matching_check(issued, anchor, check_id, expected):
     findings = not_good(papers().csr, issued, anchor)
@@ -190,6 +191,7 @@ BY_CLIENTS = {
 }
 
 
+@pytest.mark.long
 @cases(("issued", "anchor", "expected"), BY_CLIENTS)
 def test_certificate_gets_a_stop_if_and_only_if_openssl_rejects_it(
     issued, anchor, expected, tmp_path
@@ -262,6 +264,7 @@ ONE_FAULT = {
 }
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("fault", ONE_FAULT)
 def test_chain_with_one_fault_causes_exactly_one_stop(fault):
     anchor, check_id, expected = ONE_FAULT[fault]
@@ -306,6 +309,7 @@ KINDS = (
 )
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("kind", "count"), [*zip(KINDS, cycle((3, 1, 2, 4)), strict=False)])
 def test_valid_chain_is_accepted_by_checks_embedded_cluster_and_openssl(kind, count, tmp_path):
     cas = of_length(count, **kind)

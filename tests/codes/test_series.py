@@ -80,6 +80,7 @@ def test_invalid_qr_text_raises_code_error(text):
         read(text)
 
 
+@pytest.mark.long
 def test_decompression_bomb_is_rejected():
     packer = zlib.compressobj(9, zlib.DEFLATED, -10)
     bomb = packer.compress(bytes(20_000_000)) + packer.flush()

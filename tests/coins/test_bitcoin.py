@@ -178,6 +178,7 @@ def test_several_payments_are_summed_and_listed_in_order():
     assert [use.payments for use in uses] == [(1, 5), (2,), (3,), (4,)]
 
 
+@pytest.mark.long
 def test_5000_outputs_are_all_listed():
     scripts = [p2wsh(little(number)) for number in range(5000)]
     result = review([OURS], [(19_990, script) for script in scripts])

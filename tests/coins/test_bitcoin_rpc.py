@@ -33,6 +33,7 @@ def signed(data):
     return finish_transaction(data, KEY.point, BITCOIN, signatures).data
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
 @pytest.mark.parametrize("name", RESPONSES)
 def test_response_is_reviewed_like_its_psbt_and_signed_in_base64(name, encoding):

@@ -106,6 +106,7 @@ def assert_handled(data, network):
             assert read(signed, network).digests == review.digests
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name", SAMPLES)
 def test_damaged_file_does_not_crash_preview_review_or_signing(name, dice, cases):
     original, network, mutate = SAMPLES[name]

@@ -223,6 +223,7 @@ def test_change_to_any_byte_of_a_batch_is_a_stop_or_changes_the_calls_shown(dice
         assert assert_exact(changed) is None or decoded(changed) != original
 
 
+@pytest.mark.long
 def test_damaged_batch_is_a_stop_or_is_decoded_exactly(dice, cases):
     observer = Observer(batch(*PAYMENTS), ETHEREUM)
     for _ in range(cases(500, 100)):

@@ -95,6 +95,7 @@ def test_only_included_pictures_have_a_path(source):
     assert picture_path(source) is None
 
 
+@pytest.mark.long
 def test_search_for_a_check_id_puts_its_definition_first(manual):
     for check_id in ("S10", "S1", "Q4", "M19"):
         assert manual.search(f" {check_id.lower()} ")[0].location == manual.locate(check_id)
@@ -138,6 +139,7 @@ def test_search_finds_the_guide_to_token_files(english, german):
         assert manual.search(query)[0].location.guide == "tokens"
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     "message",
     [
@@ -158,6 +160,7 @@ def test_search_for_a_cluster_error_puts_a_section_that_quotes_it_first(manual, 
     assert message[:24] in manual.search(message)[0].section.text
 
 
+@pytest.mark.long
 def test_search_for_a_command_or_option_puts_its_text_first(manual):
     sections = manual.guides["commands"].sections
     markdown = "\n".join(section.markdown for section in sections)
@@ -167,6 +170,7 @@ def test_search_for_a_command_or_option_puts_its_text_first(manual):
         assert option in manual.search(option)[0].section.markdown
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("english", "german", "topic"),
     [

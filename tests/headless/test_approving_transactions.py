@@ -96,6 +96,7 @@ def test_sign_command_signs_all_tokens_with_one_passphrase_and_overwrites_nothin
     assert (sign(keyed, paths[1], out).code, keyed.asked) == (FILE, [])
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("field", "count", "code", "message"),
     [
@@ -122,6 +123,7 @@ def test_expect_option_detects_that_another_token_was_replaced(keyed, paths, out
     assert sign(keyed, paths[0], out, "--expect", combined).code == REFUSED
 
 
+@pytest.mark.long
 def test_transaction_and_its_approvals_make_round_trip_as_qr_codes(keyed, paths, out, tmp_path):
     pictures, returned = tmp_path / "pictures", tmp_path / "returned"
     pictures.mkdir()

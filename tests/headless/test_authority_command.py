@@ -223,6 +223,7 @@ def test_damaged_or_incomplete_ca_is_reported_and_can_be_completed(ca_console):
     assert "CN=Anew" in ca_console.run(*complete, typed=[PASSPHRASE]).out
 
 
+@pytest.mark.long
 def test_backup_is_restored_elsewhere_with_recovery_code_and_passphrase(ca_console, tmp_path):
     other, backup = AuthorityConsole(tmp_path / "elsewhere"), tmp_path / "ours.backup"
     assert "ours has no backup" in ca_console.run("authority", "list").err

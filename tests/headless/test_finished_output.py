@@ -96,6 +96,7 @@ def test_every_key_type_signs_each_kind_of_output_and_finish_rebuilds_it_from_a_
     assert (csr.tbs_certrequest_bytes, crl.tbs_certlist_bytes) == (drafts["csr"], drafts["crl"])
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("fault", "words"),
     [
@@ -184,6 +185,7 @@ def test_receipt_verify_checks_both_the_content_and_the_signature_of_a_certifica
         assert words in " ".join(ended.out.split())
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("override", [(), ("--form", "base64")])
 def test_request_stores_the_form_and_certificate_options_for_later_execution(
     terminal, override

@@ -86,6 +86,7 @@ def test_all_option_shows_binary_content_as_a_hex_dump(inspect):
     assert "    000000f0  f0 f1" in output
 
 
+@pytest.mark.long
 def test_raw_content_of_a_large_file_is_reported_as_incomplete(inspect):
     output = inspect("large.txt", b"x" * (MAX_DRAWN_BYTES + 1), "--all").out
     assert "Only the first 2,097,152 of the file's 16,777,217 bytes" in output
@@ -163,6 +164,7 @@ def test_payload_given_to_sign_is_recognised_as_identical_by_a_later_inspect(
     assert "identical, byte for byte" in keyed.run("inspect", other, *options[:2]).out
 
 
+@pytest.mark.long
 def test_list_of_payload_changes_is_truncated_unless_the_all_option_is_given(keyed, tmp_path):
     common = "".join(f"setting {number}\n" for number in range(200))
     first = lay_payload(tmp_path / "first", "a.txt", common.encode())

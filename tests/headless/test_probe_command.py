@@ -278,6 +278,7 @@ def test_next_run_cleans_up_after_a_kill_following_any_change(site, part):
         assert not any(isinstance(request, requests.CreateUser) for request in site.sent)
 
 
+@pytest.mark.long
 def test_clean_up_resumes_after_a_kill_at_each_of_its_requests(site):
     site.kill_in_use()
     state, (path,) = site.cluster.state, site.credentials
@@ -296,6 +297,7 @@ def logins(site, name):
     return sum(isinstance(it, requests.LogIn) and it.username == name for it in site.sent)
 
 
+@pytest.mark.long
 def test_clean_up_tries_a_wrong_admin_password_once(site):
     site.kill_in_use()
     for _ in range(3):
@@ -318,6 +320,7 @@ def test_password_that_is_refused_in_a_step_is_not_sent_by_later_steps(site):
     assert len(refused) == len(set(refused)) > 1
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("answers", "verdict"),
     [
@@ -356,6 +359,7 @@ def test_users_are_kept_and_listed_while_a_key_remains(site):
     assert (site.probe(), site.content) == (DONE, ORIGINAL)
 
 
+@pytest.mark.long
 def test_clean_up_keeps_users_and_keys_that_the_probe_did_not_create(site):
     site.kill_in_use()
     user = requests.CreateUser("probe_1", Role.CRYPTO_USER, password("probe_1"))
@@ -366,6 +370,7 @@ def test_clean_up_keeps_users_and_keys_that_the_probe_did_not_create(site):
     assert site.content == ({"admin", "app_user", "probe_1"}, 2)
 
 
+@pytest.mark.long
 def test_clean_up_belongs_to_one_cluster(site, tmp_path):
     site.kill_in_use()
     assert_refused(site, "created through local:", way="ssh:copy")
@@ -458,6 +463,7 @@ def test_missing_password_prompt_is_reported_as_other(console, state):
     assert (ended.code, having("other", json.loads(text))) == (CLUSTER, {"needs-terminal"})
 
 
+@pytest.mark.long
 def test_wrong_password_is_not_mistaken_for_a_missing_prompt(console, state):
     ended, text = probe_with_driver(console, state, "other-wording", secret="not the password")
     assert (ended.code, text) == (CLUSTER, "")

@@ -97,6 +97,7 @@ def test_answer_is_read_as_it_was_written(ask):
     assert read_response(ask, written) == SAMPLE_ANSWERS[ask]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("name", "limit"),
     [("token", MIB), ("sheet", MIB), ("payload", 16 * MIB), ("rejections", 64 * KIB)],
@@ -119,6 +120,7 @@ def test_at_most_16_rejections_are_accepted():
         read_request(line(message | {"rejections": [""] * 17}))
 
 
+@pytest.mark.long
 def test_line_is_accepted_up_to_32_mib():
     longest = line({"ask": "hsms"}).rjust(32 * MIB)
     assert read_request(longest) == ExecutorRequest("hsms")

@@ -143,6 +143,7 @@ def test_request_without_a_message_is_refused_locally(tmp_path, asked, code):
     assert (tmp_path / "sent").read_bytes() == b""
 
 
+@pytest.mark.long
 def test_sign_sends_the_evidence_but_no_key_mechanism_or_data(tmp_path):
     payload = bytes(MAX_PAYLOAD_BYTES)
     evidence = requests.SignEvidence(b"sheet", payload, (b"no",) * 17)

@@ -66,6 +66,7 @@ def run_alone(folder, source):
     return ["-n", "0", "-p", "tests.chance", f"--rootdir={folder}", str(folder)]
 
 
+@pytest.mark.long
 def test_fuzz_stops_at_first_failure_and_prints_rerun_command(tmp_path, capfd):
     assert checks.fuzz(sys.executable, ["--minutes", "5", *run_alone(tmp_path, FOUND)]) == 1
 

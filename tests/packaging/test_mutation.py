@@ -55,6 +55,7 @@ def test_mutant_runs_the_nearest_tests_that_reach_it_fastest_first(line, tests):
     assert baseline.tests_for("f", [line], ["a"]) == tests
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("action", "timeout_s", "result"),
     [

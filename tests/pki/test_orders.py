@@ -64,6 +64,7 @@ def test_openssl_accepts_certificate_until_it_is_revoked(tmp_path, key_type):
     assert "certificate revoked" in verify("2.crl").stderr
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("change", "expected"),
     [

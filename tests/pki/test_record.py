@@ -72,6 +72,7 @@ def test_truncated_crl_is_refused_and_the_error_names_the_file(ca, encoding, siz
         record_of(ca)
 
 
+@pytest.mark.long
 def test_newest_crl_with_a_damaged_byte_causes_an_error_instead_of_being_skipped(ca):
     path = ca.folder / "a.crl"
     der = x509.load_pem_x509_crl(path.read_bytes()).public_bytes(Encoding.DER)
@@ -156,6 +157,7 @@ def test_damaged_crl_with_obsolete_hash_is_refused(old_ca):
             record_of(old_ca)
 
 
+@pytest.mark.long
 def test_work_grows_linearly_with_the_certificates_of_an_earlier_root_of_the_same_name(ca):
     earlier = SoftwareCa(ca.folder.parent / "earlier")
     ca.save("root-earlier.pem", earlier.root)

@@ -158,6 +158,7 @@ def test_exports_account_for_every_signature(cases, dice):
     assert counts["exports"], counts
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("with_token", "afterwards", "expected"),
     [

@@ -6,6 +6,8 @@ from datetime import timedelta
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+import pytest
+
 from approver_gui.coins.ethereum_transaction import checksum_address
 from approver_gui.flows.approving.profile_store import KeyProfile, NamedChain, NamedToken
 from approver_gui.flows.approving.receipt_matching import match_receipt, record_match
@@ -184,6 +186,7 @@ CASES = (
 RESULTS = RecordedResults("approver", {case.__name__: with_approver(case) for case in CASES})
 
 
+@pytest.mark.long
 @RESULTS.each_case
 def test_result_equals_the_recorded_result(case):
     assert RESULTS.actual(case) == RESULTS.expected[case]

@@ -129,6 +129,7 @@ def write_alone(approver, token):
     return path
 
 
+@pytest.mark.long
 def test_rejecting_one_token_of_a_transaction_rejects_all_100_tokens(approver):
     paths = HUNDRED.write(approver.stick)
     approver.flow.reject(approver.flow.open(paths[49]), "\U0001f6d1 no " * 1000)

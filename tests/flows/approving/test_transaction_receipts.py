@@ -80,6 +80,7 @@ def test_receipt_check_refuses_the_signed_transaction_and_names_the_unsigned_fil
         verify(approver, receipt, signed.data)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("changes", "words"),
     [
@@ -104,6 +105,7 @@ def test_changed_receipt_is_a_stop_even_without_the_file(approver, changes, word
     assert words in result.summary
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     "sheet",
     [

@@ -207,6 +207,7 @@ def test_escapes_never_become_separators_or_dots():
     assert contents._original("\uf02e\uf02f\uf100\uf058") == "\uf02e\uf02f\uf100X"
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     "name",
     [

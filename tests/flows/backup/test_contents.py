@@ -126,6 +126,7 @@ def test_truncated_extended_or_changed_backup_is_refused(old):
             open_backup(file, CODE)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     "names",
     [

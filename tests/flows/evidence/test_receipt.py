@@ -207,6 +207,7 @@ def test_ed25519_signature_is_good_only_for_a_whole_file_that_the_cluster_can_si
     assert (understated["Q3"], understated["Q4"] == "good") == ("stop", mark == "good")
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name", json.loads(FILE))
 @pytest.mark.parametrize("value", [None, 7, "\ud800", "no", [], {}])
 def test_any_malformed_field_raises_only_token_file_error(name, value):

@@ -118,6 +118,7 @@ def test_receipt_with_twenty_rejected_tokens_fits_in_qr_codes():
     assert pack_files({"pay.receipt.json": dump(receipt)})
 
 
+@pytest.mark.long
 def test_rejections_beyond_the_size_limit_are_counted_and_each_user_is_kept():
     file = a_request()
     flood = [a_rejection(file.digest, reason=str(n), padding=45_000) for n in range(70)]

@@ -350,6 +350,7 @@ CASES = {
 RESULTS = RecordedResults("receipts", CASES)
 
 
+@pytest.mark.long
 @RESULTS.each_case
 def test_result_equals_the_recorded_result(case):
     assert RESULTS.actual(case) == RESULTS.expected[case]

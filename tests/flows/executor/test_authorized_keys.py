@@ -80,6 +80,7 @@ def test_private_key_is_refused_without_quoting_it(tmp_path):
     assert data.splitlines()[1].decode() not in str(caught.value)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("has_home", [True, False])
 def test_command_starts_this_program_with_the_same_folders(tmp_path, has_home):
     folder = tmp_path / AWKWARD

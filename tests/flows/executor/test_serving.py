@@ -170,6 +170,7 @@ def test_failure_at_the_start_is_sent_for_version_0_3_0_and_then_translatable(ho
 # --- E1 ---
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("ask", ["share", "Sign", "", "sign", "token", "public-key"])
 def test_e1_refuses_request_that_is_not_offered_and_keeps_the_session(session, ask):
     proposal = session.propose()
@@ -177,6 +178,7 @@ def test_e1_refuses_request_that_is_not_offered_and_keeps_the_session(session, a
     session.sign(proposal.approved())
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("line", "problem"),
     [
@@ -345,6 +347,7 @@ def test_fault_while_signing_has_unknown_outcome_and_ends_the_token(executor, ki
         session.sign(proposal.approved())
 
 
+@pytest.mark.long
 def test_session_starts_although_the_cluster_is_slow_to_list_keys(executor):
     executor.cluster.set_fault(slow := Fault(FaultKind.SLOW, 90, "key list"))
     with closing(dependencies.open_hsm(dependencies.connection(executor.via))) as hsm:

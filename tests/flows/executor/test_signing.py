@@ -118,6 +118,7 @@ UNPROTECTED = [
 ]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("change", "reason"), UNPROTECTED)
 def test_e2_refuses_token_and_signature_while_key_is_unprotected(host, session, change, reason):
     proposal, protected = session.propose(), host.cluster.state
@@ -299,6 +300,7 @@ def test_e5_refuses_signatures_that_were_moved_to_another_sheet(session):
     session.refusal("E5", honest.approved(sheet=sheet, payload=OTHER_PAYLOAD.content))
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("source", ["key", "policy", "sheet"])
 def test_e5_needs_the_highest_number_of_key_policy_and_sheet(host, session, source):
     host.change_key(use_quorum=3 if source == "key" else 2)
@@ -329,6 +331,7 @@ def test_e5_does_not_count_pinned_user_without_access_to_the_key(host, session):
     assert "the key is not shared with them" in why
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("coordinator", ["carol", "Carol", "carol2"])
 @pytest.mark.parametrize("approver", ["carol", "carol2"])
 def test_e5_excludes_coordinator_under_any_of_their_names(host, coordinator, approver):
@@ -464,6 +467,7 @@ def test_e6_refuses_sheet_for_key_that_was_renamed_after_the_token(host, session
     assert "another key" in session.refusal("E6", proposal.approved())
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     "fields",
     [
@@ -488,6 +492,7 @@ def test_e6_prefers_the_cluster_id_of_its_connection_to_the_pinned_one(host):
     session.sign(with_cluster(ident="cluster-xyz567xyz56")(proposal).approved())
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("name", [None, CLUSTER.hsms[0], LOCAL_ID, "executor@host"])
 def test_e6_accepts_any_name_and_id_if_the_executor_knows_neither(host, name):
     host.identity = SheetCluster(name or "Test", LOCAL_ID, CLUSTER.hsms)

@@ -123,6 +123,7 @@ def test_nobody_with_too_few_keys_gets_a_weaker_policy_accepted(case, data):
                     assert {*accepted.people} <= {*real.people}
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("kind", "way"), CASES)
 def test_skipped_changes_by_people_who_came_and_went_are_accepted(tmp_path, kind, way):
     env, successors = in_effect(tmp_path, kind), ("stranger", "new")
@@ -134,6 +135,7 @@ def test_skipped_changes_by_people_who_came_and_went_are_accepted(tmp_path, kind
     assert way(env, roster) == roster
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("way", WAYS)
 @pytest.mark.parametrize("kind", ["recorded", "recorded by 0.3.0"])
 def test_full_history_that_starts_after_the_known_policy_is_accepted(tmp_path, kind, way):

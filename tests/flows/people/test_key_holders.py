@@ -82,6 +82,7 @@ def holders(journal, old, user):
     return str(error.detail).partition("belongs to ")[2].partition(", or")[0] if error else ""
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("history", "expected"),  # whether Ann may keep the key, add it again, or Bob may have it
     [

@@ -110,6 +110,7 @@ def test_policy_change_is_refused_if_no_cluster_is_known(tmp_path):
         coordinator.change(STRICT)
 
 
+@pytest.mark.long
 def test_policy_history_is_capped_and_tampering_is_detected(coordinator):
     for number in range(MOST_STEPS + 1):
         policy = replace(STRICT, excludes_requester=bool(number % 2))

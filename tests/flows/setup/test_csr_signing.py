@@ -38,6 +38,7 @@ def review(harness: SetupHarness, kind: type[AuthorityManager]):
     return manager, review_csr(manager, harness.folder / "drive/request.csr")
 
 
+@pytest.mark.long
 def test_csr_is_signed_without_comparison_if_its_certificates_prove_the_key(harness):
     manager, csr = review(harness, KnownRootsManager)
     sign_and_save(manager, csr, "ours", secret(), key_words="", path=csr.signed_path)

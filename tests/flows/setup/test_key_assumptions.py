@@ -64,6 +64,7 @@ def test_report_states_only_the_attribute_if_the_cluster_ignores_destroyable(tmp
     assert "unconfirmed" in str(view(progress.facts, SetupStep.KEY).undo)
 
 
+@pytest.mark.long
 def test_generated_key_with_another_label_stops_the_setup_also_after_a_restart(env):
     env.registered()
     env.troubles[GenerateKeyPair] = answering(
@@ -74,6 +75,7 @@ def test_generated_key_with_another_label_stops_the_setup_also_after_a_restart(e
     assert view(env.flow().look(), SetupStep.KEY).standing is StepStatus.STOPPED
 
 
+@pytest.mark.long
 def test_key_that_was_extractable_keeps_a_warning(env):
     attributes = (("never-extractable", "false"),)
     key = a_key(reference=env.with_key().key.reference, attributes=attributes)

@@ -141,6 +141,7 @@ def test_rehearsal_cluster_supports_the_planned_key(tmp_path, kind, mode, hsm_ty
     assert (problems(draft), cluster.hsm_type, cluster.mode) == ((), hsm_type, mode)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("role", Role)
 def test_following_the_advice_always_leads_to_a_valid_plan(tmp_path, role):
     for people, needed in product(range(1, 11), range(2, 9)):

@@ -21,6 +21,7 @@ from tests.flows.setup.plans import NOW, a_draft, an_aws_draft, random_plan
 RELEASED_PLAN = Path(__file__).parents[2] / "data/released-home/plan.toml"
 
 
+@pytest.mark.long
 def test_written_plan_is_parsed_unchanged(tmp_path, dice):
     file = tmp_path / "plan.toml"
     for _ in range(300):
@@ -28,6 +29,7 @@ def test_written_plan_is_parsed_unchanged(tmp_path, dice):
         assert parse_plan(write_plan(plan, file), file) == plan
 
 
+@pytest.mark.long
 def test_opening_and_saving_a_plan_loses_no_setting(tmp_path, dice):
     blank = a_draft(tmp_path, users=0)
     for _ in range(300):

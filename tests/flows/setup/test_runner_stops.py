@@ -30,6 +30,7 @@ def run(tmp_path):
     run.runner.close()
 
 
+@pytest.mark.long
 def test_new_password_is_checked_by_logging_in_if_the_cluster_was_activated_meanwhile(run):
     run.until(PasswordStop, is_new=True)
     with closing(run.new_runner()) as other:
@@ -39,6 +40,7 @@ def test_new_password_is_checked_by_logging_in_if_the_cluster_was_activated_mean
     assert run.runner.progress.passwords_held == ()
 
 
+@pytest.mark.long
 def test_existing_password_never_activates_a_cluster_that_was_restored_meanwhile(run):
     run.until(PasswordStop, is_new=True)
     unactivated = run.site.state.read_bytes()
@@ -51,6 +53,7 @@ def test_existing_password_never_activates_a_cluster_that_was_restored_meanwhile
     assert not run.runner.flow.look().is_activated
 
 
+@pytest.mark.long
 def test_visit_and_registration_state_their_position_and_explain_each_refusal(run):
     runner = run.runner
     assert run.until(VisitStop).stop == VisitStop(
@@ -164,6 +167,7 @@ def test_script_creates_all_users_first_and_confirms_the_key_and_its_test_signat
     assert runner.pause().stop == runner.look().stop == progress.stop
 
 
+@pytest.mark.long
 def test_admin_quorum_stops_name_the_value_the_admins_and_the_use_of_the_password(tmp_path):
     run = Run(tmp_path, ("admin", "sam"))
     with closing(run.runner) as runner:

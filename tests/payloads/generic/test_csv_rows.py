@@ -324,6 +324,7 @@ def test_columns_are_identified_from_the_data_rows_and_the_totals(lines, paid):
 # --- Stated totals ---
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("layout", "sums"),
     [

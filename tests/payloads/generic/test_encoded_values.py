@@ -73,6 +73,7 @@ CONTAINERS = {
 }
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("container", CONTAINERS)
 @pytest.mark.parametrize("encoding", ENCODINGS)
 def test_encoded_payment_file_is_read_as_payments(container, encoding):

@@ -322,6 +322,7 @@ def test_payment_may_have_100_decisive_keys():
     assert len(extract({**ANNA, **numbered("bic", 97, "")}).payments) == 1
 
 
+@pytest.mark.long
 def test_document_may_have_1000_lists():
     assert extract(numbered("k", 1000, [{"name": "", "sum": ""}])) == JsonPayments()
 

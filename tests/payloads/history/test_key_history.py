@@ -339,6 +339,7 @@ def random_payload(chance):
     return file(*payments, kind=chance.choice(("pain.001", "csv")))
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("seed", range(40))
 def test_combined_histories_give_the_same_findings_as_recording_each_in_turn(seed):
     chance, salt = random.Random(seed), bytes(16)

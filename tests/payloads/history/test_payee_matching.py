@@ -432,6 +432,7 @@ def test_cut_word_of_a_run_of_version_0_3_is_similar_at_the_formats_width(kind):
     assert found == [expected if kind == "nacha" else new(payee)]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("name", "evidence"),
     [

@@ -48,6 +48,7 @@ def pages(text: PagedText) -> list[str]:
     return contents
 
 
+@pytest.mark.long
 def test_last_of_many_rows_can_be_read_in_full(approver):
     marker = "long" * 60
     panel = open_payload(approver, "order.xml", numbered_payments(2_100, marker))
@@ -80,6 +81,7 @@ def test_column_widens_to_fit_a_long_value_in_a_late_row(show):
     assert section.table.columnWidth(0) > section.fontMetrics().horizontalAdvance(amount)
 
 
+@pytest.mark.long
 def test_every_section_can_be_reached(approver):
     panel = open_payload(approver, "note.txt", b"text")
     attached = approver.page.state.enclosed
@@ -101,6 +103,7 @@ def test_comparison_lists_every_difference(show):
     assert panel.findChild(ExpandingTable).table.rows.shown(2_999, 0) == "line 2999"
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     ("text", "separator"),
     [
@@ -119,6 +122,7 @@ def test_paged_text_shows_the_whole_text_without_repetition(show, text, separato
     assert all(contents) or not text
 
 
+@pytest.mark.long
 def test_raw_view_escapes_text_and_offers_hex(approver):
     open_payload(approver, "note.txt", b"a\rb\r\nc").raw.click()
     dialog = approver.dialog(RawContentDialog)
@@ -134,6 +138,7 @@ def test_raw_view_shows_all_available_bytes_and_reports_truncation(show):
     assert "Only the first 10,240 of the file's 20,000,000 bytes" in told(dialog)
 
 
+@pytest.mark.long
 def test_digest_comparison_accepts_common_notations(approver):
     open_payload(approver, "firmware.bin", BINARY).compare.click()
     dialog, digest = approver.dialog(CompareDigestDialog), hashlib.sha256(BINARY).digest()
@@ -161,6 +166,7 @@ def test_approval_requires_confirmation_if_the_payload_cannot_be_shown(approver)
     assert decided.facts["unseen_confirmed"] is True
 
 
+@pytest.mark.long
 def test_local_copy_of_a_missing_payload_is_accepted_only_if_it_matches(approver):
     approver.take(lay(approver.stick, payload=None))
     review, copy = approver.page.review, approver.folder / "copy.csv"

@@ -59,6 +59,7 @@ def computer(stage) -> Computer:
     return Computer(stage)
 
 
+@pytest.mark.long
 def test_backup_is_made_a_minute_after_the_last_decision_and_rotated(computer):
     computer.decide()
     computer.wait(seconds=59)
@@ -83,6 +84,7 @@ def test_decision_is_backed_up_after_the_clock_was_set_back(computer):
     assert len(computer.backups) == 2
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("decisions", [0, 1])
 def test_closing_backs_up_only_new_decisions(computer, decisions):
     for _ in range(decisions):
@@ -122,6 +124,7 @@ def test_closing_reports_a_missing_drive_unless_the_banner_did(computer, was_rep
     assert texts == ["Your latest decisions have no backup"] * (not was_reported)
 
 
+@pytest.mark.long
 @pytest.mark.linux_only("Windows limits the length of paths")
 def test_failed_backup_is_repeated_after_ten_minutes(computer):
     blocker = computer.stage.places.data / ("x" * 250)
@@ -139,6 +142,7 @@ def test_failed_backup_is_repeated_after_ten_minutes(computer):
     assert (len(computer.backups), banner_of(computer.stage).isVisible()) == (2, False)
 
 
+@pytest.mark.long
 def test_other_drive_at_the_same_path_is_used_only_after_it_was_chosen(computer):
     computer.folder.rename(computer.away)
     computer.folder.mkdir()
@@ -167,6 +171,7 @@ def test_other_drive_is_noticed_if_it_is_connected_while_the_dialog_is_open(comp
     qtbot.waitUntil(lambda: "this drive instead" in computer.user.text)
 
 
+@pytest.mark.long
 @pytest.mark.linux_only("links need a privilege on Windows")
 @pytest.mark.parametrize("was_reported", [False, True])
 def test_omitted_link_is_reported_by_the_banner_or_on_closing(computer, was_reported):
@@ -213,6 +218,7 @@ def test_offer_asks_only_for_a_folder_if_there_is_a_code(stage):
     user.read("Choose a folder for automatic backups")
 
 
+@pytest.mark.long
 def test_code_and_folder_can_be_changed(computer):
     user, other = computer.user, computer.stage.stick / "other"
     other.mkdir()
@@ -414,6 +420,7 @@ def test_earlier_passphrase_does_not_hide_that_the_backup_is_missing(computer):
     computer.user.read("no readable backup of key user1")
 
 
+@pytest.mark.long
 def test_key_that_the_folder_lacks_is_named_in_the_dialog_and_on_the_keys_tab(computer):
     (computer.folder / "user1.key-backup.json").unlink()
     computer.user.choose_from_menu("Back up")
@@ -436,6 +443,7 @@ def test_coordinators_dialog_names_the_key_that_a_new_code_will_not_restore(comp
     computer.user.read("will not restore key user1. Afterwards")
 
 
+@pytest.mark.long
 def test_silent_folder_is_named_and_used_when_it_responds(computer, qtbot, request):
     request.addfinalizer((responds := Event()).set)
     with pytest.raises(SilentFolderError):
@@ -453,6 +461,7 @@ def test_silent_folder_is_named_and_used_when_it_responds(computer, qtbot, reque
     assert len(computer.backups) == 2
 
 
+@pytest.mark.long
 def test_new_code_includes_the_key(computer):
     computer.user.choose_from_menu("Back up")
     computer.user.click("Use a new recovery code")
@@ -488,6 +497,7 @@ def test_new_code_without_the_key_is_flagged(computer):
     user.read("key user1 still needs its earlier code")
 
 
+@pytest.mark.long
 def test_backup_of_a_key_keeps_the_folder_for_automatic_backups(computer):
     user = computer.user
     computer.away.mkdir()
@@ -502,6 +512,7 @@ def test_backup_of_a_key_keeps_the_folder_for_automatic_backups(computer):
     assert backup_status(computer.stage.places).folder == computer.folder
 
 
+@pytest.mark.long
 def test_key_whose_keyring_secret_is_lost_is_restored(computer):
     stage, user = computer.stage, computer.user
     stage.box.secrets.clear()
@@ -513,6 +524,7 @@ def test_key_whose_keyring_secret_is_lost_is_restored(computer):
     stage.store.unlock("user1-2", secret()).close()
 
 
+@pytest.mark.long
 def test_only_the_chosen_key_file_is_preselected(computer, tmp_path):
     stage = computer.stage
     stage.lay_keys("user2")
@@ -540,6 +552,7 @@ def test_smart_card_key_is_not_offered(stage):
     assert [box.text() for box in boxes] == ["Include key user1"]
 
 
+@pytest.mark.long
 def test_reminder_is_hidden_only_while_a_review_is_shown(stage):
     banner = banner_of(with_backups(stage))
     stage.book.record(Act.TOKEN_REJECTED)

@@ -52,6 +52,7 @@ def _document(markdown: str) -> HelpDocument:
 # --- Navigation and search ---
 
 
+@pytest.mark.long
 def test_history_works_with_keys_and_mouse_buttons(window):
     assert not window.back.isEnabled()
     window.next.click()
@@ -70,6 +71,7 @@ def test_history_works_with_keys_and_mouse_buttons(window):
     assert not window.forward.isEnabled()
 
 
+@pytest.mark.long
 def test_back_restores_the_scroll_position(window):
     window.show_page("S10")
     window.browser.verticalScrollBar().setValue(120)
@@ -104,6 +106,7 @@ def test_search_works_by_keyboard_and_highlights_matches(window):
     assert not window.results.isVisible()
 
 
+@pytest.mark.long
 def test_search_highlights_the_synonyms_that_it_found(window):
     window.search.setText("my notebook was nicked")
     QTest.keyClick(window.search, Qt.Key.Key_Return)

@@ -301,6 +301,7 @@ def test_incomplete_and_ambiguous_events_get_their_own_rows(coordinator_ui, page
     assert "CN_DELETE_USER lena by head" in column(page.rows, 2)
 
 
+@pytest.mark.long
 def test_long_log_renders_rows_lazily_and_keeps_selection_visible(coordinator_ui, page):
     page.resize(1000, page.minimumSizeHint().height())
     open_log(coordinator_ui, page, "".join(an_event(n) for n in range(5_000)))

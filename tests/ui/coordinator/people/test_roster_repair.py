@@ -51,6 +51,7 @@ def saved_change(stage):
     return change_of(parse(path.read_bytes()))
 
 
+@pytest.mark.long
 def test_importing_a_forked_roster_offers_to_join_the_policies(stage):
     page = page_with(stage, with_policy(stage, Policy(needed=3)))
     theirs = with_policy(stage, Policy(needed=2))
@@ -61,6 +62,7 @@ def test_importing_a_forked_roster_offers_to_join_the_policies(stage):
     assert stage.context.keeper.load().policy == Policy(needed=3)
 
 
+@pytest.mark.long
 def test_policy_change_offers_to_omit_a_deleted_user(stage):
     page = page_with(stage, with_policy(stage, Policy(needed=2), LEAVER))
     stage.press(page.policy_panel.change)
@@ -81,6 +83,7 @@ def test_change_of_people_must_also_remove_a_deleted_user(stage):
     dialog.reject()
 
 
+@pytest.mark.long
 def test_login_asks_for_a_roster_whose_policy_the_journal_records(stage):
     page_with(stage, with_policy(stage, Policy(needed=2)))
     stage.context.keeper.path.unlink()
