@@ -64,11 +64,15 @@ def test_payload_loads_readers_and_history(source, tmp_path):
     assert loaded >= {"payloads.readers", "payloads.history"}
 
 
-def test_decision_dialogs_load_no_roster_code(tmp_path):
-    """The window's thread imports them at the first click on Approve."""
+@pytest.mark.parametrize(
+    ("view", "slow"),
+    [("approve_dialogs", "keys.roster"), ("keys_page", "flows.backup.creating")],
+)
+def test_later_view_loads_no_slow_module(view, slow, tmp_path):
+    """The window's thread imports these views at the first click."""
     source = (
-        "import sys, approver_gui.ui.approver.approve_dialogs\n"
-        "assert 'approver_gui.keys.roster' not in sys.modules"
+        f"import sys, approver_gui.ui.approver.{view}\n"
+        f"assert 'approver_gui.{slow}' not in sys.modules"
     )
     done = python(source, home=tmp_path)
     assert done.returncode == 0, done.stderr
