@@ -83,7 +83,7 @@ GUIDE_HEIGHTS = {
     "receipt": 520,
     "operation": 720,
     "request": 600,
-    "ceremony": 720,
+    "ceremony": 750,
     "executed": 600,
     "issue-certificate": 0,
     "certificates": 640,
