@@ -6,8 +6,10 @@ import hashlib
 import pytest
 
 from approver_gui.coins.bitcoin_scripts import key_scripts, p2sh, p2wsh, script_address
+from approver_gui.coins.bitcoin_signing import add_signatures, verify_inputs
 from approver_gui.coins.networks import parse_network
 from approver_gui.coins.psbt import compact_size, little, parse_psbt, sized
+from approver_gui.coins.secp256k1 import LowSignature
 from approver_gui.payloads.preview import Coverage
 from tests.coins.reviews import (
     BITCOIN,
@@ -472,3 +474,19 @@ def test_every_address_that_resembles_another_payee_is_marked_in_its_row():
     result = review([OURS], [(11_111_000, script) for script in scripts])
     findings = [item for item in result.findings if item.check_id == "X13"]
     assert [mark.number for item in findings for mark in item.words.marks] == [*range(2, 10)]
+
+
+# --- Limits of signing ---
+
+
+def test_outputs_may_have_exactly_the_maximum_size():
+    script = b"\x6a" * (1_000_000 - 13)  # The amount has 8 bytes, and the script's length 5.
+    (spend,) = verify_inputs(parse_psbt(psbt([OURS], [(0, script)])), KEY.point)
+    assert (spend.is_ours, spend.multisig) == (True, None)
+
+
+@pytest.mark.parametrize(("count", "problem"), [(0, "shorter"), (2, "longer")])
+def test_each_input_needs_exactly_one_signature(count, problem):
+    unsigned = parse_psbt(psbt([OURS], PAYMENT))
+    with pytest.raises(ValueError, match=problem):
+        add_signatures(unsigned, KEY.point, [LowSignature(1, 1, 0)] * count)
