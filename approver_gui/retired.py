@@ -840,10 +840,10 @@ def is_issued_by(pem: bytes, ca_pem: bytes) -> bool:
     if not chain or not ca_chain:
         return False
     with suppress(ValueError, *NOT_UNDERSTOOD):  # ValueError: the issuer's name differs
-        for certificate, issuer in pairwise((*chain, ca_chain[0])):
-            if certificate.issuer == ca_chain[0].subject:
-                return was_issued_by(certificate, ca_chain[0])
-            if not was_issued_by(certificate, issuer):
+        for issued, issuer in pairwise((*chain, ca_chain[0])):
+            if issued.issuer == ca_chain[0].subject:
+                return was_issued_by(issued, ca_chain[0])
+            if not was_issued_by(issued, issuer):
                 break
     return False
 
