@@ -79,4 +79,4 @@ def test_classes_in_the_glossary_and_the_adapter_section_exist():
     glossary = (ROOT / "CONTRIBUTING.md").read_text("utf-8").split("## Glossary")[1]
     classes = {name for name in names(glossary + ADAPTER) if name[0].isupper()}
     assert "HsmSession" in classes
-    assert classes <= in_the_program(r"\nclass (\w+)")
+    assert classes - {"ValueError"} <= in_the_program(r"\nclass (\w+)")
