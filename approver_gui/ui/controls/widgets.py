@@ -59,13 +59,15 @@ def with_whole_accounts(shown: str) -> str:
     return _IBAN.sub(joined, shown)
 
 
-def breakable(shown: str) -> str:
+def breakable(shown: str, *, is_prose: bool = True) -> str:
     """Insert zero-width spaces so that long names and paths can wrap.
 
-    The text must already be escaped, so that any zero-width space in the input is visible. No
-    space is inserted into timestamps, amounts or long German words, or between a name and the
-    full stop after it.
+    The text must already be escaped, so that any zero-width space in the input is visible. In
+    prose, no space is inserted into IBANs, timestamps, amounts or long German words, or between
+    a name and the full stop after it. Other text, such as base64, can resemble these by chance.
     """
+    if not is_prose:
+        return _LONG_RUN.sub(lambda run: "\u200b".join(_PIECE.findall(run.group())), shown)
     return _LONG_RUN.sub(_broken, with_whole_accounts(shown))
 
 
@@ -128,7 +130,8 @@ class Label(QLabel):
     def show_text(self, untrusted: str) -> None:
         lines = untrusted.split("\n")
         shown = "\n".join(safe_text(line, MAX_LABEL_CHARACTERS) for line in lines)
-        broken = breakable(shown) if self.wordWrap() else shown
+        is_prose = not self.property("fixed")
+        broken = breakable(shown, is_prose=is_prose) if self.wordWrap() else shown
         if broken != shown or self._has_breaks:
             # Give screen readers the text without break points, or they would read names in
             # fragments.

@@ -10,12 +10,15 @@ from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel, QLineEdit, 
 from approver_gui.codes.series import split
 from approver_gui.flows.approving.code_exchange import pack_files
 from approver_gui.flows.approving.flow import TokenSaved
+from approver_gui.tokens.codec import token_start
 from approver_gui.ui.approver.approve_dialogs import ApproveDialog
 from approver_gui.ui.controls.codes import ReadCodeDialog
 from tests.builders import a_file, a_registration_token, a_service_token, an_approval
 from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.approver.requests import send_request, send_token
+from tests.ui.dressing import letters
 from tests.ui.findings import told
+from tests.ui.layout_checks import layout_problems
 
 
 def a_token(**fields):
@@ -40,6 +43,15 @@ def test_first_screen_has_the_start_of_the_token_field_and_the_details_have_the_
     assert [text for text in moved if text in visible(page)] == []
     page.review.card.details.click()
     assert [text for text in moved if text not in visible(page)] == []
+
+
+def test_token_start_that_has_only_letters_fits_a_small_window(bare, qapp):
+    tokens = (a_token(requester=f"user{number}") for number in range(10_000))
+    token = next(token for token in tokens if token_start(token).isalpha())
+    with letters(qapp, 1.5):
+        bare.open_window(size=(1024, 560)).open(token)
+        assert token_start(token) in visible(bare.page)
+        assert layout_problems("token", bare.window) == []
 
 
 @pytest.mark.parametrize(

@@ -72,6 +72,15 @@ def test_label_shows_untrusted_text_escaped_and_without_markup(qapp):
     assert (pieces[0], pieces[-1]) == ("Until 2026-03-14T12:00:00Z, in /", "crt.")
 
 
+@pytest.mark.parametrize(
+    "text",
+    ["Wiederherstellungscodes", "iFpnaHypzrYHApSNqWmMbxTe", "iFpn2+NL91ABNA0417164300"],
+)
+def test_fixed_width_text_wraps_even_if_it_resembles_a_word_or_an_account(qapp, text):
+    assert "\u200b" not in Label(text, wrap=True).text()
+    assert Label(text, wrap=True, fixed=True).text().split("\u200b") == [text[:16], text[16:]]
+
+
 def test_fixed_width_label_can_be_selected_with_mouse(qtbot, active):
     label = active(Label("d25d 8b66", fixed=True))
     inside = QPointF(2, label.height() / 2)
