@@ -37,6 +37,7 @@ def value_of(text: str) -> object:
         (decode_text, codecs.BOM_UTF8, "empty"),
         (decode_text, gzip.compress(b"x", mtime=0), "gzip"),
         (decode_text, bz2.compress(b"x"), "bzip2"),
+        (decode_text, b"MZ\x90\0\3\0", "executable program"),
         (decode_text, lzma.compress(b"x"), "xz"),
         (decode_text, b"PK\x03\x04rest", "zip archive"),
         (decode_text, b"%PDF-1.7\n", "PDF"),

@@ -59,6 +59,12 @@ def test_binary_signature_is_read_if_it_starts_like_another_file(start):
     assert read_signatures(signature) == (LooseSignature(signature),)
 
 
+@pytest.mark.parametrize("start", ["MZ", "BZh9"])
+def test_base64_signature_is_read_if_it_starts_like_another_file(start):
+    text = start + TEXT[len(start) :]
+    assert read_signatures(text.encode()) == (LooseSignature(base64.b64decode(text)),)
+
+
 @pytest.mark.parametrize(
     ("text", "count"),
     [
