@@ -8,6 +8,7 @@ from typing import TypeVar
 
 from PySide6.QtCore import QEvent, QRect, QSize, Qt
 from PySide6.QtGui import (
+    QClipboard,
     QColor,
     QEnterEvent,
     QFocusEvent,
@@ -62,9 +63,10 @@ def with_whole_accounts(shown: str) -> str:
 def breakable(shown: str, *, is_prose: bool = True) -> str:
     """Insert zero-width spaces so that long names and paths can wrap.
 
-    The text must already be escaped, so that any zero-width space in the input is visible. In
-    prose, no space is inserted into IBANs, timestamps, amounts or long German words, or between
-    a name and the full stop after it. Other text, such as base64, can resemble these by chance.
+    The text must already be escaped, so that any zero-width space in the input is visible. No
+    space is inserted into IBANs, timestamps, amounts or long German words, or between a name
+    and the full stop after it. If ``is_prose`` is false, these exceptions do not apply, because
+    text such as base64 can match them by chance.
     """
     if not is_prose:
         return _LONG_RUN.sub(lambda run: "\u200b".join(_PIECE.findall(run.group())), shown)
@@ -156,11 +158,23 @@ class Label(QLabel):
         This is deferred because Qt builds a whole text document for it.
         """
         super().enterEvent(event)
-        if self.property("fixed"):
+        selectable = Qt.TextInteractionFlag.TextSelectableByMouse
+        if self.property("fixed") and not self.textInteractionFlags() & selectable:
             has_tab_stop = self.focusPolicy() & Qt.FocusPolicy.TabFocus
-            self.setTextInteractionFlags(Qt.TextInteractionFlag.TextSelectableByMouse)
+            self.setTextInteractionFlags(selectable)
             if has_tab_stop:  # Qt has just replaced the policy with ClickFocus.
                 self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
+            queued = Qt.ConnectionType.QueuedConnection
+            QApplication.clipboard().changed.connect(self._remove_copied_breaks, queued)
+
+    def _remove_copied_breaks(self, mode: QClipboard.Mode) -> None:
+        """Remove the zero-width spaces from this label's selection once it has been copied."""
+        selected, clipboard = self.selectedText(), QApplication.clipboard()
+        if (
+            "\u200b" in selected
+            and (copied := clipboard.text(mode)).split() == selected.split()
+        ):
+            clipboard.setText(copied.replace("\u200b", ""), mode)
 
     def focusInEvent(self, event: QFocusEvent) -> None:
         """Show the focus indicator when the label receives the focus.

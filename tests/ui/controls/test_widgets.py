@@ -76,7 +76,7 @@ def test_label_shows_untrusted_text_escaped_and_without_markup(qapp):
     "text",
     ["Wiederherstellungscodes", "iFpnaHypzrYHApSNqWmMbxTe", "iFpn2+NL91ABNA0417164300"],
 )
-def test_fixed_width_text_wraps_even_if_it_resembles_a_word_or_an_account(qapp, text):
+def test_fixed_width_text_wraps_even_if_it_resembles_a_word_or_an_iban(qapp, text):
     assert "\u200b" not in Label(text, wrap=True).text()
     assert Label(text, wrap=True, fixed=True).text().split("\u200b") == [text[:16], text[16:]]
 
@@ -88,6 +88,18 @@ def test_fixed_width_label_can_be_selected_with_mouse(qtbot, active):
     qtbot.mouseDClick(label, Qt.MouseButton.LeftButton, pos=inside.toPoint())
     qtbot.mouseRelease(label, Qt.MouseButton.LeftButton, pos=inside.toPoint())
     assert label.selectedText() == "d25d"
+
+
+def test_copied_selection_has_no_invisible_break_points(qtbot, active):
+    command, clipboard = "aws cloudhsmv2 describe-clusters", QGuiApplication.clipboard()
+    label, inside = active(Label(command, fixed=True, wrap=True)), QPointF(2, 2)
+    QCoreApplication.sendEvent(label, QEnterEvent(inside, inside, inside))
+    label.setSelection(0, len(label.text()))
+    qtbot.keyClick(label, Qt.Key.Key_C, Qt.KeyboardModifier.ControlModifier)
+    qtbot.waitUntil(lambda: clipboard.text() == command)
+    clipboard.setText("other\u200btext")
+    QCoreApplication.processEvents()
+    assert clipboard.text() == "other\u200btext"
 
 
 @pytest.mark.parametrize("focus", [True, False])
