@@ -2,8 +2,9 @@
 """Find incompatible changes and additions to the public API of a released version.
 
 ``tests/data/released-VERSION.json`` lists that version's public names by module: functions
-with their parameters, classes with their fields and methods, and constants. For ``ui``, only
-the names are compared, because members and parameters are internal to the windows.
+with their parameters, constants, and classes with their fields, methods, properties and the
+fields that have a default. For ``ui``, only the names are compared, because members and
+parameters are internal to the windows.
 """
 
 import ast
@@ -47,18 +48,18 @@ def _lost_arguments(place, called, before):
     order = [name for name, parameter in parameters.items() if parameter.kind in _NAMED]
     if order[: len(before["pos"])] != before["pos"] and not kinds & {_MANY[0]}:
         yield f"{place}({', '.join(before['pos'])}), now ({', '.join(order)})"
-    known = {*before["pos"], *before["kw"]}
+    required = {*before["pos"], *before["kw"]} - {*before["optional"]}
     yield from (f"{place}({name}=)" for name in before["kw"] if name not in parameters)
     for name, parameter in parameters.items():
         if (
-            name not in known
+            name not in required
             and parameter.default is parameter.empty
             and parameter.kind not in _MANY
         ):
             yield f"{place}: {name} must be given now"
 
 
-def _lost_members(place, kind, members, methods):
+def _lost_members(place, kind, members, methods, properties, defaults):
     fields = getattr(kind, "__dataclass_fields__", {})
     own = _set_on_self(kind).union(
         *(vars(base).get("__annotations__", ()) for base in kind.__mro__)
@@ -66,10 +67,13 @@ def _lost_members(place, kind, members, methods):
     for name in (member.lstrip(".") for member in members):
         if not (hasattr(kind, name) or name in fields or name in own):
             yield f"{place}.{name}"
+    yield from _lost_properties(place, kind, properties, fields)
     # Inherited fields are checked on the base class.
-    is_whole = set(fields) <= set(kind.__annotations__)
-    if fields and is_whole and "__init__" not in methods:
-        yield from _lost_fields(place, fields, members)
+    own_fields = [field for name, field in fields.items() if name in kind.__annotations__]
+    if "__init__" not in methods:
+        yield from _lost_defaults(place, own_fields, {*members} - {*defaults})
+        if len(own_fields) == len(fields):
+            yield from _moved_fields(place, fields, members)
     for name, before in methods.items():
         if not hasattr(kind, name):
             yield f"{place}.{name}()"
@@ -77,16 +81,39 @@ def _lost_members(place, kind, members, methods):
             yield from _lost_arguments(f"{place}.{name}", getattr(kind, name), before)
 
 
-def _lost_fields(place, fields, members):
+def _lost_properties(place, kind, properties, fields):
+    """Yield each property that can no longer be read as an attribute."""
+    for name in properties:
+        if inspect.isroutine(member := getattr(kind, name, None)) and callable(member):
+            yield f"{place}.{name} is a method now"
+        elif not (hasattr(kind, name) or name in fields or _is_assigned(kind, name)):
+            yield f"{place}.{name}"
+
+
+def _is_assigned(kind, name):
+    package = kind.__module__.partition(".")[0]
+    return any(
+        ast.unparse(target) == f"self.{name}"
+        for base in kind.__mro__
+        if base.__module__.startswith(package)
+        for node in ast.walk(ast.parse(inspect.getsource(base)))
+        for target in _assigned(node)
+    )
+
+
+def _moved_fields(place, fields, members):
     before = [name for name in members if name in fields and fields[name].init]
     now = [field for field in fields.values() if field.init and field.name[0] != "_"]
     order = [field.name for field in now if not field.kw_only]
     ordered = [name for name in before if not fields[name].kw_only]
     if order[: len(ordered)] != ordered:
         yield f"{place}({', '.join(before)}), now ({', '.join(order)})"
-    for field in now:
-        missing = dataclasses.MISSING
-        if field.name not in members and field.default is field.default_factory is missing:
+
+
+def _lost_defaults(place, fields, required):
+    for field in fields:
+        is_required = field.default is field.default_factory is dataclasses.MISSING
+        if is_required and field.init and field.name[0] != "_" and field.name not in required:
             yield f"{place}: {field.name} must be given now"
 
 
@@ -112,7 +139,9 @@ def stored_names(released):
         for name, (kind, *more) in names.items():
             yield f"{module}:{name}"
             if kind == "class":
-                yield from (f"{module}:{name}.{it.lstrip('.')}" for it in (*more[0], *more[1]))
+                members, methods, properties, _ = more
+                for member in (*members, *methods, *properties):
+                    yield f"{module}:{name}.{member.lstrip('.')}"
 
 
 def public_names(package):
@@ -149,10 +178,9 @@ def _assigned(node):
 
 
 def _members(kind):
-    """Yield a class's public members. The stored releases omit properties and inner classes."""
+    """Yield a class's public members. The stored releases omit inner classes."""
     for node in kind.body:
-        decorators = " ".join(map(ast.unparse, getattr(node, "decorator_list", ())))
-        if not isinstance(node, ast.ClassDef) and "property" not in decorators:
+        if not isinstance(node, ast.ClassDef):
             yield from _defined(node)
         if isinstance(node, ast.FunctionDef) and node.name == "__init__":
             for target in (it for inner in ast.walk(node) for it in _assigned(inner)):
