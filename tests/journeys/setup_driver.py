@@ -266,7 +266,7 @@ class SetupJourney:
             approver.type("HSM user name", name)
         if approver.controls(QComboBox, "HSM user role"):
             approver.select("HSM user role", "admin" if name in self.admins else "crypto-user")
-        approver.click("Approve with (warning using )?key")
+        approver.click("Approve( with warning)?$")
         approver.read(r"Approval saved|^Signed\. Send")
         words = words_in(approver)
         approver.click("Done")

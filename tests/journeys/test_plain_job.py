@@ -92,7 +92,7 @@ def import_key_and_sign(user, key, token):
     user.click("Import key")
     user.click("Approve")
     user.type("Passphrase", PASSPHRASE)
-    user.click("Approve with key")
+    user.click("Approve$")
     user.read("^(Signed|Approval saved)")
 
 

@@ -44,8 +44,8 @@ def test_approve_and_reject_dialogs_never_store_mistyped_passphrase(
         return dialog
 
     assert type_everywhere(approver_ui, ask_with_every_field) == [
+        "Reason for approving",
         "HSM user name",
-        "Reason for approving despite the warning",
         "Save the signed file as",
     ]
     assert type_everywhere(approver_ui, rejecting) == ["Reason for rejecting"]

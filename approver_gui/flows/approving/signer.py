@@ -60,6 +60,35 @@ def expected_user(
     return next(iter(candidates or users), None), is_certain
 
 
+def expected_key(
+    token: Token, cluster: str, key_infos: Sequence[KeyInfo], settings: Settings, current: str
+) -> str:
+    """Return the name of the key to preselect for a token.
+
+    A key that has signed in the token's role comes first, preferably on this cluster. A key
+    that has signed only in the other role comes last. Among equals, ``current`` is preferred,
+    and then the most recently used. Returns ``current`` if either role may sign the token.
+    """
+    wanted = role_for(token)
+    if wanted is None or not key_infos:
+        return current
+
+    def suitability(key_info: KeyInfo) -> tuple[int, ...]:
+        fingerprint = key_info.fingerprint.hex()
+        users = [user for user in settings.remembered if user.fingerprint == fingerprint]
+        in_role = [user for user in users if user.role == wanted]
+        return (
+            any(cluster and user.cluster == cluster for user in in_role),
+            any(not cluster or user.cluster in ("", cluster) for user in in_role),
+            bool(in_role),
+            not users,
+            key_info.name == current,
+            -settings.remembered.index(in_role[0]) if in_role else 0,
+        )
+
+    return max(key_infos, key=suitability).name
+
+
 def named_cluster(opened: "TokenOpened") -> str:
     """Return the ID or name of the cluster in a token's sheet, or "" if there is no sheet."""
     return opened.enclosed.file.sheet.cluster.known_as if opened.enclosed else ""

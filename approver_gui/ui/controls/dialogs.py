@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from PySide6 import QtWidgets
-from PySide6.QtCore import QCoreApplication, QEvent, QObject, QSize, Qt, Signal
+from PySide6.QtCore import QCoreApplication, QEvent, QMetaObject, QObject, QSize, Qt, Signal
 from PySide6.QtGui import QCloseEvent, QKeyEvent
 from PySide6.QtWidgets import QCheckBox, QDialog, QFormLayout, QLayout, QLineEdit, QWidget
 
@@ -95,8 +95,13 @@ class TaskDialog(PlainDialog):
         content = QWidget()
         self.body = vbox(content, self.form, None, spacing=GAP)
         self._area = ScrollArea(content)
+        self._area.verticalScrollBar().rangeChanged.connect(
+            self._reveal_focus, Qt.ConnectionType.QueuedConnection
+        )
         content.installEventFilter(self)
         self.trouble = MessageBar()
+        self._error_watches: list[QMetaObject.Connection] = []
+        self.trouble.shown_changed.connect(self._stop_watching_fields)
         self.waiting = Label(role="strong", wrap=True)
         self._progress = progress_bar(tr("Working"))
         self._missing = Label(role="small", wrap=True)
@@ -234,6 +239,10 @@ class TaskDialog(PlainDialog):
             and not field.property(_OPTIONAL)
         ]
 
+    def _awaited_inputs(self) -> Sequence[QWidget]:
+        """Return the inputs that are still needed, in the order in which Enter visits them."""
+        return self._empty()
+
     def keyPressEvent(self, event: QKeyEvent) -> None:
         """Handle Enter by starting the action or moving the focus.
 
@@ -246,7 +255,7 @@ class TaskDialog(PlainDialog):
         if event.isAutoRepeat():
             return
         if not self.primary.isEnabled():
-            for field in self._empty()[:1]:
+            for field in self._awaited_inputs()[:1]:
                 field.setFocus()
         elif self.enter_acts:
             self.primary.click()
@@ -262,10 +271,37 @@ class TaskDialog(PlainDialog):
         self._set_working(working=False)
 
     def fail(self, error: ApproverError) -> None:
+        """Show the action's error until the input is corrected or the action is retried."""
         self._set_working(working=False)
         self.trouble.fail(error)
         if self.passphrase_field:
             self.passphrase_field.ask_again(error)
+        self._watch_fields(error)
+
+    def _watch_fields(self, error: ApproverError) -> None:
+        """Remove an error as soon as a field that may have caused it is edited."""
+        is_about_secret = isinstance(error, WrongPassphraseError)
+        lines: list[QLineEdit] = list(self._area.findChildren(QLineEdit))
+        if is_about_secret:
+            lines = [line for line in lines if isinstance(line, SecretField)] or lines
+        edits = [line.textEdited for line in lines]
+        edits += [box.activated for box in self._area.findChildren(QtWidgets.QComboBox)]
+        if not is_about_secret:
+            edits += [box.clicked for box in self._area.findChildren(QCheckBox)]
+        self._error_watches = [edit.connect(self._clear_error) for edit in edits]
+        self._error_watches += [line.textChanged.connect(self._on_filled) for line in lines]
+
+    def _on_filled(self, text: str) -> None:
+        # A file chooser's result is an edit. The dialog's clearing of a refused secret is not.
+        if text:
+            self._clear_error()
+
+    def _clear_error(self) -> None:
+        self.trouble.show_trouble(None)
+
+    def _stop_watching_fields(self) -> None:
+        while self._error_watches:
+            QObject.disconnect(self._error_watches.pop())
 
     def reject(self) -> None:
         """Close the dialog without running its action.
@@ -312,6 +348,12 @@ class TaskDialog(PlainDialog):
         if self.focusWidget() is None:
             usable = (w for w in self._order() if w.isEnabled() and w.isVisibleTo(self))
             next(usable, self.cancel).setFocus()
+
+    def _reveal_focus(self) -> None:
+        """Keep the passphrase field in view while it has the focus and the content scrolls."""
+        field = self.focusWidget()
+        if isinstance(field, SecretField):
+            self._area.ensureWidgetVisible(field, 0, field.height())
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         """Forward the content's layout requests, which the scroll area does not pass on."""

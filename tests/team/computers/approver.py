@@ -188,6 +188,7 @@ class ApproverComputer:
             window.confirm(reason)
         else:
             window.dialog.reason.setText(reason)
+            window.dialog.no_key.set_open(True)
             window.click(window.dialog.unsigned)
         assert window.dialog is None, text_of(window.dialog)
 

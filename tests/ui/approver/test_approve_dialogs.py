@@ -17,6 +17,7 @@ from approver_gui.flows.approving.flow import (
     PendingSignature,
     UnseenConsent,
 )
+from approver_gui.flows.approving.signer import expected_key
 from approver_gui.keys.passphrase import REASON, misplaced_secret_error
 from approver_gui.settings import Settings
 from approver_gui.signing.approval import Decision
@@ -91,7 +92,7 @@ def test_token_that_passes_all_checks_needs_only_the_passphrase(open_dialog):
     assert dialog.words.words == to_pgp_words(dialog.opened.comparison_digest)[:8]
     assert (dialog.reason.isVisible(), _panels(dialog)) == (False, [])
     assert dialog.focusWidget() is dialog.passphrase
-    assert dialog.primary.text() == "Approve with key user1"
+    assert dialog.primary.text() == "Approve"
     assert not dialog.primary.isEnabled()
     dialog.passphrase.setText(PASSPHRASE)
     QTest.keyClick(dialog.passphrase, Qt.Key.Key_Return)
@@ -106,7 +107,7 @@ def test_token_that_passes_all_checks_needs_only_the_passphrase(open_dialog):
 def test_unlocked_key_needs_no_passphrase_until_it_is_locked(open_dialog):
     dialog = open_dialog(locked=False)
     assert not dialog.passphrase.isEnabled()
-    assert dialog.focusWidget() is dialog.keep
+    assert dialog.focusWidget() is dialog.words
     assert "after 5 min" in dialog.keep.text()
     dialog.primary.click()
     assert (dialog.taken[0].passphrase, dialog.taken[0].keep_unlocked) == (None, True)
@@ -138,21 +139,52 @@ def test_dialog_does_not_scroll_if_content_fits_screen(open_dialog, qtbot):
     qtbot.waitUntil(lambda: bar.maximum() == 0)
 
 
-def test_passphrase_is_always_the_top_field_at_the_same_position(open_dialog, qtbot):
-    """Users type the passphrase into the top field out of habit.
-
-    That field must therefore never be one whose content is stored.
-    """
-    places = set()
-    for token in (None, STOPPED, a_login_token()):
+def test_passphrase_is_the_last_field_and_no_stored_field_has_the_focus(open_dialog, qtbot):
+    """Users start typing the passphrase out of habit."""
+    for token in (None, STOPPED, a_login_token(), a_registration_token()):
         for locked in (True, False):
             dialog = open_dialog(token, locked=locked)
             qtbot.waitUntil(dialog.passphrase.isVisible)
             lines = [line for line in dialog.findChildren(QLineEdit) if line.isVisible()]
             tops = [line.mapTo(dialog, QPoint()).y() for line in lines]
-            places.add(tops[lines.index(dialog.passphrase)])
-            assert places == {min(tops)}
-            assert not isinstance(dialog.focusWidget(), QLineEdit) or locked
+            assert tops[lines.index(dialog.passphrase)] == max(tops)
+            assert dialog.focusWidget() is (dialog.passphrase if locked else dialog.words)
+
+
+def test_enter_leads_to_the_reason_only_after_the_passphrase(open_dialog):
+    dialog = open_dialog(DOUBTFUL)
+    QTest.keyClick(dialog.passphrase, Qt.Key.Key_Return)
+    assert dialog.focusWidget() is dialog.passphrase
+    QTest.keyClicks(dialog.passphrase, PASSPHRASE)
+    QTest.keyClick(dialog.passphrase, Qt.Key.Key_Return)
+    assert dialog.focusWidget() is dialog.reason
+
+
+def test_options_are_folded_and_follow_their_link_in_the_tab_order(open_dialog, qapp):
+    dialog = open_dialog()
+    dialog.passphrase.setText(PASSPHRASE)
+    assert (dialog.keep.isVisible(), dialog.path.isVisible()) == (False, False)
+    for following in (dialog.cancel, dialog.keep):
+        qapp.processEvents()
+        dialog.passphrase.setFocus()
+        for expected in (dialog.location.link, following):
+            QTest.keyClick(dialog.focusWidget(), Qt.Key.Key_Tab)
+            assert dialog.focusWidget() is expected
+        dialog.location.link.click()
+
+
+def test_passphrase_and_unfolded_options_stay_in_view_if_content_scrolls(open_dialog, qtbot):
+    def is_in_view(field: QLineEdit) -> bool:
+        return field.visibleRegion().boundingRect() == field.rect()
+
+    dialog = open_dialog(STOPPED)
+    dialog.setFixedHeight(380)
+    dialog.fail(WRONG)
+    bar = dialog.findChild(QScrollArea).verticalScrollBar()
+    qtbot.waitUntil(lambda: bar.value() > 0 and is_in_view(dialog.passphrase))
+    dialog.location.link.setFocus()
+    dialog.location.link.click()
+    qtbot.waitUntil(lambda: is_in_view(dialog.path))
 
 
 def test_known_user_is_displayed_and_can_be_changed(open_dialog, show, stage):
@@ -193,10 +225,10 @@ def test_user_name_is_required_and_used_in_proposed_file_name(open_dialog, stage
 
 LABELS = {
     "doubt": (
-        "Approve with warning using key user1",
-        "Reason for approving despite the warning",
+        "Approve with warning",
+        "Reason for approving",
     ),
-    "stop": ("Approve anyway with key user1", "Reason for approving anyway"),
+    "stop": ("Approve anyway", "Reason for approving anyway"),
 }
 
 
@@ -265,6 +297,32 @@ def test_input_is_kept_for_retry_after_failure(open_dialog):
     assert not dialog.isVisible()
 
 
+def test_error_disappears_when_its_field_is_edited(open_dialog, show, stage):
+    keys = OwnKeys(stage.store.cards(), Settings())
+    rejection = show(RejectDialog(opened(), lambda *_: None, None, keys=keys))
+    for dialog in (open_dialog(DOUBTFUL), rejection):
+        dialog.passphrase.setText("wrong")
+        dialog.fail(WRONG)
+        QTest.keyClicks(dialog.reason, "a")
+        assert dialog.trouble.isVisible()
+        QTest.keyClicks(dialog.passphrase, "r")
+        assert not dialog.trouble.isVisible()
+
+        dialog.fail(misplaced_secret_error(REASON))
+        dialog.signer.take_unlocked("user1")  # clears the passphrase
+        assert dialog.trouble.isVisible()
+        QTest.keyClick(dialog.reason, Qt.Key.Key_Backspace)
+        assert not dialog.trouble.isVisible()
+
+
+def test_editing_keeps_a_message_that_replaced_the_error(open_dialog):
+    dialog = open_dialog()
+    dialog.fail(WRONG)
+    dialog.trouble.show_done("Saved")
+    QTest.keyClicks(dialog.passphrase, "r")
+    assert dialog.trouble.isVisible()
+
+
 def test_token_that_expires_while_dialog_is_open_requires_reason(open_dialog, qtbot):
     dialog = open_dialog()
     dialog.passphrase.setText("lamp orbit")
@@ -316,7 +374,7 @@ def test_rejection_requires_meaningful_reason(show, open_dialog):
     reasons: list[str] = []
     dialog = show(RejectDialog(opened(), lambda _dialog, why: reasons.append(why), None))
     assert dialog.focusWidget() is dialog.reason
-    assert "Nothing will be approved" in told(dialog)
+    assert dialog.reason.placeholderText() == "recorded in the journal"
     for typed, tooltip in (
         ("ok", "The reason must be at least 3 characters long."),
         ("xxx", "Describe the reason in words."),
@@ -416,6 +474,49 @@ def test_dialog_warns_if_role_changed_or_signer_is_requester(open_dialog):
     assert "officer1 last signed as crypto-user" in signer.question.text()
     signer.username.setText("Admin")
     assert signer.question.text() == "You requested this operation yourself, as Admin."
+
+
+@pytest.mark.parametrize(("service", "key"), [("user", "user1"), ("key-usage", "user2")])
+@pytest.mark.parametrize("unlocked", ["", "user1", "user2"])
+def test_key_is_preselected_by_the_tokens_role(show, both_keys, service, key, unlocked):
+    known = Settings()
+    for key_info, role in zip(both_keys, ("admin", "crypto-user"), strict=True):
+        known = known.with_user(key_info.fingerprint.hex(), key_info.name, role)
+    keys = OwnKeys(both_keys, known, unlocked, unlocked)
+    token = opened(a_service_token(service=service))
+    item = PendingSignature(token, Decision("", "", ""), UnseenConsent.WITHHELD)
+    for dialog in (
+        ApproveDialog(opened=token, keys=keys, propose=Path, approve=pytest.fail, parent=None),
+        RejectDialog(token, pytest.fail, None, keys=keys),
+        SignAllDialog([item], keys, pytest.fail, None),
+    ):
+        assert show(dialog).signer.decision.key_name == key
+
+
+@pytest.mark.parametrize(
+    ("uses", "current"),
+    [
+        pytest.param([], "user2", id="no history"),
+        pytest.param([(0, "crypto-user", "")], "user1", id="unused before the other role"),
+        pytest.param([(1, "admin", "there")], "user1", id="role before unused"),
+        pytest.param([(1, "admin", "here"), (0, "admin", "")], "user1", id="this cluster"),
+        pytest.param([(1, "admin", ""), (0, "admin", "there")], "user1", id="other cluster"),
+        pytest.param([(1, "admin", ""), (0, "admin", "")], "user2", id="current"),
+        pytest.param([(0, "admin", ""), (1, "admin", "")], "", id="most recent"),
+    ],
+)
+def test_expected_key_ranks_by_role_cluster_and_last_use(both_keys, uses, current):
+    known = Settings()
+    for index, role, cluster in uses:
+        known = known.with_user(both_keys[index].fingerprint.hex(), "alex", role, cluster)
+    assert expected_key(a_service_token(), "here", both_keys, known, current) == "user2"
+
+
+def test_folded_option_does_not_keep_another_key_unlocked(open_dialog, both_keys):
+    dialog = open_dialog(keys=OwnKeys(both_keys, Settings(), "user2", "user2"))
+    assert dialog.keep.isChecked()
+    dialog.key.setCurrentText("user1")
+    assert not dialog.keep.isChecked()
 
 
 def test_selecting_a_key_updates_the_user_name_role_and_lock_state(

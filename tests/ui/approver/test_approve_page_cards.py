@@ -106,5 +106,6 @@ def test_rejection_waits_until_removed_smart_card_is_reinserted(approver, odd_ca
     # without the card, the rejection is unsigned but still recorded
     dialog = approver.ask_to_reject()
     dialog.reason.setText("Not agreed")
+    approver.click(dialog.no_key.link)
     approver.click(dialog.unsigned)
     assert approver.acts().count("token_rejected") == 2

@@ -183,7 +183,7 @@ def test_ticking_flagged_rows_replaces_typing_a_reason_unless_a_new_warning_appe
     dialog = accept_dialog(show, harness, opened, ticked=TickedWarnings((on_row,), "Row 3"))
     dialog.username.setText("user1")
     dialog.passphrase.setText(PASSPHRASE)
-    assert dialog.primary.text() == "Accept with warning using key user1"
+    assert dialog.primary.text() == "Accept with warning"
     assert (dialog.reason.isVisible(), dialog.path.isVisible()) == (False, False)
     dialog.primary.click()
     assert dialog.taken[0].decision.acknowledgement == "Row 3"

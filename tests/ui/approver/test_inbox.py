@@ -438,6 +438,8 @@ def test_warning_about_an_executed_rejection_is_closed_with_the_link_in_its_row(
 def test_rejecting_needs_the_passphrase_unless_the_approver_chooses_not_to_sign(inbox):
     inbox.take(send_request(inbox, "a"))
     dialog = inbox.ask_to_reject()
+    assert not dialog.unsigned.isVisible()
+    inbox.click(dialog.no_key.link)
     assert not dialog.unsigned.isEnabled()
     dialog.reason.setText("Nobody told me")
     assert not dialog.primary.isEnabled()

@@ -114,6 +114,7 @@ def test_ticked_requester_is_saved_only_with_a_signature_and_can_be_removed(appr
     profiles = approver.context.approving.profiles
     open_salaries(approver)
     dialog = approver.ask_to_approve()
+    dialog.location.set_open(True)
     assert dialog.only_requester.isVisible()
     assert "user9" in dialog.only_requester.text()
     dialog.only_requester.click()
@@ -127,6 +128,7 @@ def test_ticked_requester_is_saved_only_with_a_signature_and_can_be_removed(appr
 
     approver.take(lay_payload(approver.stick / "next", "notes.txt", b"Notes\n", hsms=2))
     dialog = approver.ask_to_approve()
+    dialog.location.set_open(True)
     assert not dialog.only_requester.isVisible()
     dialog.reject()
     approver.page.edit_profile()

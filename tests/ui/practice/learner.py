@@ -6,7 +6,7 @@ from PySide6.QtWidgets import QApplication, QLabel, QPushButton, QWidget
 
 from approver_gui.ui.practice.first_lesson import FirstLessonGuide
 
-APPROVE = ("Approve...", "Approve with key alex")
+APPROVE = ("Approve...", "Approve")
 WITHOUT_CLUSTER = (*APPROVE, "Add robin's signature")
 SIGN = (
     *APPROVE,
