@@ -20,6 +20,7 @@ from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.execution_steps import is_vetoed
 from approver_gui.flows.ceremony.final_check import FinalReader, silent_words, unreadable_words
 from approver_gui.flows.ceremony.operations import Operation
+from approver_gui.flows.ceremony.payload import large_file_note
 from approver_gui.flows.ceremony.review_requests import RequestStore, ReviewRequests
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.flows.cluster.joining_hsms import Describe
@@ -178,6 +179,11 @@ class ApprovalSession:
             self._arguments, "with_payload", False
         )  # absent from older callers
         return is_requested or any(ceremony.needs_payload for ceremony in ceremonies)
+
+    def _report_large_files(self, ceremonies: Sequence[Ceremony]) -> None:
+        sheets = (ceremony.sheet.sheet for ceremony in ceremonies if ceremony.sheet)
+        if self._needs_payload(ceremonies) and (note := large_file_note(sheets)):
+            self._remark(f"Note: {note}")
 
     def _wants_approvals(self, operation: Operation, state: LoggedIn) -> bool:
         """Print any cautions, and return whether the operation needs approvals."""

@@ -80,6 +80,11 @@ def claimed_key(operation: SignPayload) -> bytes | None:
         if draft is None or not (draft.is_root or draft.kind is DraftKind.CSR):
             return None
         spki = draft.spki
+    return public_key_pem(spki)
+
+
+def public_key_pem(spki: bytes) -> bytes:
+    """Encode a DER SubjectPublicKeyInfo as PEM."""
     text = base64.b64encode(spki)
     lines = (text[at : at + 64] for at in range(0, len(text), 64))
     return b"\n".join((b"-----BEGIN PUBLIC KEY-----", *lines, b"-----END PUBLIC KEY-----\n"))

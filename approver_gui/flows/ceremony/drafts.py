@@ -95,6 +95,8 @@ def preview_draft(draft: OperationDraft) -> DraftPreview:
         seen = PayloadFacts.SAME if content else PayloadFacts.HASHED
     attached = AttachedSheet(Path(), new(draft.sheet), seen, picture=content)
     findings = tuple(check_content(attached))
+    if seen is PayloadFacts.HASHED:  # The file is not missing; see ``large_file_note``.
+        findings = tuple(finding for finding in findings if finding.check_id != "S3")
     if draft.sheet.key and draft.sheet.key.fingerprint is None:
         message = say("The public key is checked when you send the request.")
         findings = tuple(note("K2", message) if f.check_id == "K2" else f for f in findings)

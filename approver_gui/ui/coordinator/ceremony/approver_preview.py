@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QWidget
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.drafts import DraftPreview, OperationDraft, preview_draft
+from approver_gui.flows.ceremony.payload import large_file_note
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import safe_text
 from approver_gui.ui.controls.blocks import CaptionedValue, Rule, StatusLine
@@ -51,7 +52,8 @@ class ApproverPreview(QWidget):
         self._body = widget_of(vbox(None, *parts, spacing=10, grows=3))
         self._caption, self._has_approvers = Label(role="strong"), True
         top = hbox(self._caption, self.file, self.status, spacing=16, grows=2)
-        vbox(self, Rule(), top, self.error, self._body, spacing=10, grows=3)
+        self.large_files = MessagePanel("note")
+        vbox(self, Rule(), top, self.error, self.large_files, self._body, spacing=10, grows=4)
         self.hide()
 
     @property
@@ -65,6 +67,8 @@ class ApproverPreview(QWidget):
         """Preview the operations, or hide the preview if there are none."""
         self._has_approvers = has_approvers
         self._caption.show_text(tr("Preview for approvers") if has_approvers else tr("Preview"))
+        note = large_file_note(draft.sheet for draft in drafts) if has_approvers else None
+        self.large_files.tell(translate(note))
         if drafts == self._drafts:
             return
         self._drafts = drafts

@@ -18,7 +18,7 @@ from approver_gui.flows.ceremony.ceremony import Ceremony
 from approver_gui.flows.ceremony.objections import Acknowledgement, acknowledge
 from approver_gui.flows.ceremony.operation_folders import send_tokens
 from approver_gui.flows.ceremony.operations import SignPayload
-from approver_gui.flows.ceremony.payload import PayloadSource
+from approver_gui.flows.ceremony.payload import PayloadSource, large_file_note
 from approver_gui.flows.ceremony.sheets import HandedOutToken, attached_files, pack_tokens
 from approver_gui.flows.ceremony.signatures import propose_name
 from approver_gui.flows.ceremony.transactions import comparison_digest as whole_digest
@@ -481,12 +481,8 @@ class HandOutDialog(CopyDialog):
         if inside and inside.payload is not None:
             label = tr("Include the file to be signed")
             self.payload = self.check_box(label, on=ceremony.needs_payload)
-        elif inside and inside.name:
-            note = tr(
-                "The file to be signed is too large to include with the token. Approvers see"
-                " only its digest unless you copy the file yourself."
-            )
-            self.note(note)
+        elif ceremony.sheet and (large := large_file_note([ceremony.sheet.sheet])):
+            self.note(translate(large))
         self.digest = ComparisonPhrase()
         self.digest.show_digest(
             comparison_digest(ceremony.token, ceremony.sheet),

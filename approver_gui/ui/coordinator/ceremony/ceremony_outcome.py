@@ -25,6 +25,7 @@ from approver_gui.flows.ceremony.execution_steps import may_repeat
 from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.page_state import template_of
 from approver_gui.flows.ceremony.receipts import receipt_of
+from approver_gui.flows.ceremony.recipient_files import recipient_files
 from approver_gui.flows.ceremony.signatures import OutputForm, artefact_name
 from approver_gui.text import grouped_hex
 from approver_gui.ui.controls.blocks import StatusLine, Surface
@@ -104,7 +105,8 @@ class OutcomeView(ScrolledView):
         self.save = button(tr("Save the signature..."), role="primary")
         self.save_here = button("", role="primary")
         self.save_here.hide()
-        controls = self.save_here, self.save, self.form, self.copy
+        self.for_recipients = button(tr("For recipients..."))
+        controls = self.save_here, self.save, self.form, self.copy, self.for_recipients
         vbox(self.signature_panel, FlowLayout(*controls, apart=0))
         self.technical.addWidget(self.signature)
         return self.signature_panel
@@ -124,6 +126,7 @@ class OutcomeView(ScrolledView):
             self._mark.draw(late_verdict(late).value)
         if any(rejection.is_executed for rejection in late):
             self.panel.tell(self.panel.words.text(), "note")  # Green would suggest using it.
+            self.for_recipients.hide()
 
     def show_outcome(
         self,
@@ -181,6 +184,7 @@ class OutcomeView(ScrolledView):
         receipt = stage.receipt if isinstance(stage, Executed) else None
         for part in (self.signature_panel, self.signature, self.notice):
             part.setVisible(bool(receipt and receipt.forms))
+        self.for_recipients.setVisible(bool(recipient_files([execution])))
         if receipt is not self._receipt:
             self._receipt = None  # the selected format may not exist for the new receipt
             if receipt:

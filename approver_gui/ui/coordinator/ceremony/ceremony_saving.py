@@ -16,6 +16,7 @@ from approver_gui.flows.ceremony.ceremony import Executed, LoggedIn
 from approver_gui.flows.ceremony.execution_steps import may_repeat, request_again
 from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.page_state import idle_batch
+from approver_gui.flows.ceremony.recipient_files import recipient_files
 from approver_gui.flows.ceremony.signatures import OutputForm, free_path, propose_name, save
 from approver_gui.flows.ceremony.transactions import finished_transaction
 from approver_gui.flows.exchange.places import is_available
@@ -24,6 +25,7 @@ from approver_gui.flows.folder_timeout import require_response
 from approver_gui.text import say
 from approver_gui.ui.controls.dialogs import ask_new_file
 from approver_gui.ui.controls.theme import tr
+from approver_gui.ui.coordinator.ceremony._recipient_dialog import RecipientDialog
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import SaveBatchDialog, ask_to_remove
 from approver_gui.ui.coordinator.ceremony.ceremony_model import CeremonyModel, PagePart
 from approver_gui.ui.coordinator.ceremony.ceremony_outcome import OutcomeView
@@ -161,6 +163,12 @@ class ResultSaver(PagePart):
             self._context.worker.run(
                 partial(duplicate_crls, paths), show, self._model.noticed.emit
             )
+
+    def offer_recipient_files(self) -> None:
+        if files := recipient_files(self._state.shown):
+            dialog = RecipientDialog(self._context, files, self._page)
+            dialog.saved.connect(self.mark_saved)
+            dialog.open()
 
     def save_batch(self) -> None:
         if status := idle_batch(self._state):

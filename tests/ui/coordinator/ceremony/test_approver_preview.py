@@ -3,7 +3,9 @@
 
 import pytest
 
+from approver_gui.flows.ceremony.payload import MAX_KEPT_BYTES
 from tests.ui.coordinator.shown_pages import OperationPageDriver
+from tests.ui.findings import told
 
 pytestmark = pytest.mark.long
 
@@ -18,6 +20,15 @@ def test_preview_shows_payload_warnings_before_sending(operation_ui):
     assert preview.status.words.text() == "Warnings: 1"
     operation_ui.take(b'{"pay": 1}', "pay.json")
     assert preview.status.words.text().startswith("Not yet compared with earlier")
+
+
+def test_preview_says_what_approvers_need_for_a_large_file(operation_ui):
+    preview = operation_ui.page.approver_preview
+    operation_ui.take(bytes(MAX_KEPT_BYTES + 1), "disk.img")
+    assert "not sent with a token: disk.img. Approvers need the author's" in told(preview)
+    assert "missing" not in told(preview)
+    operation_ui.take(b"{}", "small.json")
+    assert "not sent" not in told(preview)
 
 
 def test_batch_preview_marks_files_with_warnings(operation_ui, coordinator_ui):
