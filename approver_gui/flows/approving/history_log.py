@@ -27,6 +27,7 @@ from typing import Annotated
 
 from approver_gui.files import open_regular, write_all, write_atomically
 from approver_gui.flows.approving.history_types import ApprovedCrl, ApprovedPayload, ClusterKey
+from approver_gui.flows.approving.setup_test_file import is_setup_test_name
 from approver_gui.incoming import records
 from approver_gui.incoming.records import HEX
 from approver_gui.payloads.history import key_history
@@ -36,6 +37,8 @@ from approver_gui.payloads.history.key_history import KeyHistory
 from approver_gui.payloads.history.payment_history import MAX_REFERENCES
 
 HISTORY_FORMAT = "approver-gui/history/1"
+ABSENT_KIND = "absent"
+"""The kind of a payload of which only the name and hash in its sheet are known."""
 MAX_ENTRY_BYTES = 512 * 1024
 """The limit for the fields or lines that are stored for the list of differences."""
 MAX_FILE_BYTES = 128 * 1024 * 1024
@@ -106,7 +109,21 @@ class HistoryEntry:
         body = _read(_EntryBody, self.body)
         if not body.history.payments.is_valid():
             raise ValueError(self.heading.content)
-        return body
+        history = key_history.with_named_family(body.history, self.heading.name)
+        return replace(body, history=history)
+
+    @property
+    def is_absent(self) -> bool:
+        return self.heading.kind == ABSENT_KIND
+
+    @cached_property
+    def is_setup_test(self) -> bool:
+        """Whether this is the text that ends a set-up, which is not an earlier payload."""
+        return (
+            is_setup_test_name(self.heading.name)
+            and self.is_intact
+            and self._body.history.families == {"text"}
+        )
 
     @property
     def history(self) -> KeyHistory:
@@ -189,12 +206,14 @@ class KeyEntries:
     def live(self, now: datetime, own: str, replaced: Collection[str]) -> list[HistoryEntry]:
         """Return the entries that have not expired, except that of the content ``own``.
 
-        The contents in ``replaced`` are also left out, unless they were approved.
+        The contents in ``replaced`` are also left out, unless they were approved. So is the
+        set-up's test.
         """
         return [
             entry
             for content, entry in self.entries.items()
             if content != own
+            and not entry.is_setup_test
             and (
                 (until := entry.heading.until) is None
                 or (now < until and content not in replaced)
@@ -316,7 +335,7 @@ class HistoryLog:
             known.identities[key] = None
         known.entries[heading.content] = entry
         known.kinds.add(heading.kind)
-        if heading.until is None:
+        if heading.until is None and not (entry.is_absent or entry.is_setup_test):
             known.last_approved[key] = entry
 
     # --- Writing ---

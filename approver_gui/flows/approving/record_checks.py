@@ -11,7 +11,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import lru_cache
-from itertools import chain, takewhile
+from itertools import chain, filterfalse, takewhile
 from pathlib import PurePath
 
 from approver_gui.flows.approving.earlier_payloads import EarlierPayloads
@@ -23,6 +23,7 @@ from approver_gui.flows.approving.record import (
     records_of,
     values_of,
 )
+from approver_gui.flows.approving.setup_test_file import is_setup_test_name
 from approver_gui.flows.approving.sheet import AttachedSheet, RelatedFiles, recorded_question
 from approver_gui.flows.exchange.operation_names import labelled_id
 from approver_gui.flows.files import portable_file_name
@@ -350,8 +351,23 @@ def earlier_uses(
         for it in stored
     ]
     # The journal's entry for the same approval has more detail, so it must sort last.
-    uses += records_of(journal).uses(_scope(asked))
+    uses += _recorded_uses(journal, _scope(asked))
     return tuple(sorted(uses, key=lambda use: use.at))
+
+
+def _recorded_uses(journal: Journal, scope: str) -> Sequence[KeyUse]:
+    """Return the journal's uses. The set-up's test names the key, but is not a payload."""
+    known = records_of(journal)
+    uses = known.uses(scope)
+    with_payload = (it for it in known.latest_approvals(scope) if "payload_kind" in it.facts)
+    if any(use.has_payload for use in uses) and all(map(_is_setup_test, with_payload)):
+        return [replace(use, has_payload=False) for use in uses]
+    return uses
+
+
+def _is_setup_test(entry: Entry) -> bool:
+    is_text = entry.text("payload_kind") == "text"
+    return is_text and is_setup_test_name(entry.text("payload_name"))
 
 
 def _uses_in_cluster(sheet: OperationRequest, earlier: Sequence[KeyUse]) -> list[KeyUse]:
@@ -535,9 +551,10 @@ def known_operations(
         others = (entry for entry in entries if own.isdisjoint(entry.texts("digests")))
         return next((entry for entry in others if entry.holds({"hsm_key": key})), None)
 
+    with_payload = known.latest_approvals(key, has_payload=True)
     if same := latest(known.about_payload(sheet.payload.sha256.hex(), Act.TOKEN_SIGNED)[::-1]):
         yield approved_before(same.at)
-    elif last := latest(known.latest_approvals(key, has_payload=True)):
+    elif last := latest(filterfalse(_is_setup_test, with_payload)):
         message = say("Your last approval for this key, at {when}: {operation}")
         finding = note("S8", message, when=last.at, operation=as_title(last.text("operation")))
         yield finding if is_reminded else featured(finding)

@@ -63,9 +63,10 @@ class _Binding(NamedTuple):
 
 
 def record_issued(
-    preview: PayloadPreview, file: PayloadFile, salt: bytes
+    preview: PayloadPreview | None, file: PayloadFile, salt: bytes
 ) -> IssuingHistory | None:
     """Return the history of one payload, or None if there is nothing to store."""
+    traits = preview.traits if preview else ComparableFacts("")
     values: dict[str, dict[str, None]] = {}
     for binding in _bindings(preview, file):
         if binding.is_recorded:
@@ -73,12 +74,12 @@ def record_issued(
             hashes[salted_hash(salt, binding.value)] = None
     revocations = {
         _serial_hash(salt, crl.issuer, entry.serial): f"{_seconds(entry)} {cut(entry.reason)}"
-        for crl in preview.traits.crls
+        for crl in traits.crls
         for entry in crl.entries
     }
     names = {
         _serial_hash(salt, it.issuer, it.serial): it.name
-        for it in preview.traits.certificates
+        for it in traits.certificates
         if it.serial and it.name
     }
     return _history(
@@ -108,7 +109,7 @@ def _history(*mappings: Mapping[str, str]) -> IssuingHistory | None:
 
 
 def compare_issued(
-    preview: PayloadPreview, file: PayloadFile, histories: SaltedHistories
+    preview: PayloadPreview | None, file: PayloadFile, histories: SaltedHistories
 ) -> list[Sentence]:
     """Return a finding for each way in which a payload contradicts a key's history."""
     findings: list[Sentence] = []
@@ -124,7 +125,7 @@ def compare_issued(
             salted_hash(salt, value) in hashes for salt, hashes in known[name]
         ):
             findings.append(changed)
-    for crl in preview.traits.crls:
+    for crl in preview.traits.crls if preview else ():
         findings += _changed_revocations(crl, histories)
     return [*dict.fromkeys(findings)]
 
@@ -149,7 +150,11 @@ def _seconds(entry: RevokedEntry) -> str:
     return str((entry.at - _EPOCH) // _SECOND) if entry.at else "-"
 
 
-def _bindings(preview: PayloadPreview, file: PayloadFile) -> Iterator[_Binding]:
+def _bindings(preview: PayloadPreview | None, file: PayloadFile) -> Iterator[_Binding]:
+    """Yield a payload's bindings. ``preview`` is None if the file is absent."""
+    if preview is None:
+        yield from _file_bindings(file, ())
+        return
     for certificate in preview.traits.certificates:
         name, serial = certificate.name or "-", certificate.serial
         if serial:
@@ -179,12 +184,18 @@ def _release_bindings(preview: PayloadPreview, file: PayloadFile) -> Iterator[_B
     message = say("The file points to a host that earlier files for this key did not: {host}.")
     for host in dict.fromkeys(release_files.hosts(preview)):
         yield _Binding("hosts", host, message.put(host=cut(host)))
+    yield from _file_bindings(file, release_files.listed_files(preview))
+
+
+def _file_bindings(
+    file: PayloadFile, listed: Iterable[release_files.ReleaseFile]
+) -> Iterator[_Binding]:
     message = say(
         "You already approved {name} with a different hash. A released version should not"
         " change."
     )
     own = release_files.release_file(file.name, file.sha256.hex())
-    for name, algorithm, digest in dict.fromkeys((*own, *release_files.listed_files(preview))):
+    for name, algorithm, digest in dict.fromkeys((*own, *listed)):
         changed = urgent(message.put(name=cut(name)), say("Hash changed"), cut(name))
         yield _Binding(f"file {algorithm} {name}", digest, changed)
 

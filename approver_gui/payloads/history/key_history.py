@@ -15,12 +15,15 @@ from typing import Annotated
 from approver_gui.incoming.records import HEX, Omitted
 from approver_gui.payloads.formats import (
     CERTIFICATES,
+    OPAQUE,
     PAYMENTS,
+    Purpose,
     family_of,
     format_of_family,
     format_of_kind,
+    purpose_of,
 )
-from approver_gui.payloads.history import comparing, trust_history
+from approver_gui.payloads.history import comparing, release_files, trust_history
 from approver_gui.payloads.history.comparing import (
     EarlierPayees,
     PayeeState,
@@ -49,6 +52,14 @@ from approver_gui.text import Sentence, say
 
 _MOST_DIGESTS = 1000
 _ACCOUNT_FIELD = re.compile("iban|account|konto", re.IGNORECASE)
+# These two are stored in addition to the family of a payload's format, and must never change.
+_CHECKSUMS = "checksums"
+_UNREAD_PAYMENTS = "unread payments"
+_SOFTWARE = frozenset((_CHECKSUMS, OPAQUE, "rpm"))
+_NOT_SHOWN = say(
+    "The content of this file cannot be shown, unlike that of the earlier payloads"
+    " for this key."
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -104,7 +115,7 @@ def record_payload(
     digests = dict.fromkeys((*history.digests, salted_hash(salt, sha256.hex())))
     return KeyHistory(
         salt,
-        history.families | {family},
+        history.families | _families_of(preview),
         history.checks | checks,
         tuple(digests)[-_MOST_DIGESTS:],
         record_payments(
@@ -113,6 +124,27 @@ def record_payload(
         trust_history.record_subjects(history.subjects, salt, traits),
         comparing.with_addresses(history.addresses or {}, salt, preview.transaction) or None,
     )
+
+
+def _families_of(preview: PayloadPreview) -> set[str]:
+    family = family_of(preview)
+    if family != PAYMENTS and preview.looks_like_payments:
+        return {family, _UNREAD_PAYMENTS}
+    if purpose_of(preview) is Purpose.RELEASES and release_files.is_checksum_list(preview):
+        return {family, _CHECKSUMS}
+    return {family}
+
+
+def with_named_family(history: KeyHistory, name: str) -> KeyHistory:
+    """Recognise a checksum list by its name, because versions up to 0.6.0 did not mark it."""
+    if history.families in ({"text"}, {"csv"}) and release_files.is_checksum_list_name(name):
+        return replace(history, families=history.families | {_CHECKSUMS})
+    return history
+
+
+def history_of_absent(file: PayloadFile, salt: bytes) -> KeyHistory:
+    """Return the history of an absent payload. It makes no type of file familiar."""
+    return KeyHistory(salt, issued=record_issued(None, file, salt))
 
 
 def history_of(
@@ -292,6 +324,40 @@ def compare_payload(
     )
 
 
+def compare_absent(
+    file: PayloadFile,
+    histories: Sequence[KeyHistory],
+    *,
+    has_profile: bool,
+    has_purpose: bool,
+    was_seen: bool,
+) -> HistoryFindings:
+    """Compare the name and hash of an absent payload with a key's histories.
+
+    If it ``was_seen`` at an earlier decision, its type was checked then.
+    """
+    issued = [(history.salt, history.issued) for history in histories if history.issued]
+    conflicts = compare_issued(None, file, issued)
+    families = {family for history in histories for family in history.families}
+    # Without a profile, scripts that never receive the files get only notes.
+    is_unusual = bool(families) and not was_seen
+    if not (has_profile or is_unusual):
+        notes = tuple(Sentence(finding.template, finding.values) for finding in conflicts)
+        return HistoryFindings((), notes, frozenset())
+    if is_unusual and not (has_purpose or OPAQUE in families or _signs_software(families)):
+        conflicts.append(_NOT_SHOWN)
+    return HistoryFindings(tuple(conflicts), (), frozenset())
+
+
+def _signs_software(families: set[str]) -> bool:
+    """Return whether a key has signed parts of a release, and nothing for another purpose."""
+    return (
+        not families.isdisjoint(_SOFTWARE)
+        and _UNREAD_PAYMENTS not in families
+        and all(format_of_family(family).purpose is Purpose.RELEASES for family in families)
+    )
+
+
 def _change_of_kind(
     preview: PayloadPreview, earlier: set[str]
 ) -> Iterator[tuple[Sentence, bool]]:
@@ -302,12 +368,10 @@ def _change_of_kind(
     family = family_of(preview)
     if not earlier or family in earlier:
         return
+    if _signs_software(earlier) and _signs_software(_families_of(preview)):
+        return
     if preview.coverage is Coverage.NONE:
-        message = say(
-            "The content of this file cannot be shown, unlike that of the earlier payloads"
-            " for this key."
-        )
-        yield message, True
+        yield _NOT_SHOWN, True
         return
     # An older version may have seen the same kind of file as text or as unknown data.
     had_one_purpose = all(

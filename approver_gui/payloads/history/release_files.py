@@ -16,6 +16,28 @@ _URL = re.compile(
 )
 _NAMESPACE = re.compile(r"@(?:xmlns(?::[^/]*)?|[^/]*[sS]chemaLocation|Algorithm)$")
 _VERSION = re.compile(r"[0-9]\.[0-9]|(?<![a-z0-9])v[0-9]", re.IGNORECASE)
+_PLATFORM = re.compile(
+    r"""
+    # At the start of a file name, the platform is the product, as in "ubuntu-22.04.iso".
+    (?: (?<=[-_.+~ (]) | (?<![^/])(?=[^/]*+/) )
+    (?: x?ubuntu [-_. ]? [0-9]{2}\.(?:04|10) (?:\.[0-9])?
+      | (?:debian|rhel|el|centos|rocky|alma|oracle) (?:linux)? [-_. ]?
+        (?:[6-9]|1[0-9])\.[0-9]{1,2}
+      | (?:macosx?|osx|ios|freebsd|sles|opensuse|leap|cuda) [-_. ]? [12][0-9]\.[0-9]{1,2}
+      | (?:openbsd|netbsd|rocm|dotnet|php) [-_. ]? (?:[5-9]|1[0-9])\.[0-9]
+      | (?:alpine|c?python|pypy|py) [-_. ]? (?:2\.7|3\.(?:[6-9]|[12][0-9]))
+      | (?:glibc|scala) [-_. ]? 2\.[1-4][0-9]
+      | openssl [-_. ]? [13]\.[0-9]
+      | win(?:dows)? [-_. ]? 8\.1
+      | (?:net|qt|gcc|clang|llvm|msvc|ruby|lua|musl|darwin|armv) [0-9]{1,2}\.[0-9]{1,2}
+      | (?:amd64|x86[-_]64) [-_]v[1-4]
+      | arm(?:32|64|eabi)? [-_]v[5-9] (?:\.0)?
+    ) (?!\.?[0-9])
+    """,
+    re.IGNORECASE | re.VERBOSE,
+)
+"""A platform with a number that it could have. In "tool-ubuntu-1.2", 1.2 is the tool's."""
+_LIST_NAME = re.compile(r"(?:sha[0-9]*|md5|b2|check)sum|\.sha[0-9]+(?:\.txt)?$", re.IGNORECASE)
 _CHANGING = re.compile(r"latest|nightly|snapshot|\.html?$", re.IGNORECASE)
 _EXTENSION = re.compile(r"\.(?:[a-z][a-z0-9]{1,9}|7z)$", re.IGNORECASE)
 _HEX = r"(?:[0-9a-fA-F]{8}){4,16}"
@@ -60,11 +82,27 @@ def release_file(name: str, digest: str, label: str = "") -> tuple[ReleaseFile, 
     """Return a file as a tuple of one element, or no element if its name has no version."""
     name = url[2] if (url := _URL.match(name)) else name.strip()
     name = name.removeprefix("./").lstrip("/")
-    if not _VERSION.search(name) or _CHANGING.search(name):
+    if not _has_version(name) or _CHANGING.search(name):
         return ()
     other = _OTHER_ALGORITHM.search(label)
     algorithm = f"{other[0].lower() if other else ''}{len(digest)}"
     return (ReleaseFile(name, algorithm, digest.lower()),)
+
+
+def _has_version(name: str) -> bool:
+    return _VERSION.search(_PLATFORM.sub("", name.removesuffix(".7z"))) is not None
+
+
+def is_checksum_list(preview: PayloadPreview) -> bool:
+    """Return whether a payload lists the hashes of files, with or without version numbers."""
+    lines = _CHECKSUM_LINE.finditer(preview.raw_text or "")
+    # An account or a record of a bank file can be as long as a hash.
+    has_hash = any(not (line["hash"] or line["digest"]).isdecimal() for line in lines)
+    return has_hash or any(not file.digest.isdecimal() for file in listed_files(preview))
+
+
+def is_checksum_list_name(name: str) -> bool:
+    return _LIST_NAME.search(name) is not None
 
 
 def listed_files(preview: PayloadPreview) -> Iterator[ReleaseFile]:

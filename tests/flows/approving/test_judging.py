@@ -44,7 +44,9 @@ from tests.payloads.real_life import EVERY
 @pytest.mark.parametrize("lie", LIES)
 def test_falsified_request_fails_only_the_expected_check(approver, lie):
     opened = LIES[lie].opened(approver)
-    assert [*against(opened)] == [lie.split()[0]]
+    # After payment files, a missing payload is also unreadable content.
+    expected = ["S10", "S13"] if lie == "S13 no payload any more" else [lie.split()[0]]
+    assert [*against(opened)] == expected
     assert opened.verdict is (Verdict.STOP if " stop: " in lie else Verdict.DOUBT)
 
 
@@ -103,7 +105,7 @@ def test_key_history_is_kept_when_the_journal_is_archived(approver):
     ]
     for missing in (replace(march(arguments=WITH_RSA), tampered=NO_FILE), alone()):
         opened = open_next(approver, missing)
-        assert list(against(opened)) == ["S13"]
+        assert list(against(opened)) == (["S10", "S13"] if missing.has_sheet else ["S13"])
         assert "S3" not in [
             finding.check_id for finding in opened.findings
         ]  # reported only once

@@ -220,7 +220,10 @@ def test_reviewed_token_needs_only_confirmation_despite_a_new_reason_and_an_adde
 def test_unrelated_token_for_the_same_key_is_not_compared_with_the_review(approver):
     accept(approver)
     opened = open_token(approver, payload=SheetPayload("other.xml", 9, bytes(32)))
-    assert (opened.review, warnings(opened)) == (None, {"X14"})  # for the missing payload
+    assert (opened.review, warnings(opened)) == (
+        None,
+        {"S10", "X14"},
+    )  # for the missing payload
 
 
 def test_expired_review_is_not_used_and_its_payload_is_deleted(approver):
