@@ -49,6 +49,12 @@ def build_preview(untrusted: bytes) -> PayloadPreview:
     )
 
 
+def build_digest_preview(digest: bytes) -> PayloadPreview:
+    """Preview a pre-computed hash in hex, even if its bytes resemble text or a known format."""
+    preview = _first_bytes(RawPayload(digest, len(digest)), b"", say("unrecognised data"))
+    return replace(preview, size=len(digest), raw=digest)
+
+
 def build_large_preview(head: bytes, size: int) -> PayloadPreview:
     """Preview a payload of ``size`` bytes from its first bytes."""
     source = RawPayload(head, size)
@@ -86,18 +92,24 @@ def _read(source: RawPayload) -> PayloadPreview:
 
 def _opaque(source: RawPayload) -> PayloadPreview:
     start, kind = source.magic
+    if kind is None:
+        kind = say("text") if source.text else say("unrecognised data")
+    return _first_bytes(source, start, kind)
+
+
+def _first_bytes(source: RawPayload, magic: bytes, kind: Sentence) -> PayloadPreview:
     first = PreviewSection(
         say("First bytes"),
         text=grouped_hex(source.data[:_SHOWN_BYTES], 8),
         left_out=max(0, source.size - _SHOWN_BYTES),
     )
     return PayloadPreview(
-        kind or (say("text") if source.text else say("unrecognised data")),
+        kind,
         None,
         (first,),
         is_understood=False,
         notes=(NOT_SHOWN,),
-        traits=ComparableFacts(f"magic {start.hex()}"),
+        traits=ComparableFacts(f"magic {magic.hex()}"),
         coverage=Coverage.NONE,
     )
 

@@ -22,6 +22,9 @@ from approver_gui.signing.checks import Finding, doubt, good, note
 from approver_gui.text import Sentence, misleading, say
 from approver_gui.tokens.sheet import OperationRequest, SheetPayload, check_operation
 
+COMPARISON_ADVICE = say(
+    "The content is not shown. Compare its SHA-256 with that of the original file."
+)
 _KINDS = {
     **dict.fromkeys((".pdf",), b"%PDF"),
     **dict.fromkeys((".png",), b"\x89PNG"),
@@ -53,7 +56,8 @@ def check_payload(enclosed: AttachedSheet | None) -> Iterator[Finding]:
     preview = enclosed.picture
     ran_before = enclosed.compared.earlier_checks if enclosed.compared else frozenset()
     warnings, notes = list(preview.doubts), list(preview.bank_notes)
-    if not _matches_extension(payload, preview):
+    # A document's digest is signed under the document's name.
+    if not enclosed.file.sheet.signs_digest and not _matches_extension(payload, preview):
         message = say(
             "The file is named {name}, but its content is of a different type: {kind}."
         )
@@ -67,9 +71,7 @@ def check_payload(enclosed: AttachedSheet | None) -> Iterator[Finding]:
     warnings += capped(message.put(finding=c.words) for c in skipped if c.name in ran_before)
     notes += capped(result.words for result in skipped if result.name not in ran_before)
     if preview.coverage is Coverage.NONE:
-        notes.append(
-            say("The content is not shown. Compare its SHA-256 with that of the original file.")
-        )
+        notes.append(COMPARISON_ADVICE)
     elif preview.coverage is Coverage.PARTIAL:
         notes.append(say("Only part of the content is shown. The rest was not checked."))
     yield from (doubt("S9", message) for message in warnings)

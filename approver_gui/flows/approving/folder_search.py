@@ -200,15 +200,15 @@ Reading = Generator[HashingProgress, None, RelatedFiles]
 
 
 @dataclass(frozen=True, slots=True)
-class _Hashed:
-    """A payload file that has been hashed completely."""
+class HashedFile:
+    """A file that has been hashed completely."""
 
     path: Path
     digest: bytes
     head: bytes = field(repr=False)
 
 
-_Meant = tuple[Path, Token, _Hashed | None]
+_Meant = tuple[Path, Token, HashedFile | None]
 """A token's path and content, and the hashed payload if the user opened that instead."""
 
 
@@ -400,7 +400,7 @@ def _signers(token: ServiceToken) -> set[str]:
 
 
 def _with_request_payload(
-    path: Path, request: ReviewRequest, hashed: _Hashed | None
+    path: Path, request: ReviewRequest, hashed: HashedFile | None
 ) -> Reading:
     wanted, listing = request.sheet.payload, list_folder(path.parent, MOST_NAMES)
     payload, seen, preview = yield from _payload(listing, path, request.sheet, hashed)
@@ -411,9 +411,7 @@ def _with_request_payload(
     if wanted and namesake and namesake != payload and _size(namesake) is not None:
         with suppress(FileAccessError):  # It may be a second copy of the payload.
             is_copy = _size(namesake) == wanted.size and hashed is not None
-            is_copy = (
-                is_copy and (yield from _hash(namesake, wanted.size)).digest == wanted.sha256
-            )
+            is_copy = is_copy and (yield from hash_file(namesake)).digest == wanted.sha256
             strays = () if is_copy else (namesake.name,)
     files = related_files(path, most_bytes=rejection.MAX_FILE_BYTES)
     claims = _rejections(path, {request.digest}, request.sheet, files, tuple(objects(files)))
@@ -469,8 +467,26 @@ def _hashing_limit(token_path: Path, payload: SheetPayload) -> Iterator[Sentence
         yield message.put(most=most, count=count)
 
 
-def with_payload(related: RelatedFiles, path: Path) -> Reading:
+def batch_of(attached: AttachedSheet) -> list[AttachedSheet]:
+    """Return the other files that were requested together with one, without their payloads."""
+    own = attached.file.sheet
+    files = related_files(attached.path, most_bytes=MAX_FILE_BYTES)
+    others = {}
+    for path, file in _operations(objects(files, MOST_FILES)):
+        sheet = file.sheet
+        is_concurrent = sheet.made_at < own.valid_until and own.made_at < sheet.valid_until
+        is_alike = sheet.key == own.key and sheet.requester == own.requester
+        if is_concurrent and is_alike and sheet.payload not in (None, own.payload):
+            others[file.body] = AttachedSheet(path, file, PayloadFacts.ABSENT)
+    return [*others.values()]
+
+
+def with_payload(
+    related: RelatedFiles, path: Path, hashed: HashedFile | None = None
+) -> Reading:
     """Attach the approver's own copy of the payload, yielding progress while it is read.
+
+    A large file is not read again if it is already ``hashed``.
 
     Raises:
         TokenFileError: The sheet names no payload, or the file's size or SHA-256 differs.
@@ -491,7 +507,7 @@ def with_payload(related: RelatedFiles, path: Path) -> Reading:
     if size is not None and size != expected.size:
         detail = say("{name} has {size} bytes, but the sheet names a payload of {count} bytes.")
         raise _wrong_payload(detail.put(name=path.name, size=size, count=expected.size))
-    preview = yield from _checked_preview(path, attached.file.sheet, expected, None)
+    preview = yield from _checked_preview(path, attached.file.sheet, expected, hashed)
     if preview is None:
         detail = say("The SHA-256 of {name} differs from the one in the sheet.")
         raise _wrong_payload(detail.put(name=path.name))
@@ -569,7 +585,7 @@ def _token_of_payload(path: Path, size: int) -> Generator[HashingProgress, None,
     ]
     if not named:
         return None
-    hashed = yield from _hash(path, size)
+    hashed = yield from hash_file(path)
     named.sort(key=lambda item: item[1].sheet.valid_until, reverse=True)
     named.sort(key=lambda item: (not item[1].sheet.token, len(item[1].signatures)))
     for where, file in named:
@@ -599,7 +615,7 @@ def _token_with(sheet: Path, wanted: bytes) -> tuple[Path, Token] | None:
 
 
 def _payload(
-    listing: FolderListing, token_path: Path, sheet: OperationRequest, hashed: _Hashed | None
+    listing: FolderListing, token_path: Path, sheet: OperationRequest, hashed: HashedFile | None
 ) -> Generator[HashingProgress, None, tuple[Path | None, PayloadFacts, PayloadPreview | None]]:
     if (wanted := sheet.payload) is None:
         return None, PayloadFacts.NONE, None
@@ -623,7 +639,7 @@ def _payload(
 
 
 def _checked_preview(
-    path: Path, sheet: OperationRequest, wanted: SheetPayload, hashed: _Hashed | None
+    path: Path, sheet: OperationRequest, wanted: SheetPayload, hashed: HashedFile | None
 ) -> Generator[HashingProgress, None, PayloadPreview | None]:
     """Return a preview of a file if it matches the payload's digest, otherwise None.
 
@@ -634,21 +650,27 @@ def _checked_preview(
         is_same = (len(data), hashlib.sha256(data).digest()) == (wanted.size, wanted.sha256)
         return preview_for(sheet, data) if is_same else None
     if hashed is None or hashed.path != path:
-        hashed = yield from _hash(path, wanted.size)
+        hashed = yield from hash_file(path)
     is_same = hashed.digest == wanted.sha256
     from approver_gui.payloads.readers import build_large_preview
 
-    return build_large_preview(hashed.head, wanted.size) if is_same else None
+    return build_large_preview(hashed.head[:HEAD_BYTES], wanted.size) if is_same else None
 
 
-def _hash(path: Path, size: int) -> Generator[HashingProgress, None, _Hashed]:
-    digest, head, done = hashlib.sha256(), b"", 0
+def hash_file(
+    path: Path, algorithm: str = "sha256", *, head_bytes: int = HEAD_BYTES
+) -> Generator[HashingProgress, None, HashedFile]:
+    """Hash a file of any size and keep its first bytes. Raises FileAccessError."""
+    digest = hashlib.new(algorithm)
+    size = _size(path) or 0
+    head = b""
+    done = 0
     for piece in read_in_pieces(path, PIECE_BYTES):
-        head += piece[: HEAD_BYTES - len(head)]
+        head += piece[: head_bytes - len(head)]
         digest.update(piece)
         done += len(piece)
         yield HashingProgress(path.name, done, max(size, done))
-    return _Hashed(path, digest.digest(), head)
+    return HashedFile(path, digest.digest(), head)
 
 
 def _strays(

@@ -32,6 +32,7 @@ PENDING_LIMIT = say(
     " receipt. Ask the coordinator for the receipt or the HSM's audit log."
 )
 NO_SHEET = say("You approved a token without a sheet, so no receipt can be matched to it")
+CHECKSUM_ACTS = (Act.CHECKSUM_MATCHED, Act.CHECKSUM_MISMATCHED)
 _RECEIPTS = Act.RECEIPT_MATCHED, Act.RECEIPT_NOTED
 _ORIGINS = (
     Act.KEY_CREATED,
@@ -237,7 +238,7 @@ class OperationRecords:
         *(Act.REQUEST_ACCEPTED, Act.ACCEPTANCE_WITHDRAWN, Act.TOKEN_REJECTED),
         *(Act.TOKEN_SIGNED, Act.RECEIPT_MATCHED, Act.RECEIPT_NOTED, Act.APPROVAL_CLOSED),
         *(Act.RECEIPT_MISMATCHED, Act.SIGNED_FILE_SAVED, Act.REPLY_SHOWN, Act.REMINDER_CLOSED),
-        *(Act.REJECTION_RECOGNISED, *_ORIGINS),
+        *(Act.REJECTION_RECOGNISED, *CHECKSUM_ACTS, *_ORIGINS),
     )
 
     def __init__(self) -> None:
@@ -386,6 +387,9 @@ class OperationRecords:
         """Add the next journal entry. Entries about other events are ignored."""
         if entry.act not in self.ACTS:
             return
+        if entry.act in CHECKSUM_ACTS:
+            self._add_comparison(entry)
+            return
         self._update_origin(entry)
         if entry.act in _ORIGINS:
             return
@@ -413,6 +417,10 @@ class OperationRecords:
             self._records[content] = self._with_entry(self.of(content), entry)
             if payload:
                 self._contents.setdefault(payload, set()).add(content)
+
+    def _add_comparison(self, entry: Entry) -> None:
+        for digest in entry.texts("signing_digests"):
+            self._entries.setdefault(("payload", digest), []).append(entry)
 
     def _update_origin(self, entry: Entry) -> None:
         """Note whether a restored key has a past that this journal lacks."""

@@ -1,0 +1,307 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for comparing a payload with a hash, a checksum list or the approver's own copy."""
+
+import hashlib
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+
+from approver_gui.errors import RefusedError
+from approver_gui.flows.approving.checksums import ChecksumOutcome
+from approver_gui.flows.approving.flow import UnseenConsent, is_content_unseen
+from approver_gui.flows.approving.sheet import preview_for
+from approver_gui.journal import Act
+from approver_gui.payloads.formats import Purpose
+from approver_gui.payloads.preview import MAX_DRAWN_BYTES, Coverage
+from approver_gui.tokens.sheet import SheetKey, SheetPayload
+from tests.flows.approving.operation import WAY, a_sheet, alone, key_token, lay
+from tests.flows.approving.test_claimed_payloads import open_request
+from tests.flows.approving.test_profiles import set_profile
+from tests.flows.approving.test_reviews import described, marks, new_folder, warnings
+from tests.flows.harness import USER1
+from tests.keys.stand_ins import secret
+
+MATCH = ChecksumOutcome.MATCH
+MISMATCH = ChecksumOutcome.MISMATCH
+INCONCLUSIVE = ChecksumOutcome.INCONCLUSIVE
+NOT_COMPARED = ChecksumOutcome.NOT_COMPARED
+NAME = "app-1.0.zip"
+ARCHIVE = b"PK\3\4" + bytes(range(256))
+DIGEST = hashlib.sha256(ARCHIVE).digest()
+RIGHT = DIGEST.hex()
+WRONG = hashlib.sha256(b"other").hexdigest()
+
+
+def payload_of(data, name=NAME):
+    return SheetPayload(name, len(data), hashlib.sha256(data).digest())
+
+
+def receive(approver, data=ARCHIVE, name=NAME, *, is_sent=True, folder=None, **changes):
+    approver.clock.move(seconds=1)
+    token = key_token(issued_at=approver.clock())
+    changes = {"payload": payload_of(data, name), **changes}
+    sheet = described(approver, token, data, timedelta(minutes=10), changes)
+    path = lay(folder or new_folder(approver), token, sheet, data if is_sent else None, name)
+    return approver.restart().open(path)
+
+
+def as_digest(function="sha256", mechanism="rsa-pkcs"):
+    return (("mechanism", mechanism), ("hash", function), ("sent_as", "digest"), WAY[3])
+
+
+def compare(approver, opened, source):
+    return list(approver.flow.comparing_checksum(opened, source))[-1]
+
+
+def own_file(approver, name, data):
+    path = approver.folder / name
+    path.write_bytes(data)
+    return path
+
+
+def comparisons(approver):
+    return [act for act in approver.acts() if act.startswith("checksum")]
+
+
+@pytest.mark.parametrize(
+    "form",
+    [
+        "{hex}",
+        " 0x{upper}\n",
+        "{groups}",
+        "{colons}",
+        "sha256:{hex}",
+        "The SHA-256 is {hex}, see example.org",
+        "{hex}  -",
+        "SHA2-256(stdin)= {hex}",
+        "SHA256 hash of {name}:\r\n{hex}\r\nCertUtil: -hashfile command completed.",
+        "{zero}  old {name}\n{hex}  {name}\n{zero}  {name}.asc\n",
+        "{zero} *b.zip\r\n{hex} *./dist/{name}\r\n",
+        "SHA256 (b.zip) = {zero}\nSHA3-256 ({name}) = {zero}\nSHA256 ({name}) = {hex}",
+        "SHA256  {zero}  C:\\b.zip\nSHA256  {upper}  C:\\dist\\{name}",
+        "| my{name} | {zero} |\n| {name} | {hex} |\n| {name}.asc | {zero} |",
+        " {zero} 12 b.zip\n {hex}  260 {name}",
+    ],
+)
+def test_usual_forms_match_only_with_the_right_hash(approver, form):
+    opened = receive(approver)
+    for digits, expected in ((WRONG, MISMATCH), (RIGHT, MATCH)):
+        raw = bytes.fromhex(digits)
+        spellings = {"upper": digits.upper(), "groups": raw.hex(" ", 2), "colons": raw.hex(":")}
+        text = form.format(hex=digits, name=NAME, zero="0" * 64, **spellings)
+        assert compare(approver, opened, text).outcome is expected
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "cp1252"])
+def test_list_is_read_in_any_usual_encoding(approver, encoding):
+    text = f"{WRONG}  b.zip\r\n{RIGHT}  b\u00fcro.zip\r\n"
+    path = own_file(approver, "SHA256SUMS", text.encode(encoding))
+    result = compare(approver, receive(approver, name="b\u00fcro.zip"), path)
+    assert str(result.message) == "Matches the checksum in SHA256SUMS."
+
+
+@pytest.mark.parametrize(
+    ("text", "reason"),
+    [
+        ("", "all 64 hex digits"),
+        (RIGHT[:-1], "all 64 hex digits"),
+        ("ab" * 16, "MD5"),
+        (f"{'ab' * 64}  {NAME}\n{WRONG}  b.zip", "SHA-512"),
+        (f"BLAKE2s-256 ({NAME}) = {WRONG}", "BLAKE2S"),
+        (f"sha3-256: {WRONG}", "SHA3-256"),
+        (f"{WRONG}  b.zip", "not listed"),
+        (f"{RIGHT}  debug.zip\n{WRONG}  b.zip", "listed for debug.zip"),
+        (f"{RIGHT}  arm/{NAME}\n{WRONG}  x86/{NAME}", "several checksums"),
+    ],
+)
+def test_inconclusive_input_is_explained_and_does_not_end_a_mismatch(approver, text, reason):
+    opened = compare(approver, receive(approver), WRONG).opened
+    result = compare(approver, opened, text)
+    assert result.outcome is INCONCLUSIVE
+    assert reason in str(result.message)
+    assert marks(result.opened, "S15") == ["stop"]
+    assert comparisons(approver) == [Act.CHECKSUM_MISMATCHED]
+
+
+def test_one_line_for_another_name_matches_only_if_it_is_entered(approver):
+    opened = receive(approver)
+    line = f"{RIGHT}  build.zip"
+    assert (
+        compare(approver, opened, own_file(approver, "a", line.encode())).outcome
+        is INCONCLUSIVE
+    )
+    assert str(compare(approver, opened, line).message).endswith("entered for build.zip.")
+
+
+def test_mismatch_stops_until_a_later_match(approver):
+    opened = receive(approver)
+    compare(approver, opened, RIGHT)
+    compare(approver, opened, WRONG)
+    with pytest.raises(RefusedError):
+        approver.approve(opened, replace(USER1, acknowledgement="seems fine"))
+    reopened = approver.restart().open(opened.path)
+    assert marks(reopened, "S15") == ["stop"]
+    matched = compare(approver, reopened, RIGHT).opened
+    approver.flow.approve(
+        matched, USER1, secret(), keep_unlocked=False, unseen=UnseenConsent.WITHHELD
+    )
+    assert comparisons(approver)[1:] == [Act.CHECKSUM_MISMATCHED, Act.CHECKSUM_MATCHED]
+    (decision,) = approver.journal.find(Act.APPROVAL_DECIDED)
+    assert "S15 good" in decision.texts("findings")
+    assert decision.facts["content_shown"] is False
+
+
+@pytest.mark.parametrize(
+    "changes",
+    [
+        {"name": "app-2.0.zip"},
+        {"key": SheetKey("0x220d", "renamed")},
+        {"data": DIGEST, "arguments": as_digest()},
+    ],
+)
+@pytest.mark.parametrize(("text", "expected"), [(WRONG, MISMATCH), (RIGHT, NOT_COMPARED)])
+def test_only_a_mismatch_applies_to_a_changed_request(approver, changes, text, expected):
+    compare(approver, receive(approver), text)
+    assert receive(approver, **changes).checksum.outcome is expected
+
+
+def test_match_replaces_only_the_findings_about_the_missing_file(approver):
+    approver.approve(receive(approver, ARCHIVE + b"0", "app-0.9.zip"))
+    set_profile(approver, purpose=Purpose.PAYMENTS)
+    opened = receive(approver, is_sent=False)
+    assert warnings(opened) == {"S10", "S13", "X14"}
+    assert is_content_unseen(opened)
+    matched = compare(approver, opened, RIGHT).opened
+    assert warnings(matched) == {"S10"}
+    assert not is_content_unseen(matched)
+    assert "only stated" in str(matched.checksum.label)
+
+
+@pytest.mark.parametrize("is_sent", [True, False])
+def test_match_keeps_the_warning_about_a_payload_of_32_bytes(approver, is_sent):
+    opened = receive(approver, DIGEST, is_sent=is_sent)
+    result = compare(approver, opened, hashlib.sha256(DIGEST).hexdigest())
+    assert result.outcome is MATCH
+    assert "X14" in warnings(result.opened)
+
+
+def test_match_does_not_count_if_the_supplied_file_differs(approver):
+    opened = receive(approver, b"swapped", payload=payload_of(ARCHIVE))
+    result = compare(approver, opened, RIGHT)
+    assert result.outcome is INCONCLUSIVE
+    assert is_content_unseen(result.opened)
+
+
+def test_match_in_a_review_applies_to_its_token(approver):
+    request = open_request(approver, payload=payload_of(ARCHIVE))
+    approver.approve(compare(approver, request, RIGHT).opened)
+    opened = receive(approver, is_sent=False)
+    assert opened.is_confirmation
+    assert not compare(approver, opened, WRONG).opened.is_confirmation
+
+
+@pytest.mark.parametrize("size", [0, MAX_DRAWN_BYTES])
+def test_matching_copy_supplies_a_missing_payload(approver, size):
+    data = ARCHIVE + bytes(size)
+    opened = receive(approver, data, is_sent=False)
+    assert compare(approver, opened, own_file(approver, "a", data + b"!")).outcome is MISMATCH
+    result = compare(approver, opened, own_file(approver, "b", data))
+    assert str(result.message) == "Matches your copy b."
+    assert "computed on this computer" in str(result.opened.checksum.label)
+
+
+def test_cancelled_comparison_records_nothing(approver):
+    steps = approver.flow.comparing_checksum(receive(approver), own_file(approver, "a", b"\0"))
+    next(steps)
+    steps.close()
+    assert comparisons(approver) == []
+
+
+@pytest.mark.parametrize(
+    "name", [NAME, "SHA256SUMS", "author/SHA256SUMS", "../key-usage-app-0123abcd/SHA256SUMS"]
+)
+def test_file_from_the_sender_proves_nothing(approver, name):
+    opened = receive(approver)
+    path = opened.path.parent / name
+    if not path.exists():
+        path.parent.mkdir(exist_ok=True)
+        path.write_text(f"{RIGHT}  {NAME}\n")
+    assert "proves nothing" in str(compare(approver, opened, path).message)
+    assert comparisons(approver) == []
+
+
+def test_list_next_to_the_token_can_still_show_a_mismatch(approver):
+    opened = receive(approver)
+    path = opened.path.with_name("SHA256SUMS")
+    path.write_text(f"{WRONG}  {NAME}\n")
+    assert compare(approver, opened, path).outcome is MISMATCH
+
+
+@pytest.mark.parametrize("is_file", [True, False])
+def test_one_list_serves_the_whole_batch_and_is_recorded_once(approver, is_file):
+    text = f"{RIGHT}  {NAME}\n{WRONG}  swapped.zip\n"
+    files = {"new.zip": b"\0", "swapped.zip": ARCHIVE, NAME: ARCHIVE, "SUMS": text.encode()}
+    folder = new_folder(approver)
+    batch = [receive(approver, data, name, folder=folder) for name, data in files.items()]
+    source = own_file(approver, "SUMS", text.encode()) if is_file else text.strip()
+    compare(approver, batch[0], source)
+    outcomes = [approver.flow.refresh(opened).checksum.outcome for opened in batch]
+    assert outcomes == [NOT_COMPARED, MISMATCH, MATCH, MATCH]
+    compare(approver, batch[1], source)
+    assert len(comparisons(approver)) == 3
+
+
+def test_single_hash_does_not_apply_to_the_rest_of_the_batch(approver):
+    folder = new_folder(approver)
+    other = receive(approver, b"\0", "b.zip", folder=folder)
+    compare(approver, receive(approver, folder=folder), RIGHT)
+    assert approver.flow.refresh(other).checksum.outcome is NOT_COMPARED
+
+
+def test_changed_list_does_not_match_its_copy(approver):
+    opened = receive(approver, f"{WRONG}  {NAME}\n".encode(), "SUMS")
+    copy = own_file(approver, "SUMS", f"{RIGHT}  {NAME}\n".encode())
+    assert compare(approver, opened, copy).outcome is MISMATCH
+
+
+@pytest.mark.parametrize("is_sent", [True, False])
+@pytest.mark.parametrize("function", ["sha256", "sha384", "sha512"])
+def test_digest_is_compared_as_itself(approver, function, is_sent):
+    digest = hashlib.new(function, ARCHIVE).digest()
+    other = bytes(len(digest)).hex()
+    arguments = as_digest(function)
+    opened = receive(approver, digest, f"{NAME}.digest", is_sent=is_sent, arguments=arguments)
+    assert (opened.checksum.digest == digest) == is_sent
+    assert compare(approver, opened, hashlib.sha256(digest).hexdigest()).outcome is INCONCLUSIVE
+    for source in (
+        digest.hex(),
+        f"{other}  b.zip\n{digest.hex()}  {NAME}",
+        own_file(approver, NAME, ARCHIVE),
+        own_file(approver, "digest", digest),
+    ):
+        assert compare(approver, opened, other).outcome is MISMATCH
+        result = compare(approver, opened, source)
+        assert result.outcome is MATCH
+        assert warnings(result.opened) == {"S5"}
+
+
+def test_ml_dsa_digest_is_not_compared_with_a_copy_or_its_sha512(approver):
+    opened = receive(approver, bytes(64), arguments=as_digest("shake256", "ml-dsa"))
+    for source in ("ab" * 64, own_file(approver, NAME, ARCHIVE)):
+        assert compare(approver, opened, source).outcome is INCONCLUSIVE
+    assert compare(approver, opened, "00" * 64).outcome is MATCH
+
+
+def test_digest_is_shown_in_hex_whatever_its_first_bytes():
+    sheet = a_sheet(key_token(), arguments=as_digest())
+    for start in (b"\x1f\x8b", b"\xff\xfe", b"%PDF-", *(bytes([n]) for n in range(256))):
+        digest = start.ljust(32, b"a")
+        preview = preview_for(sheet, digest)
+        assert bytes.fromhex(preview.parts[0].text) == digest
+        assert (preview.coverage, preview.raw_text, preview.doubts) == (Coverage.NONE, None, ())
+
+
+def test_bare_token_cannot_be_compared(approver):
+    with pytest.raises(RefusedError, match="no sheet"):
+        compare(approver, alone().opened(approver), RIGHT)

@@ -1,0 +1,53 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for ``sign --checksum``."""
+
+from contextlib import chdir
+
+import pytest
+
+from approver_gui.journal import Act
+from tests.flows.approving.operation import lay_payload
+from tests.flows.approving.test_checksums import ARCHIVE, NAME, RIGHT, WRONG
+from tests.headless.codes import DONE, REFUSED
+from tests.headless.test_operation_record import WHO
+from tests.keys.stand_ins import PASSPHRASE
+
+
+@pytest.fixture
+def sign(keyed, tmp_path):
+    """Return a function that signs a token whose archive was not sent."""
+    path = lay_payload(tmp_path / "drive", NAME, ARCHIVE)
+    path.with_name("payload").unlink()
+
+    def signing(*options, typed=()):
+        out = path.with_name("signed.json")
+        with chdir(tmp_path):
+            return keyed.run("sign", path, *WHO, "--out", out, *options, typed=typed)
+
+    return signing
+
+
+@pytest.mark.parametrize("value", [RIGHT, "SHA256SUMS", f"app-{WRONG[:40]}.zip"])
+def test_hash_list_or_copy_replaces_the_reason(sign, tmp_path, value):
+    (tmp_path / "SHA256SUMS").write_text(f"{RIGHT}  {NAME}\n")
+    (tmp_path / f"app-{WRONG[:40]}.zip").write_bytes(ARCHIVE)
+    assert sign().code == REFUSED
+    result = sign("--checksum", value, typed=(PASSPHRASE,))
+    assert result.code == DONE
+    assert "Matches" in result.out
+
+
+def test_mismatch_is_remembered_even_if_a_file_is_named_like_the_hash(sign, tmp_path):
+    (tmp_path / WRONG).write_bytes(ARCHIVE)
+    assert sign("--checksum", WRONG).code == REFUSED
+    result = sign("--acknowledge", "seems fine")
+    assert result.code == REFUSED
+    assert "Does not match" in result.out
+
+
+@pytest.mark.parametrize("value", ["", RIGHT[:50], RIGHT * 2, f"{WRONG}  b.zip"])
+def test_nothing_is_signed_without_a_result(sign, keyed, value):
+    result = sign("--checksum", value, "--acknowledge", "seems fine")
+    assert result.code == REFUSED
+    assert "Cannot compare" in result.err
+    assert Act.CHECKSUM_MISMATCHED not in keyed.acts()
