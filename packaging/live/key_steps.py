@@ -68,7 +68,9 @@ def approve_token(machine: VirtualMachine, username: str) -> None:
     machine.wait_for_change("token")
     machine.press(*["shift-tab"] * 6, "ret")  # press the last button, which approves
     machine.wait_for_change("dialog")
-    machine.type(f"{PASSPHRASE}\t\t{username}")
+    machine.type(PASSPHRASE)
+    machine.press("shift-tab", "shift-tab")  # move past the role to the user name
+    machine.type(username)
     machine.press("ret")  # move to the button
     machine.wait_for_change("typed")
     machine.press("ret")

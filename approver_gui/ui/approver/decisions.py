@@ -3,7 +3,7 @@
 
 from collections.abc import Callable, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Protocol, cast
@@ -143,7 +143,7 @@ class DecisionSteps:
             return
         self._asked = ApproveDialog(
             opened=opened,
-            keys=self.own_keys(),
+            keys=self._keys_for(opened),
             propose=lambda username: self._flow.propose_path(opened, username, may_wait=False),
             approve=self._approve,
             parent=self._parent,
@@ -236,6 +236,11 @@ class DecisionSteps:
         unlocked = self._context.unlocked.name if self._context.unlocked else ""
         key_infos, settings = self._context.inventory.cards, self._context.settings
         return OwnKeys(key_infos, settings, unlocked, unlocked or self._last_key)
+
+    def _keys_for(self, opened: TokenOpened) -> "OwnKeys":
+        """Prefer the key that accepted the request, because a review counts only for it."""
+        keys = self.own_keys()
+        return replace(keys, chosen=opened.review.key_name) if opened.review else keys
 
     def update_dialog(self, opened: TokenOpened) -> None:
         """Pass new check results to the approval dialog, if it shows that file."""
@@ -440,7 +445,7 @@ class DecisionSteps:
         from approver_gui.ui.approver.approve_dialogs import RejectDialog
 
         if isinstance(opened, TokenOpened):
-            keys = self.own_keys()
+            keys = self._keys_for(opened)
             self._asked = RejectDialog(
                 opened, self._reject, self._parent, keys=keys if keys.cards else None
             )

@@ -3,6 +3,7 @@
 
 from dataclasses import replace
 from datetime import timedelta
+from hashlib import sha256
 from pathlib import Path
 
 import pytest
@@ -21,7 +22,7 @@ from approver_gui.flows.approving.signer import expected_key
 from approver_gui.keys.passphrase import REASON, misplaced_secret_error
 from approver_gui.settings import Settings
 from approver_gui.signing.approval import Decision
-from approver_gui.text import say, to_pgp_words
+from approver_gui.text import grouped_hex, say, to_pgp_words
 from approver_gui.tokens.codec import Token, digests
 from approver_gui.ui.approver.approve_dialogs import (
     ApproveDialog,
@@ -41,6 +42,7 @@ from tests.builders import (
     an_approval,
     an_entry,
 )
+from tests.flows.approving.operation import lay_payload
 from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.findings import opened, told
 
@@ -339,6 +341,45 @@ def test_token_that_expires_while_dialog_is_open_requires_reason(open_dialog, qt
     qtbot.waitUntil(lambda: [p.property("panel") for p in _panels(dialog)] == ["stop"])
     dialog.judge(opened())
     assert (_panels(dialog), dialog.reason.isVisible()) == ([], False)
+
+
+# --- Content that cannot be shown ---
+
+FIRMWARE = bytes(range(256))
+
+
+def test_dialogs_identify_a_binary_file_by_its_hash(approver):
+    approver.take(lay_payload(approver.stick / "a", "app-1.0.bin", FIRMWARE))
+    for ask in (approver.ask_to_approve, approver.ask_to_reject):
+        dialog = ask()
+        assert dialog.checksum.summary.digest.text() == grouped_hex(
+            sha256(FIRMWARE).digest(), 8
+        )
+        assert told(dialog).count("app-1.0.bin") == 1
+        assert ("Not compared" in told(dialog)) == isinstance(dialog, ApproveDialog)
+        dialog.leave()
+    approver.take(lay_payload(approver.stick / "b", "notes.txt", b"Notes\n", hsms=2))
+    assert approver.ask_to_approve().checksum is None
+
+
+def test_mismatch_is_stated_once_and_a_match_replaces_the_tick(approver):
+    approver.take(lay_payload(approver.stick / "a", "app-1.0.bin", FIRMWARE))
+    dialog = approver.ask_to_approve()
+    dialog.passphrase.setText(PASSPHRASE)
+    QTest.keyClick(dialog.passphrase, Qt.Key.Key_Return)
+    assert (dialog.focusWidget(), dialog.primary.isEnabled()) == (dialog.unseen, False)
+
+    def compare_with(data: bytes) -> None:
+        flow = approver.context.approving
+        *_progress, result = flow.comparing_checksum(dialog.opened, sha256(data).hexdigest())
+        dialog.judge(result.opened)
+
+    compare_with(b"other")
+    assert told(dialog).count("Does not match") == 1
+    assert (dialog.primary.text(), dialog.reason.isVisible()) == ("Approve anyway", True)
+    compare_with(FIRMWARE)
+    assert "Matches" in told(dialog)
+    assert (dialog.unseen.isVisible(), dialog.primary.isEnabled()) == (False, True)
 
 
 # --- Output path ---
