@@ -114,6 +114,32 @@ def first_files(home: Path) -> None:
     launcher.open_approver((), AppFolders.under(home), dependencies.real_ports(), None, shown)
 
 
+def checksum(home: Path) -> None:
+    """Report the time, stall and added memory of comparing the copy next to ``home``."""
+    from approver_gui import dependencies, launcher
+    from approver_gui.settings import AppFolders
+
+    def shown(top: "QWidget") -> None:
+        from approver_gui.ui.approver.window import ApproverController
+
+        (controller,) = top.findChildren(ApproverController)
+        review = controller.approve.review
+        controller.open_files([home.parent / "request" / "request.json"])
+        _wait(lambda: controller.preloader.is_finished and review.isVisible())
+        before_mib = _now_mib("self")
+        begun = time.perf_counter()
+        heart = Heartbeat()
+        review.compare_requested.emit(home.parent / "image.bin")
+        _wait(review.reject.isEnabled)
+        top.repaint()
+        heart.beat()
+        if review.checksum.status.mark != "good":
+            raise SystemExit("The copy does not match.")
+        _end(time.perf_counter() - begun, heart.longest_ms, _peak_mib() - before_mib)
+
+    launcher.open_approver((), AppFolders.under(home), dependencies.real_ports(), None, shown)
+
+
 def _wait(is_done: Callable[[], bool]) -> None:
     """Process events without the rehearsal's driver, which would load further modules."""
     from PySide6.QtCore import QEventLoop, QTimer
@@ -723,6 +749,8 @@ if __name__ == "__main__":
             window(Path(folder), of_coordinator=name == "coordinator")
         case "first-files":
             first_files(Path(folder))
+        case "checksum":
+            checksum(Path(folder))
         case "session":
             session(Path(folder))
         case "crowd":

@@ -19,6 +19,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
 
 from bench.approvals import measure_approvals
 from bench.backup import measure_backup
+from bench.checksum import measure_checksum
 from bench.cluster import BenchCluster, measure, measure_log
 from bench.coins import measure_coins
 from bench.crl import measure_crl
@@ -62,6 +63,7 @@ def main() -> int:
         "idle": measure_idle,
         "signing": _signing,
         "payments": measure_payments,
+        "checksum": measure_checksum,
         "year": measure_year,
         "journal": journals,
         "backup": measure_backup,

@@ -100,9 +100,7 @@ def every_payment_scene(stage: Stage, size: tuple[int, int]) -> Iterator[Scene]:
     stage.take(lay_payload(stage.stick / "suppliers", "suppliers-2026-12.xml", payments(rows)))
     review = stage.page.review
     yield "payments: no history", stage.window
-    yield from dialogs_opened_by(
-        stage, review.content.raw.click, review.content.compare.click, review.card.profile.click
-    )
+    yield from dialogs_opened_by(stage, review.content.raw.click, review.card.profile.click)
     for scene, baseline in dialogs_opened_by(stage, review.load_baseline.click):
         listed = f"Supplier;IBAN\n{rows[0][0]};{rows[0][1]}\n{name.format(20)};\n"
         baseline.add([earlier, stage.lay(listed.encode(), "suppliers-of-the-north-east.csv")])
@@ -121,6 +119,20 @@ def every_payment_scene(stage: Stage, size: tuple[int, int]) -> Iterator[Scene]:
             stage.approve("Confirmed by phone")
     review.content._chips.buttons()[2].click()
     yield "text: differences", stage.window
+    stage.click(review.content.compare)
+    yield "text: checksum", stage.window
+    for version in (1, 2):
+        image = bytes(range(256)) * version
+        stage.take(lay_payload(stage.stick / f"image-{version}", f"{LONG_NAME}.bin", image))
+        if version == 1:
+            stage.approve("Confirmed by phone")
+    yield "binary: not compared", stage.window
+    yield from dialogs_opened_by(
+        stage, review.checksum.words.trigger, review.checksum.changes.trigger
+    )
+    review.compare_requested.emit("0" * 64)
+    stage.settle()
+    yield "binary: mismatch", stage.window
     whole = WholeScreen([encode_grid("A QR CODE", 1)])
     whole.resize(*size)
     whole.show()

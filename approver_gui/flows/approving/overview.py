@@ -17,7 +17,7 @@ from approver_gui.payloads.display import CONTENT_NOT_SHOWN, grouped_account
 from approver_gui.payloads.generic.plain_text import TEXT_SUMMARY
 from approver_gui.payloads.payments import amounts
 from approver_gui.payloads.payments.payment_checks import Sums, format_sums, sums_by_currency
-from approver_gui.payloads.preview import Coverage, PayloadPreview, Value, cut
+from approver_gui.payloads.preview import MAX_DRAWN_BYTES, Coverage, PayloadPreview, Value, cut
 from approver_gui.text import Figures, Sentence, grouped, say, verbatim
 from approver_gui.tokens.findings import LabelledValue
 from approver_gui.tokens.sheet import OperationRequest, PayloadFacts
@@ -99,6 +99,8 @@ def overview(enclosed: AttachedSheet) -> OperationOverview:
     size = say("{count} bytes").put(count=grouped(sheet.payload.size))
     if preview is None:
         reason = say("The file is missing")
+        if sheet.payload.size > MAX_DRAWN_BYTES:
+            reason = say("Over 16 MiB, not sent with a token")
         if enclosed.seen in (PayloadFacts.OTHER, PayloadFacts.SAVED_AGAIN):
             reason = say("The supplied file does not match")
         if enclosed.seen.is_unverified:

@@ -10,6 +10,7 @@ from PySide6.QtGui import QHideEvent, QKeyEvent, QResizeEvent
 from PySide6.QtWidgets import QWidget
 
 from approver_gui.errors import ApproverError
+from approver_gui.flows.approving.checksums import ChecksumOutcome
 from approver_gui.flows.approving.flow import PendingSignature, UnseenConsent
 from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.flows.approving.overview import overview
@@ -44,6 +45,7 @@ from approver_gui.ui.controls.page_stack import ScrollArea, scaled
 from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import Label, button, is_enter, set_property
+from approver_gui.ui.payload.checksum_view import ChecksumSummary, is_checksum_the_content
 from approver_gui.ui.payload.content_view import HeadlineView
 
 CARD_WIDTH = 820
@@ -83,6 +85,12 @@ class ConfirmedToken(QWidget):
             layout.addLayout(hbox(summary, self.review_again, self.reject, grows=0))
             for link in (self.review_again, self.reject):
                 link.setAccessibleDescription(title.text())
+        if (state := opened.checksum) and (
+            is_checksum_the_content(opened.enclosed) or state.outcome is ChecksumOutcome.MATCH
+        ):
+            checksum = ChecksumSummary()
+            checksum.show_state(state)
+            layout.addWidget(checksum)
         if inside := self.words.layout():
             inside.setAlignment(Qt.AlignmentFlag.AlignTop)
         layout.addWidget(TurningRow(self.decoded, self.words, narrowest=220))

@@ -34,7 +34,7 @@ class HeadlineView(QWidget):
         vbox(self, self.kicker, self._line, spacing=2)
 
     def show_overview(self, overview: "OperationOverview") -> None:
-        self.kicker.show_text(translate(overview.kicker))
+        self.kicker.tell(translate(overview.kicker))
         headline = translate(overview.headline)
         if tr(overview.headline.template)[:1].islower():  # never changes a value from the file
             headline = headline[:1].upper() + headline[1:]

@@ -7,6 +7,7 @@ from PySide6.QtCore import Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QButtonGroup, QPushButton, QStackedWidget, QWidget
 
+from approver_gui.flows.approving.checksums import checksum_state
 from approver_gui.flows.approving.draft_summary import preview_with_names
 from approver_gui.flows.approving.history_types import Comparison
 from approver_gui.flows.approving.overview import operation_facts
@@ -34,8 +35,9 @@ from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import Label, button, set_accessible
 from approver_gui.ui.controls.worker import Timer
 from approver_gui.ui.payload._headline_view import HeadlineView as HeadlineView  # noqa: PLC0414
+from approver_gui.ui.payload.checksum_view import ChecksumSummary, is_checksum_the_content
 from approver_gui.ui.payload.content_table import ContentModel, ContentTable, RowFlags
-from approver_gui.ui.payload.dialogs import CompareDigestDialog, RawContentDialog
+from approver_gui.ui.payload.dialogs import RawContentDialog
 from approver_gui.ui.payload.paged_text import PagedText
 from approver_gui.ui.payload.sections import (
     DifferencesView,
@@ -66,6 +68,7 @@ class ContentView(Surface):
     Attributes:
         row_warnings: The warnings that are accepted by ticking rows. The caller must have all
             other warnings acknowledged.
+        compare: A toggle that is hidden unless the owner offers a checksum comparison.
     """
 
     ticks_changed = Signal()
@@ -107,7 +110,11 @@ class ContentView(Surface):
 
         self.status = Label(role="small", wrap=True)
         self.raw = button(tr("Show raw content"), self._show_raw, role="link")
-        line = hbox(self.status, self.raw, margin=(_INSET, 2, 8, 2), grows=0)
+        self.compare = button(tr("Compare checksum"), role="link")
+        self.compare.setCheckable(True)
+        self.compare.toggled.connect(self._name_comparison)
+        self.compare.hide()
+        line = hbox(self.status, self.compare, self.raw, margin=(_INSET, 2, 8, 2), grows=0)
         self._footer = widget_of(vbox(None, Rule(), line, spacing=0))
         self._layout = vbox(
             self, self._toolbar, self._pages, self._footer, spacing=0, margin=1, grows=1
@@ -123,8 +130,9 @@ class ContentView(Surface):
         self._problem = Label(role="question", wrap=True)
         self._advice = Label(role="muted", wrap=True)
         self.locate = button(tr("Locate your copy..."), self.locate_requested.emit)
-        self.compare = button(tr("Compare the SHA-256..."), self._compare_digest)
-        self._actions = widget_of(FlowLayout(self.locate, self.compare))
+        self._actions = widget_of(FlowLayout(self.locate))
+        self._checksum = ChecksumSummary()
+        self._checksum.status.hide()
         self._facts = vbox(spacing=12)
         self.sections = SectionsView()
         self.sections.sections_added.connect(self._order_tabs)
@@ -134,7 +142,7 @@ class ContentView(Surface):
         caption = Label(tr("SHA-256 of the payload"), role="small")
         digest = vbox(None, caption, self.digest, spacing=2)
         self._digest_box = Disclosure(tr("Technical details"), digest)
-        top = (self._problem, self._advice, self._actions, self._facts)
+        top = (self._checksum, self._problem, self._advice, self._actions, self._facts)
         bottom = (self.sections, self._compared, self._digest_box, None)
         self._details_layout = vbox(None, *top, *bottom, margin=_INSET)
         area = ScrollArea(self._details_layout)
@@ -218,7 +226,11 @@ class ContentView(Surface):
 
     def _show_details(self, attached: AttachedSheet, entries: MainList | None) -> None:
         sheet, preview, compared = attached.file.sheet, attached.picture, attached.compared
-        is_missing = sheet.payload is not None and preview is None
+        checksum = checksum_state(attached) if is_checksum_the_content(attached) else None
+        self._checksum.setVisible(checksum is not None)
+        if checksum:
+            self._checksum.show_state(checksum)
+        is_missing = sheet.payload is not None and preview is None and not checksum
         is_partial = preview is not None and preview.coverage is not Coverage.COMPLETE
         problem = advice = ""
         if is_missing:
@@ -231,19 +243,18 @@ class ContentView(Surface):
             )
         self._problem.tell(problem)
         self._advice.tell(advice)
-        self.locate.setVisible(is_missing)
-        self.compare.setVisible(is_missing or is_partial)
-        self._actions.setVisible(is_missing or is_partial)
+        self._actions.setVisible(is_missing)
         clear(self._facts)
         for fact in operation_facts(attached):
             text = "\n".join(map(translate, fact.values))
             self._facts.addWidget(CaptionedValue(translate(fact.label), text))
         has_notes_above = bool(entries and entries.comes_first)
-        sections = entries.other_sections if entries is not None else ()
+        # The first bytes of a binary file could be mistaken for its checksum.
+        sections = entries.other_sections if entries is not None and not checksum else ()
         self.sections.show_sections(preview, sections, with_notes=not has_notes_above)
         is_silent = compared is None or compared.found or sheet.is_transaction
         self._compared.tell(comparison_words(compared) if compared and not is_silent else "")
-        self._digest_box.setVisible(sheet.payload is not None)
+        self._digest_box.setVisible(sheet.payload is not None and not checksum)
         if sheet.payload:
             self.digest.show_text(grouped_hex(sheet.payload.sha256))
             self._digest_box.set_open(is_missing or is_partial)
@@ -295,6 +306,8 @@ class ContentView(Surface):
             self.status.show_text(" ".join(self._status_texts(attached, attached.picture)))
 
     def _status_texts(self, attached: AttachedSheet, preview: PayloadPreview) -> list[str]:
+        if preview.coverage is Coverage.NONE:
+            return []  # the headline says so
         hint = tr("Select a row to see its values in full.")
         coverage = translate(COVERAGE_WORDS[preview.coverage])
         if self.table is None or self._pages.currentWidget() is not self._list_page:
@@ -328,7 +341,7 @@ class ContentView(Surface):
             self._details_layout,
         )
         inner = (widget for layout in pages if layout for widget in reading_order(layout))
-        set_tab_order([*chips, *inner, self.raw])
+        set_tab_order([*chips, *inner, self.compare, self.raw])
 
     @property
     def is_building(self) -> bool:
@@ -339,9 +352,8 @@ class ContentView(Surface):
         if self._attached and self._attached.picture:
             RawContentDialog(self._attached.picture, self).open()
 
-    def _compare_digest(self) -> None:
-        if self._attached and (payload := self._attached.file.sheet.payload):
-            CompareDigestDialog(payload.sha256, self).open()
+    def _name_comparison(self, is_open: bool) -> None:
+        self.compare.setText(tr("Hide comparison") if is_open else tr("Compare checksum"))
 
     # --- Ticks ---
 

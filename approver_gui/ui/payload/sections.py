@@ -21,7 +21,13 @@ from approver_gui.payloads.display import (
     unescaped_text,
 )
 from approver_gui.payloads.history.comparing import lists_no_content
-from approver_gui.payloads.preview import Field, PayloadPreview, PreviewSection, Value
+from approver_gui.payloads.preview import (
+    NOT_SHOWN,
+    Field,
+    PayloadPreview,
+    PreviewSection,
+    Value,
+)
 from approver_gui.text import local_time, safe_text
 from approver_gui.ui.controls.layouts import (
     FlowLayout,
@@ -189,7 +195,8 @@ def parts_of(
 
 def note_widgets(preview: PayloadPreview) -> Iterator[QWidget]:
     """Yield one label per preview note, or one paged view if the notes are many or long."""
-    notes = [*dict.fromkeys(map(_one_line, preview.notes))]
+    # The views have their own place for saying that the content is not shown.
+    notes = [*dict.fromkeys(_one_line(note) for note in preview.notes if note != NOT_SHOWN)]
     if len(notes) > _MAX_NOTE_LABELS or any(len(note) > MAX_LABEL_CHARACTERS for note in notes):
         yield _paged(tr("Notes"), "\n".join(notes), fixed=False)
     else:

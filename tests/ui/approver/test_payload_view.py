@@ -4,7 +4,6 @@
 Signing a payload that cannot be shown requires confirmation.
 """
 
-import hashlib
 from dataclasses import replace
 
 import pytest
@@ -13,9 +12,9 @@ from approver_gui.flows.approving.history_types import Comparison
 from approver_gui.payloads.history.comparing import PayloadDifference
 from approver_gui.payloads.preview import PreviewSection
 from approver_gui.payloads.readers import build_large_preview
-from approver_gui.text import grouped_hex, say
+from approver_gui.text import say
 from approver_gui.ui.payload.content_view import ContentView
-from approver_gui.ui.payload.dialogs import CompareDigestDialog, RawContentDialog
+from approver_gui.ui.payload.dialogs import RawContentDialog
 from approver_gui.ui.payload.paged_text import PAGE_CHARACTERS, PagedText
 from approver_gui.ui.payload.sections import (
     MAX_COLUMNS,
@@ -138,25 +137,10 @@ def test_raw_view_shows_all_available_bytes_and_reports_truncation(show):
     assert "Only the first 10,240 of the file's 20,000,000 bytes" in told(dialog)
 
 
-@pytest.mark.long
-def test_digest_comparison_accepts_common_notations(approver):
-    open_payload(approver, "firmware.bin", BINARY).compare.click()
-    dialog, digest = approver.dialog(CompareDigestDialog), hashlib.sha256(BINARY).digest()
-    for typed, outcome in (
-        (f"{digest.hex()}  firmware.bin", "matches"),
-        (digest.hex()[:-1], "all 64"),
-        (digest.hex(":").upper(), "matches"),
-        ("0" * 64, "does not match"),
-        (grouped_hex(digest, 16), "matches"),
-    ):
-        dialog.expected.setText(typed)
-        assert outcome in told(dialog.outcome)
-
-
 def test_approval_requires_confirmation_if_the_payload_cannot_be_shown(approver):
     open_payload(approver, "firmware.bin", BINARY)
-    assert approver.page.review.summary.headline.text() == "Content not shown"
-    assert "Sign file \u00b7 firmware.bin" in told(approver.page.review)
+    assert approver.page.review.summary.headline.text() == "Approve signing this file?"
+    assert "firmware.bin" in told(approver.page.review.claims)
     dialog = approver.ask_to_approve()
     dialog.passphrase.setText(PASSPHRASE)
     assert not dialog.primary.isEnabled()
@@ -170,16 +154,16 @@ def test_approval_requires_confirmation_if_the_payload_cannot_be_shown(approver)
 def test_local_copy_of_a_missing_payload_is_accepted_only_if_it_matches(approver):
     approver.take(lay(approver.stick, payload=None))
     review, copy = approver.page.review, approver.folder / "copy.csv"
-    assert review.summary.headline.text() == "Content not shown"
+    assert review.summary.headline.text() == "Approve signing this digest?"
     copy.write_bytes(PAYLOAD.replace(b"2", b"9"))
     approver.choose(copy)
-    approver.click(review.content.locate)
-    assert "This file is not the payload" in told(approver.page.trouble)
+    approver.click(review.checksum.own_copy)
+    assert review.approve.text() == "Approve anyway..."
     assert review.approve.isEnabled()
     copy.write_bytes(PAYLOAD)
     approver.choose(copy)
-    approver.click(review.content.locate)
-    assert review.summary.headline.text() != "Content not shown"
+    approver.click(review.checksum.own_copy)
+    assert review.summary.headline.text() != "Approve signing this digest?"
     assert review.content.table.rows.rowCount() == 2
-    assert not review.content.locate.isVisible()
+    assert review.content.isVisible()
     assert not approver.ask_to_approve().unseen.isVisible()

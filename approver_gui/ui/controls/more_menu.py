@@ -1,0 +1,38 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A link that opens a menu of rarely needed actions."""
+
+from collections.abc import Callable
+
+from PySide6.QtCore import Qt
+from PySide6.QtGui import QAction
+from PySide6.QtWidgets import QMenu, QWidget
+
+from approver_gui.ui.controls.blocks import icon_button
+from approver_gui.ui.controls.layouts import vbox
+from approver_gui.ui.controls.theme import tr
+
+
+class MoreMenu(QWidget):
+    """The *More* link and its menu. The link is hidden while no action is visible."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.menu = QMenu(self)
+        self.link = icon_button("less", tr("More"), self._open, role="link")
+        self.link.setLayoutDirection(Qt.LayoutDirection.RightToLeft)  # the arrow comes last
+        vbox(self, self.link)
+        self._update_link()
+
+    def add(self, text: str, act: Callable[[], object]) -> QAction:
+        """Append an action, which the caller can hide, disable or rename."""
+        action = self.menu.addAction(text)
+        action.triggered.connect(lambda _checked=False: act())
+        action.visibleChanged.connect(self._update_link)
+        self._update_link()
+        return action
+
+    def _update_link(self) -> None:
+        self.link.setVisible(not self.menu.isEmpty())
+
+    def _open(self) -> None:
+        self.menu.popup(self.link.mapToGlobal(self.link.rect().bottomLeft()))

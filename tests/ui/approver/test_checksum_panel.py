@@ -1,0 +1,188 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the page of a file that is shown as its checksum, and for comparing it."""
+
+from dataclasses import replace
+from datetime import timedelta
+from hashlib import sha256
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QApplication, QLabel, QPlainTextEdit
+
+from approver_gui.flows.approving.checksums import ChecksumOutcome
+from approver_gui.signing.checks import Verdict
+from approver_gui.text import grouped_hex
+from approver_gui.tokens.sheet import SheetPayload
+from approver_gui.ui.payload.checksum_view import ChecksumSummary
+from approver_gui.ui.payload.content_view import ContentView
+from approver_gui.ui.payload.dialogs import RawContentDialog
+from tests.flows.approving.operation import PAYLOAD, WITH_RSA, Request, a_sheet, key_token, lay
+from tests.flows.approving.test_reviews import described, new_folder, send_request
+from tests.ui.stage import Stage
+
+NAME = "app-1.0.bin"
+BINARY = bytes(range(256)) * 40
+DIGEST = sha256(BINARY).digest()
+OTHER = sha256(b"other").hexdigest()
+
+
+def open_file(stage: Stage, payload=BINARY, name=NAME, number=1, sent_as="data"):
+    arguments = tuple({**dict(WITH_RSA), "sent_as": sent_as}.items())
+    request = Request(payload, name, sheet={"arguments": arguments})
+    stage.take(request.laid(stage.stick / f"{number}", number))
+    return stage.page.review
+
+
+def paste(stage: Stage, text: str) -> ChecksumOutcome:
+    QApplication.clipboard().setText(text)
+    assert stage.page.review.checksum.field.isVisible()
+    stage.page.review.checksum.field.paste()
+    return outcome(stage)
+
+
+def outcome(stage: Stage) -> ChecksumOutcome:
+    stage.settle()
+    return stage.page.state.checksum.outcome
+
+
+def visible_text(view) -> str:
+    texts = [label.text() for label in view.findChildren(QLabel) if label.isVisible()]
+    texts += [box.toPlainText() for box in view.findChildren(QPlainTextEdit) if box.isVisible()]
+    return "\n".join(texts).replace("\u200b", "")
+
+
+def test_binary_file_is_shown_as_its_sha256_without_its_first_bytes(approver, show):
+    review = open_file(approver)
+    assert visible_text(review).count("shown") == 1
+    assert NAME in visible_text(review.claims)
+    preview = show(ContentView())
+    preview.show_content(approver.page.state.enclosed)
+    assert not preview.compare.isVisible()
+    for view in (review, preview):
+        assert grouped_hex(DIGEST, 8) in visible_text(view)
+        assert "0001 0203" not in visible_text(view)
+
+
+def test_more_menu_opens_the_raw_content(approver):
+    panel = open_file(approver).checksum
+    assert panel.more.link.isVisible()
+    panel.raw.trigger()
+    assert approver.dialog(RawContentDialog)
+
+
+@pytest.mark.parametrize(
+    ("payload", "name"), [(BINARY, NAME), (PAYLOAD, "a.csv")], ids=["binary", "table"]
+)
+def test_mismatch_is_one_stop_that_survives_reopening_until_a_match(approver, payload, name):
+    review = open_file(approver, payload, name)
+    assert review.checksum.isVisible() == (payload is BINARY)
+    if payload is PAYLOAD:
+        approver.click(review.content.compare)
+    assert paste(approver, OTHER) is ChecksumOutcome.MISMATCH
+    path = approver.page.state.path
+    approver.page.show_list()
+    approver.take(path)
+    assert paste(approver, "not a checksum") is ChecksumOutcome.MISMATCH
+    assert review.checksum.notice.isVisible()
+    assert review.approve.text() == "Approve anyway..."
+    assert "Checks passed" not in review.card.checks.text()
+    assert review.checksum.status.isVisible() != review.warning.isVisible()
+    assert paste(approver, sha256(payload).hexdigest()) is ChecksumOutcome.MATCH
+    assert approver.page.state.verdict is not Verdict.STOP
+    assert not review.checksum.notice.isVisible()
+
+
+def test_common_notations_and_long_lists_match(approver):
+    open_file(approver)
+    others = "".join(f"{OTHER}  app-{number}.zip\n" for number in range(600))
+    for text in (
+        f"{others}{DIGEST.hex()}  {NAME}\n",
+        DIGEST.hex(":").upper(),
+        grouped_hex(DIGEST, 16),
+    ):
+        assert paste(approver, text) is ChecksumOutcome.MATCH
+        swapped = f"{DIGEST.hex()}  debug.bin\n{OTHER}  {NAME}"
+        assert paste(approver, swapped) is ChecksumOutcome.MISMATCH
+
+
+@pytest.mark.parametrize("key", [Qt.Key.Key_Return, Qt.Key.Key_Tab])
+def test_typed_checksum_is_compared_only_when_it_is_finished(approver, qtbot, key):
+    field = open_file(approver).checksum.field
+    field.setFocus()
+    qtbot.keyClicks(field, OTHER)
+    assert outcome(approver) is ChecksumOutcome.NOT_COMPARED
+    qtbot.keyClick(field, key)
+    assert outcome(approver) is ChecksumOutcome.MISMATCH
+
+
+def test_typed_checksum_is_not_applied_to_the_next_file(approver, qtbot):
+    field = open_file(approver).checksum.field
+    field.setFocus()
+    qtbot.keyClicks(field, DIGEST.hex())
+    open_file(approver, BINARY * 2, "other.bin", 2)
+    assert outcome(approver) is ChecksumOutcome.NOT_COMPARED
+    assert not field.toPlainText()
+
+
+def test_digest_is_shown_and_compared_as_itself_even_if_it_looks_like_text(approver):
+    digest = b"thirty-two printable characters!"
+    review = open_file(approver, digest, "app.digest", sent_as="digest")
+    assert review.headline.text() == "Approve signing this digest?"
+    assert grouped_hex(digest, 8) in visible_text(review)
+    assert "printable" not in visible_text(review)
+    assert paste(approver, digest.hex()) is ChecksumOutcome.MATCH
+
+
+def test_chosen_list_counts_only_from_outside_the_operations_folder(approver):
+    panel = open_file(approver).checksum
+    for folder, expected in (
+        (approver.stick / "1", ChecksumOutcome.NOT_COMPARED),
+        (approver.folder, ChecksumOutcome.MATCH),
+    ):
+        (folder / "SHA256SUMS").write_text(f"{DIGEST.hex()}  {NAME}\n")
+        approver.choose(folder / "SHA256SUMS")
+        panel.choose_list.trigger()
+        assert outcome(approver) is expected
+        assert panel.notice.isVisible() == (expected is ChecksumOutcome.NOT_COMPARED)
+
+
+def test_unreadable_copy_is_an_error_and_leaves_the_decision_open(approver):
+    review = open_file(approver)
+    review.compare_requested.emit(approver.folder / "absent.bin")
+    assert outcome(approver) is ChecksumOutcome.NOT_COMPARED
+    assert approver.page.error
+    assert review.approve.isEnabled()
+
+
+@pytest.mark.linux_only("the copy is a sparse file")
+def test_comparing_a_large_copy_shows_progress_and_can_be_cancelled(approver, qtbot):
+    size = 64 * 1024**3
+    sheet = a_sheet(key_token(), arguments=WITH_RSA)
+    sheet = replace(sheet, payload=SheetPayload(NAME, size, DIGEST))
+    approver.take(lay(approver.stick, sheet=sheet, payload=None))
+    copy = approver.folder / NAME
+    with copy.open("wb") as file:
+        file.truncate(size)
+    review = approver.page.review
+    approver.choose(copy)
+    review.checksum.own_copy.click()
+    qtbot.waitUntil(review.checksum.progress.isVisible)
+    assert not review.approve.isEnabled()
+    review.checksum.cancel.click()
+    assert outcome(approver) is ChecksumOutcome.NOT_COMPARED
+    assert review.approve.isEnabled()
+    assert not review.checksum.progress.isVisible()
+    copy.unlink()
+
+
+def test_confirmation_shows_the_match_from_the_review(approver):
+    approver.take(send_request(approver, BINARY, arguments=WITH_RSA))
+    assert approver.page.review.headline.text() == "Accept signing this file?"
+    paste(approver, DIGEST.hex())
+    approver.approve("The name is as agreed")
+    token = key_token(issued_at=approver.clock())
+    sheet = described(approver, token, BINARY, timedelta(minutes=10), {"arguments": WITH_RSA})
+    approver.take(lay(new_folder(approver), token, sheet, payload=None))
+    summary = approver.page.confirmation.findChild(ChecksumSummary)
+    assert grouped_hex(DIGEST, 8) in visible_text(summary)
+    assert summary.status.mark == "good"
