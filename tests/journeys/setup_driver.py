@@ -56,7 +56,7 @@ class SetupJourney:
         self.user = self.user_of(self.coordinator)
         self.admins, self.users = ["admin"], list(USERS)
         self.known_passwords: dict[str, str] = {}  # set before the journey, by user name
-        self._approvers: dict[str, Stage] = {}
+        self.approvers: dict[str, Stage] = {}
         self._number = zlib.crc32(bytes(folder))
         self._answers: dict[str, Callable[..., None]] = {
             PAUSED: lambda: self.user.click("Continue the set-up"),
@@ -80,7 +80,7 @@ class SetupJourney:
 
     def close(self) -> None:
         self.coordinator.close()
-        for computer in self._approvers.values():
+        for computer in self.approvers.values():
             computer.close()
 
     def user_of(self, computer: CoordinatorComputer | Stage) -> WindowUser:
@@ -246,11 +246,11 @@ class SetupJourney:
 
         Returns the words that the approver's window shows afterwards.
         """
-        if name not in self._approvers:
-            self._approvers[name] = approver_computer(
+        if name not in self.approvers:
+            self.approvers[name] = approver_computer(
                 self._bot, self.folder / name, name, self.clock
             )
-        computer = self._approvers[name]
+        computer = self.approvers[name]
         approver, computer.drives = self.user_of(computer), [self.tokens]
         approver.find(QAbstractButton, "Review")
         assert len(approver.controls(QAbstractButton, "Review")) == 1, approver.text
@@ -278,7 +278,7 @@ class SetupJourney:
 
     def wait_for_matched_receipts(self) -> None:
         """Take the drive to each approver, and wait until no approval lacks its receipt."""
-        for computer in self._approvers.values():
+        for computer in self.approvers.values():
             computer.drives, journal = [self.tokens], computer.context.journal
             self.user_of(computer).wait(
                 lambda journal=journal: not records_of(journal).pending(),

@@ -237,8 +237,8 @@ class PausedJourney(PeopleJourney):
             computer = Stage(self._bot, self.folder / name, clock=self.clock)
             pem = (keys / f"{name}.pem").read_bytes()
             computer.store.import_pem(name, pem, None, secret(), Protection.KEYRING)
-            self._approvers[name] = computer.open_window()
-        self.known_passwords = dict.fromkeys(("admin", *self._approvers), PASSWORD)
+            self.approvers[name] = computer.open_window()
+        self.known_passwords = dict.fromkeys(("admin", *self.approvers), PASSWORD)
         self._answers["Read the warnings"] = lambda: self.user.click("Continue anyway")
         self._answers[r"^Approvals: (\d) of \d\n(.*)$"] = self._collect_for_change
 

@@ -1,0 +1,144 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Three successive software releases, from the set-up to the recipient's OpenSSL."""
+
+import gzip
+import io
+import tarfile
+import zipfile
+from hashlib import sha256
+from pathlib import Path
+from random import Random
+
+import pytest
+from PySide6.QtWidgets import (
+    QAbstractButton,
+    QApplication,
+    QComboBox,
+    QLineEdit,
+    QPlainTextEdit,
+)
+
+from approver_gui.flows.ceremony.payload import MAX_KEPT_BYTES
+from tests.flows.ceremony.test_recipient_files import succeeds
+from tests.journeys.setup_driver import USERS, SetupJourney, journey
+from tests.keys.stand_ins import PASSPHRASE
+
+__all__ = ["journey"]
+pytestmark = pytest.mark.long
+
+OWNER, *APPROVERS = USERS
+VERSIONS = ("1.0.0", "1.0.1", "1.1.0")
+FILE_COUNT = 4
+
+
+def write_archives(folder: Path, version: str, dice: Random) -> None:
+    """Write a wheel, a source archive and a file that is too large to accompany its token."""
+    code = dice.randbytes(80_000)
+    with zipfile.ZipFile(folder / f"tool-{version}-py3-none-any.whl", "w") as wheel:
+        wheel.writestr(zipfile.ZipInfo("tool/code.bin"), code)
+    member = tarfile.TarInfo(f"tool-{version}/code.bin")
+    member.size = len(code)
+    source = io.BytesIO()
+    with tarfile.open(fileobj=source, mode="w") as archive:
+        archive.addfile(member, io.BytesIO(code))
+    (folder / f"tool-{version}.tar.gz").write_bytes(gzip.compress(source.getvalue(), mtime=0))
+    with zipfile.ZipFile(folder / f"tool-{version}-ubuntu-22.04.zip", "w") as bundle:
+        bundle.writestr(zipfile.ZipInfo("tool"), code + bytes(MAX_KEPT_BYTES))
+
+
+def checksums_of(folder: Path) -> str:
+    paths = sorted(folder.iterdir())
+    return "".join(f"{sha256(path.read_bytes()).hexdigest()}  {path.name}\n" for path in paths)
+
+
+def set_up(journey: SetupJourney, key_type: str) -> None:
+    user = journey.user
+    journey.open()
+    journey.plan()
+    user.select("Purpose", "Software releases")
+    if key_type:
+        user.click("Key settings")
+        user.select("Type", key_type)
+    journey.start()
+    journey.finish()
+
+
+def request_tokens(journey: SetupJourney, folder: Path, mechanism: str) -> None:
+    user = journey.user
+    if user.controls(QLineEdit, "Password"):
+        user.select("User", OWNER)
+        user.type("Password", journey.password(OWNER), enter=True)
+    else:
+        user.click("Sign more files like these")
+    user.click_and_choose("Choose folder", folder)
+    if not user.controls(QComboBox, ".*[Mm]echanism"):
+        user.click("Signing options")
+    user.select(".*[Mm]echanism", mechanism)
+    user.read("not sent with a token: .* Approvers need the author's checksum")
+    user.read("Not yet compared with earlier approvals")  # shown only if there is no warning
+    user.click(f"Request {FILE_COUNT} tokens")
+    user.read(f"0 of {FILE_COUNT} files have enough approvals")
+    user.click(f"Copy to {journey.tokens.name}")
+
+
+def approve_release(journey: SetupJourney, name: str, checksums: str) -> None:
+    """Approve every file. The approver pastes the list once, and types only a passphrase."""
+    computer = journey.approvers[name]
+    computer.drives = [journey.tokens]
+    approver = journey.user_of(computer)
+    is_pasted = False
+    for _ in range(FILE_COUNT):
+        approver.click("Review")
+        approver.find(QAbstractButton, "Approve")
+        fields = approver.controls(QPlainTextEdit, "The author's checksum")
+        if fields and not is_pasted:
+            QApplication.clipboard().setText(checksums)
+            fields[0].paste()
+            is_pasted = True
+        approver.click(r"Approve\.\.\.")
+        if approver.controls(QLineEdit, "Passphrase"):
+            approver.type("Passphrase", PASSPHRASE)
+        approver.click("Approve")
+        approver.read("Approval saved")
+    assert is_pasted
+    approver.click("Done")
+    computer.drives = []
+
+
+def sign_and_publish(journey: SetupJourney, folder: Path) -> str:
+    """Save the recipients' files next to the release, and return the command that is shown."""
+    user = journey.user
+    user.click(f"Sign {FILE_COUNT} files now")
+    user.click("For recipients")
+    user.click_and_choose("Save to folder", folder)
+    command = user.find(QPlainTextEdit, "OpenSSL command").toPlainText()
+    user.click("Close")
+    return command
+
+
+@pytest.mark.parametrize(
+    ("key_type", "mechanism"),
+    [("", "RSA PKCS"), ("", "RSA PSS"), (".*256r1|.*P-256", "ECDSA")],
+    ids=["rsa", "pss", "ecdsa"],
+)
+def test_honest_releases_need_no_reason_or_tick_and_verify_with_openssl(
+    journey, dice, key_type, mechanism
+):
+    set_up(journey, key_type)
+    for version in VERSIONS:
+        folder = journey.folder / version
+        folder.mkdir()
+        write_archives(folder, version, dice)
+        checksums = checksums_of(folder)
+        (folder / "SHA256SUMS").write_text(checksums)
+
+        request_tokens(journey, folder, mechanism)
+        for name in APPROVERS:
+            approve_release(journey, name, checksums)
+        command = sign_and_publish(journey, folder)
+
+        assert command.count("openssl dgst") == FILE_COUNT
+        assert succeeds(command, folder)
+        (folder / "SHA256SUMS").write_text(checksums.upper())
+        assert not succeeds(command, folder)
+        journey.clock.move(seconds=3600)
