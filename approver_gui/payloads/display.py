@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator
 from datetime import datetime
 
 from approver_gui.payloads.preview import Coverage, PayloadPreview, Value, render_value
-from approver_gui.text import Sentence, grouped, safe_text, say, utc
+from approver_gui.text import Sentence, grouped, has_iban_length, safe_text, say, utc
 
 CONTENT_NOT_SHOWN = say("Content not shown")
 COVERAGE_WORDS = {
@@ -40,7 +40,8 @@ def unescaped_text(
 
 def grouped_account(account: str) -> str:
     """Insert spaces into an IBAN or a cryptocurrency address. Other accounts are unchanged."""
-    is_known = _IBAN.fullmatch(account) or _COIN_ADDRESS.fullmatch(account)
+    is_iban = has_iban_length(account) and _IBAN.fullmatch(account)
+    is_known = is_iban or _COIN_ADDRESS.fullmatch(account)
     return grouped_address(account) if is_known else account
 
 

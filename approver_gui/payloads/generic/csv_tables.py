@@ -57,7 +57,7 @@ from approver_gui.payloads.preview import (
     not_checked,
 )
 from approver_gui.payloads.tree import FieldRecord, complete, record_table
-from approver_gui.text import Sentence, say
+from approver_gui.text import Sentence, has_iban_length, leading_iban, say
 
 _ROW, _COLUMN = say("row {number}"), say("Column {number}")
 _MOST_COUNT_DIGITS = 3
@@ -198,9 +198,22 @@ def _first_table(layout: CsvLayout) -> tuple[Sequence[Line], Sequence[Line]]:
     return layout.body, ()
 
 
+def _stated_accounts(text: str) -> list[str]:
+    """Return a line's IBANs. One whose length is far off needs an account's label."""
+    accounts = []
+    for match in IBAN_IN_TEXT.finditer(text):
+        if leading_iban(match[0]) or has_iban_length(match[0].replace(" ", ""), tolerance=1):
+            accounts.append(match[0])
+        elif is_iban(match[0], is_account=True):
+            label = headings.classify(text[max(0, match.start() - 40) : match.start()])
+            if label.is_payer or label.role is headings.ColumnRole.ACCOUNT:
+                accounts.append(match[0])
+    return accounts
+
+
 def _context(above: Sequence[Line]) -> Context:
     """Return the paying account and the currency that the lines above a table state."""
-    accounts = {match[0] for line in above for match in IBAN_IN_TEXT.finditer(line.text)}
+    accounts = {account for line in above for account in _stated_accounts(line.text)}
     currencies = {
         amounts.currency_in(line.text)
         for line in above
@@ -225,7 +238,7 @@ def _sort_rows(layout: CsvLayout, columns: Columns, body: Sequence[Line]) -> _Ro
         row = _padded(line.values, layout.width)
         account = first_cell(row, columns.accounts)
         amount = first_cell(row, columns.amounts or columns.summed)
-        if is_iban(account) or (amount and _may_be_account(account)):
+        if is_iban(account, is_account=True) or (amount and _may_be_account(account)):
             rows.data.append(line)
         elif columns.summed and _is_total(line, row, columns):
             rows.totals.append(line)
@@ -435,7 +448,7 @@ def _ambiguities(layout: CsvLayout, rows: _Rows) -> Iterator[Sentence]:
 
 
 def _resembles_payment(text: str, *, has_accounts: bool) -> bool:
-    if (account := IBAN_IN_TEXT.search(text)) and is_iban(account[0]):
+    if any(map(is_iban, IBAN_IN_TEXT.findall(text))) or _stated_accounts(text):
         return bool(_AMOUNT_IN_TEXT.search(text))
     cells = (
         re.split(r"[;|\t]" if re.search(r"[;|\t]", text) else ",", text) if has_accounts else []

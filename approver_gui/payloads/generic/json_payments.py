@@ -119,7 +119,7 @@ def _key_flags(key: str, parent_key: str) -> int:
 def _flags(leaf: Leaf, parent: Container) -> int:
     key = leaf.key or ""
     flags = _key_flags(key[-100:], (parent.key or "")[-100:])
-    if leaf.text[2:4].isdigit() and is_iban(leaf.text):
+    if leaf.text[2:4].isdigit() and is_iban(leaf.text, is_account=True):
         if flags & (_ACCOUNT | _PAYER_ACCOUNT) or has_iban_checksum(leaf.text):
             outer = parent.parent.key if parent.parent and parent.key else ""
             is_payer = headings.classify(f"{outer or ''}.{parent.key or ''}.{key}").is_payer
@@ -265,7 +265,9 @@ class _Extractor:
                 if _value(leaf):
                     values.setdefault(role, set()).add(_value(leaf))
             accounts = values.get(ColumnRole.ACCOUNT, set())
-            values[ColumnRole.ACCOUNT] = {*filter(is_iban, accounts)} or accounts
+            values[ColumnRole.ACCOUNT] = {
+                it for it in accounts if is_iban(it, is_account=True)
+            } or accounts
             only = {role: min(texts) for role, texts in values.items() if len(texts) == 1}
             outer = self._context(container.parent)
             self._contexts[container] = Context(

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Finds mistyped IBANs and routing numbers, and accounts that a spreadsheet has rounded.
 
-Source: ISO 13616 for the check digits, and SWIFT's IBAN Registry (release 101) for lengths.
+Source: ISO 13616 for the check digits.
 """
 
 import re
@@ -10,21 +10,10 @@ from operator import mul
 from string import ascii_uppercase
 
 from approver_gui.payloads.preview import CheckOutcome, PayloadCheck, Value, about_rows
+from approver_gui.text import IBAN_LENGTHS as IBAN_LENGTHS  # noqa: PLC0414
 from approver_gui.text import Sentence, say
 
-IBAN_LENGTHS = {
-    country: int(length)
-    for country, length in re.findall(
-        r"([A-Z]+)([0-9]+)",
-        "AD24 AE23 AL28 AT20 AZ28 BA20 BE16 BG22 BH22 BI27 BR29 BY28 CH21 CR22 CY28 CZ24 DE22"
-        " DJ27 DK18 DO28 EE20 EG29 ES24 FI18 FK18 FO18 FR27 GB22 GE22 GI23 GL18 GR27 GT28 HN28"
-        " HR21 HU28 IE22 IL23 IQ23 IS26 IT27 JO30 KW30 KZ20 LB28 LC32 LI21 LT20 LU20 LV21 LY25"
-        " MC27 MD24 ME22 MK19 MN20 MR27 MT31 MU30 NI28 NL18 NO15 OM23 PK24 PL28 PS29 PT25 QA29"
-        " RO24 RS22 RU33 SA24 SC31 SD18 SE24 SI19 SK24 SM27 SO23 ST25 SV28 TL23 TN24 TR26 UA29"
-        " VA22 VG24 XK20 YE30",
-    )
-}
-_LENGTH_TOLERANCE = 4
+IBAN_LENGTH_TOLERANCE = 4
 """An account that is not labelled as an IBAN is of another kind if its length differs more."""
 _AS_DIGITS = str.maketrans({letter: str(int(letter, 36)) for letter in ascii_uppercase})
 _IBAN = re.compile(r"[A-Z]{2}[0-9]{2}[A-Z0-9]*")
@@ -98,7 +87,7 @@ def _iban_fault(account: str, *, is_labelled_iban: bool) -> Sentence | None:
     for word in _FOLLOWING_WORD.finditer(account[:_LONGEST_WITH_WORDS]):
         if len(_SEPARATORS.sub("", account[: word.start()].upper())) == length:
             iban = iban[:length]
-    is_near = abs(len(iban) - length) <= _LENGTH_TOLERANCE
+    is_near = abs(len(iban) - length) <= IBAN_LENGTH_TOLERANCE
     if is_labelled_iban:
         is_iban = _IBAN.match(iban) or (is_near and _LETTER_AS_CHECK_DIGIT.match(iban))
     else:  # Mixed case indicates a cryptocurrency address.

@@ -9,7 +9,7 @@ from itertools import islice
 from approver_gui.payloads.payments import amounts
 from approver_gui.payloads.payments.account_checks import has_check_digits
 from approver_gui.payloads.preview import PayloadCheck, Payment, about_rows, check_results
-from approver_gui.text import Figures, Sentence, same_name, say
+from approver_gui.text import Figures, Sentence, leading_iban, same_name, say
 
 Sums = Mapping[str, Decimal]
 """The total of each currency. The currency is "" if the file does not state it."""
@@ -157,9 +157,5 @@ def _first_element(text: str) -> int:
 
 def _ibans(text: str) -> Iterator[re.Match[str]]:
     for match in islice(_IBAN.finditer(text), _MOST_ACCOUNTS_TRIED):
-        groups = match[0].split()
-        # In grouped form, the pattern can also consume a word or an amount that follows.
-        for end in range(len(groups), 0, -1):
-            if has_check_digits("".join(groups[:end])):
-                yield match
-                break
+        if has_check_digits(leading_iban(match[0])):
+            yield match

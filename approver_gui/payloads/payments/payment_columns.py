@@ -9,12 +9,14 @@ from itertools import islice, pairwise
 from approver_gui.payloads.payments import _bank_columns, amounts, headings
 from approver_gui.payloads.payments._column_choice import ColumnChoice as ColumnChoice  # noqa: PLC0414
 from approver_gui.payloads.payments.account_checks import (
+    IBAN_LENGTH_TOLERANCE,
     has_check_digits,
     is_rounded,
     is_routing_number,
 )
 from approver_gui.payloads.payments.dates import DATE
 from approver_gui.payloads.payments.headings import AmountRank, ColumnHeading, ColumnRole
+from approver_gui.text import has_iban_length, leading_iban
 
 Row = Sequence[str]
 
@@ -56,23 +58,28 @@ def has_iban_form(account: str) -> bool:
     return bool(_IBAN.fullmatch(account))
 
 
-def is_iban(cell: str) -> bool:
+def is_iban(cell: str, *, is_account: bool = False) -> bool:
     """Return whether a cell looks like an IBAN rather than a serial number.
 
-    A mistyped IBAN also counts.
+    A mistyped IBAN also counts. It must have about its country's length, unless ``is_account``
+    says that the cell is in an account field.
     """
     if cell[:2].upper() not in _IBAN_COUNTRIES and cell[:1] not in ("=", '"', "'"):
         return cell[2:4].isdigit() and cell[:2].isupper() and has_iban_checksum(cell)
     account = plain_account(cell)
-    return bool(_IBAN.fullmatch(account)) and not _HEX_DIGEST.fullmatch(account)
+    if not _IBAN.fullmatch(account) or _HEX_DIGEST.fullmatch(account):
+        return False
+    return is_account or has_iban_length(account, IBAN_LENGTH_TOLERANCE)
+
+
+def _is_iban_account(cell: str) -> bool:
+    return is_iban(cell, is_account=True)
 
 
 def has_iban_checksum(cell: str) -> bool:
     """Return whether a cell is an IBAN with correct check digits (ISO 13616)."""
     iban = plain_account(cell)
-    if not _IBAN.fullmatch(iban) or _HEX_DIGEST.fullmatch(iban):
-        return False
-    return has_check_digits(iban)
+    return has_check_digits(leading_iban(iban))
 
 
 def is_account_number(cell: str) -> bool:
@@ -257,21 +264,37 @@ class _Finder:
         self.columns.bank_codes = [i for i in codes if not self.headings[i].is_payer]
         self.columns.routing = self._take(self._with_role(ColumnRole.ROUTING))
 
+    def _is_identifier(self, index: int) -> bool:
+        """Return whether a column that resembles mistyped IBANs contains something else."""
+        if not any(map(is_iban, self.samples[index])):
+            return True
+        if any(leading_iban(plain_account(cell)) for cell in self.samples[index]):
+            return False
+        accounts = self._with_role(ColumnRole.ACCOUNT)
+        return any(self._has_ibans(i) and not self.headings[i].is_payer for i in accounts)
+
+    def _has_ibans(self, account_column: int) -> bool:
+        return any(map(_is_iban_account, self.samples[account_column]))
+
     def _is_account(self, index: int) -> bool:
         heading, columns = self.headings[index], self.columns
         if heading.role is not ColumnRole.ACCOUNT:
-            if heading.role is ColumnRole.UNKNOWN and self._mostly(index, is_iban):
-                is_valid = any(map(has_iban_checksum, self.samples[index]))
-                return (
-                    is_valid
-                    or not self.has_headings
-                    or bool(self._with_role(ColumnRole.AMOUNT))
-                )
+            if heading.role is ColumnRole.UNKNOWN and self._mostly(index, _is_iban_account):
+                if any(map(has_iban_checksum, self.samples[index])):
+                    return True
+                if not self._is_identifier(index):
+                    return not self.has_headings or bool(self._with_role(ColumnRole.AMOUNT))
             if not self.has_headings and columns.bank_codes:
                 return self._unknown(is_account_number)[:1] == [index]
             is_amount = heading.role is ColumnRole.AMOUNT and self._mostly(index, amounts.parse)
             return not is_amount and self._mostly(index, has_iban_checksum)
-        if "iban" in heading.words or any(map(is_iban, self.samples[index])):
+        return self._is_bank_account(index)
+
+    def _is_bank_account(self, index: int) -> bool:
+        """Return whether a column with an account's heading contains bank accounts."""
+        heading = self.headings[index]
+        columns = self.columns
+        if "iban" in heading.words or self._has_ibans(index):
             return True
         if columns.bank_codes or heading.is_payee:
             return any(re.search("[0-9@]", cell) for cell in self.samples[index])
@@ -289,7 +312,7 @@ class _Finder:
         heading = self.headings[index]
         return (
             heading.is_payee,
-            self._mostly(index, is_iban),
+            self._mostly(index, _is_iban_account),
             heading.role is ColumnRole.ACCOUNT,
             "bank" in heading.words,
         )
@@ -371,7 +394,7 @@ class _Finder:
             index
             for index in columns.accounts
             if re.search("iban|bank", self.headings[index].words)
-            or any(map(is_iban, self.samples[index]))
+            or self._has_ibans(index)
             or any(
                 abs(index - other) <= 1 and not re.search("bic|swift", heading.words)
                 for other, heading in enumerate(self.headings)

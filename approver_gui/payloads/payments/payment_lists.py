@@ -256,7 +256,8 @@ class ListReading:
             if other.replace("-", "").lstrip("0") not in account.replace("-", ""):
                 others.append((columns.headings[index].words or "account", other))
                 is_supplier_number = columns.headings[index].words in ("account", "konto")
-                if is_iban(other) or not (is_supplier_number and is_iban(account)):
+                is_second_iban = is_iban(other, is_account=True)
+                if is_second_iban or not (is_supplier_number and is_iban(account)):
                     message = say(
                         "Two accounts are given in {place}: {first_value} ({first}) and"
                         " {second_value} ({second})."

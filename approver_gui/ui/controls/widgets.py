@@ -32,7 +32,7 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from approver_gui.text import SHOWN_WORDS, grouped_hex, safe_text, to_pgp_words
+from approver_gui.text import SHOWN_WORDS, grouped_hex, leading_iban, safe_text, to_pgp_words
 from approver_gui.ui.controls.layouts import clear, grid, vbox
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.theme import colour_of, colours, icon_pixmap, tr
@@ -55,6 +55,8 @@ def with_whole_accounts(shown: str) -> str:
     """Group each IBAN in an escaped text with no-break spaces, so that it stays on one line."""
 
     def joined(iban: re.Match[str]) -> str:
+        if not leading_iban(iban.group()):
+            return iban.group()
         return "\u00a0".join(re.findall(".{1,4}", iban.group().replace(" ", "")))
 
     return _IBAN.sub(joined, shown)

@@ -7,6 +7,7 @@ import pytest
 
 from approver_gui.payloads.payments import payment_columns
 from approver_gui.payloads.payments.payment_columns import ColumnChoice, find_columns
+from approver_gui.text import IBAN_LENGTHS
 from tests.cases import cases
 
 A, B, C = "DE02120300000000202051", "NL91ABNA0417164300", "GB82WEST12345698765432"
@@ -89,7 +90,9 @@ def test_iban_is_recognised_by_country_or_check_digits(cell, is_iban, has_checks
 
 @pytest.mark.parametrize("country", ["AD", "GR", "GT", "PL", "PS", "XK"])
 def test_mistyped_iban_of_a_common_country_is_an_iban(country):
-    assert payment_columns.is_iban(f"{country}001234567890123")
+    assert payment_columns.is_iban(f"{country}001234567890123", is_account=True)
+    assert payment_columns.is_iban(country.ljust(IBAN_LENGTHS[country] - 4, "0"))
+    assert not payment_columns.is_iban(country.ljust(IBAN_LENGTHS[country] - 5, "0"))
 
 
 def test_iban_form_does_not_depend_on_country_or_check_digits():

@@ -131,6 +131,13 @@ def test_account_in_a_message_is_grouped_and_cannot_wrap(account):
     assert "\u00a0" not in breakable("NL91ABNA0417164300.xml")
 
 
+@pytest.mark.parametrize(
+    "identifier", ["RE2026123000045", "DE2026123000045", "BE70B13E55AD34B1", "AB70 B13E 55AD"]
+)
+def test_identifier_in_a_message_is_shown_as_typed(identifier):
+    assert breakable(f"Invoice {identifier}") == f"Invoice {identifier}"
+
+
 def test_changed_bank_is_flagged_on_its_row_with_advice(review):
     def listed(bic: str, cents: int) -> bytes:
         rows = f"Ann,{iban(1)},5.{cents},COBADEFFXXX\nBob,{iban(2)},6.{cents},{bic}\n"
