@@ -252,7 +252,7 @@ class ContentView(Surface):
         # The first bytes of a binary file could be mistaken for its checksum.
         sections = entries.other_sections if entries is not None and not checksum else ()
         self.sections.show_sections(preview, sections, with_notes=not has_notes_above)
-        is_silent = compared is None or compared.found or sheet.is_transaction
+        is_silent = not (preview and compared) or compared.found or sheet.is_transaction
         self._compared.tell(comparison_words(compared) if compared and not is_silent else "")
         self._digest_box.setVisible(sheet.payload is not None and not checksum)
         if sheet.payload:
