@@ -119,20 +119,7 @@ def every_payment_scene(stage: Stage, size: tuple[int, int]) -> Iterator[Scene]:
             stage.approve("Confirmed by phone")
     review.content._chips.buttons()[2].click()
     yield "text: differences", stage.window
-    stage.click(review.content.compare)
-    yield "text: checksum", stage.window
-    for version in (1, 2):
-        image = bytes(range(256)) * version
-        stage.take(lay_payload(stage.stick / f"image-{version}", f"{LONG_NAME}.bin", image))
-        if version == 1:
-            stage.approve("Confirmed by phone")
-    yield "binary: not compared", stage.window
-    yield from dialogs_opened_by(
-        stage, review.checksum.words.trigger, review.checksum.changes.trigger
-    )
-    review.compare_requested.emit("0" * 64)
-    stage.settle()
-    yield "binary: mismatch", stage.window
+    yield from _checksum_scenes(stage)
     whole = WholeScreen([encode_grid("A QR CODE", 1)])
     whole.resize(*size)
     whole.show()
@@ -157,6 +144,25 @@ def every_payment_scene(stage: Stage, size: tuple[int, int]) -> Iterator[Scene]:
         lambda: OldScansDialog([stage.stick / LONG_NAME] * 30, window).open(),
         lambda: DriveDialog(stage.context, "Save the key", file_name, print, window).open(),
     )
+
+
+def _checksum_scenes(stage: Stage) -> Iterator[Scene]:
+    """Yield the comparison for the open text file, and then for a binary file."""
+    review = stage.page.review
+    stage.click(review.content.compare)
+    yield "text: checksum", stage.window
+    for version in (1, 2):
+        image = bytes(range(256)) * version
+        stage.take(lay_payload(stage.stick / f"image-{version}", f"{LONG_NAME}.bin", image))
+        if version == 1:
+            stage.approve("Confirmed by phone")
+    yield "binary: not compared", stage.window
+    yield from dialogs_opened_by(
+        stage, review.checksum.words.trigger, review.checksum.changes.trigger
+    )
+    review.compare_requested.emit("0" * 64)
+    stage.settle()
+    yield "binary: mismatch", stage.window
 
 
 def every_practice_scene(

@@ -160,6 +160,7 @@ class ConfirmationView(QWidget):
         self._card.setParent(self)
         self._inside = vbox(self._card, self.area, self._answer, spacing=_SPACING, grows=0)
         self.passphrase.textChanged.connect(lambda _text: self._update_controls())
+        self.passphrase.textEdited.connect(lambda _text: self._show_status("", "small"))
         self.repeat.toggled.connect(lambda _on: self._update_controls())
 
     # --- Showing ---

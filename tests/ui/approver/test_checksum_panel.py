@@ -146,6 +146,29 @@ def test_chosen_list_counts_only_from_outside_the_operations_folder(approver):
         assert panel.notice.isVisible() == (expected is ChecksumOutcome.NOT_COMPARED)
 
 
+def test_one_list_serves_every_file_of_a_batch(approver):
+    for number in (1, 2):
+        token = key_token(hsms=number)
+        data = BINARY * number
+        payload = SheetPayload(f"{number}.bin", len(data), sha256(data).digest())
+        lay(approver.stick, token, replace(a_sheet(token), payload=payload), data, f"{number}")
+    approver.take(approver.stick / "1.token.json")
+    assert paste(approver, f"{DIGEST.hex()}  1.bin\n{OTHER}  2.bin") is ChecksumOutcome.MATCH
+    approver.take(approver.stick / "2.token.json")
+    assert approver.page.review.checksum.status.mark == "stop"
+
+
+def test_file_that_differs_from_its_sheet_needs_a_copy_instead_of_a_checksum(approver):
+    approver.take(lay(approver.stick, sheet=a_sheet(key_token()), payload=BINARY))
+    review = approver.page.review
+    assert not review.checksum.isVisible()
+    copy = approver.folder / "copy.csv"
+    copy.write_bytes(PAYLOAD)
+    approver.choose(copy)
+    approver.click(review.content.locate)
+    assert review.content.table.rows.rowCount() == 2
+
+
 def test_unreadable_copy_is_an_error_and_leaves_the_decision_open(approver):
     review = open_file(approver)
     review.compare_requested.emit(approver.folder / "absent.bin")
