@@ -8,7 +8,7 @@ from approver_gui.text import safe_text, say
 from approver_gui.ui.controls.blocks import Surface
 from approver_gui.ui.controls.layouts import vbox
 from approver_gui.ui.controls.theme import tr, translate
-from approver_gui.ui.controls.widgets import Label, set_property
+from approver_gui.ui.controls.widgets import Label
 from approver_gui.ui.payload.checksum_view import ChecksumSummary
 
 
@@ -48,7 +48,6 @@ class DecisionChecksumCard(Surface):
         super().__init__()
         self._unstated = unstated
         self.summary = ChecksumSummary()
-        set_property(self.summary.digest, "role", "strong")
         payload = opened.enclosed.file.sheet.payload if opened.enclosed else None
         name = safe_text(payload.name) if payload else ""
         claim = tr('The sender calls it "{name}".').format(name=name)

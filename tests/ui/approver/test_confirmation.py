@@ -119,6 +119,8 @@ def test_wrong_passphrase_is_cleared_and_the_buttons_do_not_move(harness, confir
     assert "Wrong passphrase" in told(view)
     assert (view.focusWidget(), view.passphrase.text()) == (view.passphrase, "")
     assert view.approve.mapTo(view, QPoint()) == place
+    QTest.keyClicks(view.passphrase, "r")
+    assert "Wrong passphrase" not in told(view)
 
 
 def test_approving_a_request_again_requires_ticking_a_check_box_for_each_new_token(
