@@ -24,6 +24,7 @@ from approver_gui.ui.controls.fields import FilterField
 from approver_gui.ui.controls.layouts import (
     FlowLayout,
     clear,
+    direction,
     hbox,
     reading_order,
     set_tab_order,
@@ -114,7 +115,8 @@ class ContentView(Surface):
         self.compare.setCheckable(True)
         self.compare.toggled.connect(self._name_comparison)
         self.compare.hide()
-        line = hbox(self.status, self.compare, self.raw, margin=(_INSET, 2, 8, 2), grows=0)
+        self._links = hbox(self.compare, self.raw, spacing=2)
+        line = hbox(self.status, self._links, margin=(_INSET, 2, 8, 2), grows=0)
         self._footer = widget_of(vbox(None, Rule(), line, spacing=0))
         self._layout = vbox(
             self, self._toolbar, self._pages, self._footer, spacing=0, margin=1, grows=1
@@ -298,6 +300,7 @@ class ContentView(Surface):
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
+        self._links.setDirection(direction(beside=self.width() >= scaled(_NARROW)))
         self._show_status()
 
     def _show_status(self) -> None:
