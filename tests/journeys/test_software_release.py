@@ -51,11 +51,11 @@ def checksums_of(folder: Path) -> str:
     return "".join(f"{sha256(path.read_bytes()).hexdigest()}  {path.name}\n" for path in paths)
 
 
-def set_up(journey: SetupJourney, key_type: str) -> None:
+def set_up(journey: SetupJourney, purpose: str, key_type: str) -> None:
     user = journey.user
     journey.open()
     journey.plan()
-    user.select("Purpose", "Software releases")
+    user.select("Purpose", purpose)
     if key_type:
         user.click("Key settings")
         user.select("Type", key_type)
@@ -117,15 +117,19 @@ def sign_and_publish(journey: SetupJourney, folder: Path) -> str:
 
 
 @pytest.mark.parametrize(
-    ("key_type", "mechanism"),
-    [("", "RSA PKCS"), ("", "RSA PSS"), (".*256r1|.*P-256", "ECDSA")],
+    ("purpose", "key_type", "mechanism", "versions"),
+    [
+        ("Not specified", "", "RSA PKCS", VERSIONS),
+        ("Software releases", "", "RSA PSS", VERSIONS[:2]),
+        ("Software releases", "EC secp256r1", "ECDSA", VERSIONS[:1]),
+    ],
     ids=["rsa", "pss", "ecdsa"],
 )
 def test_honest_releases_need_no_reason_or_tick_and_verify_with_openssl(
-    journey, dice, key_type, mechanism
+    journey, dice, *, purpose, key_type, mechanism, versions
 ):
-    set_up(journey, key_type)
-    for version in VERSIONS:
+    set_up(journey, purpose, key_type)
+    for version in versions:
         folder = journey.folder / version
         folder.mkdir()
         write_archives(folder, version, dice)

@@ -4,6 +4,7 @@
 import pytest
 
 from approver_gui.flows.ceremony.payload import MAX_KEPT_BYTES
+from approver_gui.payloads.preview import Coverage
 from tests.ui.coordinator.shown_pages import OperationPageDriver
 from tests.ui.findings import told
 
@@ -29,6 +30,14 @@ def test_preview_says_what_approvers_need_for_a_large_file(operation_ui):
     assert "missing" not in told(preview)
     operation_ui.take(b"{}", "small.json")
     assert "not sent" not in told(preview)
+
+
+def test_preview_shows_a_digest_in_hex_even_if_it_is_valid_text(operation_ui):
+    preview = operation_ui.page.approver_preview
+    operation_ui.page.sign.is_digest.setChecked(True)
+    operation_ui.take(b"abcd" * 8, "digest.bin")
+    assert "6162 6364" in told(preview)
+    assert preview.preview.enclosed.picture.coverage is Coverage.NONE
 
 
 def test_batch_preview_marks_files_with_warnings(operation_ui, coordinator_ui):
