@@ -30,7 +30,14 @@ _OTHER_ALGORITHM = re.compile(
 """The algorithms whose hashes have the same length as those of SHA-2."""
 _DIGITS = "|".join(f"[0-9a-fA-F]{{{count}}}" for count in _ALGORITHMS)
 _HASH = re.compile(f"(?<![0-9a-fA-F])(?P<digits>{_DIGITS})(?![0-9a-fA-F])")
-_GNU_LINE = re.compile(rf"\\?{_HASH.pattern}(?: \*|  |\t)(?!\s|\d+ )(?P<name>.+)")
+_GNU_LINE = re.compile(
+    rf"\\?{_HASH.pattern}(?: \*|  |\t)(?!\s|\d+ |\([^()]*\)$)(?P<name>[^\t]+?)"
+    r"(?: \([\d.,]+ ?(?:[kKMG]i?B|bytes)\))?"
+)
+_FILE_NAME = r"(?P<name>[\w./\\+~-]+\.(?:[A-Za-z][A-Za-z0-9]*|7z))"
+# Web pages and chat programs change the two spaces of the GNU format.
+_NAME_LAST = re.compile(rf"{_HASH.pattern}\s+{_FILE_NAME}")
+_NAME_FIRST = re.compile(rf"{_FILE_NAME}:?\s+{_HASH.pattern}")
 _BSD_LINE = re.compile(rf"\\?(?P<tag>[\w/-]+) ?\((?P<name>.+)\) ?= ?{_HASH.pattern}")
 _SEPARATORS = re.compile(r"[\s:-]")
 _INVISIBLE = re.compile("[\u200b\ufeff]")
@@ -44,8 +51,8 @@ class ListedChecksum:
 
     digest: bytes
     algorithm: str  # a display name, such as "SHA-256"
-    name: str = ""  # without folders; set only in the GNU and BSD formats
-    line: str = ""  # set only in other formats
+    name: str = ""  # without folders; set only if the line states it exactly
+    line: str = ""  # set only otherwise
 
     def is_for(self, file_name: str) -> bool:
         """Return whether the checksum's line names a file, in any folder."""
@@ -75,7 +82,9 @@ def parse_checksums(untrusted: str, list_name: str = "") -> tuple[ListedChecksum
 def _parse_line(line: str, hint: str) -> Iterator[ListedChecksum]:
     if match := _BSD_LINE.fullmatch(line):
         yield _checksum(match["digits"], match["tag"], name=_file_name(match["name"]))
-    elif match := _GNU_LINE.fullmatch(line):
+    elif match := (
+        _GNU_LINE.fullmatch(line) or _NAME_LAST.fullmatch(line) or _NAME_FIRST.fullmatch(line)
+    ):
         yield _checksum(match["digits"], hint, name=_file_name(match["name"]))
     else:
         for match in _HASH.finditer(line):

@@ -6,6 +6,7 @@ are recorded in the journal, from which ``checksums`` derives their effect.
 """
 
 import hashlib
+import re
 from collections.abc import Generator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
@@ -29,10 +30,15 @@ from approver_gui.flows.folder_timeout import time_limited, time_limited_steps
 from approver_gui.incoming.checksum_lists import MAX_LIST_BYTES, ListedChecksum, parse_checksums
 from approver_gui.incoming.text import ParseError, decode_text
 from approver_gui.journal import Act, Fact, Journal
+from approver_gui.payloads.history.release_files import is_checksum_list_name
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.content import content_facts
 from approver_gui.tokens.mechanisms import Hash
 from approver_gui.tokens.sheet import OperationRequest, PayloadFacts, SheetPayload
+
+_DOWNLOAD_MARKS = re.compile(r" ?\(\d+\)|\.txt$")  # Browsers add these to a file's name.
+_LIST_SUFFIXES = ("", ".txt", ".md", ".html", ".csv", ".json", ".xml", ".yml", ".yaml", ".asc")
+_NOT_COPY_SUFFIXES = (".sfv", ".md5", ".asc", ".sig", ".minisig")
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,6 +81,11 @@ def compare_checksum(
         data = source.encode(errors="replace")
         reference = _Reference(_parse(data), data)
     result = _compare(attached.file.sheet, reference, is_chosen=True)
+    if isinstance(result, _Result) and _is_message_digest(attached, result):
+        result = say(
+            "This checksum equals the message digest that is shown. It does not cover the"
+            " other signed attributes, so read them too."
+        )
     if isinstance(result, _Result):
         _record(journal, attached, result)
     if reference.checksums:
@@ -88,9 +99,29 @@ def compare_checksum(
 
 def _compare_batch(attached: AttachedSheet, reference: _Reference, journal: Journal) -> None:
     for other in time_limited(attached.path.parent, lambda: batch_of(attached)):
+        if _is_compared_namesake(other, attached, journal):
+            continue
         result = _compare(other.file.sheet, reference, is_chosen=False)
         if isinstance(result, _Result):
             _record(journal, other, result)
+
+
+def _is_compared_namesake(
+    other: AttachedSheet, chosen: AttachedSheet, journal: Journal
+) -> bool:
+    """Return whether a file of the same name, such as another platform's, has its result."""
+    is_namesake = _payload(other.file.sheet).name == _payload(chosen.file.sheet).name
+    return is_namesake and deciding_comparison(other, records_of(journal)) is not None
+
+
+def _is_message_digest(attached: AttachedSheet, result: _Result) -> bool:
+    """Return whether a checksum is that of the document which CMS attributes stand for."""
+    preview = attached.picture
+    if result.is_match or preview is None or preview.traits.kind != "cms":
+        return False
+    from approver_gui.payloads.certificates.signed_data import shows_message_digest
+
+    return shows_message_digest(preview, bytes.fromhex(str(result.facts["checksum"])))
 
 
 def _record(journal: Journal, attached: AttachedSheet, result: _Result) -> None:
@@ -175,7 +206,7 @@ def _compare(
     result: _Result | Sentence
     if _has_same_content(sheet, reference):
         result = _copy_result(reference, is_match=True)
-    elif reference.file and _is_copy(sheet, reference, reference.file):
+    elif reference.file and _is_copy(sheet, reference, reference.file, is_chosen=is_chosen):
         result = _compare_copy(sheet, reference, reference.file)
     else:
         result = _compare_list(sheet, reference, is_chosen=is_chosen)
@@ -198,13 +229,28 @@ def _has_same_content(sheet: OperationRequest, reference: _Reference) -> bool:
     return is_same and reference.file is not None
 
 
-def _is_copy(sheet: OperationRequest, reference: _Reference, file: HashedFile) -> bool:
+def _is_copy(
+    sheet: OperationRequest, reference: _Reference, file: HashedFile, *, is_chosen: bool
+) -> bool:
     """Return whether a file is meant as a copy. A document can contain hashes too."""
+    if _is_signed_hash(sheet, file.digest):
+        return True
+    name = _payload(sheet).name
+    path = file.path
+    is_same_name = _DOWNLOAD_MARKS.sub("", path.name) == _DOWNLOAD_MARKS.sub("", name)
+    is_list_name = is_checksum_list_name(path.name)
+    is_same_type = path.suffix == Path(name).suffix and path.suffix not in _LIST_SUFFIXES
     if not reference.checksums:
-        return bool(reference.data)
+        is_unread_list = is_list_name and b"\0" not in reference.data
+        is_other = is_unread_list or path.suffix in _NOT_COPY_SUFFIXES
+        return bool(reference.data) and (is_same_name or is_same_type or not is_other)
     if sheet.signs_digest:
-        return _is_signed_hash(sheet, file.digest)
-    return file.path.name == _payload(sheet).name
+        return False
+    if path.name == name:
+        return True
+    if _listed_for(sheet, reference.checksums) or _single_checksum(sheet, reference):
+        return False
+    return is_same_name or (is_chosen and is_same_type and not is_list_name)
 
 
 def _compare_copy(

@@ -128,6 +128,13 @@ def attributes(untrusted: bytes) -> PayloadPreview | None:
     return complete(preview, root)
 
 
+def shows_message_digest(preview: PayloadPreview, digest: bytes) -> bool:
+    """Return whether ``digest`` is the only message digest in a preview of CMS attributes."""
+    rows = (row for part in preview.parts for row in part.rows)
+    shown = [value for label, value in rows if label == say("Message digest")]
+    return shown == [digest.hex(" ", -2)]
+
+
 def _attribute_rows(values: dict[str, list[DerNode]]) -> Iterator[tuple[Value, Value]]:
     for node in values["contentType"]:
         yield say("Content type"), _CONTENT_TYPES.get(node.claim(), node.text)

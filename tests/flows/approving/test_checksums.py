@@ -21,6 +21,7 @@ from tests.flows.approving.test_profiles import set_profile
 from tests.flows.approving.test_reviews import described, marks, new_folder, warnings
 from tests.flows.harness import USER1
 from tests.keys.stand_ins import secret
+from tests.payloads.real_life import ATTRIBUTES
 
 MATCH = ChecksumOutcome.MATCH
 MISMATCH = ChecksumOutcome.MISMATCH
@@ -74,6 +75,11 @@ def comparisons(approver):
         "sha256:{hex}",
         "The SHA-256 is {hex}, see example.org",
         "{hex}  -",
+        "{hex}  (SHA-256)",
+        "{hex}  {name} (12 MB)",
+        "{zero}\tb.zip\t1 MB\n{hex}\t{name}\t12 MB",
+        "{zero} b.zip\n{hex} {name}",
+        "b.zip: {zero}\n{name}: {hex}",
         "SHA2-256(stdin)= {hex}",
         "SHA256 hash of {name}:\r\n{hex}\r\nCertUtil: -hashfile command completed.",
         "{zero}  old {name}\n{hex}  {name}\n{zero}  {name}.asc\n",
@@ -111,6 +117,9 @@ def test_list_is_read_in_any_usual_encoding(approver, encoding):
         (f"BLAKE2s-256 ({NAME}) = {WRONG}", "BLAKE2S"),
         (f"sha3-256: {WRONG}", "SHA3-256"),
         (f"{WRONG}  b.zip", "not listed"),
+        (f"{WRONG} b.zip", "not listed"),
+        (f"{WRONG}\u00a0 b.zip", "not listed"),
+        (f"b.zip: {WRONG}", "not listed"),
         (f"{RIGHT}  debug.zip\n{WRONG}  b.zip", "listed for debug.zip"),
         (f"{RIGHT}  arm/{NAME}\n{WRONG}  x86/{NAME}", "several checksums"),
     ],
@@ -284,6 +293,50 @@ def test_digest_is_compared_as_itself(approver, function, is_sent):
         result = compare(approver, opened, source)
         assert result.outcome is MATCH
         assert warnings(result.opened) == {"S5"}
+
+
+@pytest.mark.parametrize(
+    ("name", "copy_name"),
+    [("SHA256SUMS", "SHA256SUMS.txt"), ("SUMS", "SUMS (1)"), ("install.sh", "mine.sh")],
+)
+def test_renamed_copy_that_contains_hashes_is_still_a_copy(approver, name, copy_name):
+    original = f"# commit {'ab' * 20}\n{RIGHT}  {NAME}\n".encode()
+    opened = receive(approver, original + b"changed\n", name)
+    copy = own_file(approver, copy_name, original)
+    assert compare(approver, opened, copy).outcome is MISMATCH
+
+
+@pytest.mark.parametrize(
+    ("name", "text"),
+    [
+        (f"{NAME}.sha256", RIGHT[:60]),
+        ("app.sfv", f"{NAME} 1234ABCD"),
+        (f"{NAME}.asc", "-----BEGIN PGP SIGNATURE-----"),
+        ("SHA256SUMS", f"{RIGHT} debug.zip"),
+    ],
+)
+def test_list_without_a_usable_line_gives_no_result(approver, name, text):
+    path = own_file(approver, name, text.encode())
+    assert compare(approver, receive(approver), path).outcome is INCONCLUSIVE
+
+
+def test_files_of_one_name_in_a_batch_can_each_match_their_line(approver):
+    folder = new_folder(approver)
+    first = receive(approver, is_sent=False, folder=folder)
+    for path in list(folder.iterdir()):
+        path.rename(path.with_name(f"arm-{path.name}"))
+    second = receive(approver, b"other", is_sent=False, folder=folder)
+    compare(approver, first, f"{RIGHT}  arm/{NAME}")
+    assert compare(approver, second, f"{WRONG}  x86/{NAME}").outcome is MATCH
+    assert approver.flow.refresh(first).checksum.outcome is MATCH
+
+
+def test_checksum_of_the_document_behind_cms_attributes_is_not_a_mismatch(approver):
+    opened = receive(approver, ATTRIBUTES, "attributes.der")
+    digest = ATTRIBUTES.partition(b"\x31\x22\x04\x20")[2][:32]
+    assert "equals the message digest" in str(compare(approver, opened, digest.hex()).message)
+    assert comparisons(approver) == []
+    assert compare(approver, opened, WRONG).outcome is MISMATCH
 
 
 def test_ml_dsa_digest_is_not_compared_with_a_copy_or_its_sha512(approver):
