@@ -30,6 +30,7 @@ from approver_gui.flows.folder_timeout import time_limited, time_limited_steps
 from approver_gui.incoming.checksum_lists import MAX_LIST_BYTES, ListedChecksum, parse_checksums
 from approver_gui.incoming.text import ParseError, decode_text
 from approver_gui.journal import Act, Fact, Journal
+from approver_gui.payloads.certificates.signed_data import shows_message_digest
 from approver_gui.payloads.history.release_files import is_checksum_list_name
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.content import content_facts
@@ -119,8 +120,6 @@ def _is_message_digest(attached: AttachedSheet, result: _Result) -> bool:
     preview = attached.picture
     if result.is_match or preview is None or preview.traits.kind != "cms":
         return False
-    from approver_gui.payloads.certificates.signed_data import shows_message_digest
-
     return shows_message_digest(preview, bytes.fromhex(str(result.facts["checksum"])))
 
 
@@ -129,6 +128,8 @@ def _record(journal: Journal, attached: AttachedSheet, result: _Result) -> None:
     sheet = attached.file.sheet
     act = Act.CHECKSUM_MATCHED if result.is_match else Act.CHECKSUM_MISMATCHED
     facts = {**content_facts(sheet), "payload_name": _payload(sheet).name, **result.facts}
+    if sheet.token:
+        facts["token"] = sheet.token.hex()
     digests = tuple(sorted(scope_of(attached).digests))
     with journal.deciding():
         earlier = deciding_comparison(attached, records_of(journal))

@@ -6,7 +6,7 @@
 - A match applies only to the same operation and file name, so it includes a request's tokens.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from enum import Enum, auto
 
@@ -92,6 +92,15 @@ def deciding_comparison(attached: AttachedSheet, records: OperationRecords) -> E
     # Sending the same data under another name does not end a mismatch.
     others = latest_by_name.values()
     return next((entry for entry in others if entry.act == Act.CHECKSUM_MISMATCHED), None)
+
+
+def check_bare_token(digests: Sequence[str], records: OperationRecords) -> Iterator[Finding]:
+    """Yield S15 if a token had a mismatch, and is now opened without its sheet."""
+    for entry in map(records.last_comparison, digests):
+        if entry and entry.act == Act.CHECKSUM_MISMATCHED:
+            message = say("This token was for {name}, which did not match {source}.")
+            message = message.put(name=entry.text("payload_name"), source=_source(entry))
+            yield Finding("S15", Verdict.STOP, message)
 
 
 def apply_checksum(

@@ -358,6 +358,17 @@ class OperationRecords:
     def about_payload(self, digest: str, act: str) -> list[Entry]:
         return [entry for entry in self._filed("payload", digest) if entry.act == act]
 
+    def last_comparison(self, token: str) -> Entry | None:
+        """Return the latest checksum result for the file that was compared for a token."""
+        for own in self._filed("comparison", token)[-1:]:
+            name = own.text("payload_name")
+            digests = own.texts("signing_digests")
+            entries = (it for digest in digests for it in self._filed("payload", digest))
+            results = (it for it in entries if it.act in CHECKSUM_ACTS)
+            same = (it for it in results if it.text("payload_name") == name)
+            return max(same, key=lambda it: it.number, default=own)
+        return None
+
     def with_result(self, result_id: str) -> Sequence[Entry]:
         """Return the matched receipts that contain an HSM signature, given its ID."""
         return self._filed("result", result_id)
@@ -419,6 +430,8 @@ class OperationRecords:
                 self._contents.setdefault(payload, set()).add(content)
 
     def _add_comparison(self, entry: Entry) -> None:
+        if token := entry.text("token"):
+            self._entries.setdefault(("comparison", token), []).append(entry)
         for digest in entry.texts("signing_digests"):
             self._entries.setdefault(("payload", digest), []).append(entry)
 

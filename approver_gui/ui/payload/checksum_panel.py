@@ -93,8 +93,13 @@ class _ChecksumField(QPlainTextEdit):
             reasons.ActiveWindowFocusReason,
             reasons.PopupFocusReason,
         )
+        if not is_temporary:
+            self.submit_typed()
+
+    def submit_typed(self) -> None:
+        """Submit text that was typed but not yet compared."""
         is_usable = self.isVisible() and self.isEnabled()  # not while another file opens
-        if is_usable and not is_temporary and self.document().isModified():
+        if is_usable and self.document().isModified():
             self._submit()
 
     def _submit(self) -> None:

@@ -355,6 +355,14 @@ def test_digest_is_shown_in_hex_whatever_its_first_bytes():
         assert (preview.coverage, preview.raw_text, preview.doubts) == (Coverage.NONE, None, ())
 
 
+def test_mismatch_also_stops_the_token_without_its_sheet(approver):
+    path = compare(approver, receive(approver), WRONG).opened.path
+    path.with_name(f"{NAME}.sheet.json").unlink()
+    assert marks(approver.restart().open(path), "S15") == ["stop"]
+    compare(approver, receive(approver), RIGHT)
+    assert marks(approver.restart().open(path), "S15") == []
+
+
 def test_bare_token_cannot_be_compared(approver):
     with pytest.raises(RefusedError, match="no sheet"):
         compare(approver, alone().opened(approver), RIGHT)

@@ -92,6 +92,14 @@ def test_mismatch_is_one_stop_that_survives_reopening_until_a_match(approver, pa
     assert not review.checksum.notice.isVisible()
 
 
+def test_approve_compares_a_typed_checksum_even_if_the_focus_stays(approver, qtbot):
+    review = open_file(approver)
+    qtbot.keyClicks(review.checksum.field, OTHER)
+    review.approve.click()
+    assert outcome(approver) is ChecksumOutcome.MISMATCH
+    assert QApplication.activeModalWidget() is None
+
+
 def test_common_notations_and_long_lists_match(approver):
     open_file(approver)
     others = "".join(f"{OTHER}  app-{number}.zip\n" for number in range(600))
