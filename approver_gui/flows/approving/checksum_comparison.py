@@ -82,6 +82,8 @@ def compare_checksum(
         data = source.encode(errors="replace")
         reference = _Reference(_parse(data), data)
     result = _compare(attached.file.sheet, reference, is_chosen=True)
+    if isinstance(result, Sentence):
+        result = _contradicted_line(attached, reference) or result
     if isinstance(result, _Result) and _is_message_digest(attached, result):
         result = say(
             "This checksum equals the message digest that is shown. It does not cover the"
@@ -113,6 +115,27 @@ def _is_compared_namesake(
     """Return whether a file of the same name, such as another platform's, has its result."""
     is_namesake = _payload(other.file.sheet).name == _payload(chosen.file.sheet).name
     return is_namesake and deciding_comparison(other, records_of(journal)) is not None
+
+
+def _contradicted_line(attached: AttachedSheet, reference: _Reference) -> _Result | None:
+    """Return a mismatch if the payload is a list that gives a file another checksum."""
+    known: dict[tuple[str, str], set[bytes]] = {}
+    for checksum in reference.checksums:
+        if checksum.name:
+            known.setdefault((checksum.name, checksum.algorithm), set()).add(checksum.digest)
+    if not known or attached.picture is None:
+        return None
+    for signed in _parse(attached.picture.raw, _payload(attached.file.sheet).name):
+        digests = known.get((signed.name, signed.algorithm))
+        if digests and signed.digest not in digests:
+            facts: dict[str, Fact] = {
+                "checksum": min(digests).hex(),
+                "listed_name": signed.name,
+            }
+            if reference.file:
+                facts["checksum_list"] = reference.file.path.name
+            return _Result(is_match=False, facts=facts)
+    return None
 
 
 def _is_message_digest(attached: AttachedSheet, result: _Result) -> bool:

@@ -360,14 +360,14 @@ class OperationRecords:
 
     def last_comparison(self, token: str) -> Entry | None:
         """Return the latest checksum result for the file that was compared for a token."""
-        for own in self._filed("comparison", token)[-1:]:
-            name = own.text("payload_name")
-            digests = own.texts("signing_digests")
-            entries = (it for digest in digests for it in self._filed("payload", digest))
-            results = (it for it in entries if it.act in CHECKSUM_ACTS)
-            same = (it for it in results if it.text("payload_name") == name)
-            return max(same, key=lambda it: it.number, default=own)
-        return None
+        comparisons = self._filed("comparison", token)
+        if not comparisons:
+            return None
+        own = comparisons[-1]
+        scope = RejectionScope("", digests=frozenset(own.texts("signing_digests")))
+        results = reversed(self.in_scope(scope, *CHECKSUM_ACTS))
+        name = own.text("payload_name")
+        return next((entry for entry in results if entry.text("payload_name") == name), own)
 
     def with_result(self, result_id: str) -> Sequence[Entry]:
         """Return the matched receipts that contain an HSM signature, given its ID."""

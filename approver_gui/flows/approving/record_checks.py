@@ -28,6 +28,7 @@ from approver_gui.flows.approving.sheet import AttachedSheet, RelatedFiles, reco
 from approver_gui.flows.exchange.operation_names import labelled_id
 from approver_gui.flows.files import portable_file_name
 from approver_gui.journal import Act, Entry, Fact, Journal
+from approver_gui.payloads.preview import MAX_DRAWN_BYTES
 from approver_gui.signing.checks import (
     Finding,
     Record,
@@ -506,6 +507,11 @@ def check_missing(related: RelatedFiles, earlier: Sequence[KeyUse]) -> Iterator[
                 "The payload {name} is missing, so you would be signing blind. It was included"
                 " when you approved for this key at {when}. Ask the coordinator for it."
             )
+            if attached.file.sheet.payload.size > MAX_DRAWN_BYTES:
+                message = say(
+                    "The sheet says that {name} is too large to be sent, so you would be"
+                    " signing blind. Compare the author's checksum or your own copy."
+                )
             yield doubt("S13", message, name=name, when=with_payload[-1].at)
         suffix = PurePath(name).suffix.lower()
         similar = (

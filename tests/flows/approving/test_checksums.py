@@ -268,6 +268,20 @@ def test_single_hash_does_not_apply_to_the_rest_of_the_batch(approver):
     assert approver.flow.refresh(other).checksum.outcome is NOT_COMPARED
 
 
+def test_changed_list_does_not_match_the_pasted_one(approver):
+    opened = receive(approver, f"{WRONG}  {NAME}\n{WRONG}  b.zip\n".encode(), "SUMS")
+    assert compare(approver, opened, f"{WRONG}  b.zip").outcome is INCONCLUSIVE
+    assert compare(approver, opened, f"{RIGHT}  {NAME}\n{WRONG}  b.zip").outcome is MISMATCH
+
+
+def test_warning_about_a_large_file_names_the_checksum_as_the_way_out(approver):
+    approver.approve(receive(approver, ARCHIVE + b"0", "app-0.9.zip"))
+    large = SheetPayload(NAME, MAX_DRAWN_BYTES + 1, DIGEST)
+    findings = receive(approver, is_sent=False, payload=large).findings
+    (warning,) = (finding for finding in findings if finding.check_id == "S13")
+    assert "the author's checksum" in str(warning.words)
+
+
 def test_changed_list_does_not_match_its_copy(approver):
     opened = receive(approver, f"{WRONG}  {NAME}\n".encode(), "SUMS")
     copy = own_file(approver, "SUMS", f"{RIGHT}  {NAME}\n".encode())

@@ -70,6 +70,7 @@ def test_claim_that_does_not_repeat_the_signed_data_stays_on_the_first_screen(
 
 
 def test_token_with_a_sheet_keeps_its_operation_id_and_key_profile(approver):
+    send_request(approver, "march").unlink()  # leaves the payload
     approver.take(send_token(approver, "march"))
     page = approver.page
     assert f"Operation {page.operation_id(page.state)}" in visible(page.queue)
