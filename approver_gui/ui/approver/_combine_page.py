@@ -44,12 +44,13 @@ from approver_gui.tokens.codec import comparison_digest, token_start
 from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
 from approver_gui.tokens.statements import as_title, meaning
 from approver_gui.ui.approver.context import ApproverContext
-from approver_gui.ui.approver.token_facts import TokenCountdown
+from approver_gui.ui.approver.token_facts import TokenCountdown, bare_token_words
 from approver_gui.ui.controls.blocks import (
     GAP,
     PAGE_MARGIN,
     SIDE_WIDTH,
     ComparisonPhrase,
+    Disclosure,
     StatusLine,
     Surface,
     icon_button,
@@ -105,6 +106,12 @@ class _Line:
     mark: str
     status: str
     may_rename: bool = False
+
+    @property
+    def is_input(self) -> bool:
+        """Whether the line only lists a file that the signatures are checked against."""
+        kinds = (InputKind.TOKEN, InputKind.PUBLIC_KEY, InputKind.ROSTER)
+        return self.mark in ("key", "file") and self.file.kind in kinds
 
 
 def _lines(state: _PageState) -> Iterator[_Line]:
@@ -211,8 +218,9 @@ class CombinePage(FileDropPage):
         self.subject, self.words = Label(role="muted", wrap=True), ComparisonPhrase()
         self.words.setMaximumWidth(scaled(SIDE_WIDTH))
         title = widget_of(vbox(None, None, self.headline, self.subject, None, spacing=2))
-        self._list = Surface()
-        self._row_layout = vbox(self._list, spacing=8, margin=(GAP, 8, GAP, 8))
+        self._list = self._build_list()
+        self.bare_words = bare_token_words()
+        self.details = Disclosure(tr("Technical details"), self.bare_words)
         prompt = tr("Drop or paste the token, signatures and public keys here.")
         self.add = button(tr("Add files..."), self._choose_files)
         area = DropArea(prompt)
@@ -224,7 +232,7 @@ class CombinePage(FileDropPage):
         self.saved = MessagePanel("good", acts=(self.copy,))
         self.restarted = MessagePanel("note")
         messages = (self.bar, self.saved, self.restarted, self.note)
-        parts = (TurningRow(title, self.words), *messages, self._list, area)
+        parts = (TurningRow(title, self.words), *messages, self._list, area, self.details)
         self._content = vbox(None, hbox(self.back, None), *parts, None, spacing=12)
         page = vbox(None, centred(widget_of(self._content), _WIDTH), margin=PAGE_MARGIN)
         vbox(self, ScrollArea(page), self._build_footer(), spacing=0, grows=0)
@@ -232,6 +240,16 @@ class CombinePage(FileDropPage):
         self._ticking = Timer(self, _TICK_MS, self._show_time)
         self.setFocusProxy(self.back)  # Tab enters the page here and skips earlier widgets.
         self._render()
+
+    def _build_list(self) -> Surface:
+        self.counted = Label(role="finding", wrap=True, focus=True)
+        self._open_rows = vbox(spacing=8)
+        self._folded_rows = vbox(spacing=8)
+        self.inputs = Disclosure(tr("Token and public keys"), self._folded_rows)
+        self._row_layout = vbox(None, self._open_rows, self.inputs, spacing=8)
+        card = Surface()
+        vbox(card, self.counted, self._row_layout, spacing=8, margin=(GAP, 12, GAP, 12))
+        return card
 
     def _build_footer(self) -> EdgeFrame:
         self.countdown, self.missing = TokenCountdown(), Label(role="muted")
@@ -414,7 +432,9 @@ class CombinePage(FileDropPage):
         self.words.setVisible(result is not None)
         self.subject.tell(tr("Make one file for cloudhsm-cli. You need no connection."))
         self.missing.hide()
-        self.save.setText(tr("Save..."))
+        self.counted.tell(_describe_count(result) if result else "")
+        self.details.setVisible(result is not None and result.sheet is None)
+        self.save.setText(tr("Save combined file..."))
         self.save.setEnabled(result is not None and result.can_save(with_unverified=True))
         self.need.blockSignals(True)
         self.need.setValue(result.tally.needed if result else state.need or _USUAL_QUORUM)
@@ -423,9 +443,11 @@ class CombinePage(FileDropPage):
         if result is None:
             return
         token, unverified = result.tally.original, len(result.needed_unverified)
+        digest = comparison_digest(token, result.sheet)
         self.words.show_digest(
-            comparison_digest(token, result.sheet), token_start=token_start(token)
+            digest, token_start=token_start(token), is_bare=result.sheet is None
         )
+        self.bare_words.show_digest(digest)
         self.subject.tell(_describe(result))
         if missing := result.tally.missing - unverified:
             self.missing.tell(tr("Missing: {count}").format(count=missing))
@@ -438,7 +460,8 @@ class CombinePage(FileDropPage):
         focus = next((at for at, widget in enumerate(before) if widget.hasFocus()), None)
         for row in self.rows:
             row.username.blockSignals(True)  # Hiding a field would report an edit.
-        clear(self._row_layout)
+        clear(self._open_rows)
+        clear(self._folded_rows)
         self.rows = [
             _FileRow(
                 line,
@@ -447,12 +470,23 @@ class CombinePage(FileDropPage):
             )
             for line in lines
         ]
+        all_match = {line.mark for line in lines if not line.is_input} == {"good"}
         for row in self.rows:
-            self._row_layout.addWidget(row)
+            is_folded = all_match and row.line.is_input
+            (self._folded_rows if is_folded else self._open_rows).addWidget(row)
+        self.inputs.setVisible(self._folded_rows.count() > 0)
         self._list.setVisible(bool(lines))
         set_tab_order([*reading_order(self._content), self.need, self.save])
-        if focus is not None and (after := [*reading_order(self._row_layout)]):
-            after[min(focus, len(after) - 1)].setFocus()
+        if focus is not None and self.rows:
+            self._restore_focus(focus)
+
+    def _restore_focus(self, position: int) -> None:
+        layout = self._open_rows if self.inputs.isHidden() else self._row_layout
+        widgets = [*reading_order(layout)]
+        target = widgets[min(position, len(widgets) - 1)]
+        if self.inputs.content.isAncestorOf(target):
+            self.inputs.set_open(True)
+        target.setFocus()
 
     def _render_messages(self, result: Combination | None) -> None:
         state, error = self._state, self._state.result
@@ -504,6 +538,13 @@ class CombinePage(FileDropPage):
         self._ticking.turn(on=issued is not None)
         if issued:
             self.countdown.show_age(issued, self._context.clock())
+
+
+def _describe_count(result: Combination) -> str:
+    template = tr("{counted} of {needed} approvals")
+    if result.unverified:
+        template = tr("{counted} of {needed} approvals verified")
+    return template.format(counted=len(result.tally.votes), needed=result.tally.needed)
 
 
 def _describe(result: Combination) -> str:

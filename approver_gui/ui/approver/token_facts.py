@@ -120,12 +120,8 @@ class DecodedToken(Panel):
         self._title = Label(self._caption, role="strong" if is_large else "small", wrap=True)
         title = hbox(Icon("signed"), self._title, spacing=6, grows=1)
         spacing, margin = (16, 24) if is_large else (3, 10)
-        parts = (title, self._note, self._facts, self._digest_note, None)
+        parts = (title, self._note, self._facts, self._digest_note)
         vbox(self, *parts, spacing=spacing, margin=margin)
-        self.setSizePolicy(
-            QSizePolicy.Policy.Preferred,
-            QSizePolicy.Policy.Expanding if is_large else QSizePolicy.Policy.Preferred,
-        )
 
     def set_compact(self, is_compact: bool) -> None:
         was_compact, self._is_compact = self._is_compact, is_compact
@@ -221,16 +217,20 @@ def _why_not_decoded(token: Token) -> str:
 
 
 def show_comparison(phrase: ComparisonPhrase, opened: TokenOpened) -> None:
-    """Show the comparison words and, for a token without a sheet, the start of ``token``."""
+    """Show the comparison words or, for a token without a sheet, the start of ``token``."""
     token = opened.token
     start = token_start(token) if isinstance(token, ServiceToken) else ""
-    advice = tr('You have only the token file, so compare the start of "token" instead:')
-    phrase.token_start.caption.show_text(advice)
     phrase.show_digest(
         opened.comparison_digest,
         follows_request=opened.follows_request,
         token_start="" if opened.enclosed else start,
+        is_bare=opened.enclosed is None,
     )
+
+
+def bare_token_words() -> ComparisonPhrase:
+    """Create the panel for the words of a token without a sheet, in the technical details."""
+    return ComparisonPhrase(tr("Words that commands and earlier versions show without a sheet"))
 
 
 def is_low(view: QWidget) -> bool:

@@ -76,48 +76,80 @@ class StatusLine(QWidget):
 
 
 class ComparisonPhrase(Panel):
-    """The eight words that the coordinator and an approver compare aloud."""
+    """The value that two people compare aloud: eight words, or the start of ``token``.
+
+    The words cover the sheet, so an approver who has only the token compares its start.
+    """
 
     def __init__(self, caption: str = "") -> None:
         """``caption`` replaces the usual heading, for example for the words of a key."""
-        self._heading = heading = caption or tr("Comparison words")
-        super().__init__("tint", heading)
+        self._heading = caption or tr("Comparison words")
+        super().__init__("tint", self._heading)
         self.words: tuple[str, ...] = ()
+        self._is_bare = False
+        self._follows_request = False
+        self._title = Label(self._heading, role="small", wrap=True)
         self._label = Label(role="strong", wrap=True)
+        self.token_start = Label(role="strong", fixed=True, wrap=True)
         self.note = Label(role="small", wrap=True)
-        icon = Icon("phone", lambda: colours().accent)
-        title = hbox(icon, Label(heading, role="small"), None, spacing=6)
-        self.token_start = CaptionedValue(
-            tr('Approvers without a sheet compare the start of "token" instead:')
-        )
-        self.token_start.value.setProperty("fixed", True)
-        parts = (title, self._label, self.note, self.token_start)
-        vbox(self, *parts, spacing=3, margin=_PHRASE_PADDING)
-        self.note.hide()
-        self.token_start.hide()
+        self.other = button("", role="check")
+        self.other.setCheckable(True)
+        self.other.toggled.connect(self._render)
+        title = hbox(Icon("phone", lambda: colours().accent), self._title, spacing=6, grows=1)
+        parts = (title, self._label, self.token_start, self.note, self.other)
+        layout = vbox(self, *parts, spacing=3, margin=_PHRASE_PADDING)
+        layout.setAlignment(self.other, Qt.AlignmentFlag.AlignLeft)
+        for part in (self.token_start, self.note, self.other):
+            part.hide()
 
     def show_digest(
-        self, digest: bytes, *, follows_request: bool = False, token_start: str = ""
+        self,
+        digest: bytes,
+        *,
+        follows_request: bool = False,
+        token_start: str = "",
+        is_bare: bool = False,
     ) -> None:
         """Show the comparison words for a digest from ``codec.comparison_digest``.
 
         ``follows_request`` marks a token that was issued after a review, and adds a note
-        that explains why the words have changed. ``token_start`` is from ``codec.token_start``,
-        for an approver who has no sheet and therefore sees other words than the coordinator.
+        that explains why the words have changed. ``token_start`` is from ``codec.token_start``.
+        It replaces the words if the token ``is_bare``, and otherwise a link switches to it.
         """
-        self.words = to_pgp_words(digest)[:SHOWN_WORDS]
+        words = to_pgp_words(digest)[:SHOWN_WORDS]
+        if words != self.words or not token_start:
+            self.other.setChecked(False)  # Only the words cover the file, so they come first.
+        self.words = words
+        self._is_bare = is_bare and bool(token_start)
+        self._follows_request = follows_request
         self._break_lines()
-        note = tr("Each token has new words, even for the same request.")
-        note = note if follows_request else ""
+        groups = (token_start[at : at + 4] for at in range(0, len(token_start), 4))
+        self.token_start.show_text(" ".join(groups))
+        self.other.setVisible(bool(token_start) and not is_bare)
+        self._render()
+
+    def _render(self) -> None:
+        shows_start = self._is_bare or self.other.isChecked()
+        note = ""
+        if shows_start:
+            title = tr('Compare the start of "token"')
+            value = self.token_start.text()
+            self.other.setText(tr("Show the words"))
+            self.setToolTip(tr("This identifies the token, but not what it is used for."))
+        else:
+            title = self._heading
+            value = " ".join(self.words)
+            self.other.setText(tr("Approver sees none?"))
+            self.setToolTip(
+                tr("The coordinator and the approver must see the same eight words.")
+            )
+            if self._follows_request:
+                note = tr("Each token has new words, even for the same request.")
+        self._title.show_text(title)
+        self._label.setVisible(not shows_start)
+        self.token_start.setVisible(shows_start)
         self.note.tell(note)
-        self.token_start.value.show_text(token_start and f"{token_start}\u2026")
-        self.token_start.setVisible(bool(token_start))
-        tip = tr("The coordinator and the approver must see the same eight words.")
-        if token_start:
-            tip = tr("The words match only if both of you have the sheet, or neither has.")
-            note = f"{note} {self.token_start.caption.text()} {token_start}".lstrip()
-        self.setToolTip(tip)
-        set_accessible(self, self._heading, " ".join((*self.words, note)).rstrip())
+        set_accessible(self, title, f"{value} {note}".rstrip())
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)

@@ -148,12 +148,6 @@ class Label(QLabel):
         self.show_text(untrusted)
         self.setVisible(bool(untrusted))
 
-    def setFocusPolicy(self, policy: Qt.FocusPolicy) -> None:
-        """Set the focus policy and reserve space for the underline that shows the focus."""
-        super().setFocusPolicy(policy)
-        below = 0 if policy is Qt.FocusPolicy.NoFocus else 2 * FOCUS_LINE
-        self.setContentsMargins(0, 0, 0, below)
-
     def enterEvent(self, event: QEnterEvent) -> None:
         """Make monospaced text selectable when the mouse first enters the label.
 

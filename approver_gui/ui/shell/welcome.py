@@ -12,7 +12,6 @@ from approver_gui.ui.controls.layouts import (
     FlowLayout,
     TurningRow,
     hbox,
-    marked,
     reading_order,
     set_tab_order,
     vbox,
@@ -93,25 +92,8 @@ def practice_card(text: str) -> WelcomeCard:
     return card
 
 
-def _step(number: int, title: str, text: str) -> QWidget:
-    lines = vbox(None, Label(title, role="strong"), Label(text, role="small", wrap=True), None)
-    lines.setSpacing(1)
-    row = marked(Label(str(number), role="accent"), lines)
-    row.setContentsMargins(20, 0, 0, 0)
-    return widget_of(row)
-
-
-def _steps() -> QWidget:
-    return TurningRow(
-        _step(1, tr("Review"), tr("See exactly what will be signed.")),
-        _step(2, tr("Approve offline"), tr("By USB drive or QR code.")),
-        _step(3, tr("The HSM signs"), tr("Only after enough people approve.")),
-        narrowest=_NARROWEST_CARD,
-    )
-
-
 class WelcomeView(QWidget):
-    """A headline, a row of cards, and either links or the three steps of an approval.
+    """A headline, a row of cards, and optional links.
 
     Further widgets can be added to the layout ``below``. The first card takes the focus.
     """
@@ -125,16 +107,19 @@ class WelcomeView(QWidget):
         )
         self.below = vbox(spacing=GAP)
         title = hbox(vbox(None, self.headline, subtitle, spacing=2), grows=0)
+        self._row = TurningRow(*cards, narrowest=_NARROWEST_CARD)
+        column = vbox(None, title, self._row, spacing=24)
         if links:
             self.restore = icon_button("undo", tr("Restore a backup..."), role="link")
             footer = widget_of(FlowLayout(*links, self.restore, spacing=GAP, is_centred=True))
+            column.addWidget(footer)
         else:
-            self.restore, footer = button(tr("Restore...")), _steps()
+            self.restore = button(tr("Restore..."))
             title.addWidget(self.restore)
         self.restore.setToolTip(tr("Restore your records or a key from a backup"))
         self.restore.hide()  # the owner shows it if the window has backups
-        self._row = TurningRow(*cards, narrowest=_NARROWEST_CARD)
-        content = widget_of(vbox(None, title, self._row, footer, self.below, spacing=24))
+        column.addLayout(self.below)
+        content = widget_of(column)
         page = vbox(None, None, centred(content), None, spacing=0, margin=PAGE_MARGIN)
         vbox(self, ScrollArea(page))
         self.setFocusProxy(cards[0].button)
