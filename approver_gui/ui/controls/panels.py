@@ -144,6 +144,12 @@ class MessagePanel(Panel):
 # --- Results, errors and crash reports ---
 
 
+def is_announced(error: ApproverError, widget: QWidget) -> bool:
+    """Return whether a widget's window reports an error itself, so that no page repeats it."""
+    announced: Iterable[ApproverError] = getattr(widget.window(), "announced_errors", ())
+    return any(it in (error, error.__cause__) and it.detail == error.detail for it in announced)
+
+
 class MessageBar(Panel):
     """A banner that shows an action's result or error on the page that started it.
 
@@ -174,7 +180,7 @@ class MessageBar(Panel):
 
         A later error with the same ``cause`` takes its place.
         """
-        if error is None:
+        if error is None or is_announced(error, self):
             self._remove(cause)
         else:
             self._add(cause, "stop", *map(translate, (error.title, error.detail, error.hint)))
@@ -224,7 +230,7 @@ class MessageBar(Panel):
         self._offers.insertWidget(self._offers.count() - 1, button(words, act))
 
     def show_trouble(self, error: ApproverError | None, about: str = "") -> None:
-        if error is None:
+        if error is None or is_announced(error, self):
             self._message = ()
             self._render()
             return
@@ -257,7 +263,12 @@ class MessageBar(Panel):
     def fail(self, error: ApproverError) -> None:
         """Show an error and move the keyboard and screen reader focus to it."""
         self.show_trouble(error)
-        self.setFocus()
+        if self._message:
+            self.setFocus()
+
+    def show_problem(self, sentence: str) -> None:
+        """Show an error that needs no details."""
+        self._draw("stop", sentence, "", "")
 
     def show_done(self, what: str, more: str = "", warning: str = "") -> None:
         self._draw("doubt" if warning else "good", what, more, warning)

@@ -86,6 +86,7 @@ class CoordinatorContext(WindowContext):
         self.journal, self._keeper = journal, keeper
         self.connection: Connection | None = None
         self.is_waiting = False
+        self.is_session_lost = False  # If True, the window offers the login, and no page does.
         self.asked: tuple[str, datetime] | None = None  # the last command and when it was sent
         self._open_hsm, self._transcript = self._watched(open_hsm), transcript
         self.setup: SetupRunner | None = None
@@ -178,7 +179,16 @@ class CoordinatorContext(WindowContext):
             self.trouble.emit,
         )
 
+    def acknowledge_lost_session(self) -> None:
+        if self.is_session_lost:
+            self.is_session_lost = False
+            self.state_changed.emit(self.state)
+
     def _take(self, state: CoordinateState) -> None:
+        if not isinstance(state, SignedOut) or state.why is None:
+            self.is_session_lost = False
+        elif isinstance(self.state, LoggedIn):
+            self.is_session_lost = True
         self.state = state
         self.state_changed.emit(state)
 

@@ -413,7 +413,8 @@ class CertificatesPage(Page):
     def _render_actions(self) -> None:
         is_logged_in = isinstance(self._context.state, LoggedIn)
         text = tr("To create, issue or revoke certificates, log in as a user of the CA's key.")
-        self.login.tell("" if is_logged_in or self.ca is None else text)
+        offers_login = not (is_logged_in or self._context.is_session_lost)
+        self.login.tell(text if offers_login and self.ca is not None else "")
         for action in (self.create_root, self.issue, self.publish):
             action.setEnabled(is_logged_in)
         self.revoke.setEnabled(is_logged_in and bool(self._shown))
