@@ -15,9 +15,12 @@ from approver_gui.flows.ceremony.ceremony import (
     CoordinateState,
     Executed,
     ReadyToExecute,
+    TokenUnusable,
+    VoidReason,
 )
 from approver_gui.flows.ceremony.event_log import CeremonyEventLog, NewEvents, first_events
 from approver_gui.flows.ceremony.operations import Operation, SignPayload
+from approver_gui.flows.ceremony.transactions import transaction_of
 from approver_gui.flows.cluster.cluster_state import Drill
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence
@@ -32,6 +35,9 @@ class RequestRow:
     status: Sentence
     verdict: Verdict | None
     operation_id: str = ""
+
+
+_Row = Execution | Batch | RequestRow
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,6 +57,9 @@ class CeremonyPageState:
     requests: tuple[RequestRow, ...] = ()  # open requests, oldest first
     saved: frozenset[str] = frozenset()  # IDs of the executions whose results were saved
     saved_paths: Mapping[str, Path] = field(default_factory=dict)  # their latest files, by ID
+    # The ID of the ceremony that replaced each unused token. An entry outlasts that ceremony,
+    # so that removing a result from the list does not bring back the earlier tokens.
+    successors: Mapping[str, str] = field(default_factory=dict, kw_only=True)
 
     @property
     def batch(self) -> Batch | None:
@@ -114,10 +123,93 @@ class CeremonyPageState:
     def selecting(self, item_id: str) -> "CeremonyPageState":
         """Return the state with an item selected.
 
-        If the item is part of a transaction, the whole transaction is selected.
+        A superseded token selects its successor, and a part selects its whole transaction. If
+        the item is no longer listed, the newest row is selected.
         """
+        batch = next((batch for batch in self.batches if batch.id == item_id), None)
+        if batch and self._is_superseded(batch):
+            item_id = self._members(batch)[0].id
+        while item_id in self.successors:
+            item_id = self.successors[item_id]
+        items: tuple[_Row, ...] = (*self.deeds, *self.batches, *self.requests)
+        if all(item.id != item_id for item in items):
+            item_id = next(iter(self.rows()), "")
         batch = self.batch_of(item_id)
         return replace(self, chosen=batch.id if batch and batch.transaction else item_id)
+
+    def rows(self) -> dict[str, _Row]:
+        """Return one row for each operation, by ID: requests first, each kind newest first.
+
+        A batch takes the position of its first ceremony. A token represents its request, unless
+        the request has a problem of its own, such as a rejection.
+        """
+        batches = self._batches_by_operation()
+        started = (batches.get(id(it.operation), it) for it in self.deeds)
+        rows: dict[str, _Row] = {row.id: row for row in started}
+        rows |= {batch.id: batch for batch in self.batches}  # Some have no tokens yet.
+        rows = {row.id: row for row in rows.values() if not self._is_superseded(row)}
+        for request in self.requests:
+            issued = [row for row in rows.values() if self._is_for(row, request.operation_id)]
+            if issued and request.verdict is None:
+                continue
+            rows[request.id] = request
+            for row in issued:
+                if (members := self._members(row)) and all(map(_is_unused, members)):
+                    del rows[row.id]
+        return dict(reversed(rows.items()))
+
+    def selected_row(self) -> str:
+        """Return the ID of the row that represents the selection, or "" if there is none."""
+        rows = self.rows()
+        batch = self.batch_of(self.chosen)
+        row_id = batch.id if batch else self.chosen
+        if row_id in rows:
+            return row_id
+        operation_id = self.operation_id(row_id)
+        return next((row.id for row in rows.values() if self._is_for(row, operation_id)), "")
+
+    def _batches_by_operation(self) -> dict[int, Batch]:
+        return {id(item.wish): batch for batch in self.batches for item in batch.items}
+
+    def _members(self, row: _Row) -> list[Execution]:
+        if isinstance(row, Batch):
+            return [*row.among(self.deeds).values()]
+        return [] if isinstance(row, RequestRow) else [row]
+
+    def _is_for(self, row: _Row, operation_id: str) -> bool:
+        items: list[_Row] = [row, *self._members(row)]
+        ids = (it.operation_id for it in items if isinstance(it, Ceremony | RequestRow))
+        return bool(operation_id) and operation_id in ids
+
+    def _is_superseded(self, row: _Row) -> bool:
+        if not isinstance(row, Batch):
+            return row.id in self.successors
+        members = self._members(row)
+        if row.id in self.stepping or len(members) < (1 if row.transaction else len(row.items)):
+            return False
+        return all(member.id in self.successors for member in members)
+
+    def _successors_among(self, executions: list[Execution]) -> dict[str, str]:
+        """Map each unused token to its operation's current token.
+
+        A token that is live, or that may have been used, is never superseded.
+        """
+        operations: dict[str | int, list[Ceremony]] = {}
+        for token in executions:
+            if isinstance(token, Ceremony) and token.id not in self.successors:
+                label = "" if isinstance(token.operation, Drill) else token.operation_id
+                operations.setdefault(label or id(token.operation), []).append(token)
+        batches = self._batches_by_operation()
+        successors = dict(self.successors)
+        for tokens in operations.values():
+            current = _current_token(tokens)
+            batch = batches.get(id(current.operation))
+            for token in filter(_is_unused, tokens):
+                is_in_batch = batch is not None and batches.get(id(token.operation)) is batch
+                is_other_part = is_in_batch and token.operation is not current.operation
+                if token is not current and not is_other_part:
+                    successors[token.id] = current.id
+        return successors
 
     def with_news(self, target_id: str, news: NewEvents) -> "CeremonyPageState":
         """Return the state with events added to a log, and to the log of its batch."""
@@ -202,9 +294,14 @@ class CeremonyPageState:
         chosen = new[-1] if new else self.chosen
         others = [*(row.id for row in self.requests), *(batch.id for batch in self.batches)]
         event_logs |= {other: self.event_log(other) for other in others}
-        if chosen not in event_logs:
-            chosen = executions[-1].id if executions else others[-1] if others else ""
-        return replace(self, deeds=tuple(executions), event_logs=event_logs).selecting(chosen)
+        successors = self._successors_among(executions)
+        return replace(
+            self,
+            deeds=tuple(executions),
+            event_logs=event_logs,
+            successors=successors,
+            batches=tuple(_mark_superseded(it, executions, successors) for it in self.batches),
+        ).selecting(chosen)
 
     def _updated_log(
         self, before: Execution | None, execution: Execution, now: datetime
@@ -232,6 +329,29 @@ class CeremonyPageState:
             ceremony for ceremony in self.live if isinstance(ceremony.stage, ReadyToExecute)
         )
         return tuple(ceremony for ceremony in ready if ceremony.id in waited)
+
+
+def _is_unused(execution: Execution) -> bool:
+    stage = execution.stage
+    return isinstance(stage, TokenUnusable) and stage.reason is not VoidReason.DRILLED
+
+
+def _current_token(tokens: list[Ceremony]) -> Ceremony:
+    """Return an operation's newest token, preferring one that is live or may have been used."""
+    newest = tokens[-1]
+    if isinstance(newest.operation, SignPayload) and transaction_of(newest.operation):
+        return newest  # One signed part does not complete a transaction.
+    return next((t for t in reversed(tokens) if not isinstance(t.stage, TokenUnusable)), newest)
+
+
+def _mark_superseded(batch: Batch, executions: list[Execution], ids: Collection[str]) -> Batch:
+    """Return a batch that does not retry the files whose latest tokens are in ``ids``."""
+    if batch.transaction:
+        return batch
+    for at, member in batch.among(executions).items():
+        if member.id in ids and not batch.items[at].is_superseded:
+            batch = batch.put(at, replace(batch.items[at], is_superseded=True))
+    return batch
 
 
 def batch_status(state: CeremonyPageState, batch_id: str) -> BatchStatus:

@@ -223,13 +223,14 @@ def test_lost_session_notice_is_shown_on_every_page_until_handled(seated):
     seated.turn_to(CEREMONY)
     assert controller.ceremony.isVisible()  # the ended ceremony stays visible
     seated.backstage.troubles.clear()
-    controller.ceremony.login_asked.emit()
+    seated.press(controller.lost.again)
     seated.log_in()
     assert controller.ceremony.isVisible()
     assert not controller.lost.isVisible()
     lose(seated)
-    assert "No valid tokens were lost." in told(controller.lost)
-    controller.lost.again.click()  # acknowledges the notice
+    assert "Tokens that are no longer valid" not in told(controller.lost)
+    seated.press(controller.lost.again)  # The connection fails again.
+    assert controller.connecting.trouble.isVisible()
     assert not controller.lost.isVisible()
     assert controller.connecting.isVisible()
     seated.backstage.troubles.clear()

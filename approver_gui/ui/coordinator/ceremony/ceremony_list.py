@@ -13,13 +13,21 @@ from approver_gui.flows.ceremony._late_rejections import (
     late_verdict,
 )
 from approver_gui.flows.ceremony.batch import Batch, Execution
+from approver_gui.flows.ceremony.ceremony import Ceremony, Executed
 from approver_gui.flows.ceremony.page_state import CeremonyPageState, RequestRow
-from approver_gui.text import safe_text
+from approver_gui.signing.checks import Verdict
+from approver_gui.text import safe_text, say
 from approver_gui.ui.controls.fields import SideList
 from approver_gui.ui.controls.layouts import vbox
 from approver_gui.ui.controls.theme import mark, tr, translate
 from approver_gui.ui.controls.widgets import Label, plain_tip
 from approver_gui.ui.coordinator.ceremony.ceremony_words import row_of
+
+
+def _was_overridden(execution: Execution) -> bool:
+    if not isinstance(execution, Ceremony):
+        return False
+    return isinstance(execution.stage, Executed) and bool(execution.verified_rejections)
 
 
 class CeremonyList(QWidget):
@@ -37,15 +45,11 @@ class CeremonyList(QWidget):
     def show_executions(
         self, board: CeremonyPageState, now: datetime, late: Sequence[LateRejection] = ()
     ) -> None:
-        """Update the list, with one row per batch in place of the batch's members.
-
-        The list is hidden if it has only one row, unless that row is a batch.
-        """
-        rows = _rows(board)
+        """Update the list, which is hidden if its only row is already shown in full."""
+        rows = board.rows()
         row_ids = tuple(rows)
-        batch = board.batch_of(board.chosen)
-        chosen = batch.id if batch else board.chosen
-        self.setVisible(len(rows) > 1 or batch is not None)
+        chosen = board.selected_row()
+        self.setVisible(len(rows) > 1 or chosen != board.chosen)
         if row_ids != self._row_ids:
             self._row_ids = row_ids
             self.list.clear()
@@ -56,9 +60,12 @@ class CeremonyList(QWidget):
             else:
                 what, status, verdict = row_of(row, board.deeds, now)
                 members = (
-                    row.among(board.deeds).values() if late and isinstance(row, Batch) else ()
+                    [*row.among(board.deeds).values()] if isinstance(row, Batch) else [row]
                 )
-                ids = {row.id, *(member.id for member in members)}
+                if verdict is Verdict.GOOD and any(map(_was_overridden, members)):
+                    status = say("done despite a rejection")
+                    verdict = Verdict.DOUBT
+                ids = {member.id for member in members}
                 if own := [it for it in late if it.ceremony in ids]:
                     status, verdict = late_status(own), late_verdict(own)
             name, how = translate(what), translate(status)
@@ -70,19 +77,3 @@ class CeremonyList(QWidget):
             item.setIcon(mark(verdict))
         if chosen in row_ids and self.list.currentRow() != row_ids.index(chosen):
             self.list.setCurrentRow(row_ids.index(chosen))
-
-
-def _rows(board: CeremonyPageState) -> dict[str, Execution | Batch | RequestRow]:
-    """Return the rows of the list by ID: open requests, then ceremonies, each newest first.
-
-    A batch takes the position of its first ceremony.
-    """
-    rows: dict[str, Execution | Batch | RequestRow] = {}
-    for execution in board.deeds:
-        row = next((batch for batch in board.batches if batch.has(execution)), execution)
-        rows.setdefault(row.id, row)
-    rows |= {
-        batch.id: batch for batch in board.batches
-    }  # includes batches with no requests yet
-    rows |= {row.id: row for row in board.requests}
-    return dict(reversed(rows.items()))

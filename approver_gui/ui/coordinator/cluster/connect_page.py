@@ -11,7 +11,12 @@ from typing import TYPE_CHECKING, assert_never
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QButtonGroup, QCheckBox, QComboBox, QLineEdit, QWidget
 
-from approver_gui.errors import ApproverError, OtherClusterError, UnknownHsmsError
+from approver_gui.errors import (
+    ApproverError,
+    HsmRefusedError,
+    OtherClusterError,
+    UnknownHsmsError,
+)
 from approver_gui.flows.ceremony.ceremony import (
     Challenged,
     Connected,
@@ -533,6 +538,7 @@ class ConnectPage(Page):
             settings = self._context.settings.with_connection(to_text(connection))
             self._context.change_settings(settings)
 
+        self._context.acknowledge_lost_session()
         self._context.connection = connection
         self.needed.emit()
         self._do(step, connected)
@@ -566,9 +572,15 @@ class ConnectPage(Page):
                 password.wipe()
 
         def failed(error: ApproverError) -> None:
+            from approver_gui.hsm.refusals import Refusal
+
             if is_mfa_wanted(error):
                 self.login.second_factor.setChecked(True)
             self._fail(error)
+            if isinstance(error, HsmRefusedError) and error.code == Refusal.LOGIN_FAILED:
+                self.trouble.show_problem(
+                    tr("Wrong user or password; five wrong passwords lock the account.")
+                )
             self.login.password.setFocus()
 
         self._do(step, failed=failed)
@@ -635,6 +647,8 @@ class ConnectPage(Page):
                     " session that requested it ends."
                 )
                 shown = (self.way, self.connect_button, self.set_up)
+                if self._context.is_session_lost:
+                    shown = (self.way, self.set_up)
                 self.login.reset()
                 self._read_known()
             case Connected(cluster_state):

@@ -166,7 +166,9 @@ def test_password_field_is_cleared_after_each_login_attempt(coordinator_ui, page
     page.login.user.setCurrentIndex(1)
     log_in(coordinator_ui, page, "no")
     assert isinstance(coordinator_ui.context.state, Connected)
-    assert page.trouble.isVisible()
+    assert (
+        told(page.trouble) == "Wrong user or password; five wrong passwords lock the account."
+    )
     assert page.login.password.text() == ""
     assert page.login.user.currentText() == "user2, crypto-user"
     page.login.password.setText("word of user2")

@@ -1,0 +1,155 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the coordinator's window after a token or a session has ended."""
+
+from dataclasses import replace
+
+import pytest
+from PySide6.QtWidgets import QMessageBox, QPushButton
+
+from approver_gui.flows.ceremony.ceremony import Connected, OutcomeUnknown, SignatureUnverified
+from approver_gui.flows.ceremony.page_state import CeremonyPageState, RequestRow
+from approver_gui.hsm.requests import ListUsers, Sign
+from approver_gui.signing.checks import Verdict
+from approver_gui.text import Sentence
+from approver_gui.ui.backup.banner import BackupBanner
+from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
+from approver_gui.ui.coordinator.controller import CEREMONY, CLUSTER, EVIDENCE
+from tests.ui.coordinator.ceremony.test_batch_page import BatchPageDriver
+from tests.ui.coordinator.ceremony.test_objections import rejected
+from tests.ui.coordinator.shown_pages import CoordinatorEnv
+from tests.ui.findings import told
+
+pytestmark = pytest.mark.long
+
+TEXT = Sentence("text")
+
+
+def expire(stage):
+    stage.pass_time(700)
+    stage.do(lambda flow: flow.tick())
+
+
+def test_superseded_token_is_not_listed_even_after_the_result_is_removed(coordinator_ui):
+    env = CoordinatorEnv(coordinator_ui)
+    first = env.begin()
+    expire(coordinator_ui)
+    second = env.ready()
+    env.press(env.page.view.act)
+    env.page.show_ceremony(first.id)
+    assert env.page.board.chosen == second.id
+    assert env.page.ceremony_list.list.count() == 1
+    assert not env.page.outcome.again.isVisible()
+    env.do(lambda flow: flow.forget(second.id))
+    assert env.page.board.rows() == {}
+    assert env.page.board.chosen == ""
+
+
+def test_rejection_of_a_superseded_token_stays_in_the_row(coordinator_ui):
+    env = CoordinatorEnv(coordinator_ui)
+    env.add(rejected(env.begin().token, "user3"))
+    expire(coordinator_ui)
+    env.begin()
+    assert env.page.ceremony_list.list.count() == 1
+    assert "rejected" in env.page.ceremony_list.list.item(0).text()
+
+
+@pytest.mark.parametrize("stage", [OutcomeUnknown(TEXT, ()), SignatureUnverified(b"", TEXT)])
+def test_token_that_may_have_been_used_keeps_its_row(coordinator_ui, stage):
+    coordinator_ui.log_in()
+    later = coordinator_ui.request()
+    earlier = replace(later, id="earlier", stage=stage)
+    state = replace(coordinator_ui.state, ceremonies=(earlier, later))
+    board = CeremonyPageState().after(state, coordinator_ui.clock())
+    assert [*board.rows()] == [later.id, earlier.id]
+
+
+@pytest.mark.parametrize("verdict", [None, Verdict.STOP])
+def test_expired_token_represents_its_request_unless_that_is_rejected(coordinator_ui, verdict):
+    coordinator_ui.log_in()
+    token = coordinator_ui.request()
+    expire(coordinator_ui)
+    request = RequestRow("request", TEXT, TEXT, verdict, token.operation_id)
+    board = CeremonyPageState(requests=(request,))
+    board = board.after(coordinator_ui.state, coordinator_ui.clock())
+    assert [*board.rows()] == [board.selected_row()] == [request.id if verdict else token.id]
+
+
+def test_batch_that_is_started_again_has_one_row(coordinator_ui):
+    env = BatchPageDriver(coordinator_ui)
+    env.begin_all()
+    expire(coordinator_ui)
+    env.begin_all()
+    assert [*env.page.board.rows()] == [env.page.board.batches[-1].id]
+
+
+def test_batch_does_not_retry_a_file_that_was_requested_separately(coordinator_ui):
+    env = BatchPageDriver(coordinator_ui)
+    tokens = env.begin_all()
+    expire(coordinator_ui)
+    env.begin(replace(tokens[0].operation))
+    env.page.show_ceremony(env.page.board.batches[0].id)
+    env.press(env.bar.again)
+    assert env.statuses[0] == "requested again separately"
+    assert len(coordinator_ui.state.live()) == len(tokens)
+
+
+def test_evidence_keeps_every_token_and_opens_on_the_newest(seated):
+    first = seated.request()
+    seated.turn_to(EVIDENCE)
+    seated.turn_to(CEREMONY)
+    expire(seated)
+    second = seated.request()
+    seated.turn_to(EVIDENCE)
+    history = seated.controller.evidence.done
+    assert [row.id for row in history.rows.rows] == [second.id, first.id]
+    assert history.table.current().id == second.id
+    seated.turn_to(CEREMONY)
+    expire(seated)
+    seated.request()
+    seated.controller.show_report(first.id)
+    seated.settle()
+    assert history.table.current().id == first.id
+
+
+@pytest.mark.parametrize("step", ["refresh", "execute", "other", "without token"])
+def test_lost_session_has_one_message_and_one_button_until_the_login(seated, step):
+    controller = seated.controller
+    if step != "without token":
+        token = seated.hand_in(seated.request(), "user2", "user3")
+        controller.show_ceremony(token.id)
+    seated.lose_at(Sign if step == "execute" else ListUsers)
+    if step == "refresh":
+        controller.cluster.ask_again()
+    elif step == "execute":
+        controller.ceremony.view.act.click()
+    else:
+        seated.do(lambda flow: flow.survey())
+    seated.settle()
+    for dialog in seated.dialogs(ConfirmExecutionDialog):
+        seated.press(dialog.primary)
+    assert not seated.dialogs(QMessageBox)
+    for tab in (CLUSTER, CEREMONY):
+        seated.turn_to(tab)
+        assert told(seated.window).count("The session has ended") == 1
+        buttons = [it for it in seated.window.findChildren(QPushButton) if it.isVisible()]
+        logins = [it for it in buttons if it.text().startswith(("Log in", "Connect"))]
+        assert logins == [controller.lost.again]
+    seated.backstage.troubles.clear()
+    seated.press(controller.lost.again)
+    assert isinstance(seated.context.state, Connected)
+    seated.log_in()
+    for tab in (CLUSTER, CEREMONY):
+        seated.turn_to(tab)
+        assert "has ended" not in told(seated.window)
+
+
+def test_backup_reminder_waits_until_no_token_is_live(coordinator_ui):
+    coordinator_ui.context.has_backups = True
+    coordinator_ui.open_window().log_in()
+    banner = coordinator_ui.window.findChild(BackupBanner)
+    coordinator_ui.context.backup_offered.emit()
+    coordinator_ui.bot.waitUntil(banner.isVisible)
+    coordinator_ui.request()
+    assert not banner.isVisible()
+    expire(coordinator_ui)
+    assert banner.isVisible()
