@@ -183,7 +183,7 @@ class ClusterPracticeSession(PracticeSession):
         for approver in (self.user, *self.colleagues):
             yield say("Registering the key of {user}...").put(user=approver.name)
             self._register(approver)
-        yield say("Generating the signing key...")
+        yield say("Generating the HSM key...")
         wallet = NewKeyConfig(REQUESTER, WALLET_LABEL, KeyKind.K256, (USER, COLLEAGUE))
         owner = Login(REQUESTER, Role.CRYPTO_USER, cluster.passwords[REQUESTER])
         cluster.setup.make_key(owner)

@@ -444,9 +444,9 @@ class CombinePage(FileDropPage):
             return
         token, unverified = result.tally.original, len(result.needed_unverified)
         digest = comparison_digest(token, result.sheet)
-        self.words.show_digest(
-            digest, token_start=token_start(token), is_bare=result.sheet is None
-        )
+        is_bare = result.sheet is None
+        start = token_start(token) if is_bare or not result.tally.policy.requires_sheet else ""
+        self.words.show_digest(digest, token_start=start, is_bare=is_bare)
         self.bare_words.show_digest(digest)
         self.subject.tell(_describe(result))
         if missing := result.tally.missing - unverified:

@@ -86,11 +86,12 @@ class ComparisonPhrase(Panel):
         self._heading = caption or tr("Comparison words")
         super().__init__("tint", self._heading)
         self.words: tuple[str, ...] = ()
+        self.prefers_token_start = False  # only the words cover the file, so they come first
         self._is_bare = False
         self._follows_request = False
         self._title = Label(self._heading, role="small", wrap=True)
         self._label = Label(role="strong", wrap=True)
-        self.token_start = Label(role="strong", fixed=True, wrap=True)
+        self.token_start = Label(role="question", fixed=True, wrap=True)
         self.note = Label(role="small", wrap=True)
         self.other = button("", role="check")
         self.other.setCheckable(True)
@@ -118,7 +119,7 @@ class ComparisonPhrase(Panel):
         """
         words = to_pgp_words(digest)[:SHOWN_WORDS]
         if words != self.words or not token_start:
-            self.other.setChecked(False)  # Only the words cover the file, so they come first.
+            self.other.setChecked(self.prefers_token_start and bool(token_start))
         self.words = words
         self._is_bare = is_bare and bool(token_start)
         self._follows_request = follows_request

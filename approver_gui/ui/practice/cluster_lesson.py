@@ -6,7 +6,7 @@ from functools import partial
 from approver_gui.flows.practice.cluster_lesson import LESSON_FILE, ClusterLesson
 from approver_gui.flows.practice.first_lesson import FirstLessonStage
 from approver_gui.flows.practice.session import COLLEAGUE
-from approver_gui.ui.controls.blocks import PAGE_MARGIN
+from approver_gui.ui.controls.blocks import PAGE_MARGIN, ComparisonPhrase
 from approver_gui.ui.controls.layouts import vbox
 from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.theme import tr
@@ -61,6 +61,16 @@ class ClusterLessonGuide(FirstLessonGuide):
         self._attempts = _AttemptsPage()
         guide.coordinator.place.addWidget(self._attempts)
         self._add_banner(guide.coordinator)
+        self._prefer_token_start(is_preferred=True)
+
+    def _prefer_token_start(self, *, is_preferred: bool) -> None:
+        """Show the coordinator the same value as the lesson's approver, who has no sheet."""
+        for phrase in self.guide.controller.ceremony.view.findChildren(ComparisonPhrase):
+            phrase.prefers_token_start = is_preferred
+
+    def _leave(self, sample_index: int) -> None:
+        self._prefer_token_start(is_preferred=False)
+        super()._leave(sample_index)
 
     def _step(self) -> FirstLessonStep:
         lesson = self.lesson

@@ -10,8 +10,10 @@ from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel, QLineEdit, 
 from approver_gui.codes.series import split
 from approver_gui.flows.approving.code_exchange import pack_files
 from approver_gui.flows.approving.flow import TokenSaved
+from approver_gui.text import to_pgp_words
 from approver_gui.tokens.codec import token_start
 from approver_gui.ui.approver.approve_dialogs import ApproveDialog
+from approver_gui.ui.controls.blocks import ComparisonPhrase
 from approver_gui.ui.controls.codes import ReadCodeDialog
 from tests.builders import a_file, a_registration_token, a_service_token, an_approval
 from tests.keys.stand_ins import PASSPHRASE
@@ -37,7 +39,7 @@ def visible(top: QWidget) -> str:
 
 def test_first_screen_has_the_start_of_the_token_field_and_the_details_have_the_rest(approver):
     path, page = approver.open(a_token()).path, approver.page
-    assert json.loads(path.read_bytes())["token"][:24] + "\u2026" in visible(page)
+    assert json.loads(path.read_bytes())["token"][:24] in visible(page).replace(" ", "")
     assert "cus may sign anything with this key" in visible(page)
     moved = ("nverified", f"Operation {page.operation_id(page.state)}", "Key profile...")
     assert [text for text in moved if text in visible(page)] == []
@@ -45,12 +47,44 @@ def test_first_screen_has_the_start_of_the_token_field_and_the_details_have_the_
     assert [text for text in moved if text not in visible(page)] == []
 
 
+def test_words_of_a_bare_token_are_only_in_the_technical_details(approver):
+    token = a_token()
+    words = " \u00b7 ".join(to_pgp_words(token.digest)[:2])
+    approver.open(token)
+    review = approver.page.review
+    assert "0x220d" in review.headline.text()
+    screens = [visible(approver.window)]
+    review.card.details.click()
+    assert words in visible(review.bare_words)
+    dialog = approver.ask_to_approve()
+    screens.append(visible(dialog))
+    dialog.passphrase.setText(PASSPHRASE)
+    approver.click(dialog.primary)
+    screens.append(visible(approver.window))
+    for screen in screens:
+        assert words not in screen
+        assert token_start(token) in screen.replace(" ", "")
+
+
+def test_phrase_keeps_the_chosen_value_until_the_token_changes(show):
+    phrase = show(ComparisonPhrase())
+    phrase.show_digest(bytes(32), token_start="AAAABBBB")
+    assert "AAAA" not in visible(phrase)
+    phrase.other.click()
+    phrase.show_digest(bytes(32), token_start="AAAABBBB")
+    assert "AAAA BBBB" in visible(phrase)
+    assert phrase.words[0] not in visible(phrase)
+    assert phrase.accessibleDescription() == "AAAA BBBB"
+    phrase.show_digest(bytes(range(32)), token_start="CCCCDDDD")
+    assert phrase.words[0] in visible(phrase)
+
+
 def test_token_start_that_has_only_letters_fits_a_small_window(bare, qapp):
     tokens = (a_token(requester=f"user{number}") for number in range(10_000))
     token = next(token for token in tokens if token_start(token).isalpha())
     with letters(qapp, 1.5):
         bare.open_window(size=(1024, 560)).open(token)
-        assert token_start(token) in visible(bare.page)
+        assert token_start(token) in visible(bare.page).replace(" ", "")
         assert layout_problems("token", bare.window) == []
 
 

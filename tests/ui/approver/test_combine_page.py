@@ -14,6 +14,7 @@ from approver_gui.flows._combining import MAX_FILES
 from approver_gui.journal import Act, Journal
 from approver_gui.keys.roster import Roster, RosterUser, dump
 from approver_gui.system import IS_WINDOWS
+from approver_gui.text import to_pgp_words
 from approver_gui.tokens.codec import parse
 from approver_gui.tokens.rejection import REJECTION_TYPE
 from approver_gui.tokens.voters import Policy
@@ -78,12 +79,37 @@ def test_matching_signatures_are_saved_and_argument_is_shown(custodian):
 
     assert custodian.status("ann.sig") == ("ann", "Matches ann.pub")
     assert plain(custodian.page.subject.text()).endswith("requested by cus")
-    assert custodian.page.save.text() == "Save..."
+    assert custodian.page.save.text() == "Save combined file..."
     assert custodian.save() == [("ann", signature("ann")), ("ben", signature("ben"))]
     assert "session that requested the token" in plain(custodian.page.saved.words.text())
     custodian.page.copy.click()
     argument = shlex.split(QApplication.clipboard().text(), posix=not IS_WINDOWS)
     assert [word.strip('"') for word in argument] == ["--approval", str(custodian.out)]
+
+
+def test_token_and_keys_are_folded_only_while_every_signature_matches(custodian):
+    page = custodian.page
+    custodian.add("token.json", "ann.sig", "ben.sig", "ann.pub")
+    assert page.counted.text() == "1 of 2 approvals verified"
+    assert all(row.isVisibleTo(page) for row in page.rows)
+
+    custodian.add("ben.pub")
+    assert page.counted.text() == "2 of 2 approvals"
+    assert [row.line.mark for row in page.rows if row.isVisibleTo(page)] == ["good", "good"]
+
+    custodian.stage.lay(b"not a signature", "note.txt")
+    custodian.add("note.txt")
+    assert all(row.isVisibleTo(page) for row in page.rows)
+
+
+def test_bare_token_shows_its_start_and_has_its_words_in_the_details(custodian):
+    page = custodian.page
+    custodian.add("token.json")
+    assert page.words.token_start.isVisible()
+    assert not page.bare_words.isVisible()
+    page.details.link.click()
+    assert page.bare_words.isVisible()
+    assert page.bare_words.words == to_pgp_words(TOKEN.digest)[:8]
 
 
 def test_signed_token_serves_as_original(custodian):

@@ -308,3 +308,13 @@ def test_crash_report_shows_location_but_no_values(qtbot):
     assert "test_widgets.py" in where
     assert "lamp orbit cactus" not in where.replace('raise KeyError("lamp orbit cactus")', "")
     assert box.textFormat() is Qt.TextFormat.PlainText
+
+
+@pytest.mark.parametrize("align", [Qt.AlignmentFlag.AlignTop, Qt.AlignmentFlag.AlignVCenter])
+def test_focusable_label_has_the_baseline_of_a_plain_one(qapp, align):
+    images = []
+    for focus in (False, True):
+        label = Label("Approved", focus=focus, align=align)
+        label.resize(120, 40)
+        images.append(label.grab().toImage())
+    assert images[0] == images[1]

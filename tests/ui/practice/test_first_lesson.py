@@ -12,6 +12,7 @@ from approver_gui.flows.practice.session import PracticeStage
 from approver_gui.settings import Settings
 from approver_gui.signing.approval import Decision
 from approver_gui.signing.checks import TOKEN_LIFE, Verdict
+from approver_gui.ui.controls.blocks import ComparisonPhrase
 from approver_gui.ui.practice.app import PracticeWindows
 from approver_gui.ui.practice.lesson import LessonAction
 from tests.ui.practice.learner import APPROVE, CHEAT, FINISH, SIGN, WITHOUT_CLUSTER, Learner
@@ -80,6 +81,22 @@ def test_lesson_without_a_coordinator_ends_with_two_verified_signatures(learner,
     learner.follow(FINISH)
     assert "leaves out the HSM's signature" in learner.text()
     learner.click(learner.window.cancel)
+
+
+@needs_coordinator
+def test_both_roles_see_the_same_value_without_a_click(learner):
+    start = learner.page.review.card.words.token_start.text()
+    for label in SIGN:
+        learner.expect(label)
+        learner.wait(lambda: learner.visible(ComparisonPhrase))
+        (phrase,) = learner.visible(ComparisonPhrase)
+        assert phrase.token_start.isVisible()
+        assert phrase.token_start.text() == start
+        learner.follow(label)
+    learner.expect(CHEAT[0])
+    learner.click(learner.guide.banners[learner.window].skip)
+    wait_for_sample(learner, 0)
+    assert not phrase.prefers_token_start
 
 
 @both_variants

@@ -504,7 +504,8 @@ class ApprovalsView(TokenView[stops.ApprovalsStop]):
         if stop.operation:
             title, about = translate(stop.operation), _instruction(stop)
         super().__init__(controller, stop, title, ComparisonPhrase())
-        self.phrase.show_digest(stop.token.digest, token_start=stop.token.start)
+        start = "" if stop.tally.policy.requires_sheet else stop.token.start
+        self.phrase.show_digest(stop.token.digest, token_start=start)
         self.about.tell(about)
         self._segments, self._people = ApprovalSegments(), ApproverCards(has_rules=False)
         self.findings, self.rejections = MessagePanel("doubt"), MessagePanel("stop")
