@@ -94,6 +94,17 @@ class DriveCopies:
                 unsaved |= {ceremony.operation_id for ceremony in group}
         return live, unsaved
 
+    def copied_ids(self, found: FoundFolders, requests: RequestGroup | None) -> frozenset[str]:
+        """Return the IDs of the ceremonies, and of ``requests``, that have been copied.
+
+        ``found`` has the journal's record, which includes commands and earlier sessions.
+        """
+        destinations = (it for known in found.destinations.values() for it in known)
+        ids = {*self.sent, *(ceremony_id for it in destinations for ceremony_id in it.tokens)}
+        if requests and found.destinations.get(requests.operation_id):
+            ids.add(requests.id)
+        return frozenset(ids)
+
     def receipt_folder(self, state: CeremonyPageState) -> Path | None:
         """Return the folder that has the selected ceremony's receipt, or None."""
         return self.receipts.get(state.chosen) or next(

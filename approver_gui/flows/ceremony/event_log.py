@@ -9,7 +9,7 @@ from typing import Self
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.ceremony import Ceremony, DirectOperation, Stage, status_of
 from approver_gui.flows.ceremony.request_replies import ReplyState
-from approver_gui.flows.ceremony.returned_files import KEY_NOT_IN_ROSTER, AddedReply
+from approver_gui.flows.ceremony.returned_files import AddedReply
 from approver_gui.flows.ceremony.review_requests import unsigned_file
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, grouped_hex, say
@@ -80,8 +80,7 @@ class CeremonyEventLog:
         if before.voters == after.voters and before.policy == after.policy:
             return self
         approved = {v.voter.name: self.approved_at.get(v.voter.name, at) for v in after.votes}
-        entries = tuple(_after_recount(event, before, after) for event in self.entries)
-        log = replace(self, entries=entries, approved_at=approved)
+        log = replace(self, approved_at=approved)
         return log.tell(at, Verdict.DOUBT, _RECOUNTED)
 
     def with_votes(self, execution: Ceremony | DirectOperation, at: datetime) -> Self:
@@ -92,22 +91,6 @@ class CeremonyEventLog:
 
     def _with(self, more: Collection[CeremonyEvent]) -> Self:
         return replace(self, entries=(*self.entries, *more)[-MAX_EVENTS:])
-
-
-def _after_recount(
-    event: CeremonyEvent, before: ApprovalCount, after: ApprovalCount
-) -> CeremonyEvent:
-    """Return an event, without its verdict if it warned of a key that is no longer missing."""
-    values = dict(event.words.values)
-    if event.check_id not in ("M8", "M9") and values.get("words") != KEY_NOT_IN_ROSTER:
-        return event
-    old, new = (
-        {finding.check_id for finding in tally.findings if finding.file == values.get("file")}
-        for tally in (before, after)
-    )
-    return (
-        replace(event, verdict=None) if "M1" in new - old and not new & {"M8", "M9"} else event
-    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -182,6 +165,7 @@ def first_events(execution: Ceremony | DirectOperation) -> CeremonyEventLog:
     return log.of_stage(None, execution.stage, at)
 
 
+UNSIGNED_REQUEST = say("{file} is not signed. Ask for the signed copy.")
 _ENOUGH = say("Enough verified approvals have been received.")
 _RECOUNTED = say("The roster's keys or policy changed, so all files were counted again.")
 
@@ -201,5 +185,5 @@ def reply_events(reply: AddedReply, now: datetime) -> Iterator[CeremonyEvent]:
         verdict, message = None, say("{file} was already added; nothing changed.")
         if file.data == unsigned_file(reply.request):
             verdict = Verdict.DOUBT
-            message = say("{file} is not signed. Ask for the signed copy.")
+            message = UNSIGNED_REQUEST
         yield CeremonyEvent(now, verdict, message.put(file=file.name))

@@ -13,6 +13,13 @@ from typing import NamedTuple
 
 from approver_gui.errors import FileAccessError
 from approver_gui.flows.approving.code_exchange import CodeContent, is_image_file
+from approver_gui.flows.ceremony._reply_notes import (
+    NoteCause,
+    NoteUpdate,
+    ReplyNote,
+    note_update,
+    unread_note,
+)
 from approver_gui.flows.ceremony.ceremony import Ceremony
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.event_log import (
@@ -23,7 +30,12 @@ from approver_gui.flows.ceremony.event_log import (
 )
 from approver_gui.flows.ceremony.page_state import CeremonyPageState
 from approver_gui.flows.ceremony.request_groups import RequestGroup
-from approver_gui.flows.ceremony.returned_files import AddedReply, ReturnedFile, add_returned
+from approver_gui.flows.ceremony.returned_files import (
+    AddedReply,
+    Delivery,
+    ReturnedFile,
+    add_returned,
+)
 from approver_gui.flows.ceremony.review_requests import ReviewRequests, reply_files
 from approver_gui.flows.ceremony.sheets import answer_files, answered
 from approver_gui.flows.exchange.listing import list_folder
@@ -59,8 +71,12 @@ def import_files(
     now: datetime,
     reviews: ReviewRequests | None = None,
     replies: list[AddedReply] | None = None,
+    *,
+    updates: list[NoteUpdate] | None = None,
 ) -> tuple[Mapping[str, NewEvents], Sequence[FileToImport]]:
     """Import one chunk of files, and append the replies to open requests to ``replies``.
+
+    The notes on the files that were not used are appended to ``updates``.
 
     Returns two values: the new events, keyed by ceremony ID, and further files to import. The
     further files are the contents of any folders in the chunk.
@@ -69,6 +85,7 @@ def import_files(
     unrelated: dict[str, list[str]] = defaultdict(list)
     files: list[ReturnedFile] = []
     more: list[FileToImport] = []
+    notes: list[ReplyNote] = []
     for asked, file, is_found in portion:
         if not isinstance(file, Path):
             files.append(ReturnedFile(*file, asked, is_found))
@@ -77,6 +94,7 @@ def import_files(
             content = in_folder(file, partial(_read_chosen, file))
         except FileAccessError as error:
             notices[asked].append(error_event(file.name, error, now))
+            notes.append(unread_note(file.name, error, asked))
             continue
         if isinstance(content, bytes):
             files.append(ReturnedFile(file.name, content, asked, is_found))
@@ -95,14 +113,30 @@ def import_files(
         else:
             message = _NOT_A_REPLY.put(files=returned.name)
             notices[returned.target].append(CeremonyEvent(now, Verdict.DOUBT, message))
+            notes.append(
+                ReplyNote(returned.name, NoteCause.WRONG_FILE, message, returned.target)
+            )
+    if updates is not None:
+        updates.append(note_update(flow, files, delivery, notes))
+    return _events_by_target(delivery, notices, unrelated, now), more
+
+
+def _events_by_target(
+    delivery: Delivery,
+    notices: Mapping[str, list[CeremonyEvent]],
+    unrelated: Mapping[str, list[str]],
+    now: datetime,
+) -> dict[str, NewEvents]:
     news = {}
     for target in dict.fromkeys((*delivery.counted, *notices, *unrelated)):
         events = NewEvents(now, ())
         if counted := delivery.counted.get(target):
             events = new_events(counted.before, counted.after, counted.names, now)
-        all_events = (*notices[target], *events.entries)
-        news[target] = replace(events, entries=all_events, strangers=tuple(unrelated[target]))
-    return news, more
+        all_events = (*notices.get(target, ()), *events.entries)
+        news[target] = replace(
+            events, entries=all_events, strangers=tuple(unrelated.get(target, ()))
+        )
+    return news
 
 
 def _read_chosen(path: Path) -> bytes | list[Path]:

@@ -15,6 +15,7 @@ from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from approver_gui.errors import ApproverError
+from approver_gui.flows.ceremony._reply_notes import NoteUpdate
 from approver_gui.flows.ceremony.event_log import CeremonyEvent, CeremonyEventLog, NewEvents
 from approver_gui.flows.ceremony.importing import MAX_FILES, File, FileToImport, import_files
 from approver_gui.flows.ceremony.returned_files import AddedReply
@@ -42,6 +43,7 @@ class FileImporter(QObject):
 
     told = Signal(str, object)  # ceremony ID and its NewEvents
     replied = Signal(object)  # the AddedReply of each reply to an open request
+    noted = Signal(object)  # the NoteUpdate of each chunk
     progressed = Signal(object)  # ImportProgress, or None when the import has finished
     failed = Signal(object)  # a flow step failed; the remaining files are dropped
 
@@ -79,6 +81,7 @@ class FileImporter(QObject):
         portion = [self._queue.popleft() for _ in range(count)]
         self._portion = min(2 * self._portion, LARGEST_PORTION)
         now, reviews, replies = self._context.clock(), self._context.reviews, list[AddedReply]()
+        updates = list[NoteUpdate]()
 
         def take(added: tuple[Mapping[str, NewEvents], Sequence[FileToImport]]) -> None:
             news, more = added
@@ -90,6 +93,8 @@ class FileImporter(QObject):
                 report(news)
 
         def report(news: Mapping[str, NewEvents]) -> None:
+            for update in updates:
+                self.noted.emit(update)
             if replies:
                 self.replied.emit(replies)
             for ceremony_id, events in news.items():
@@ -98,7 +103,9 @@ class FileImporter(QObject):
             QTimer.singleShot(PAINT_MS, self, self._next)
 
         self._context.do(
-            lambda flow: import_files(flow, portion, now, reviews, replies), take, self._fail
+            lambda flow: import_files(flow, portion, now, reviews, replies, updates=updates),
+            take,
+            self._fail,
         )
 
     def _fail(self, error: ApproverError) -> None:

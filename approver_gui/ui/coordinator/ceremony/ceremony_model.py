@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QWidget
 from approver_gui.codes.pictures import require_reader
 from approver_gui.errors import ApproverError
 from approver_gui.flows.approving.sheet import AttachedSheet
+from approver_gui.flows.ceremony._reply_notes import ReplyNote
 from approver_gui.flows.ceremony.ceremony import Ceremony
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.event_log import NewEvents
@@ -30,12 +31,14 @@ class CeremonyModel(QObject):
     changed = Signal(object)  # the previous state
     failed = Signal()
     noticed = Signal(object)  # an error of background work, which replaces no other message
+    reported = Signal(object, str)  # such an error and its cause; None when the cause has ended
     said = Signal(str)  # for the status bar
 
     def __init__(self, context: CoordinatorContext, page: QWidget) -> None:
         super().__init__(page)
         self.context, self.page = context, page
         self.state = CeremonyPageState().after(context.state, context.clock())
+        self.notes = tuple[ReplyNote, ...]()
         self.contents = DecodedContents(self)
 
     def set(self, state: CeremonyPageState) -> None:

@@ -2,18 +2,20 @@
 """The stage in which a token is sent to the approvers and their replies are collected."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import partial
 from pathlib import Path
 
 from PySide6.QtCore import QMimeData, Signal
-from PySide6.QtGui import QGuiApplication
+from PySide6.QtGui import QAccessible, QAccessibleAnnouncementEvent, QGuiApplication
 from PySide6.QtWidgets import QApplication
 
 from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.approving.code_exchange import CodeContent
+from approver_gui.flows.ceremony._reply_notes import NoteUpdate, unread_note
 from approver_gui.flows.ceremony.ceremony import Ceremony, LoggedIn
-from approver_gui.flows.ceremony.checks import key_caution
+from approver_gui.flows.ceremony.ceremony_status import PageFacts, PageStatus, page_status
 from approver_gui.flows.ceremony.event_log import NewEvents, error_event
 from approver_gui.flows.ceremony.execution_steps import is_vetoed, send_rejections
 from approver_gui.flows.ceremony.final_check import FinalReader
@@ -66,15 +68,29 @@ class CollectingStage(PagePart):
         super().__init__(model)
         self._requests, self._hand_over, self._is_expiring = requests, hand_over, False
 
-    def view_state(self, operation: Operation | Drill) -> CeremonyViewState:
-        state, session = self._state, self._context.state
-        cluster_state = session.survey if isinstance(session, LoggedIn) else None
+    def status(self) -> PageStatus:
+        """Return the present state of the selection."""
+        first = next((item for item in self._state.shown if isinstance(item, Ceremony)), None)
+        facts = PageFacts(
+            self._context.state,
+            self._context.clock(),
+            hand_over=self._hand_over.state(),
+            copied=self._hand_over.copied_ids(),
+            notes=self._model.notes,
+            requests=self._requests.selected,
+            reviewed=self._requests.reviewed(first) if first else None,
+            is_request_open=first is not None and self._requests.is_open(first),
+        )
+        return page_status(self._state, facts)
+
+    def view_state(self, operation: Operation | Drill | None = None) -> CeremonyViewState:
+        state = self._state
         shown = [item for item in state.shown if isinstance(item, Ceremony)]
         return CeremonyViewState(
             event_log=state.event_log(state.chosen),
             is_acting=state.chosen in {state.acting, *state.stepping},
-            is_logged_in=cluster_state is not None,
-            caution=key_caution(operation, cluster_state) if cluster_state else None,
+            is_logged_in=isinstance(self._context.state, LoggedIn),
+            caution=None,
             content=self._model.contents.select_ceremony(),
             reviewed=self._requests.reviewed(shown[0]) if shown else None,
             is_request_open=bool(shown) and self._requests.is_open(shown[0]),
@@ -94,9 +110,16 @@ class CollectingStage(PagePart):
         if any(map(is_vetoed, rejected)):
             self._context.do(send_rejections, failed=self._model.noticed.emit)
         changed = (*rejected, *state.grown_ready(before))
-        for message in dict.fromkeys(translate(headline_in_list(c, state)) for c in changed):
+        visible = {item.id for item in state.shown} if self._page.isVisible() else set()
+        messages = {translate(headline_in_list(c, state)): c.id in visible for c in changed}
+        for message, is_on_page in messages.items():
             QApplication.alert(self._page.window())
-            self._model.said.emit(message)
+            if is_on_page:
+                QAccessible.updateAccessibility(
+                    QAccessibleAnnouncementEvent(self._page, message)
+                )
+            else:
+                self._model.said.emit(message)
 
     def expire_tokens(self, now: datetime) -> None:
         """End the tokens that have expired, or whose session has ended."""
@@ -147,6 +170,7 @@ class ReplyIntake(PagePart):
         self._requests, self._watch = requests, watch
         self.importer = FileImporter(model.context, self)
         self.importer.told.connect(self._on_imported)
+        self.importer.noted.connect(self._on_noted)
         self.importer.replied.connect(requests.take)
         self.importer.failed.connect(model.noticed)
         watch.fresh.connect(self._on_fresh)
@@ -191,6 +215,19 @@ class ReplyIntake(PagePart):
         if self._requests.groups and any(e.verdict is Verdict.DOUBT for e in events.entries):
             self._requests.reload()
 
+    def _on_noted(self, update: NoteUpdate) -> None:
+        """File new notes under their operation, which outlasts a request and its tokens."""
+        new = tuple(
+            replace(
+                note, operation_id=note.operation_id or self._state.operation_id(note.target)
+            )
+            for note in update.notes
+        )
+        notes = replace(update, notes=new).applied_to(self._model.notes)
+        if notes != self._model.notes:
+            self._model.notes = notes
+            self._model.set(self._state)
+
     def _on_fresh(self, files: Sequence[File]) -> None:
         if target_id := receiving_id(self._state, self._requests.groups):
             self.importer.add(target_id, files, are_found=True)
@@ -200,6 +237,8 @@ class ReplyIntake(PagePart):
             now = self._context.clock()
             events = tuple(error_event(name, error, now) for name, error in files)
             self._model.add_events(target_id, NewEvents(now, events))
+            notes = tuple(unread_note(name, error, target_id) for name, error in files)
+            self._on_noted(NoteUpdate(notes))
 
     def paste(self) -> None:
         """Import the clipboard's content: files, an image of a QR code or a reply as text."""

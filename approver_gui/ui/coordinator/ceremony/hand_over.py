@@ -110,6 +110,9 @@ class HandOver(PagePart):
     def receipt_folder(self) -> Path | None:
         return self._copies.receipt_folder(self._state)
 
+    def copied_ids(self) -> frozenset[str]:
+        return self._copies.copied_ids(self._watch.found, self._requests.selected)
+
     def state(self) -> HandOverState:
         watch, root = self._watch, self._watch.destination
         state = self._copies.describe(self._state, watch.found, self._requests.selected)
@@ -272,7 +275,12 @@ class HandOver(PagePart):
         if not all(is_receipt for _id, is_receipt in due):
             self._send_tokens(target_id, group, folder.parent, is_chosen=False)
         if any(is_receipt for _id, is_receipt in due):
-            self._save_receipts(target_id, group, folder.parent, self._model.noticed.emit)
+            failed = partial(self._report_copy, group, folder.parent)
+            self._save_receipts(target_id, group, folder.parent, failed)
+
+    def _report_copy(self, group: FolderGroup, root: Path, error: ApproverError | None) -> None:
+        """Show why an automatic copy failed, until a copy to the same place succeeds."""
+        self._model.reported.emit(error, f"copy {group[0].operation_id} {root}")
 
     def _write_requests(self, group: RequestGroup, root: Path) -> WrittenFiles:
         context = self._context
@@ -291,10 +299,11 @@ class HandOver(PagePart):
         job = partial(send_tokens, group, root, self._context.journal, with_payloads=is_chosen)
 
         def done(files: Sequence[HandedOutToken]) -> None:
+            self._report_copy(group, root, None)
             message = self._copies.sent_message(files[0].path.parent, len(files))
             self._on_handed_out(target_id, files, message, is_chosen)
 
-        failed = self._model.fail if is_chosen else self._model.noticed.emit
+        failed = self._model.fail if is_chosen else partial(self._report_copy, group, root)
         self._context.worker.run(job, done, failed)
 
     def _on_handed_out(
@@ -317,6 +326,7 @@ class HandOver(PagePart):
         self, target_id: str, group: FolderGroup, root: Path, failed: Failed
     ) -> None:
         def done(files: WrittenFiles) -> None:
+            self._report_copy(group, root, None)
             folder = files[0][0].parent
             self._copies.receipts |= {ceremony.id: folder for ceremony in with_receipts(group)}
             message = say("The receipt was saved to {path}, read back and compared.")

@@ -1,0 +1,537 @@
+# SPDX-License-Identifier: Apache-2.0
+"""What is true of an operation now, and what the coordinator does next.
+
+The status is computed from the present state, never from earlier messages. Each fact appears
+once: in an approver's row if it concerns one person, otherwise as a problem.
+"""
+
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import datetime
+from enum import Enum, auto
+from hashlib import sha256
+
+from approver_gui.flows.ceremony._headlines import headline, headline_of, progress, veto_words
+from approver_gui.flows.ceremony._missing_sheets import excused_words
+from approver_gui.flows.ceremony._open_findings import open_findings, open_notes, token_signers
+from approver_gui.flows.ceremony._reply_notes import NoteCause, ReplyNote, about_file
+from approver_gui.flows.ceremony.batch import BatchStatus, Execution, overview
+from approver_gui.flows.ceremony.ceremony import (
+    Ceremony,
+    CoordinateState,
+    LoggedIn,
+    OutcomeUnknown,
+    SignatureUnverified,
+    TokenUnusable,
+)
+from approver_gui.flows.ceremony.drive_copies import HandOverState
+from approver_gui.flows.ceremony.execution_steps import is_vetoed, may_repeat, signable
+from approver_gui.flows.ceremony.objections import (
+    override_words,
+    rejected_by,
+    rejection_words,
+    token_only_words,
+)
+from approver_gui.flows.ceremony.page_state import CeremonyPageState
+from approver_gui.flows.ceremony.request_groups import RequestGroup, request_title
+from approver_gui.flows.ceremony.request_replies import ReplyState, ReviewerStatus
+from approver_gui.signing.checks import Verdict
+from approver_gui.text import Sentence, say, short_time
+from approver_gui.tokens.approval_count import ApprovalState, ApproverStatus, FileFinding
+from approver_gui.tokens.voters import Approver
+
+
+class NextAction(Enum):
+    """The action that a page highlights."""
+
+    NONE = auto()  # the cluster is busy, or the coordinator must decide without a suggestion
+    SEND = auto()
+    ADD_REPLIES = auto()
+    REQUEST_TOKEN = auto()  # after a review
+    EXECUTE = auto()
+    LOG_IN = auto()
+    NEW_TOKEN = auto()
+    SAVE_RESULT = auto()
+    SAVE_RECEIPT = auto()
+    NEW_OPERATION = auto()
+
+
+@dataclass(frozen=True, slots=True)
+class PersonStatus:
+    """One approver's row."""
+
+    name: Sentence
+    mark: str = ""  # "stop", "doubt", "waiting", "clock" or "good"; "" if there is no status
+    status: Sentence | None = None
+    detail: Sentence | None = None
+    check_id: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class OpenProblem:
+    """A problem whose cause has not ended, and that is not in an approver's row."""
+
+    verdict: Verdict | None  # None for a note
+    words: Sentence
+    check_id: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class PageStatus:
+    """The present state of a request, ceremony, batch or transaction."""
+
+    headline: Sentence
+    next_action: NextAction
+    detail: Sentence | None = None
+    people: tuple[PersonStatus, ...] = ()
+    problems: tuple[OpenProblem, ...] = ()  # most serious first
+    is_sent: bool = True
+
+
+@dataclass(frozen=True, slots=True)
+class PageFacts:
+    """The facts about the selection that the page's state does not contain."""
+
+    session: CoordinateState
+    now: datetime
+    hand_over: HandOverState = field(default_factory=HandOverState)
+    copied: Collection[str] = ()  # IDs of the ceremonies and request groups
+    notes: Sequence[ReplyNote] = ()
+    requests: RequestGroup | None = None  # if they are selected
+    reviewed: Collection[str] | None = None  # who accepted; None if there was no review
+    is_request_open: bool = False
+
+
+_TEXT = Sentence("{text}")
+_MARKS = ("stop", "doubt", "waiting", "clock", "good", "")  # most important first
+_NOT_COPIED = say(
+    "It has not been copied to a drive or folder yet. Approvals needed: {needed}."
+)
+
+
+def page_status(state: CeremonyPageState, facts: PageFacts) -> PageStatus:
+    """Return the status of the selected request, ceremony, batch or transaction."""
+    is_acting = state.chosen in {state.acting, *state.stepping}
+    if facts.requests:
+        status = _request_status(facts.requests, facts)
+    elif state.batch:
+        batch = overview(state.batch, state.deeds)
+        status = _batch_status(batch, state, facts, is_acting=is_acting)
+    elif state.ceremony and state.ceremony.is_live:
+        status = _live_status([state.ceremony], state, facts)
+    elif execution := state.deed:
+        can_repeat = may_repeat(execution)
+        if isinstance(execution, Ceremony) and execution.review:
+            can_repeat = facts.is_request_open and isinstance(execution.stage, TokenUnusable)
+        status = _ended_status(
+            headline(execution), [execution], state, facts, can_repeat=can_repeat
+        )
+    else:
+        return PageStatus(Sentence(""), NextAction.NEW_OPERATION)
+    order = (Verdict.STOP, Verdict.DOUBT, None)
+    problems = sorted(dict.fromkeys(status.problems), key=lambda it: order.index(it.verdict))
+    return replace(
+        status,
+        next_action=NextAction.NONE if is_acting else status.next_action,
+        problems=tuple(problems),
+    )
+
+
+def _notes_on(
+    ceremonies: Sequence[Ceremony], state: CeremonyPageState, facts: PageFacts
+) -> list[ReplyNote]:
+    ids = {ceremony.operation_id for ceremony in ceremonies}
+    live = [ceremony for ceremony in ceremonies if ceremony.is_live]
+    return open_notes(
+        (note for note in facts.notes if note.operation_id in ids),
+        live,
+        (file for it in _ceremonies(state.deeds) for file in it.verified_rejections),
+        is_complete=all(ceremony.tally.is_complete for ceremony in live),
+    )
+
+
+def _findings_of(ceremony: Ceremony, facts: PageFacts) -> list[FileFinding]:
+    notes = (note for note in facts.notes if note.operation_id == ceremony.operation_id)
+    return open_findings(ceremony, notes)
+
+
+def _ceremonies(executions: Iterable[Execution]) -> list[Ceremony]:
+    return [execution for execution in executions if isinstance(execution, Ceremony)]
+
+
+def _problem(cause: FileFinding | ReplyNote) -> OpenProblem:
+    if isinstance(cause, FileFinding):
+        return OpenProblem(cause.verdict, about_file(cause.file, cause.words), cause.check_id)
+    if cause.cause is NoteCause.EARLIER_TOKEN:
+        message = say("{name} signed an earlier token. Ask them to sign the new one.")
+        return OpenProblem(cause.verdict, message.put(name=cause.signer), "M12")
+    return OpenProblem(cause.verdict, cause.words)
+
+
+# --- Live tokens ---
+
+
+def _is_sent(ceremony: Ceremony, facts: PageFacts) -> bool:
+    """Return whether a token was copied or answered. A QR code may not have been scanned."""
+    digest = sha256(ceremony.token.approval_data).digest()
+    return (
+        ceremony.id in facts.copied
+        or bool(token_signers(ceremony) or ceremony.tally.sheet.names)
+        or any(file.rejection.token == digest for file in ceremony.verified_rejections)
+    )
+
+
+def _collecting(live: Sequence[Ceremony], facts: PageFacts) -> PageStatus:
+    """Return the headline and next action of the token that has the fewest approvals."""
+    slowest = max(live, key=lambda ceremony: ceremony.tally.missing)
+    whereabouts = None if facts.hand_over.needs_receipt else facts.hand_over.message
+    if not any(_is_sent(ceremony, facts) for ceremony in live):
+        title = say("Send the token to the approvers")
+        detail = _NOT_COPIED.put(needed=slowest.tally.needed)
+        if len(live) > 1:
+            title = say("Send the tokens to the approvers")
+            detail = say("They have not been copied to a drive or folder yet.")
+        if facts.hand_over.is_due:
+            detail = whereabouts or detail
+        return PageStatus(title, NextAction.SEND, detail, is_sent=False)
+    if slowest.tally.is_complete:
+        is_rejected = any(ceremony.verified_rejections for ceremony in live)
+        return PageStatus(
+            progress(slowest), NextAction.NONE if is_rejected else NextAction.EXECUTE
+        )
+    return PageStatus(progress(slowest), NextAction.ADD_REPLIES, whereabouts)
+
+
+def _live_status(
+    parts: Sequence[Ceremony], state: CeremonyPageState, facts: PageFacts
+) -> PageStatus:
+    """Return the status of a ceremony, or of the ceremonies of one transaction."""
+    status = _collecting([part for part in parts if part.is_live], facts)
+    notes = _notes_on(parts, state, facts)
+    approved_at = state.event_log(state.chosen).approved_at
+    rows: dict[str, list[PersonStatus]] = {}
+    problems: list[OpenProblem] = []
+    for part in parts:
+        findings = _findings_of(part, facts)
+        for seat in _seats(part):
+            name = seat.voter.name
+            row = _rejected(seat, part) or _approved(seat, part, approved_at.get(name))
+            if row is None:
+                own = [it for it in findings if (it.username or "").lower() == name]
+                if own:
+                    worst = max(own, key=lambda finding: finding.verdict is Verdict.STOP)
+                    findings = [it for it in findings if it.words != worst.words]
+                    row = _refused(seat, part, worst)
+            row = (
+                row
+                or _noted(seat, part, notes)
+                or _waiting(seat, part, facts, is_sent=status.is_sent)
+            )
+            rows.setdefault(name, []).append(row)
+        problems += map(_problem, findings)
+    problems += (_problem(note) for note in notes if note.signer not in rows)
+    people = [_whole_row(name, own, parts) for name, own in rows.items()]
+    return replace(
+        status, people=_rejections_first(people), problems=(*problems, *_veto(parts))
+    )
+
+
+def _veto(ceremonies: Iterable[Ceremony]) -> Iterator[OpenProblem]:
+    if vetoed := [*filter(is_vetoed, ceremonies)]:
+        has_token = all(ceremony.is_live for ceremony in vetoed)
+        yield OpenProblem(None, veto_words(rejected_by(vetoed), has_token=has_token))
+
+
+# --- The approvers of a token ---
+
+
+def _rejections_first(people: Iterable[PersonStatus]) -> tuple[PersonStatus, ...]:
+    """Sort the rows so that a rejection is visible without scrolling."""
+    return tuple(sorted(people, key=lambda person: person.check_id != "M28"))
+
+
+def _seats(ceremony: Ceremony) -> list[ApproverStatus]:
+    """Return the approvers, and the other users who have rejected the operation."""
+    seats = sorted(ceremony.seats, key=lambda seat: seat.voter.verify is None)
+    others = {file.rejection.username.lower() for file in ceremony.verified_rejections}
+    others -= {seat.voter.name for seat in seats}
+    return seats + [
+        ApproverStatus(Approver(it), ApprovalState.WAITING) for it in sorted(others)
+    ]
+
+
+def _name(seat: ApproverStatus, ceremony: Ceremony) -> Sentence:
+    if seat.voter.name == ceremony.who.username.lower() and not ceremony.who.is_executor:
+        return say("{user} (you)").put(user=seat.voter.username)
+    return _TEXT.put(text=seat.voter.username)
+
+
+def _rejected(seat: ApproverStatus, ceremony: Ceremony) -> PersonStatus | None:
+    rejections = (file.rejection for file in ceremony.verified_rejections)
+    reasons = [it.reason for it in rejections if it.username.lower() == seat.voter.name]
+    if not reasons:
+        return None
+    is_counted = seat.state is ApprovalState.APPROVED
+    status = say("Both approved and rejected") if is_counted else say("Rejected")
+    detail = _TEXT.put(text="; ".join(dict.fromkeys(reasons)))
+    return PersonStatus(_name(seat, ceremony), "stop", status, detail, "M28")
+
+
+def _approved(
+    seat: ApproverStatus, ceremony: Ceremony, at: datetime | None
+) -> PersonStatus | None:
+    if seat.state is not ApprovalState.APPROVED:
+        return None
+    name = _name(seat, ceremony)
+    status = say("Approved")
+    if at:
+        status = say("Approved {time}").put(time=short_time(at)[11:19])
+    if seat.voter.username in ceremony.unexcused:
+        detail = say("Signed only the token. Ask {name} for the signed sheet.")
+        return PersonStatus(name, "doubt", status, detail.put(name=seat.voter.username), "M24")
+    if seat.voter.username in ceremony.token_only:
+        return PersonStatus(name, "good", status, say("Signed only the token"), "M24")
+    return PersonStatus(name, "good", status)
+
+
+def _refused(seat: ApproverStatus, ceremony: Ceremony, finding: FileFinding) -> PersonStatus:
+    status = say("Signed only the token") if finding.check_id == "M24" else say("Not accepted")
+    return PersonStatus(_name(seat, ceremony), "stop", status, finding.words, finding.check_id)
+
+
+def _noted(
+    seat: ApproverStatus, ceremony: Ceremony, notes: Sequence[ReplyNote]
+) -> PersonStatus | None:
+    own = [note for note in notes if note.signer == seat.voter.name]
+    if not own:
+        return None
+    name = _name(seat, ceremony)
+    if mistake := next((it for it in own if it.cause is not NoteCause.EARLIER_TOKEN), None):
+        return PersonStatus(name, "stop", say("Not accepted"), mistake.words)
+    status = say("Signed an earlier token")
+    if any(note.token_number == ceremony.token_number - 1 for note in own):
+        status = say("Signed the previous token")
+    if ceremony.tally.is_complete:
+        return PersonStatus(name, "waiting", status)
+    return PersonStatus(name, "doubt", status, own[-1].words)
+
+
+def _waiting(
+    seat: ApproverStatus, ceremony: Ceremony, facts: PageFacts, *, is_sent: bool
+) -> PersonStatus:
+    name = _name(seat, ceremony)
+    is_requester = seat.voter.name == ceremony.who.username.lower()
+    if is_requester and ceremony.tally.policy.excludes_requester:
+        detail = say("The policy does not allow the requester to approve")
+        return PersonStatus(name, "waiting", say("Cannot approve"), detail)
+    if seat.voter.verify is None:
+        detail = say("Public key unknown, so an approval cannot be verified")
+        return PersonStatus(name, "waiting", say("Cannot approve"), detail)
+    if facts.reviewed and seat.voter.name in facts.reviewed:
+        status = say("Reviewed, not confirmed") if is_sent else say("Reviewed")
+        return PersonStatus(name, "clock", status)
+    return PersonStatus(name, "waiting", say("No reply")) if is_sent else PersonStatus(name)
+
+
+def _whole_row(
+    name: str, rows: Sequence[PersonStatus], parts: Sequence[Ceremony]
+) -> PersonStatus:
+    """Return a user's row for all tokens. An approval is complete only if it covers each."""
+    row = min(rows, key=lambda it: (it.check_id != "M28", _MARKS.index(it.mark)))
+    done = sum(vote.voter.name == name for part in parts for vote in part.tally.votes)
+    if row.mark == "stop" or done in (0, len(parts)):
+        return row
+    detail = say("Approved {done} of {count} signatures. Add the other signed files.")
+    return PersonStatus(
+        row.name, "doubt", say("Incomplete"), detail.put(done=done, count=len(parts))
+    )
+
+
+# --- Operations that have ended ---
+
+
+def _ended_status(
+    title: Sentence,
+    executions: Sequence[Execution],
+    state: CeremonyPageState,
+    facts: PageFacts,
+    *,
+    can_repeat: bool,
+) -> PageStatus:
+    if any(state.is_unsaved(execution.id) for execution in executions):
+        action = NextAction.SAVE_RESULT
+    elif not isinstance(facts.session, LoggedIn):
+        action = NextAction.LOG_IN
+    elif any(isinstance(it.stage, OutcomeUnknown | SignatureUnverified) for it in executions):
+        action = NextAction.NONE
+    elif facts.hand_over.needs_receipt and facts.hand_over.is_due:
+        action = NextAction.SAVE_RECEIPT
+    else:
+        action = NextAction.NEW_TOKEN if can_repeat else NextAction.NEW_OPERATION
+    ceremonies = _ceremonies(executions)
+    problems = (
+        *_objections(ceremonies),
+        *(_problem(finding) for it in ceremonies for finding in _findings_of(it, facts)),
+        *map(_problem, _notes_on(ceremonies, state, facts)),
+    )
+    return PageStatus(title, action, problems=problems)
+
+
+def _objections(ceremonies: Sequence[Ceremony]) -> Iterator[OpenProblem]:
+    for ceremony in ceremonies:
+        for file in ceremony.verified_rejections:
+            yield OpenProblem(Verdict.STOP, rejection_words(file), "M28")
+        if ceremony.override_reason is not None:
+            yield OpenProblem(Verdict.STOP, override_words(ceremony.override_reason), "M28")
+    used = [it for it in ceremonies if not isinstance(it.stage, TokenUnusable)]
+    if names := sorted({name for ceremony in used for name in ceremony.unexcused}):
+        yield OpenProblem(Verdict.DOUBT, token_only_words(names), "M24")
+    if names := sorted({name for ceremony in used for name in ceremony.excused}):
+        message = say("Signed only the token: {names}").put(names=", ".join(names))
+        yield OpenProblem(None, message, "M24")
+
+
+# --- Batches and transactions ---
+
+
+def _batch_status(
+    batch: BatchStatus, state: CeremonyPageState, facts: PageFacts, *, is_acting: bool
+) -> PageStatus:
+    title = headline_of(batch, is_acting=is_acting)
+    executions = [file.deed for file in batch.places if file.deed]
+    ceremonies = _ceremonies(executions)
+    if not batch.live:
+        is_open = (
+            state.has_files or batch.batch.items[0].review is None or facts.is_request_open
+        )
+        status = _ended_status(
+            title, executions, state, facts, can_repeat=is_open and bool(batch.undone)
+        )
+    elif batch.batch.transaction:
+        status = _live_status(ceremonies, state, facts)
+    else:
+        status = _live_files_status(title, batch, facts)
+    if state.has_files:
+        notes = map(_problem, _notes_on(ceremonies, state, facts))
+        problems = (*_file_problems(batch, facts), *notes, *_veto(ceremonies))
+        status = replace(status, problems=problems)
+    return replace(status, headline=title, detail=None) if is_acting else status
+
+
+def _live_files_status(title: Sentence, batch: BatchStatus, facts: PageFacts) -> PageStatus:
+    status = _collecting(batch.live, facts)
+    is_rejected = bool(rejected_by(batch.live))
+    if status.is_sent or is_rejected or batch.is_blocked or batch.signed:
+        status = replace(status, headline=title)
+    if signable(batch) and not is_rejected:
+        return replace(status, next_action=NextAction.EXECUTE)
+    if unsent := sum(not _is_sent(ceremony, facts) for ceremony in batch.live):
+        if status.headline == title:
+            detail = say("Tokens not copied to a drive or folder yet: {count}")
+            status = replace(status, detail=detail.put(count=unsent))
+        return replace(status, next_action=NextAction.SEND)
+    return status
+
+
+def _file_problems(batch: BatchStatus, facts: PageFacts) -> Iterator[OpenProblem]:
+    """Yield the problems of a batch's files, except those that a file's own row states."""
+    for file in batch.places:
+        if not isinstance(ceremony := file.deed, Ceremony):
+            continue
+        in_row = (file.words, dict(file.words.values).get("why"))
+        for words in map(rejection_words, ceremony.verified_rejections):
+            if words not in in_row:
+                name = file.item.wish.payload.name
+                yield OpenProblem(Verdict.STOP, about_file(name, words), "M28")
+        findings = _findings_of(ceremony, facts)
+        yield from (_problem(finding) for finding in findings if finding.words not in in_row)
+    if names := sorted({name for ceremony in batch.live for name in ceremony.excused}):
+        yield OpenProblem(None, excused_words(names), "M24")
+
+
+# --- Requests ---
+
+
+def _request_status(group: RequestGroup, facts: PageFacts) -> PageStatus:
+    replies: dict[str, list[ReviewerStatus]] = {}
+    for review in group.statuses:
+        for reply in review.reviewers:
+            replies.setdefault(reply.voter.name, []).append(reply)
+    is_sent = group.id in facts.copied or any(
+        stored.request.signatures
+        or any(file.rejection.token == stored.request.digest for file in stored.rejections)
+        for stored in group.requests
+    )
+    title = say("{ready} of {needed} ready").put(ready=group.ready, needed=group.needed)
+    is_rejected = any(stored.rejections for stored in group.requests)
+    action = NextAction.NONE
+    detail = None
+    if facts.now >= group.until:
+        detail = say("The review period has ended. Withdraw this request and send a new one.")
+    elif not is_sent:
+        title = say("Send the request to the approvers")
+        action = NextAction.SEND
+        detail = _NOT_COPIED.put(needed=group.needed)
+    elif not all(review.is_ready for review in group.statuses):
+        action = NextAction.ADD_REPLIES
+        detail = facts.hand_over.message
+    elif not is_rejected and group.obstacle(facts.session, facts.now) is None:
+        action = NextAction.REQUEST_TOKEN
+        detail = say("Request the token when the approvers are available to confirm.")
+    people = (_reviewer(rows, group, is_sent=is_sent) for rows in replies.values())
+    problems = tuple(_request_problems(group, facts))
+    return PageStatus(title, action, detail, _rejections_first(people), problems, is_sent)
+
+
+def _request_problems(group: RequestGroup, facts: PageFacts) -> Iterator[OpenProblem]:
+    ids = {stored.operation_id for stored in group.requests}
+    rejections = [file for stored in group.requests for file in stored.rejections]
+    has_enough = group.ready >= group.needed
+    notes = (
+        it for it in facts.notes if it.operation_id in ids and ids.isdisjoint(it.rejected_ids)
+    )
+    for note in open_notes(notes, (), rejections, is_in_review=True, is_complete=has_enough):
+        yield _problem(note)
+    if notice := group.lost_token_notice(facts.now):
+        yield OpenProblem(Verdict.DOUBT, notice)
+    unmet = sorted({name for review in group.statuses for name in review.unmet})
+    if unmet and has_enough:
+        message = say("The policy requires approval from {names}.")
+        yield OpenProblem(Verdict.DOUBT, message.put(names=", ".join(unmet)))
+    if rejections and isinstance(facts.session, LoggedIn) and facts.session.who.is_executor:
+        names = sorted({file.rejection.username.lower() for file in rejections})
+        yield OpenProblem(None, veto_words(", ".join(names), has_token=False))
+
+
+def _reviewer(
+    replies: Sequence[ReviewerStatus], group: RequestGroup, *, is_sent: bool
+) -> PersonStatus:
+    voter = replies[0].voter
+    name = _TEXT.put(text=voter.username)
+    if reasons := tuple(_reasons(voter.name, group)):
+        return PersonStatus(name, "stop", say("Rejected"), _TEXT.put(text=reasons), "M28")
+    if reply := next((it for it in replies if it.state is ReplyState.NOT_COUNTED), None):
+        return PersonStatus(name, "doubt", say("Does not count"), _TEXT.put(text=reply.why))
+    accepted = sum(it.state is ReplyState.ACCEPTED for it in replies)
+    if accepted == len(group.requests):
+        return PersonStatus(name, "good", say("Ready"))
+    if accepted:
+        detail = say("Reviewed {done} of {count} files").put(
+            done=accepted, count=len(group.requests)
+        )
+        return PersonStatus(name, "clock", say("Waiting"), detail)
+    return PersonStatus(name, "waiting", say("No reply")) if is_sent else PersonStatus(name)
+
+
+def _reasons(name: str, group: RequestGroup) -> Iterator[Sentence]:
+    """Yield each of a user's reasons for rejecting, with the files if there are several."""
+    titles: dict[str, list[Sentence]] = {}
+    for stored in group.requests:
+        for file in stored.rejections:
+            if file.rejection.username.lower() == name:
+                titles.setdefault(file.rejection.reason, []).append(request_title(stored))
+    for reason, files in titles.items():
+        if len(group.requests) > 1:
+            yield say("{file}: {words}").put(file=tuple(files), words=reason)
+        else:
+            yield _TEXT.put(text=reason)
