@@ -67,8 +67,10 @@ def open_approver(
 
     loaded = load(places.settings_file)
     network_state = partial(detect_airgap, is_given_up=is_given_up)
+    has_files = bool(files)
 
     def make() -> MainWindow:
+        nonlocal has_files
         store, journal = dependencies.store(places, ports), dependencies.journal(places, ports)
         window = MainWindow()
         context = ApproverContext(
@@ -82,6 +84,8 @@ def open_approver(
             keys_in_memory=bool(ports.environ.get("APPROVER_KEYS_IN_MEMORY")),
         )
         context.has_backups = True
+        context.starts_with_files = has_files
+        has_files = False  # for a restart
         ApproverController(window, context, journal, network_state, loaded.trouble)
         return window
 

@@ -114,6 +114,33 @@ def first_files(home: Path) -> None:
     launcher.open_approver((), AppFolders.under(home), dependencies.real_ports(), None, shown)
 
 
+def first_token(home: Path) -> None:
+    """Start with the token in ``opened``, next to ``home``, and exit once it is shown."""
+    from approver_gui import dependencies, launcher
+    from approver_gui.settings import AppFolders
+
+    def shown(top: "QWidget") -> None:
+        from PySide6.QtCore import QTimer
+
+        from approver_gui.ui.approver.window import ApproverController
+
+        (controller,) = top.findChildren(ApproverController)
+        page = controller.approve
+
+        def finish() -> None:
+            if not page.review.isVisible():
+                os._exit(1)
+            _wait(lambda: not page.review.content.is_building)
+            top.repaint()
+            _end()
+
+        page.state_changed.connect(lambda: QTimer.singleShot(0, finish))
+
+    (token,) = home.parent.glob("opened/*/*token-1.json")
+    ports = dependencies.real_ports()
+    launcher.open_approver([token], AppFolders.under(home), ports, None, shown)
+
+
 def checksum(home: Path) -> None:
     """Report the time, stall and added memory of comparing the copy next to ``home``."""
     from approver_gui import dependencies, launcher
@@ -749,6 +776,8 @@ if __name__ == "__main__":
             window(Path(folder), of_coordinator=name == "coordinator")
         case "first-files":
             first_files(Path(folder))
+        case "token":
+            first_token(Path(folder))
         case "checksum":
             checksum(Path(folder))
         case "session":

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Measures the approver's inbox with a drive of 1,000 operations."""
+"""Measures the approver's inbox with many operations, and its effect on opening a token."""
 
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -7,8 +7,12 @@ from pathlib import Path
 from bench.figures import child, say
 from tooling.sample_operation import add_token, supplier_payment, write_operation
 
+from approver_gui.settings import AppFolders, Settings, save
+
 DRIVE, OPERATIONS, RUNS = "APPROVALS", 1_000, 3
 STEPS = ("listing", "polling", "a new operation", "showing more rows")
+_TOKEN_OPERATIONS = 300
+_TOKEN_RUNS = 7
 _DRIVES = {"three a day": timedelta(hours=8), "all still open": timedelta(minutes=5)}
 """The time between two operations on each measured drive."""
 
@@ -27,6 +31,28 @@ def measure_inbox(home: Path) -> None:
         for step, stall_ms in zip(STEPS, stalls_ms, strict=True):
             say(f"  {step}", f"{stall_ms:.0f} ms")
         say("  time until every operation is listed", f"{listed_ms:.0f} ms")
+
+
+def measure_token(home: Path) -> None:
+    """Time a token from the process's start until it is shown, with and without an inbox."""
+    now = datetime.now(UTC).replace(microsecond=0)
+    write_payment(home / "opened", _TOKEN_OPERATIONS, now)
+    empty = home / "empty"
+    empty.mkdir()
+    full = home / "full"
+    for number in range(_TOKEN_OPERATIONS):
+        write_payment(full, number, now - number * _DRIVES["three a day"])
+    runs = [(_time_token(empty, run), _time_token(full, run)) for run in range(_TOKEN_RUNS)]
+    empty_s, full_s = map(min, zip(*runs, strict=True))
+    say("time from the start until a token is shown", f"{empty_s * 1000:.0f} ms")
+    say(f"  with {_TOKEN_OPERATIONS} operations in the inbox", f"{full_s * 1000:.0f} ms")
+    say("  relative to an empty inbox", f"{full_s / empty_s:.2f}", "<= 1.3")
+
+
+def _time_token(inbox_folder: Path, run: int) -> float:
+    home = inbox_folder.with_name(f"{inbox_folder.name}-approver{run}")
+    save(AppFolders.under(home).settings_file, Settings(inbox_folder=str(inbox_folder)))
+    return child("token", home)[0]
 
 
 def write_payment(drive: Path, number: int, made_at: datetime) -> Path:

@@ -27,7 +27,7 @@ from bench.crowd import crowd
 from bench.executor import measure_executor
 from bench.figures import best_times, busy_cores, child, say
 from bench.idle import measure_idle
-from bench.inbox import measure_inbox
+from bench.inbox import measure_inbox, measure_token
 from bench.journal import journals, write_journal
 from bench.merging import merging, stall
 from bench.payments import measure_first_files, measure_payments
@@ -60,6 +60,7 @@ def main() -> int:
         "start": _window_starts,
         "approval": _journey,
         "inbox": measure_inbox,
+        "token": measure_token,
         "idle": measure_idle,
         "signing": _signing,
         "payments": measure_payments,

@@ -59,6 +59,7 @@ class ApproverContext(WindowContext):
         self.keys_at_risk: tuple[str, ...] = ()  # in memory and without a backup
         self.inventory = KeyList((), ())
         self.keys_known = False
+        self.starts_with_files = False  # whether files are opened as soon as the window is
         self.unlocked: KeyInfo | None = None
 
     def look_for_keys(self, then: Callable[[], None] = lambda: None) -> None:

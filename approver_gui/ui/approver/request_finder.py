@@ -41,6 +41,9 @@ class RequestFinder(QObject):
 
     It has its own worker so that a slow drive never delays signing. ``queued`` returns the
     files that were opened individually.
+
+    If the window starts with files, drives and folders are not read until :meth:`start_scans`,
+    because both workers compete for the interpreter.
     """
 
     changed = Signal()
@@ -58,6 +61,7 @@ class RequestFinder(QObject):
         self._reader: InboxReader | None = None  # created by the worker
         self._search: BackgroundSearch[_Found | None] | None = None
         self._is_checking = self._is_saving = False
+        self._may_scan = not context.starts_with_files
         self._replying = 0  # the number of jobs that are writing a reply
         self._postponed: list[bool] = []  # ``is_requested`` of the searches that wait for them
         self._journal_size = 0  # in bytes, when the inbox was last rebuilt
@@ -82,6 +86,16 @@ class RequestFinder(QObject):
     def watch(self, *, on: bool) -> None:
         """Start or stop polling. Drives are always followed, so that no removal is missed."""
         self._poll_timer.turn(on=on)
+
+    def start_scans(self) -> None:
+        """End the wait for the window's first file, once the window has been painted."""
+
+        def start() -> None:
+            self._may_scan = True
+            self.search(is_requested=False)
+
+        if not self._may_scan:
+            self._context.worker.defer(start)
 
     def after_scan(self, act: Callable[[], None]) -> None:
         """Stop polling, and call ``act`` when no file or folder is open any more."""
@@ -140,6 +154,8 @@ class RequestFinder(QObject):
 
     def poll(self) -> None:
         """Look for changed files, decisions and expired rows, unless a search is running."""
+        if not self._context.worker.is_busy:
+            self.start_scans()  # Opening can fail without a change of the page's state.
         is_stale = self._context.clock() >= self.inbox.valid_until
         is_stale |= self._journal_size != self._measure_journal()  # Another process may write.
         if not self._worker.is_busy and (
@@ -163,6 +179,8 @@ class RequestFinder(QObject):
             self._journal_size = self._measure_journal()
         context, received = self._context, self._context.places.received_folder
         places = tuple(dict.fromkeys(filter(None, (self.folder, *self.drives))))
+        if not self._may_scan:
+            places = ()
         queued = tuple(self._queued())
         replies = {digest: reply.name for digest, reply in self.replies.items()}
 
@@ -195,6 +213,8 @@ class RequestFinder(QObject):
         self._worker.search(self._search, context.trouble.emit)
 
     def _on_searched(self) -> None:
+        if not self._may_scan:
+            return
         if self.is_reading:
             self.is_reading = False
             self.changed.emit()
