@@ -150,6 +150,7 @@ def show(
 ) -> None:
     """Print the result. For a folder, print the outcome of each file."""
     warn_of_duplicate_crls(terminal, _saved_pem_files(arguments, result))
+    _remark_next_step(terminal, result)
     ids = {ceremony.id for ceremony in _ceremonies(result)}
     late = [rejection for rejection in _late if rejection.ceremony in ids]
     if arguments.json:
@@ -165,6 +166,12 @@ def show(
     ):
         terminal.show(line)
     _show_details(terminal, arguments, result)
+
+
+def _remark_next_step(terminal: Terminal, result: Result) -> None:
+    stage = result.stage if isinstance(result, batch.Execution) else None
+    if isinstance(stage, Executed) and stage.receipt.next_step:
+        terminal.remark(f"Note: {stage.receipt.next_step}")
 
 
 def _show_details(terminal: Terminal, arguments: Namespace, result: Result) -> None:

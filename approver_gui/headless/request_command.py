@@ -13,6 +13,7 @@ from approver_gui.errors import ApproverError, JournalError, RefusedError
 from approver_gui.files import make_folder_like_parent
 from approver_gui.flows.ceremony._late_rejections import late_rejections, late_status
 from approver_gui.flows.ceremony._listed_keys import listed_keys_note
+from approver_gui.flows.ceremony._registration_note import registration_note
 from approver_gui.flows.ceremony._unverified_rejections import unverified_in
 from approver_gui.flows.ceremony.ceremony import LoggedIn, RosterKeeper
 from approver_gui.flows.ceremony.checks import cautions
@@ -107,6 +108,8 @@ def create(terminal: Terminal, arguments: Namespace, context: ExecuteContext) ->
         for caution in cautions(requested[0], state.survey, state.known_keys, state.roster):
             terminal.remark(f"Caution: {caution}")
         if note := listed_keys_note(requested[0], state.known_keys):
+            terminal.remark(f"Note: {note}")
+        if note := registration_note(requested[0], state.survey):
             terminal.remark(f"Note: {note}")
         period = timedelta(days=arguments.days)
         requests = reviews.create(flow, requested, arguments.reason, period, abandon=abandon)

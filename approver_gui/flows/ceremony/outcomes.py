@@ -7,6 +7,7 @@ from datetime import datetime
 
 from approver_gui.errors import KeyStoreError, RefusedError
 from approver_gui.flows.ceremony import artefacts
+from approver_gui.flows.ceremony._registration_note import registration_note
 from approver_gui.flows.ceremony.ceremony import (
     Executed,
     OutcomeUnknown,
@@ -84,10 +85,14 @@ def with_lost_key(
 ) -> Executed | SignatureUnverified:
     """Add a warning to the result if a user is now inconsistent or has lost their quorum key.
 
-    ``after`` is None if the cluster could not be queried.
+    Also add the next step if a user has yet to register a key. ``after`` is None if the cluster
+    could not be queried.
     """
     if not isinstance(stage, Executed):
         return stage
+    if latest := after or before:
+        next_step = registration_note(operation, latest)
+        stage = replace(stage, receipt=replace(stage.receipt, next_step=next_step))
     if after and isinstance(
         operation, CreateUserOperation | DeleteUserOperation | CredentialChange
     ):

@@ -230,6 +230,7 @@ class ReviewRequests:
             flow.fetch_rejections(scope_of(operation, sheet))
         for stored, operation in zip(created, requested, strict=True):
             facts = operation.facts()
+            kept = {it: facts[it] for it in ("service", "key", "payload_facts") if it in facts}
             self._record(
                 Act.REVIEW_REQUESTED,
                 stored,
@@ -239,8 +240,7 @@ class ReviewRequests:
                 needed=purpose.needed,
                 reason=reason,
                 open_until=utc(stored.sheet.valid_until),
-                **purpose_facts(operation),
-                **{name: facts[name] for name in facts.keys() & {"payload_facts"}},
+                **(purpose_facts(operation) | kept),
                 **({"abandoned_keys": tuple(abandon)} if abandon else {}),
                 **scope_of(operation, stored.sheet).facts(),
             )

@@ -115,7 +115,8 @@ def with_hsm_address(draft: PlanDraft, address: str) -> PlanDraft:
 
 
 def _kind_name(kind: KeyKind) -> str:
-    return f"{kind.key_type.upper()} {kind.told}"
+    family = kind.key_type.upper()
+    return kind.told if kind.told.startswith(family) else f"{family} {kind.told}"
 
 
 WHERE_TITLES = {
@@ -170,5 +171,4 @@ def unlisted_users_note(draft: PlanDraft) -> Sentence | None:
 
 def key_summary(draft: PlanDraft) -> tuple[Sentence | str, ...]:
     deletion = say("destroyable") if draft.destroyable else say("marked as not destroyable")
-    sheets = (say("signed sheets required"),) if draft.use and draft.requires_sheet else ()
-    return _kind_name(draft.kind), deletion, *sheets
+    return _kind_name(draft.kind), deletion

@@ -365,8 +365,9 @@ def _existing_key_problems(draft: PlanDraft) -> _Remarks:
         yield (
             say("This cluster already has an approval policy"),
             say(
-                "The set-up does not change it. Turn off the additional rules under Key"
-                " settings, or change the policy on the People page."
+                "The set-up does not change it. Choose the same rules here for OpenSSL"
+                " approvals and, under Key settings, for rejections. Or change the policy on"
+                " the People page."
             ),
         )
     for key in draft.keys:

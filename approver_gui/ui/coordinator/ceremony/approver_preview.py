@@ -9,26 +9,59 @@ from PySide6.QtGui import QIcon
 from PySide6.QtWidgets import QWidget
 
 from approver_gui.errors import ApproverError
+from approver_gui.flows.approving.content_checks import COMPARISON_ADVICE
 from approver_gui.flows.ceremony.drafts import DraftPreview, OperationDraft, preview_draft
 from approver_gui.flows.ceremony.payload import large_file_note
 from approver_gui.signing.checks import Verdict
-from approver_gui.text import safe_text
-from approver_gui.ui.controls.blocks import CaptionedValue, Rule, StatusLine
+from approver_gui.text import grouped_hex, safe_text
+from approver_gui.ui.controls.blocks import CaptionedValue, StatusLine, Surface
 from approver_gui.ui.controls.fields import ComboBox
 from approver_gui.ui.controls.layouts import FlowLayout, clear, hbox, vbox, widget_of
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.panels import MessageBar, MessagePanel
 from approver_gui.ui.controls.theme import mark, tr, translate
-from approver_gui.ui.controls.widgets import Label
+from approver_gui.ui.controls.widgets import Label, button, set_accessible, set_property
 from approver_gui.ui.controls.worker import Worker
+from approver_gui.ui.payload.checksum_view import is_checksum_the_content
 from approver_gui.ui.payload.content_view import ContentView, HeadlineView
 
 _CONTENT_HEIGHT, _CHOICE_CHARACTERS = 260, 24
+_CONTENT_STRETCH = 1000  # While it is visible, the content takes all the spare height.
+
+
+class _ChecksumCard(Surface):
+    """The SHA-256 that approvers see for a file whose content cannot be shown."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        text = tr("Approvers will see this SHA-256 instead of the content")
+        self._caption = Label(text, role="muted", wrap=True)
+        self.digest = Label(wrap=True, focus=True)
+        set_property(self.digest, "fixed", "big")
+        self.advice = Label(
+            tr("Ask the file's author to send them the checksum directly."), wrap=True
+        )
+        vbox(self, self._caption, self.digest, self.advice, spacing=10, margin=16)
+
+    def show_digest(self, digest: bytes) -> None:
+        """Show a digest, or hide the card if it is empty."""
+        self.setVisible(bool(digest))
+        self.digest.show_text(grouped_hex(digest, 8))
+        set_accessible(self.digest, f"{self._caption.text()}: {self.digest.text()}", "")
+
+
+def _checksum_of(preview: DraftPreview) -> bytes:
+    """Return the file's SHA-256 if approvers see it instead of the content, otherwise b""."""
+    sheet = preview.enclosed.file.sheet
+    if sheet.payload and not sheet.signs_digest and is_checksum_the_content(preview.enclosed):
+        return sheet.payload.sha256
+    return b""
 
 
 class ApproverPreview(QWidget):
     """The headline, warnings and content of one operation, or of each file in a batch.
 
+    A headline and content that would only repeat the form are behind *Full preview*.
     Previews are built in a separate worker, so that a large file does not delay the session.
     """
 
@@ -48,18 +81,29 @@ class ApproverPreview(QWidget):
         self.headline, self.content = HeadlineView(), ContentView()
         self.content.setMinimumHeight(scaled(_CONTENT_HEIGHT))
         self._facts, self._findings = vbox(), vbox()
-        parts = (self.headline, self._facts, self._findings, self.content)
-        self._body = widget_of(vbox(None, *parts, spacing=10, grows=3))
-        self._caption, self._has_approvers = Label(role="strong"), True
-        top = hbox(self._caption, self.file, self.status, spacing=16, grows=2)
+        self.checksum = _ChecksumCard()
+        self.full = button(tr("Full preview"), self._unfold, role="link")
+        self._is_unfolded = False
+        self._summary = widget_of(vbox(None, self.headline, self._facts, spacing=10))
+        parts = (self._summary, self._findings, self.checksum, self.content)
+        body = vbox(None, *parts, hbox(self.full, None), None, spacing=10)
+        self._body = widget_of(body)
+        self._caption = Label(role="strong")
+        self._has_approvers = True
+        self._top = widget_of(hbox(self._caption, self.file, self.status, spacing=16, grows=2))
         self.large_files = MessagePanel("note")
-        vbox(self, Rule(), top, self.error, self.large_files, self._body, spacing=10, grows=4)
+        vbox(self, self._top, self.error, self.large_files, self._body, spacing=10, grows=3)
+        body.setStretchFactor(self.content, _CONTENT_STRETCH)
         self.hide()
 
     @property
     def is_complete(self) -> bool:
         """Whether every operation has been checked."""
         return all(draft in self._warning_counts for draft in self._drafts)
+
+    @property
+    def has_warnings(self) -> bool:
+        return any(self._warning_counts.values())
 
     def show_drafts(
         self, drafts: Sequence[OperationDraft], *, has_approvers: bool = True
@@ -91,11 +135,13 @@ class ApproverPreview(QWidget):
         selected, shown = self._selected(), self._shown
         if selected is None:
             self._shown = self.preview = None
+            self._is_unfolded = False
             return
         self._body.setVisible(
             bool(self.preview and shown and shown.has_same_operation(selected))
         )
         self._show_status()
+        self._fold()
         waiting = [selected] if selected != shown else []
         waiting += [draft for draft in self._drafts if draft not in self._warning_counts]
         if waiting and not self._worker.is_busy:
@@ -128,9 +174,33 @@ class ApproverPreview(QWidget):
             self._facts.addWidget(widget_of(FlowLayout(*values, spacing=24)))
         self.content.show_content(preview.enclosed, preview.warnings)
         for finding in preview.findings:
+            if finding.words == COMPARISON_ADVICE and _checksum_of(preview):
+                continue  # The checksum's card has the advice for the coordinator.
             if finding.mark != "good" and finding not in self.content.row_warnings:
                 panel = MessagePanel(finding.mark, words=translate(finding.words))
                 self._findings.addWidget(panel.link_checks([finding.check_id]))
+
+    def _unfold(self) -> None:
+        self._is_unfolded = True
+        self._fold()
+
+    def _fold(self) -> None:
+        """Show only the parts that add to the form. Findings are never hidden."""
+        preview = self.preview
+        if preview is None:
+            self._top.show()
+            return
+        digest = _checksum_of(preview)
+        has_payload = preview.enclosed.file.sheet.payload is not None
+        is_unsent = bool(digest) and preview.enclosed.picture is None
+        can_fold = bool(digest) or not (has_payload or preview.warnings)
+        is_folded = is_unsent or (can_fold and not self._is_unfolded)
+        self.checksum.show_digest(digest if is_folded else b"")
+        self.checksum.advice.setVisible(not is_unsent)  # ``large_files`` has its own advice.
+        self._summary.setVisible(not is_folded)
+        self.content.setVisible(not is_folded)
+        self.full.setVisible(is_folded and not is_unsent)
+        self._top.setVisible(not is_folded or len(self._drafts) > 1 or self._body.isHidden())
 
     def _show_status(self) -> None:
         counts = [self._warning_counts.get(draft, 0) for draft in self._drafts]

@@ -4,7 +4,7 @@
 from collections.abc import Callable, Sequence
 
 from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QComboBox, QLineEdit, QWidget
+from PySide6.QtWidgets import QComboBox, QFormLayout, QLineEdit, QSizePolicy, QWidget
 
 from approver_gui.flows.ceremony.ceremony import LoggedIn
 from approver_gui.flows.ceremony.operations import (
@@ -43,17 +43,11 @@ from approver_gui.keys.algorithms import kind_of
 from approver_gui.signing.messages import Secret
 from approver_gui.ui.controls.dialogs import SecretField
 from approver_gui.ui.controls.fields import CheckBox, CheckList, ComboBox, SearchableComboBox
-from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.theme import tr, translate
-from approver_gui.ui.controls.widgets import FormRows, Label, W
+from approver_gui.ui.controls.widgets import FormRows, Label, W, full_width
 from approver_gui.ui.coordinator.fields import NewHsmPasswordField
 
-WIDEST, AROUND_PX = 520, 56
-"""The maximum field width and the padding around a key name, in pixels.
-
-Only fields with long key names can be wider.
-"""
 ROLES = (Role.CRYPTO_USER, Role.ADMIN)
 WITH_VALUES = (Service.USER, Service.QUORUM, Service.CLUSTER)
 VALUES = (0, *range(LEAST_M, MOST_M + 1))
@@ -76,12 +70,18 @@ class OperationForm(QWidget):
         self.form = FormRows(self, changed=self.changed.emit)
 
     def field(self, caption: str, widget: W) -> W:
-        self.form.add(caption, widget).setMaximumWidth(scaled(WIDEST))
+        self.form.add(caption, widget)
         if isinstance(widget, QComboBox):
             widget.currentTextChanged.connect(lambda _text: self.changed.emit())
         elif isinstance(widget, CheckList):
             widget.changed.connect(self.changed)
         return widget
+
+    def captions(self) -> list[QWidget]:
+        """Return the captions of the visible rows."""
+        rows = filter(self.form.isRowVisible, range(self.form.rowCount()))
+        items = (self.form.itemAt(row, QFormLayout.ItemRole.LabelRole) for row in rows)
+        return [caption for item in items if item and (caption := item.widget())]
 
     def show_state(self, state: LoggedIn) -> None:
         """Update the choices from the cluster state, keeping the current selection."""
@@ -130,6 +130,7 @@ class KeyChoice(SearchableComboBox):
         super().__init__()
         if not has_default:  # Qt selects no item in a list that has a placeholder.
             self.setPlaceholderText(tr("Choose a key"))
+        self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
         self.names: tuple[KeyName, ...] = ()
         self._is_offered = is_offered
         self._seen: Sequence[Key] | None = None
@@ -172,9 +173,6 @@ class KeyChoice(SearchableComboBox):
         self.names = tuple(name for name, _label in offered)
         self._without_quorum = frozenset(name for needed, name in private if needed < LEAST_M)
         self.offer(offered)
-        longest = max((label for _name, label in offered), key=len, default="")
-        width = self.fontMetrics().horizontalAdvance(longest) + scaled(AROUND_PX)
-        self.setMaximumWidth(max(scaled(WIDEST), width))  # the full key name must be visible
 
     def name(self) -> KeyName | None:
         chosen = self.thing()
@@ -243,13 +241,12 @@ class _PasswordForm(OperationForm):
 
     def add_passwords(self) -> None:
         self.typed = NewHsmPasswordField(self.changed.emit)
-        self.typed.setMaximumWidth(scaled(WIDEST))
         self.form.captioned(tr("New password"), self.typed.first, self.typed)
-        self.form.addRow("", Label(translate(PASSWORD_REPLACES_KEY), wrap=True))
+        self.form.addRow("", full_width(Label(translate(PASSWORD_REPLACES_KEY), wrap=True)))
         text = tr(
             "No password is needed for the review. You enter it when you request the token."
         )
-        self.form.addRow("", Label(text, role="small", wrap=True))
+        self.form.addRow("", full_width(Label(text, role="small", wrap=True)))
 
     def password(self) -> SecretField:
         return self.typed.first

@@ -14,10 +14,12 @@ from typing import TYPE_CHECKING, cast
 
 from PySide6.QtCore import QSignalBlocker, Qt, Signal, SignalInstance
 from PySide6.QtGui import QDragEnterEvent, QResizeEvent, QShowEvent, QStandardItemModel
-from PySide6.QtWidgets import QGridLayout, QLineEdit, QWidget
+from PySide6.QtWidgets import QLineEdit, QWidget
 
 from approver_gui.errors import ApproverError, ChangedKeyError, HsmRefusedError, RefusedError
 from approver_gui.flows.ceremony._listed_keys import listed_keys_note
+from approver_gui.flows.ceremony._registration_note import registration_note
+from approver_gui.flows.ceremony._review_habits import reviewed_keys
 from approver_gui.flows.ceremony.batch import Batch, BatchFile, request_next_token, sentence_of
 from approver_gui.flows.ceremony.ceremony import CoordinateState, LoggedIn
 from approver_gui.flows.ceremony.checks import cautions, needed, require_allowed
@@ -42,8 +44,6 @@ from approver_gui.text import Sentence, safe_text, say
 from approver_gui.ui.controls.blocks import (
     GAP,
     PAGE_MARGIN,
-    SIDE_WIDTH,
-    Rule,
     Surface,
     icon_button,
 )
@@ -55,7 +55,6 @@ from approver_gui.ui.controls.layouts import (
     reading_order,
     set_tab_order,
     vbox,
-    widget_of,
 )
 from approver_gui.ui.controls.page_stack import ScrollArea, scaled
 from approver_gui.ui.controls.panels import MessageBar, MessagePanel, Panel, accept_files
@@ -132,6 +131,8 @@ def preview_of(operation: Operation, state: LoggedIn) -> OperationPreview:
         return OperationPreview(sentence, 0, error.detail, button, refusal=error)
     if note := listed_keys_note(operation, state.known_keys):
         sentence = Sentence("{sentence} {note}").put(sentence=sentence, note=note)
+    if note := registration_note(operation, state.survey):
+        sentence = Sentence("{sentence} {note}").put(sentence=sentence, note=note)
     stops = {loss.words for loss in losses}
     warnings = tuple(warning for warning in warnings if warning not in stops)
     is_unknown = any(item.is_unknown for item in found)
@@ -205,34 +206,31 @@ def no_reason(typed: str) -> str:
 
 
 class PreviewPanel(Panel):
-    """A summary of the operation, with its reason and review period if it needs approvals."""
+    """A summary of the operation, with its warnings and confirmations.
+
+    The page places ``reason_row`` and ``period_row`` below the fields of the selected form.
+    """
 
     def __init__(self) -> None:
         super().__init__("read")
         self.sentence = Label(role="strong", wrap=True)
         self.approvers = Label(wrap=True)
         self._cautions, self.consent = vbox(), ConsentFields()
-        example = tr("For example: March salaries")
-        self.reason = QLineEdit(maxLength=MAX_REASON_CHARACTERS, placeholderText=example)
-        self._why = Label(tr("Reason shown to approvers (optional)"), role="small", wrap=True)
-        self._why.setBuddy(self.reason)
-        self.reason.setAccessibleName(self._why.text())
+        hint = tr("Optional, shown to the approvers")
+        self.reason = QLineEdit(maxLength=MAX_REASON_CHARACTERS, placeholderText=hint)
+        self.reason_row = OperationForm()
+        self.reason_row.field(tr("Reason"), self.reason)
         self.period = ComboBox(tr("Review period"))
         for days in REVIEW_DAYS:
             text = tr("1 day") if days == 1 else tr("{count} days").format(count=days)
             self.period.addItem(text)
         self.period.setCurrentIndex(REVIEW_DAYS.index(DEFAULT_REVIEW.days))
-        period_caption = Label(tr("Review period"), role="small")
-        period_caption.setBuddy(self.period)
-        hint = tr(
-            "Approvers review the request first. You request the token when they are ready."
-        )
-        fields = (self._why, self.reason, period_caption, self.period)
-        self._fields = widget_of(
-            vbox(None, Rule(), *fields, Label(hint, role="small", wrap=True), spacing=6)
-        )
+        hint = tr("Applies only if you send the request for review.")
+        line = hbox(self.period, Label(hint, role="small", wrap=True), spacing=12, grows=1)
+        self.period_row = OperationForm()
+        self.period_row.form.captioned(tr("Review period"), self.period, line)
         labels = (Label(tr("Summary"), role="small"), self.sentence, self.approvers)
-        vbox(self, *labels, self._cautions, self.consent, self._fields, None, margin=16)
+        vbox(self, *labels, self._cautions, self.consent, margin=16, spacing=6)
 
     @property
     def review_period(self) -> timedelta:
@@ -246,8 +244,6 @@ class PreviewPanel(Panel):
         return self.consent.missing()
 
     def show_prospect(self, preview: OperationPreview | None) -> None:
-        self.setVisible(preview is not None)
-        self._fields.setVisible(bool(preview and preview.needed and not preview.refusal))
         clear(self._cautions)
         if preview is None:
             return
@@ -282,8 +278,10 @@ def _ask_first(flow: CoordinateFlow, batch: Batch) -> Batch:
 
 # --- Page ---
 
-WIDE = 960
-"""The width in pixels, at the default font size, that fits the form and the summary."""
+_KeyForm = SignForm | TransactionForm | ShareForm | AttributeForm
+_SHORT_LABEL = 40  # A longer label may push the key's reference out of its field.
+_COLUMN = 820
+"""The width of the page's content in pixels, at the default font size."""
 
 
 class OperationForms:
@@ -326,6 +324,7 @@ class OperationPage(FileDropPage):
         self._context = context
         self._is_requesting = self._has_open_requests = False
         self._preview: OperationPreview | None = None
+        self._reviewed_keys: frozenset[int | None] = frozenset()
         forms = forms or OperationForms(context)
         list(forms.steps)
         self.sign, self.share, self.unshare = forms.sign, forms.share, forms.unshare
@@ -366,6 +365,8 @@ class OperationPage(FileDropPage):
         self.register_anchor.failed.connect(self._fail)
         self._build()
         self.panel.reason.textChanged.connect(lambda _text: self._render())
+        self.sign.options.toggled.connect(lambda _is_open: self._render())
+        self.approver_preview.changed.connect(self._on_checked)
         self.panel.consent.changed.connect(self._render)
         self._context.state_changed.connect(self._on_state)
         self._on_state(context.state)
@@ -381,26 +382,28 @@ class OperationPage(FileDropPage):
         self.headline.setWordWrap(False)
         title = FlowLayout(self.headline, self.kind, spacing=24)
         self.approver_preview, self._card = ApproverPreview(), Surface()
-        vbox(self._card, self._forms, self.sign.files, spacing=12, margin=GAP)
-        self._grid, self._arrangement = QGridLayout(), (False, False)
-        self._grid.setSpacing(GAP)
-        self._place(is_beside=False)
+        rows = (self.panel.reason_row, self.sign.files, self.sign.options)
+        vbox(self._card, self._forms, *rows, self.panel.period_row, spacing=12, margin=GAP)
         text = tr(
             "The executor only signs. Managing users and keys needs a direct connection to the"
             " cluster."
         )
         self.executor_note = Label(text, role="muted", wrap=True)
         top = vbox(None, title, self.executor_note, spacing=4)
-        parts = (top, self.trouble, self.anew, self._grid)
-        content = vbox(None, *parts, spacing=GAP, margin=PAGE_MARGIN, grows=3)
-        content.setAlignment(self.anew, Qt.AlignmentFlag.AlignLeft)
-        self._area = ScrollArea(content)
+        preview = vbox(None, self.approver_preview)
+        preview.addStretch(0)
+        preview.setStretchFactor(self.approver_preview, 1)
+        parts = (top, self.trouble, self.anew, self._card, self.panel, preview)
+        self._column = vbox(None, *parts, spacing=GAP, margin=PAGE_MARGIN, grows=5)
+        self._column.setAlignment(self.anew, Qt.AlignmentFlag.AlignLeft)
+        self._area = ScrollArea(self._column)
         self.back = icon_button("back", tr("Back to requests"), self.left.emit)
         self.missing = Label(role="muted", wrap=True)
         self.missing.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
         self.ask = button("", self._on_ask, role="primary")
-        self.review = button(tr("Send for review"), self._on_review, role="primary")
-        self._footer, line = Footer(), (self.back, self.missing, self.ask, self.review)
+        self.review = button(tr("Send for review"), self._on_review)
+        self._footer = Footer()
+        line = (self.back, self.missing, self.review, self.ask)
         self._footer.lines.addLayout(hbox(*line, spacing=12, grows=1))
         vbox(self, self._area, self._footer, spacing=0, grows=0)
 
@@ -545,6 +548,7 @@ class OperationPage(FileDropPage):
             self._is_requesting = False
             form.clear()
             self.panel.reason.clear()
+            self._read_reviewed_keys()
             self._render()
             begun.emit(what)
             created = self._transaction_keys() - known_keys if form is self.new_key else ()
@@ -602,30 +606,50 @@ class OperationPage(FileDropPage):
         self.review.setVisible(not is_direct)
         self.review.setEnabled(can_review and not self._is_requesting)
         self.review.setAccessibleDescription(missing)
-        set_property(self.ask, "role", "primary" if is_direct else "")
+        prefers_review = not is_direct and self._had_review()
+        set_property(self.review, "role", "primary" if prefers_review else "")
+        set_property(self.ask, "role", "" if prefers_review else "primary")
         if not missing and (missing := self._form().missing()) and can_review:
             missing = tr("To request the token now: {missing}").format(missing=missing)
         self._preview = preview
         self.approver_preview.show_drafts(drafts, has_approvers=not is_direct)
         self.panel.show_prospect(preview)
+        self.panel.setVisible(preview is not None and not self._repeats_form(preview))
+        self._render_rows(is_direct=is_direct, prefers_review=prefers_review)
         self.back.setVisible(bool(state.ceremonies or state.runs or self._has_open_requests))
         self._footer.waiting.setVisible(self._is_requesting)
-        # In a small window, the preview and its stops are below the visible area.
-        stops = len(self.transaction.stops()) if self._form() is self.transaction else 0
-        note = tr("Stops: {count}").format(count=stops) if stops and not missing else missing
-        role, default_key = "muted" if note == missing else "stop", self._default_key()
-        if preview and preview.losses and missing:
-            role = "stop"
-        if not note and default_key and default_key.warnings:
-            note, role = tr("This key has another purpose."), "doubt"
+        note, role = self._footer_note(preview, missing, prefers_review=prefers_review)
         self.missing.show_text(tr("Waiting for a response...") if self._is_requesting else note)
         set_property(self.missing, "role", role)
         can_ask = preview is not None and preview.refusal is None and not missing
         self.ask.setEnabled(can_ask and not self._is_requesting)
-        for choice in (self.kind, self._forms):
+        for choice in (self.kind, self._card):
             choice.setEnabled(not self._is_requesting)
-        form, count = self._form(), len(self._files())
-        self.sign.files.setVisible(form is self.sign and len(self.sign.files.paths) > 1)
+        self._render_titles(preview, missing)
+
+    def _footer_note(
+        self, preview: OperationPreview | None, missing: str, *, prefers_review: bool
+    ) -> tuple[str, str]:
+        """Return the footer's text and style. In a small window, warnings are out of view."""
+        if missing or preview is None:
+            return missing, "stop" if preview and preview.losses else "muted"
+        if self._form() is self.transaction and (stops := self.transaction.stops()):
+            return tr("Stops: {count}").format(count=len(stops)), "stop"
+        if (default_key := self._default_key()) and default_key.warnings:
+            return tr("This key has another purpose."), "doubt"
+        if preview.cautions or self.approver_preview.has_warnings:
+            return tr("Read the warnings first."), "doubt"
+        if preview.needed and not prefers_review and len(self._files()) <= 1:
+            return tr("A token usually expires after 10 minutes."), "muted"
+        return "", "muted"
+
+    def _on_checked(self) -> None:
+        if self.approver_preview.is_complete:
+            self._render()
+
+    def _render_titles(self, preview: OperationPreview | None, missing: str) -> None:
+        form = self._form()
+        count = len(self._files())
         if self.kind.thing() is self.sign:
             title = shortened(translate(self.sign.draft_title())) or self._titles[self.sign]
             with QSignalBlocker(self.kind):
@@ -639,29 +663,57 @@ class OperationPage(FileDropPage):
             label = tr("Generate key")
         set_accessible(self.ask, label, missing)
         self._fit_button()
-        self._arrange()
 
-    def _arrange(self) -> None:
-        """Place the summary next to the form if it fits, and otherwise below it."""
-        is_beside = self.width() >= scaled(WIDE)
-        if self._arrangement != (is_beside, self._preview is not None):
-            self._arrangement = (is_beside, self._preview is not None)
-            self._place(is_beside=is_beside and self._preview is not None)
+    def _render_rows(self, *, is_direct: bool, prefers_review: bool) -> None:
+        """Show the rows below the selected form, and align their fields with its own."""
+        is_signing = self._form() is self.sign
+        self.sign.files.setVisible(is_signing and len(self.sign.files.paths) > 1)
+        self.sign.options.setVisible(is_signing)
+        is_folded = is_signing and not self.sign.options.link.isChecked()
+        self.panel.reason_row.setVisible(not is_direct)
+        self.panel.period_row.setVisible(not is_direct and (prefers_review or not is_folded))
+        forms = (self._form(), self.panel.reason_row, self.panel.period_row)
+        captions = [caption for form in forms for caption in form.captions()]
+        for caption in captions:
+            caption.setMinimumWidth(0)  # A label's size hint includes its minimum.
+        width = max(caption.sizeHint().width() for caption in captions)
+        for caption in captions:
+            caption.setMinimumWidth(width)
 
-    def _place(self, *, is_beside: bool) -> None:
-        for part in (self._card, self.panel, self.approver_preview):
-            self._grid.removeWidget(part)
-        last_row = 1 if is_beside else 2
-        self._grid.addWidget(self._card, 0, 0)
-        if is_beside:
-            self._grid.addWidget(self.panel, 0, 1, 2, 1)
-        else:
-            self._grid.addWidget(self.panel, 1, 0)
-        self._grid.addWidget(self.approver_preview, last_row, 0)
-        self._grid.setColumnStretch(0, 1)
-        self._grid.setColumnMinimumWidth(1, scaled(SIDE_WIDTH) if is_beside else 0)
-        for row in range(3):
-            self._grid.setRowStretch(row, int(row == last_row))
+    def _repeats_form(self, preview: OperationPreview) -> bool:
+        """Return whether the summary would only repeat the one file and key in the form."""
+        state = self._context.state
+        name = self._selected_key()
+        if len(self._files()) != 1 or name is None or not isinstance(state, LoggedIn):
+            return False
+        if self._form() is self.sign and not self.sign.is_plain:
+            return False
+        if len(name.label) > _SHORT_LABEL:
+            return False
+        key = state.survey.key(name)
+        has_usual_quorum = key is not None and 0 < preview.needed == key.use_quorum
+        return has_usual_quorum and not preview.is_unknown and not any(_warnings(preview))
+
+    def _selected_key(self) -> KeyName | None:
+        form = self._form()
+        return form.key.name() if isinstance(form, _KeyForm) else None
+
+    def _had_review(self) -> bool:
+        """Return whether the last operation with the selected key, or with none, had one."""
+        if not isinstance(self._form(), _KeyForm):
+            return None in self._reviewed_keys
+        key = self._selected_key()
+        return key is not None and key.number in self._reviewed_keys
+
+    def _read_reviewed_keys(self) -> None:
+        if isinstance(state := self._context.state, LoggedIn):
+            read = partial(reviewed_keys, self._context.journal, state.face)
+            self._context.worker.run(read, self._on_reviewed_keys, ignore)
+
+    def _on_reviewed_keys(self, keys: frozenset[int | None]) -> None:
+        if keys != self._reviewed_keys:
+            self._reviewed_keys = keys
+            self._render()
 
     def _look(
         self, state: CoordinateState
@@ -729,6 +781,7 @@ class OperationPage(FileDropPage):
 
     def showEvent(self, event: QShowEvent) -> None:
         super().showEvent(event)
+        self._read_reviewed_keys()
         if isinstance(state := self._context.state, LoggedIn):
             read = partial(self._context.reviews.open_requests, state.face)
             self._context.worker.run(read, self._on_open_requests, ignore)
@@ -739,7 +792,9 @@ class OperationPage(FileDropPage):
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
-        self._arrange()
+        least, top, _right, bottom = PAGE_MARGIN
+        side = max(least, (self.width() - scaled(_COLUMN)) // 2)
+        self._column.setContentsMargins(side, top, side, bottom)
         self._fit_button()
 
     def dragEnterEvent(self, event: QDragEnterEvent) -> None:

@@ -37,10 +37,11 @@ from approver_gui.payloads.formats import Purpose
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, grouped, grouped_hex
-from approver_gui.ui.controls.blocks import Disclosure, icon_button
+from approver_gui.ui.controls.blocks import Disclosure
 from approver_gui.ui.controls.dialogs import ask_file, ask_files, ask_folder
 from approver_gui.ui.controls.fields import ComboBox
 from approver_gui.ui.controls.layouts import FlowLayout, hbox, vbox, widget_of
+from approver_gui.ui.controls.more_menu import MoreMenu
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.tables import Column, Table
@@ -184,16 +185,12 @@ class SignForm(OperationForm):
         self._algorithm: tuple[Mechanism, Hash] | None = None  # as named by the draft
         self._asked, self._reading = 0, False
         self._offered: object = None  # the signing options listed for the selected key
-        self.key = self.field(tr("Key"), KeyChoice(has_default=False))
+        self.key = KeyChoice(has_default=False)
         self.default_key = DefaultKey(self.key, context)
         self.default_key.changed.connect(self._on_output)
         self._sources: tuple[FileSource, ...] = ()  # those that the default key is for
-        self.file = ElidedLabel(tr("No file selected"))
-        self.choose = icon_button("file", tr("Choose files..."), self._on_choose)
-        self.choose_folder = button(tr("Choose folder..."), self._on_choose_folder)
-        self.from_order = button(tr("From order file..."), self._on_from_order)
-        sources = FlowLayout(self.choose, self.choose_folder, self.from_order)
-        self.form.captioned(tr("File"), self.choose, vbox(None, sources, self.file, spacing=4))
+        self._add_file_row()
+        self.field(tr("Key"), self.key)
         self.certificate = ElidedLabel(tr("No file selected"))
         self.choose_certificate = button(tr("Choose..."), self._on_choose_certificate)
         self._certificate_row = hbox(self.choose_certificate, self.certificate, grows=1)
@@ -201,8 +198,7 @@ class SignForm(OperationForm):
         self.form.captioned(caption, self.choose_certificate, self._certificate_row)
         self._add_notes()
         options = FormRows(details := QWidget())
-        self.options = Disclosure(tr("Signing options and technical details"), details)
-        self.form.addRow(self.options)
+        self.options = Disclosure(tr("Options and details"), details)  # placed by the page
         self.is_digest = QCheckBox(tr("Input is a pre-computed hash"))
         options.addRow("", self.is_digest)
         self.mechanism, self.hash = (
@@ -230,6 +226,15 @@ class SignForm(OperationForm):
         self.is_digest.toggled.connect(lambda _on: self._hash_again())
         self._render()
 
+    def _add_file_row(self) -> None:
+        self.file = ElidedLabel(tr("No file selected"), role="strong")
+        self.choose = button(tr("Choose files..."), self._on_choose)
+        self.more = MoreMenu()
+        self.choose_folder = self.more.add(tr("Choose folder..."), self._on_choose_folder)
+        self.from_order = self.more.add(tr("From order file..."), self._on_from_order)
+        line = hbox(self.file, self.choose, self.more, spacing=12, grows=0)
+        self.form.captioned(tr("File"), self.choose, line)
+
     def _add_notes(self) -> None:
         self._prepared: PreparedDraft | None = None
         self.order_warnings = MessagePanel("doubt")
@@ -241,6 +246,12 @@ class SignForm(OperationForm):
         self.form.addRow(self._transaction_row)
 
     # --- Signing options ---
+
+    @property
+    def is_plain(self) -> bool:
+        """Whether one file is selected, is not a hash, and the options are closed."""
+        has_options = self.options.link.isChecked() or self.is_digest.isChecked()
+        return len(self.files.paths) == 1 and not has_options
 
     def show_state(self, state: LoggedIn) -> None:
         self._state = state

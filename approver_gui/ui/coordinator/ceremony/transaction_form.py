@@ -29,13 +29,12 @@ from approver_gui.signing.checks import Finding, Verdict
 from approver_gui.signing.messages import Secret
 from approver_gui.text import grouped, say
 from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
-from approver_gui.ui.controls.blocks import icon_button
 from approver_gui.ui.controls.dialogs import TaskDialog, ask_file
 from approver_gui.ui.controls.fields import ComboBox
 from approver_gui.ui.controls.layouts import FlowLayout, hbox
 from approver_gui.ui.controls.panels import MessageBar, MessagePanel
 from approver_gui.ui.controls.theme import tr, translate
-from approver_gui.ui.controls.widgets import ElidedLabel, with_accessible_name
+from approver_gui.ui.controls.widgets import ElidedLabel, button, with_accessible_name
 from approver_gui.ui.coordinator.ceremony.default_key import DefaultKey
 from approver_gui.ui.coordinator.ceremony.operation_forms import (
     KeyChoice,
@@ -119,12 +118,13 @@ class TransactionForm(OperationForm):
         self._inputs: object = None  # those of the latest job; earlier results are dropped
         self._is_busy = False
         self._operations: tuple[SignTransaction, ...] = ()
-        self.key = self.field(tr("Key"), KeyChoice(may_sign_transactions, has_default=False))
+        self.key = KeyChoice(may_sign_transactions, has_default=False)
         self.default_key = DefaultKey(self.key, context)
         self.default_key.changed.connect(self.changed)
-        self.file = ElidedLabel(tr("No file selected"))
-        self.choose = icon_button("file", tr("Choose file..."), self._on_choose)
-        self.form.captioned(tr("File"), self.choose, hbox(self.choose, self.file, grows=1))
+        self.file = ElidedLabel(tr("No file selected"), role="strong")
+        self.choose = button(tr("Choose file..."), self._on_choose)
+        self.form.captioned(tr("File"), self.choose, hbox(self.file, self.choose, grows=0))
+        self.field(tr("Key"), self.key)
         self.network = NetworkChoice()
         self.form.captioned(tr("Network"), self.network.list, self.network)
         self.error = MessageBar()

@@ -333,14 +333,12 @@ class PlanForm(QWidget):
         manage = FieldCell(
             tr("Approvals to manage the key"), self._choice(choices.MANAGE_QUORUM)
         )
-        sheets = tr("Require signed sheets for the new key (recommended)")
         blocks = tr("Block execution after a rejection unless a reason is given (recommended)")
         permanent = vbox(
             None,
             field_row(FieldCell(tr("Type"), self._choice(choices.KIND)), manage),
             self._only(lambda draft: len(draft.crypto_users) > 1, self._share_list()),
             self._flag(tr("Mark as not destroyable"), "destroyable", is_inverted=True),
-            self._only(attrgetter("use"), self._flag(sheets, "requires_sheet")),
             self._only(attrgetter("use"), self._flag(blocks, "rejection_blocks")),
         )
         test = self._flag(tr("Finish with a test signature"), "rehearse")
@@ -349,7 +347,22 @@ class PlanForm(QWidget):
         self._only(lambda draft: draft.kind is KeyKind.K256, wallet)
         more = fields.disclosure_row(self._summary(choices.key_summary), settings)
         note = Label(advice, role="small", wrap=True)
-        return fields.section(tr("Signing key"), (), fixed(first), note, wallet, more)
+        tools = self._only(attrgetter("use"), fixed(self._other_tools()))
+        return fields.section(tr("Signing key"), (), fixed(first), note, wallet, tools, more)
+
+    def _other_tools(self) -> QWidget:
+        text = tr("Also accept approvals made with OpenSSL or other tools")
+        accept = self._flag(text, "requires_sheet", is_inverted=True)
+        refused = tr("Only approvals made with Approver GUI will count (recommended).")
+        accepted = tr("Such approvals sign only the token, not the file or operation.")
+        effect = Label(role="muted", wrap=True)
+
+        def render(draft: PlanDraft) -> None:
+            effect.show_text(refused if draft.requires_sheet else accepted)
+            accept.setAccessibleDescription(effect.text())
+
+        self._renderers.append(render)
+        return widget_of(vbox(None, accept, effect, spacing=0))
 
     def _share_list(self) -> QWidget:
         self.shares = shares = CheckList(tr("Shared with"))

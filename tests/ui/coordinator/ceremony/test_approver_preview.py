@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for previewing an operation and sending it for review."""
 
+import hashlib
+
 import pytest
 
 from approver_gui.flows.ceremony.payload import MAX_KEPT_BYTES
@@ -27,9 +29,62 @@ def test_preview_says_what_approvers_need_for_a_large_file(operation_ui):
     preview = operation_ui.page.approver_preview
     operation_ui.take(bytes(MAX_KEPT_BYTES + 1), "disk.img")
     assert "not sent with a token: disk.img. Approvers need the author's" in told(preview)
+    assert told(operation_ui.page).count("16 MiB") == 1
+    assert preview.checksum.isVisible()
     assert "missing" not in told(preview)
     operation_ui.take(b"{}", "small.json")
     assert "not sent" not in told(preview)
+
+
+def test_binary_file_is_shown_as_its_checksum_until_more_is_requested(operation_ui):
+    page = operation_ui.page
+    preview = page.approver_preview
+    data = bytes(range(256))
+    operation_ui.take(data, "firmware.bin")
+    assert "".join(preview.checksum.digest.text().split()) == hashlib.sha256(data).hexdigest()
+    folded = (page.panel, page.panel.period, preview.content)
+    assert not any(part.isVisible() for part in folded)
+    preview.full.click()
+    page.sign.options.link.click()
+    assert all(part.isVisible() for part in folded)
+    assert not preview.checksum.isVisible()
+
+
+def test_checksum_does_not_hide_a_warning(operation_ui):
+    operation_ui.take(bytes(range(256)), "payments.xml")
+    assert operation_ui.page.approver_preview.checksum.isVisible()
+    assert "its content is of a different type" in told(operation_ui.page)
+
+
+def test_review_is_the_main_button_if_the_keys_last_operation_had_one(coordinator_ui):
+    def main_buttons(key_index: int) -> list[str]:
+        coordinator_ui.controller.new_operation()
+        page = coordinator_ui.controller.operation
+        page.sign.key.setCurrentIndex(key_index)
+        page.sign.take(coordinator_ui.lay(b"{}", "a.json"))
+        coordinator_ui.settle()
+        return [it.text() for it in (page.ask, page.review) if it.property("role") == "primary"]
+
+    coordinator_ui.log_in()
+    operation = coordinator_ui.a_signing()
+    reviews = coordinator_ui.context.reviews
+    coordinator_ui.do(lambda flow: reviews.create(flow, [operation]))
+    coordinator_ui.do(lambda flow: flow.close())
+    coordinator_ui.open_window().log_in()
+    assert main_buttons(1) == ["Request token"]
+    assert main_buttons(0) == ["Send for review"]
+    coordinator_ui.press(coordinator_ui.controller.operation.ask)
+    assert main_buttons(0) == ["Request token"]
+
+
+def test_review_is_the_main_button_after_a_reviewed_admin_operation(coordinator_ui):
+    coordinator_ui.backstage.raise_m()
+    page = OperationPageDriver(coordinator_ui, "admin").page
+    page.create_user.username.setText("carol")
+    assert "carol still has to register a key" in told(page)
+    assert page.review.property("role") != "primary"
+    coordinator_ui.press(page.review)
+    assert page.review.property("role") == "primary"
 
 
 def test_preview_shows_a_digest_in_hex_even_if_it_is_valid_text(operation_ui):
@@ -48,6 +103,7 @@ def test_batch_preview_marks_files_with_warnings(operation_ui, coordinator_ui):
     coordinator_ui.settle()
     assert [preview.file.itemIcon(index).isNull() for index in (0, 1)] == [True, False]
     assert not preview.preview.warnings
+    assert page.missing.text() == "Read the warnings first."
     preview.file.setCurrentIndex(1)
     coordinator_ui.settle()
     assert "b.json" in preview.headline.kicker.text()

@@ -135,6 +135,7 @@ def test_only_the_most_recently_chosen_file_is_used(operation_ui, coordinator_ui
 
 def test_files_can_be_chosen_by_dialog_or_dropped(operation_ui, coordinator_ui):
     coordinator_ui.choose(coordinator_ui.lay(b"data", "chosen.json"))
+    operation_ui.page.sign.options.set_open(True)
     operation_ui.page.sign.key.setCurrentIndex(0)
     operation_ui.page.sign.choose.click()
     assert "chosen.json" in operation_ui.panel
@@ -164,7 +165,7 @@ def test_several_files_are_signed_as_a_batch(operation_ui, coordinator_ui):
         (folder / name).write_bytes(data)
     coordinator_ui.choose(folder)
     sign.key.setCurrentIndex(0)
-    sign.choose_folder.click()
+    sign.choose_folder.trigger()
     assert page.missing.text() == "Reading the file..."
     coordinator_ui.settle()
     rows = sign.files.rows

@@ -234,7 +234,8 @@ def test_root_issues_and_revokes_an_intermediate_that_openssl_verifies(operator,
     stage.controller.new_operation()
     form = stage.controller.operation
     stage.choose(order)
-    operator.press(form.sign.from_order)
+    form.sign.from_order.trigger()
+    operator.stage.settle()
     assert (form.sign.certificate.text(), form.review.isEnabled()) == ("root.pem", True)
 
     stage.turn_to(CLUSTER)
@@ -324,9 +325,13 @@ def test_forms_list_the_requested_names_that_are_left_out(operator, tmp_path):
     assert ": DNS:shop.elm.example" in told(form)
 
     (order,) = folder.glob("orders/*-elm-example.toml")
-    for path, button in ((stage.folder / "web.csr", form.choose), (order, form.from_order)):
+    for path, choose in (
+        (stage.folder / "web.csr", form.choose.click),
+        (order, form.from_order.trigger),
+    ):
         stage.choose(path)
-        operator.press(button)
+        choose()
+        stage.settle()
         assert form.order_warnings.isVisible() == (path == order)
 
 

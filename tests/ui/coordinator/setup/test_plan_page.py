@@ -247,6 +247,17 @@ def test_key_settings_reach_the_plan(ui):
     assert (key.destroyable, plan.rehearse, plan.requires_sheet) == (True, False, True)
 
 
+def test_openssl_approvals_can_be_accepted_without_opening_the_key_settings(ui):
+    ui.add(*USERS)
+    ui.press("Also accept approvals made with OpenSSL or other tools")
+    assert not ui.start().requires_sheet
+
+
+def test_ml_dsa_is_named_once_in_the_list_of_key_types(ui):
+    ui.press("Key settings")
+    assert ui.find(QComboBox, "Type").findText("ML-DSA-44") >= 0
+
+
 def test_scrolling_over_a_list_does_not_change_it(ui):
     field, place = ui.find(QComboBox, "HSMs"), QPointF(5, 5)
     state = (
