@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtCore import QCoreApplication, QEvent, QObject, Qt
+from PySide6.QtGui import QAction
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton, QPushButton, QWidget
 
@@ -42,10 +43,13 @@ FLAGGED = payments([*SUPPLIERS, SUPPLIERS[0]])  # the repeated payment needs a t
 Words = tuple[str, ...]
 
 
-def click(button: QAbstractButton) -> None:
+def click(button: QAbstractButton | QAction) -> None:
     assert button.isVisible(), button.text()
-    assert button.isEnabled(), button.accessibleDescription()
-    QTest.mouseClick(button, Qt.MouseButton.LeftButton)
+    assert button.isEnabled(), button.text()
+    if isinstance(button, QAction):
+        button.trigger()
+    else:
+        QTest.mouseClick(button, Qt.MouseButton.LeftButton)
 
 
 def offered(bar: QWidget, label: str) -> QPushButton:
@@ -263,7 +267,7 @@ def test_request_is_reviewed_once_despite_a_restart_and_an_expired_token(
         person.tick_flagged_rows()
         person.accept(request_words)
         transfer.reply(person, coordinator)
-    assert coordinator.view.counted.text() == "3 ready (2 needed)"
+    assert coordinator.view.headline.text() == "3 ready (2 needed)"
 
     coordinator.restart()
     coordinator.pass_time(DAY_S)
@@ -312,7 +316,7 @@ def test_approver_enters_the_passphrase_once_to_accept_a_batch_and_once_to_confi
             person.accept(request_words[person.page.state.token.sheet.payload.name])
         person.sign_in(person.stage.dialog(SignAllDialog))
         transfer.reply(person, coordinator)
-    assert view.counted.text() == "2 of 2 ready"
+    assert view.headline.text() == "2 of 2 ready"
 
     coordinator.pass_time(DAY_S)
     coordinator.press(view.act)
@@ -339,7 +343,7 @@ def scan_rejection(person: Approver, coordinator: Coordinator) -> None:
 
 
 def assert_rejected(coordinator: Coordinator) -> None:
-    assert "user2 rejected this operation: Wrong account" in told(coordinator.view.rejections)
+    assert coordinator.view.seats.cards[0].accessibleName() == "user2: Rejected. Wrong account"
     assert not coordinator.view.problems.isVisible(), told(coordinator.view.problems)
 
 

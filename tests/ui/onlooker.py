@@ -144,6 +144,14 @@ class BaseDriver:
         return self.when_modal(QMessageBox, lambda box: box.button(button).click())
 
 
+def use(control: QAbstractButton | QAction) -> None:
+    """Click a button, or choose a menu item."""
+    if isinstance(control, QAction):
+        control.trigger()
+    else:
+        control.click()
+
+
 def drop_on(page: QWidget, path: Path) -> bool:
     """Drag a file onto a page and drop it if the page accepts it.
 

@@ -5,11 +5,12 @@ from collections.abc import Callable
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QAction
-from PySide6.QtWidgets import QMenu, QWidget
+from PySide6.QtWidgets import QMenu, QPushButton, QWidget
 
 from approver_gui.ui.controls.blocks import icon_button
 from approver_gui.ui.controls.layouts import vbox
 from approver_gui.ui.controls.theme import tr
+from approver_gui.ui.controls.widgets import button
 
 
 class MoreMenu(QWidget):
@@ -31,8 +32,28 @@ class MoreMenu(QWidget):
         self._update_link()
         return action
 
+    def add_group(self, *actions: QAction) -> None:
+        """Append related actions below a dividing line."""
+        self.menu.addSeparator()
+        for action in actions:
+            self.menu.addAction(action)
+            action.visibleChanged.connect(self._update_link)
+        self._update_link()
+
     def _update_link(self) -> None:
         self.link.setVisible(not self.menu.isEmpty())
 
     def _open(self) -> None:
         self.menu.popup(self.link.mapToGlobal(self.link.rect().bottomLeft()))
+
+
+def action_button(action: QAction) -> QPushButton:
+    """Create a button that triggers an action, and shares its text and enabled state."""
+    control = button(action.text(), action.trigger)
+
+    def follow() -> None:
+        control.setText(action.text())
+        control.setEnabled(action.isEnabled())
+
+    action.changed.connect(follow)
+    return control

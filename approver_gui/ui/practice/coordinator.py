@@ -10,10 +10,7 @@ from approver_gui.flows.practice.cluster_session import ClusterPracticeSession
 from approver_gui.flows.practice.session import PracticeProgress, PracticeStage
 from approver_gui.settings import Settings
 from approver_gui.ui.approver.context import ApproverContext
-from approver_gui.ui.controls.blocks import show_button_icon
 from approver_gui.ui.controls.theme import tr
-from approver_gui.ui.controls.widgets import set_property
-from approver_gui.ui.coordinator.ceremony.ceremony_parts import LiveView
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.controller import CoordinatorController
 from approver_gui.ui.coordinator.window import CoordinatorWindow
@@ -95,7 +92,6 @@ class ClusterPracticeGuide(PracticeGuide):
             if (batch := self.session.batch) and batch.has(ceremony):
                 self.controller.sign_together(batch)
             self.controller.show_ceremony(ceremony.id)
-        self._demote_qr_buttons()
         stage = self.progress.stage
         is_coordinators = stage in (PracticeStage.COPY, PracticeStage.APPROVED)
         if stage is not before.stage and (
@@ -103,15 +99,6 @@ class ClusterPracticeGuide(PracticeGuide):
         ):
             self.controller.ceremony.watch.look_again()
             self.turn_to(self.coordinator)
-
-    def _demote_qr_buttons(self) -> None:
-        """Show the QR code buttons as ordinary ones, because the lesson does not use them."""
-        if self.arrangement is None:
-            return
-        for view in self.controller.ceremony.findChildren(LiveView):
-            if view.show_code.property("role"):
-                set_property(view.show_code, "role", "")
-                show_button_icon(view.show_code, "qr")
 
     def _perform(self, action: LessonAction | None) -> None:
         if action is LessonAction.EXECUTE:

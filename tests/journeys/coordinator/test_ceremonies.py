@@ -39,7 +39,7 @@ def test_two_approvals_sign_file_and_produce_verifiable_receipt(table, approver)
     ceremony = table.ask_to_sign()
     token = table.hand_out()
     assert token.read_bytes() == ceremony.original
-    assert view.box.note.text() == "or save them to stick, which is being watched"
+    assert view.box.watch.currentText() == "stick"
     approve(approver("user2"), "user2", token)
     stage.pass_time(150)
     table.look()
@@ -65,7 +65,7 @@ def test_two_approvals_sign_file_and_produce_verifiable_receipt(table, approver)
     assert_signed(table)
     saved = stage.folder / f"{NAME}.sig.b64"
     stage.choose(saved)
-    table.page.outcome.save.click()
+    table.page.outcome.save.trigger()
     table.settle()
     assert base64.b64decode(saved.read_bytes()) == table.ending.receipt.forms.raw
     assert stage.acts()[-4:-1] == ["execution_done", "receipt_saved", "signature_saved"]
@@ -109,7 +109,7 @@ def test_files_are_routed_to_correct_one_of_two_ceremonies(table):
         f"payment-0043.json\n1 of 2 approved, 10:00 left\n{second.operation_id}",
         f"payment-0042.json\ndone\n{first.operation_id}",
     ]
-    page.outcome.new.click()
+    page.outcome.new_button.click()
     assert table.operation_page.isVisible()
 
 

@@ -23,6 +23,7 @@ from tests.flows.approving.operation import SALARIES, lay
 from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.coordinator.transaction_window import TransactionWindow
 from tests.ui.findings import told
+from tests.ui.onlooker import use
 
 pytestmark = pytest.mark.long
 
@@ -41,7 +42,7 @@ def take(dice, tmp_path):
 
 def read(stage, button, image) -> ReadCodeDialog:
     """Click a button that scans QR codes, and open an image in its dialog."""
-    button.click()
+    use(button)
     dialog = stage.dialog(ReadCodeDialog)
     stage.bot.waitUntil(lambda: not dialog.worker.is_busy)
     with stage.bot.waitSignal(dialog.finished, timeout=20_000):
@@ -68,7 +69,7 @@ def test_rejection_is_returned_as_qr_code(table, approver, take):
     person.settle()
     shown = person.dialog(RejectionCodeDialog)
     assert len(shown.code.view.codes) == 1
-    read(table.stage, table.page.view.box.read_code, take(shown.code))
+    read(table.stage, table.page.view.read_code, take(shown.code))
     table.settle()
     assert table.headline == "Rejected by user2: Wrong account"
 
@@ -78,7 +79,7 @@ def test_image_opened_as_token_file_is_scanned(
     table, approver, take, tmp_path, with_other_file
 ):
     table.ask_to_sign()
-    table.page.view.show_code.click()
+    table.page.view.show_code.trigger()
     photo = take(table.stage.dialog(ShowCodeDialog).code)
     person = approver("user2")
     if with_other_file:
@@ -106,7 +107,7 @@ def test_opening_an_image_payload_opens_its_token_and_does_not_scan_for_qr_codes
 def test_two_of_three_approve_using_only_qr_codes(table, approver, take):
     stage = table.stage
     table.ask_to_sign()
-    table.page.view.show_code.click()
+    table.page.view.show_code.trigger()
     shown = stage.dialog(ShowCodeDialog)
     assert "10:00 left" in told(shown)
     assert len(shown.code.view.codes) == 1
@@ -122,7 +123,7 @@ def test_two_of_three_approve_using_only_qr_codes(table, approver, take):
         person.approve("I compared the words by telephone")
         answer = person.page.done.code
         assert len(answer.view.codes) == 1
-        read(stage, table.page.view.box.read_code, take(answer))
+        read(stage, table.page.view.read_code, take(answer))
         table.settle()
         assert "Approved the whole operation" in table.seat(name)
     table.act()
@@ -150,13 +151,10 @@ def test_psbt_with_three_inputs_is_approved_using_only_qr_codes(seated, approver
         person.signs_as = name
         person.approve("I confirmed the payee by telephone")
         assert person.page.done.replies[0].code.startswith(b"AT1")
-        read(seated, window.view.box.read_code, screenshot(person.page.done.code, name))
+        read(seated, window.view.read_code, screenshot(person.page.done.code, name))
         window.settle()
-        assert window.view.counted.text() == f"{count} of 2 approvals"
-        assert (window.view.objections.isVisible(), window.view.problems.isVisible()) == (
-            False,
-            False,
-        )
+        assert window.view.headline.text() == f"{count} of 2 approvals"
+        assert not window.view.problems.isVisible()
         person.click(person.page.done.next)
     window.press(window.view.act)
     assert window.outcome.headline.text() == "Signed and verified"
@@ -177,7 +175,7 @@ def test_psbt_with_three_inputs_is_approved_using_only_qr_codes(seated, approver
 def test_wrong_qr_code_or_image_is_reported_and_not_counted(table, approver, take, tmp_path):
     stage = table.stage
     table.ask_to_sign()
-    table.page.view.show_code.click()
+    table.page.view.show_code.trigger()
     shown = stage.dialog(ShowCodeDialog)
     own = take(shown.code)
     shown.primary.click()  # continues to scanning the approval
@@ -200,7 +198,7 @@ def test_wrong_qr_code_or_image_is_reported_and_not_counted(table, approver, tak
 
 def test_qr_code_is_hidden_when_token_expires(table):
     table.ask_to_sign()
-    table.page.view.show_code.click()
+    table.page.view.show_code.trigger()
     shown = table.stage.dialog(ShowCodeDialog)
     table.stage.pass_time(601)
     table.page.tick()
@@ -221,7 +219,7 @@ def test_batch_is_sent_as_one_qr_series_and_reviewed_per_file(table, approver, t
     stage.settle()
     table.operation_page.ask.click()
     table.settle()
-    table.page.batch_view.show_code.click()
+    table.page.batch_view.show_code.trigger()
     shown = stage.dialog(ShowCodeDialog)
     assert shown.payload.isChecked()
     assert not shown.left_out.isVisible()
@@ -243,7 +241,7 @@ def test_oversized_payload_is_omitted_from_qr_codes_with_warning(table, tmp_path
     stage.settle()
     table.operation_page.ask.click()
     table.settle()
-    table.page.view.show_code.click()
+    table.page.view.show_code.trigger()
     dialog = stage.dialog(ShowCodeDialog)
     assert "does not fit in the QR codes: firmware.bin" in told(dialog)
     assert len(dialog.code.view.codes) == 1
@@ -255,7 +253,7 @@ def test_qr_codes_scan_from_screenshots_of_small_dark_windows(table, approver, t
     stage = table.stage
     set_appearance(stage.application(), "dark")
     table.ask_to_sign()
-    table.page.view.show_code.click()
+    table.page.view.show_code.trigger()
     shown = stage.dialog(ShowCodeDialog)
     shown.resize(800, 560)
     token = read_picture(as_png(shown.grab().toImage()))

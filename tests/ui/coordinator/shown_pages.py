@@ -5,6 +5,7 @@ from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecuti
 from approver_gui.ui.coordinator.ceremony.ceremony_page import CeremonyPage
 from approver_gui.ui.coordinator.ceremony.operation_page import OperationPage
 from tests.ui.findings import column, told
+from tests.ui.onlooker import use
 
 
 class CoordinatorEnv:
@@ -31,7 +32,7 @@ class CoordinatorEnv:
         self.settle()
 
     def press(self, button) -> None:
-        button.click()
+        use(button)
         self.settle()  # The final check runs in the background.
         self.confirm()
         self.settle()

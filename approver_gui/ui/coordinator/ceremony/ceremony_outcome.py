@@ -4,20 +4,25 @@
 from collections.abc import Sequence
 from pathlib import Path
 
-from PySide6.QtWidgets import QWidget
+from PySide6.QtCore import Signal
+from PySide6.QtGui import QAction, QActionGroup
+from PySide6.QtWidgets import QMenu, QWidget
 
 from approver_gui.flows.approving.sheet import AttachedSheet
 from approver_gui.flows.ceremony._late_rejections import LateRejection, late_verdict
 from approver_gui.flows.ceremony.batch import Execution
 from approver_gui.flows.ceremony.ceremony import (
     Ceremony,
-    DirectOperation,
     Executed,
     OutcomeUnknown,
     Receipt,
-    SignatureUnverified,
+    Stage,
     TokenUnusable,
+    VoidReason,
     status_of,
+)
+from approver_gui.flows.ceremony.ceremony_status import (
+    NextAction,
 )
 from approver_gui.flows.ceremony.drive_copies import HandOverState
 from approver_gui.flows.ceremony.event_log import CeremonyEventLog
@@ -27,9 +32,9 @@ from approver_gui.flows.ceremony.page_state import template_of
 from approver_gui.flows.ceremony.receipts import receipt_of
 from approver_gui.flows.ceremony.recipient_files import recipient_files
 from approver_gui.flows.ceremony.signatures import OutputForm, artefact_name
-from approver_gui.text import grouped_hex
-from approver_gui.ui.controls.blocks import StatusLine, Surface
-from approver_gui.ui.controls.layouts import FlowLayout, clear, marked, vbox
+from approver_gui.text import grouped_hex, safe_text
+from approver_gui.ui.controls.layouts import FlowLayout, clear, marked, vbox, widget_of
+from approver_gui.ui.controls.more_menu import action_button
 from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.theme import fixed_font, tr, translate
 from approver_gui.ui.controls.widgets import (
@@ -38,6 +43,7 @@ from approver_gui.ui.controls.widgets import (
     button,
     button_words,
     copy_text,
+    plain_tip,
     set_property,
     text_view,
 )
@@ -45,15 +51,137 @@ from approver_gui.ui.coordinator.ceremony.ceremony_parts import (
     DRIVE_CHARACTERS,
     CeremonyStep,
     Footer,
+    ResultRow,
     ScrolledView,
 )
 from approver_gui.ui.coordinator.ceremony.ceremony_words import time_and_zone
-from approver_gui.ui.coordinator.ceremony.signing_form import OutputChoice
 
 SIGNATURE_LINES = 4
+_SELF_EXPLANATORY = (
+    VoidReason.EXPIRED,
+    VoidReason.SESSION_LOST,
+    VoidReason.LOGGED_OUT,
+    VoidReason.GIVEN_UP,
+)
 
 
-class OutcomeView(ScrolledView):
+def needs_explanation(stage: Stage) -> bool:
+    """Return whether the message of an outcome says more than its headline."""
+    if isinstance(stage, Executed):
+        receipt = stage.receipt
+        return not receipt.forms or receipt.has_warning or receipt.finish_error is not None
+    return not (isinstance(stage, TokenUnusable) and stage.reason in _SELF_EXPLANATORY)
+
+
+class EndedView(ScrolledView):
+    """The base class for outcomes: a verdict, and rows for the result and the receipt."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._mark = Icon("good", size=28)
+        self.by = Label(role="muted", wrap=True)
+        self.panel = MessagePanel("stop")
+        self.advice = Label(wrap=True, focus=True)
+        self.record = Label(role="small", wrap=True, focus=True)
+        self.technical.addWidget(self.record)
+        self.save = QAction(self)
+        self.save_here = QAction(self)
+        self.receipt_code = QAction(tr("Receipt as QR code..."), self)
+        self.report = QAction(tr("Report..."), self)
+        self.like = QAction(self)
+        self.away = QAction(tr("Remove from list"), self)
+        self._drive = ""  # the name of the drive or folder that has the receipt
+        self.save_button = button("", lambda: self._usual_save().trigger())
+        self.new_button = action_button(self.new)
+        self.again = button(tr("Request new token"))
+        self._next_actions |= {
+            self.save_button: NextAction.SAVE_RESULT,
+            self.new_button: NextAction.NEW_OPERATION,
+            self.again: NextAction.NEW_TOKEN,
+        }
+        self.bar = Footer()
+        controls = FlowLayout(self.more, self.new_button, self.again, apart=3, spacing=12)
+        self.bar.lines.addLayout(controls)
+
+    def _lay_out_result(self, row: ResultRow, *below: QWidget) -> None:
+        self.result_row = row
+        self.notice = row.status
+        self._stackable.append(row.line)
+        self.more.add_group(*self._viewing)
+        self.more.add_group(self.like, self.away)
+        title = marked(self._mark, vbox(None, self.headline, self.by, spacing=0))
+        messages = (self.problems, self.panel, self.late_panel)
+        self.lay_out((title, *messages, row, self.advice, self._receipt_row, *below), self.bar)
+
+    def _usual_save(self) -> QAction:
+        return self.save_here if self._drive else self.save
+
+    def show_hand_over(self, op_id: str, state: HandOverState) -> None:
+        super().show_hand_over(op_id, state)
+        self._drive = button_words(state.receipt_drive, DRIVE_CHARACTERS)
+        self.save_here.setText(tr("Save to {drive}").format(drive=self._drive))
+
+    def show_late(self, late: Sequence[LateRejection]) -> None:
+        super().show_late(late)
+        if late:
+            self._mark.draw(late_verdict(late).value)
+
+    def _show_result(self, *, has_result: bool, is_unsaved: bool, path: Path | None) -> None:
+        self.result_row.setVisible(has_result)
+        self.save.setVisible(has_result)
+        self.save_here.setVisible(has_result and bool(self._drive))
+        self.save_button.setText(self._usual_save().text())
+        self.save_button.setVisible(is_unsaved)
+        text = tr("Saved as {name}").format(name=path.name) if path else tr("Saved")
+        self.notice.show_status("file", tr("Not saved yet") if is_unsaved else text)
+        self.notice.setToolTip(plain_tip(safe_text(str(path or ""))))
+        set_property(self.notice.words, "role", "strong" if is_unsaved else "muted")
+
+    def _show_approvers(self, ceremonies: Sequence[Ceremony]) -> None:
+        """Name the approvers. For an unused token, only the technical details do."""
+        votes = (vote for ceremony in ceremonies for vote in ceremony.tally.votes)
+        names = ", ".join(dict.fromkeys(vote.voter.username for vote in votes))
+        if not names:
+            self.by.tell("")
+            self.record.tell(tr("No approvals were received.") if ceremonies else "")
+            return
+        is_unused = any(isinstance(ceremony.stage, TokenUnusable) for ceremony in ceremonies)
+        self.by.tell("" if is_unused else tr("Approved by {names}").format(names=names))
+        first = ceremonies[0]
+        template = tr("Verified approvals from {names}. Requested by {requester} at {time}.")
+        time = time_and_zone(first.requested_at)
+        self.record.tell(template.format(names=names, requester=first.who.username, time=time))
+
+
+class _FormatMenu(QMenu):
+    """The submenu that selects the format in which a signature is saved or copied."""
+
+    chosen = Signal()
+
+    def __init__(self, parent: QWidget) -> None:
+        super().__init__(tr("Signature format"), parent)
+        self._choices: dict[OutputForm, QAction] = {}
+        group = QActionGroup(self)
+        group.triggered.connect(lambda _action: self.chosen.emit())
+        names = ("base64", "DER", tr("raw bytes"), "PEM", "CMS")
+        for form, name in zip(OutputForm, names, strict=True):
+            action = group.addAction(name)
+            action.setCheckable(True)
+            self.addAction(action)
+            self._choices[form] = action
+        self.offer(OutputForm.BASE64)
+
+    def offer(self, requested: OutputForm) -> None:
+        """List the plain formats and the requested one, which is selected."""
+        for form, action in self._choices.items():
+            action.setVisible(form is requested or not form.is_finished)
+        self._choices[requested].setChecked(True)
+
+    def form(self) -> OutputForm:
+        return next(form for form, action in self._choices.items() if action.isChecked())
+
+
+class OutcomeView(EndedView):
     """The view of a finished ceremony or direct operation.
 
     The operation cannot be executed again from this view.
@@ -62,70 +190,36 @@ class OutcomeView(ScrolledView):
     def __init__(self) -> None:
         super().__init__()
         self._receipt: Receipt | None = None
-        self._mark, self.by = Icon("good", size=28), Label(wrap=True)
-        self.panel, self.notice = MessagePanel("stop"), StatusLine(wrap=True)
-        self._checks_title = Label(tr("What to check, in this order"), role="question")
-        self._checks, footer = vbox(), Footer()
-        self.report = button(tr("Report..."))
-        self.receipt = button(tr("Save receipt as..."))
-        self.receipt_code = button(tr("Receipt as QR code..."))
-        self.away = button(tr("Remove from list"))
-        self.login = button(tr("Log in again..."), role="primary")
-        self.again = button(tr("Request new token"), role="primary")
-        self.like = button(tr("Sign another file like this..."))
-        self.new = button(tr("New operation..."), role="primary")
-        kept = (self.report, self.receipt, self.receipt_code, self.away, self.login)
-        footer.lines.addLayout(FlowLayout(*kept, self.again, self.like, self.new, apart=4))
-        title = marked(self._mark, self.headline)
-        result = Surface()
-        checks = vbox(None, self._checks_title, self._checks)
-        parts = (title, self.by, self.objections, self.panel, self.late_panel)
-        vbox(
-            result,
-            *parts,
-            self._create_signature_panel(),
-            self.notice,
-            checks,
-            spacing=12,
-            margin=24,
-        )
-        self.lay_out(vbox(None, result, self.log, self.details, None), footer)
+        self._checks = vbox()
+        title = Label(tr("What to check, in this order"), role="question")
+        self._checklist = widget_of(vbox(None, title, self._checks))
+        self.explanation = Label(role="small", wrap=True, focus=True)
+        self.technical.addWidget(self.explanation)
+        self._create_signature_controls()
+        self.like.setText(tr("Sign another file like this..."))
+        self.receipt = QAction(tr("Save receipt as..."), self)
+        self.more.add_group(self.save_here, self.save, self.copy, self.form.menuAction())
+        self.more.add_group(self.receipt, self.receipt_code, self.report)
+        row = ResultRow("", self.for_recipients, self.save_button)
+        self._lay_out_result(row, self._checklist)
 
-    def _create_signature_panel(self) -> QWidget:
-        self.signature_panel = QWidget()
-        self.form = OutputChoice(tr("Signature format"))
-        self.form.currentIndexChanged.connect(lambda _at: self._draw_signature())
+    def _create_signature_controls(self) -> None:
+        self.form = _FormatMenu(self)
+        self.form.chosen.connect(self._draw_signature)
         self.signature = text_view(tr("Signature"))
         self.signature.setFont(fixed_font())
         lines = self.signature.fontMetrics().lineSpacing() * SIGNATURE_LINES
         self.signature.setFixedHeight(lines + 24)
-        self.copy = button(
-            tr("Copy"), lambda: copy_text(self.signature.toPlainText(), self.copy)
-        )
-        self.save = button(tr("Save the signature..."), role="primary")
-        self.save_here = button("", role="primary")
-        self.save_here.hide()
-        self.for_recipients = button(tr("For recipients..."))
-        controls = self.save_here, self.save, self.form, self.copy, self.for_recipients
-        vbox(self.signature_panel, FlowLayout(*controls, apart=0))
         self.technical.addWidget(self.signature)
-        return self.signature_panel
+        self.copy = QAction(tr("Copy to clipboard"), self)
+        self.copy.triggered.connect(lambda: copy_text(self.signature.toPlainText(), self.more))
+        self.for_recipients = button(tr("For recipients..."))
 
     # --- Rendering ---
 
-    def show_hand_over(self, op_id: str, state: HandOverState) -> None:
-        super().show_hand_over(op_id, state)
-        name = button_words(state.receipt_drive, DRIVE_CHARACTERS)
-        self.save_here.setText(tr("Save result to {drive}").format(drive=name))
-        self.save_here.setVisible(bool(name))
-        set_property(self.save, "role", "" if name else "primary")
-
     def show_late(self, late: Sequence[LateRejection]) -> None:
         super().show_late(late)
-        if late:
-            self._mark.draw(late_verdict(late).value)
         if any(rejection.is_executed for rejection in late):
-            self.panel.tell(self.panel.words.text(), "note")  # Green would suggest using it.
             self.for_recipients.hide()
 
     def show_outcome(
@@ -142,21 +236,10 @@ class OutcomeView(ScrolledView):
     ) -> None:
         self.show_execution(execution, content)
         self._draw_steps(execution, is_reviewed=is_reviewed)
-        saved = (
-            tr("The signature has not been saved yet.")
-            if is_unsaved
-            else tr("The signature has been saved.")
-        )
-        self.by.tell(_approvers_text(execution))
+        self._show_approvers([execution] if isinstance(execution, Ceremony) else [])
         self._draw_stage(execution)
-        if self._receipt and self._receipt.forms and self._receipt.forms.artefact:
-            saved = tr("{kind}: not saved yet.") if is_unsaved else tr("{kind}: saved.")
-            saved = tr("{kind}: saved to {path}") if saved_path else saved
-            kind = translate(artefact_name(self._receipt.forms.artefact))
-            saved = saved.format(kind=kind, path=saved_path)
-        elif saved_path:
-            saved = tr("The signature was saved to {path}").format(path=saved_path)
-        self.notice.show_status("note" if is_unsaved else "good", saved)
+        has_result = bool(self._receipt and self._receipt.forms)
+        self._show_result(has_result=has_result, is_unsaved=is_unsaved, path=saved_path)
         self.show_log(event_log)
         self._draw_footer(execution, is_logged_in=is_logged_in, is_request_open=is_request_open)
 
@@ -171,7 +254,6 @@ class OutcomeView(ScrolledView):
             verdict.value if verdict else "note",
         )
         self.steps.show_step(step, is_reviewed=is_reviewed, signs=signs, mark=mark)
-        self.steps.setVisible(isinstance(execution, Ceremony))
 
     def _draw_stage(self, execution: Execution) -> None:
         stage, ended = execution.stage, status_of(execution.stage)
@@ -179,22 +261,23 @@ class OutcomeView(ScrolledView):
             raise AssertionError("the operation has not finished")
         kind = ended.verdict.value
         self._mark.draw(kind)
-        self.panel.tell(translate(ended.why), kind)
+        why = translate(ended.why)
+        is_needed = needs_explanation(stage)
+        self.panel.tell(why if is_needed else "", "note" if kind == "good" else kind)
+        self.explanation.tell("" if is_needed else why)
         self.panel.setAccessibleName(translate(ended.words))
         receipt = stage.receipt if isinstance(stage, Executed) else None
-        for part in (self.signature_panel, self.signature, self.notice):
+        for part in (self.signature, self.copy, self.form.menuAction()):
             part.setVisible(bool(receipt and receipt.forms))
         self.for_recipients.setVisible(bool(recipient_files([execution])))
         if receipt is not self._receipt:
-            self._receipt = None  # the selected format may not exist for the new receipt
             if receipt:
-                self.form.offer_finished(receipt.output)
-                self.form.choose(receipt.output)
+                self.form.offer(receipt.output)
             self._receipt = receipt
             self._draw_signature()
         checks = stage.checks if isinstance(stage, OutcomeUnknown) else ()
         clear(self._checks)
-        self._checks_title.setVisible(bool(checks))
+        self._checklist.setVisible(bool(checks))
         for number, check in enumerate(checks, 1):
             label = Label(f"{number}.  {translate(check)}", wrap=True, focus=True)
             self._checks.addWidget(label)
@@ -217,41 +300,28 @@ class OutcomeView(ScrolledView):
             text = grouped_hex(forms.der if form is OutputForm.DER else forms.raw, 16)
         self.signature.setPlainText(text)
         self.save.setText(label)
+        self.save_button.setText(self._usual_save().text())
+        kind = translate(artefact_name(forms.artefact)) if forms.artefact else tr("Signature")
+        self.result_row.caption.show_text(kind)
 
     def _draw_footer(
         self, execution: Execution, *, is_logged_in: bool, is_request_open: bool
     ) -> None:
         stage, may_ask_again = execution.stage, is_logged_in and may_repeat(execution)
+        advice = translate(self._receipt.next_step) if self._receipt else ""
         if isinstance(execution, Ceremony) and execution.review:
             may_ask_again = (
                 is_logged_in and is_request_open and isinstance(stage, TokenUnusable)
             )
             if may_ask_again:
-                kept = tr(
+                advice = tr(
                     "The reviews are kept. If you request a new token, approvers only need"
                     " to confirm again."
                 )
-                self.notice.show_status("good", kept)
-                self.notice.show()
-        self.login.setVisible(not is_logged_in)
+        self.advice.tell(advice)
         self.receipt.setVisible(receipt_of(execution) is not None)
-        self.receipt_code.setVisible(not self.receipt.isHidden())
-        self.new.setVisible(is_logged_in)
+        self.receipt_code.setVisible(self.receipt.isVisible())
+        self.new_button.setVisible(is_logged_in)
         self.again.setVisible(may_ask_again)
         self.away.setVisible(is_logged_in and isinstance(execution, Ceremony))
         self.like.setVisible(is_logged_in and template_of(execution.operation) is not None)
-        is_unknown = isinstance(stage, OutcomeUnknown | SignatureUnverified)
-        has_signature = self._receipt is not None and self._receipt.forms is not None
-        is_plain = is_unknown or has_signature or may_ask_again
-        set_property(self.new, "role", "" if is_plain else "primary")
-
-
-def _approvers_text(execution: Execution) -> str:
-    if isinstance(execution, DirectOperation):
-        return ""
-    names = ", ".join(vote.voter.username for vote in execution.tally.votes)
-    if not names:
-        return tr("No approvals were received.")
-    template = tr("Verified approvals from {names}. Requested by {requester} at {time}.")
-    time = time_and_zone(execution.requested_at)
-    return template.format(names=names, requester=execution.who.username, time=time)

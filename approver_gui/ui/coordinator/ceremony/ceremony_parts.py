@@ -9,10 +9,9 @@ from functools import partial
 from pathlib import Path
 
 from PySide6.QtCore import QRectF, Qt, QTimer, Signal
-from PySide6.QtGui import QColor, QPainter, QPaintEvent, QResizeEvent
-from PySide6.QtWidgets import QBoxLayout, QLayout, QSizePolicy, QWidget
+from PySide6.QtGui import QAction, QColor, QPainter, QPaintEvent, QResizeEvent
+from PySide6.QtWidgets import QLayout, QPushButton, QSizePolicy, QWidget
 
-from approver_gui.codes.pictures import is_installed
 from approver_gui.flows.approving.overview import overview
 from approver_gui.flows.approving.sheet import AttachedSheet
 from approver_gui.flows.ceremony._late_rejections import (
@@ -20,35 +19,32 @@ from approver_gui.flows.ceremony._late_rejections import (
     late_status,
     late_verdict,
 )
-from approver_gui.flows.ceremony._missing_sheets import excused_words
 from approver_gui.flows.ceremony.batch import Execution
-from approver_gui.flows.ceremony.ceremony import Ceremony, Deadline
+from approver_gui.flows.ceremony.ceremony import Deadline
+from approver_gui.flows.ceremony.ceremony_status import (
+    NextAction,
+    OpenProblem,
+    PageStatus,
+    PersonStatus,
+)
 from approver_gui.flows.ceremony.drive_copies import HandOverState
 from approver_gui.flows.ceremony.event_log import CeremonyEventLog
-from approver_gui.flows.ceremony.execution_steps import is_vetoed
-from approver_gui.flows.ceremony.objections import (
-    override_words,
-    rejected_by,
-    rejection_words,
-    token_only_words,
-)
 from approver_gui.flows.exchange.watched_folder import FolderContent, FolderState
 from approver_gui.signing.checks import Verdict
-from approver_gui.text import Sentence, safe_text, say
+from approver_gui.text import Sentence, safe_text
 from approver_gui.ui.controls.blocks import (
     GAP,
-    SIDE_SHARE,
-    SIDE_WIDTH,
     ComparisonPhrase,
     Disclosure,
     Rule,
     StatusLine,
     Surface,
     TimeLeft,
-    icon_button,
 )
 from approver_gui.ui.controls.fields import ComboBox
+from approver_gui.ui.controls.help_links import CheckLinks
 from approver_gui.ui.controls.layouts import FlowLayout, clear, direction, hbox, vbox, widget_of
+from approver_gui.ui.controls.more_menu import MoreMenu, action_button
 from approver_gui.ui.controls.page_stack import ScrollArea, scaled
 from approver_gui.ui.controls.panels import DropArea, EdgeFrame, MessagePanel
 from approver_gui.ui.controls.theme import colours, tr, translate
@@ -66,8 +62,6 @@ from approver_gui.ui.coordinator.ceremony.adding_files import EventTable, Import
 from approver_gui.ui.coordinator.ceremony.ceremony_words import (
     expiry_message,
     facts,
-    headline,
-    veto_words,
 )
 
 # --- Drop area for signed files ---
@@ -84,7 +78,7 @@ class WatchedFolderState:
 
 
 class DropBox(DropArea):
-    """The drop area for replies, with controls for the other ways to add them."""
+    """The drop area for replies, with the choice of a folder to watch for them."""
 
     folder_chosen = Signal(object)  # the folder to watch, or None to stop watching
     folder_asked = Signal()  # the user wants to choose a folder in a dialog
@@ -94,27 +88,24 @@ class DropBox(DropArea):
         super().__init__(text)
         self._choices: tuple[Path | None, ...] = ()
         self.note = Label(role="small", wrap=True)
-        self.add = button(tr("Add files..."))
-        self.read_code = icon_button("qr", tr("Scan QR code..."))
         self.watch = ComboBox(tr("Folder to watch for signed files"))
         self.watch.setMaximumWidth(scaled(WATCH_PX))
         self.watch.activated.connect(self._on_chosen)
-        caption = Label(tr("Watch"))
+        caption = Label(tr("Watch"), role="small")
         caption.setBuddy(self.watch)
         watched = widget_of(hbox(caption, self.watch, spacing=12))
-        words = hbox(Label(text, role="small"), self.note, spacing=4, grows=1)
-        controls = FlowLayout(watched, self.add, self.read_code, apart=2, spacing=8)
+        hint = FlowLayout(Label(text, role="small"), watched, apart=1)
         self._bar = progress_bar(tr("Adding files"))
         self._bar.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
         self._count = Label(role="muted")
         self.cancel = button(tr("Stop adding"))
         adding = hbox(self._bar, self._count, self.cancel, spacing=12, grows=0)
-        vbox(self, words, controls, adding, margin=(12, 8, 12, 8), spacing=4)
+        vbox(self, hint, self.note, adding, margin=(12, 8, 12, 8), spacing=4)
         self.show_adding(None)
         self.show_watched(WatchedFolderState())
 
     def show_watched(self, watched: WatchedFolderState) -> None:
-        self.note.show_text(_note(watched.watch))
+        self.note.tell(_note(watched.watch))
         folder = watched.watch.folder if watched.watch else None
         known = tuple(dict.fromkeys((*watched.media, *((folder,) if folder else ()))))
         choices = (None, *known)
@@ -146,19 +137,18 @@ class DropBox(DropArea):
 
 
 def _note(watch: FolderContent | None) -> str:
-    if watch is None:
-        return tr("or watch a USB drive or folder for them")
-    message = watch.words()
-    if watch.state is FolderState.WATCHED:
-        message = say("or save them to {folder}, which is being watched").put(folder=watch.name)
-    return translate(message)
+    if watch is None or watch.state is FolderState.WATCHED:
+        return ""
+    return translate(watch.words())
 
 
 # --- Title and steps ---
 
 MARGIN = 24
-_WIDEST, _TALL, _LOW = 1200, 800, 580
-"""A screen's maximum content width, and the heights at which its layout changes."""
+_WIDEST = 1200  # the maximum width of a footer's content
+_COLUMN = 820  # the maximum width of a ceremony's content
+_NARROW = 660  # below this content width, parts are stacked
+_LOW = 580  # below this height, the gaps are smaller
 
 
 def side_margin(width: int) -> int:
@@ -174,6 +164,9 @@ def summary_of(attached: AttachedSheet) -> str:
     """Return an operation's main facts and its key on one line."""
     summary, key = overview(attached), attached.file.sheet.key
     parts = [translate(summary.headline), translate(summary.detail)]
+    payload = attached.file.sheet.payload
+    if payload and parts[0] == payload.name:  # the screen's title
+        del parts[0]
     if key:
         parts.append(f"{key.label} ({key.reference})" if key.label else key.reference)
     return " \u00b7 ".join(filter(None, parts))
@@ -226,7 +219,7 @@ class StepBar(QWidget):
 
 
 class CeremonyStepBar(StepBar):
-    """The steps of a ceremony."""
+    """The steps of a ceremony; hidden unless it has a review."""
 
     def __init__(self) -> None:
         super().__init__(len(CeremonyStep))
@@ -236,11 +229,11 @@ class CeremonyStepBar(StepBar):
     def show_step(
         self, current: CeremonyStep, *, is_reviewed: bool, signs: bool, mark: str = "clock"
     ) -> None:
-        """Highlight a step with the icon ``mark``. Earlier steps are complete or skipped."""
-        is_skipped = current > CeremonyStep.REVIEW and not is_reviewed
+        """Highlight a step with the icon ``mark``. Earlier steps are complete."""
+        self.setVisible(is_reviewed)
         names = (
             tr("Prepare"),
-            tr("Review (skipped)") if is_skipped else tr("Review"),
+            tr("Review"),
             tr("Collect approvals"),
             tr("Sign") if signs else tr("Execute"),
             tr("Receipt"),
@@ -248,8 +241,6 @@ class CeremonyStepBar(StepBar):
         marks = ["good" if step < current else "waiting" for step in CeremonyStep]
         is_pending = current is CeremonyStep.RECEIPT and self.needs_receipt
         marks[current] = "clock" if is_pending else mark
-        if is_skipped:
-            marks[CeremonyStep.REVIEW] = "next"
         self.marks = marks
         self.show_steps(names, marks, current)
 
@@ -292,6 +283,20 @@ class ApproverLine:
     mark: str
     status: str
     detail: str
+    check_id: str = ""
+
+
+def approver_lines(people: Iterable[PersonStatus]) -> list[ApproverLine]:
+    return [
+        ApproverLine(
+            translate(person.name),
+            person.mark,
+            translate(person.status),
+            translate(person.detail),
+            person.check_id,
+        )
+        for person in people
+    ]
 
 
 class _Initial(QWidget):
@@ -320,13 +325,15 @@ class ApproverCard(QWidget):
 
     def __init__(self, *, is_first: bool = True) -> None:
         super().__init__()
-        self._initial, self.status = _Initial(), StatusLine()
-        self.name, self.words = (
-            ElidedLabel(role="strong"),
-            Label(role="small", wrap=True, focus=True),
-        )
+        self._initial = _Initial()
+        self.status = StatusLine()
+        self.name = ElidedLabel(role="strong")
+        self.name.setFocusPolicy(Qt.FocusPolicy.TabFocus)
+        self.words = Label(role="small", wrap=True)
+        self._links = CheckLinks(self)
         text = vbox(None, self.name, self.words, spacing=0)
-        line = hbox(self._initial, text, self.status, spacing=12, grows=1)
+        line = hbox(self._initial, text, self._links, self.status, spacing=12, grows=1)
+        line.setAlignment(self._links, Qt.AlignmentFlag.AlignVCenter)
         line.setAlignment(self.status, Qt.AlignmentFlag.AlignVCenter)
         vbox(self, *(() if is_first else (Rule(),)), line, spacing=_ROW_GAP)
 
@@ -334,10 +341,15 @@ class ApproverCard(QWidget):
         self._initial.letter = next((c.upper() for c in line.name if c.isalnum()), "")
         self._initial.update()
         self.name.show_text(line.name)
-        self.words.show_text(line.detail)
-        self.status.show_status(line.mark, line.status)
-        self.setAccessibleName(safe_text(f"{line.name}: {line.status}. {line.detail}"))
-        self.words.setAccessibleName(self.accessibleName())
+        self.words.tell(line.detail)
+        is_problem = line.mark in ("stop", "doubt")
+        set_property(self.words, "role", "" if is_problem else "small")
+        self._links.show_checks([line.check_id])
+        self.status.show_status(line.mark or "waiting", line.status)
+        self.status.setVisible(bool(line.status))
+        spoken = ". ".join(filter(None, (line.status, line.detail)))
+        self.setAccessibleName(safe_text(f"{line.name}: {spoken}" if spoken else line.name))
+        self.name.setAccessibleDescription(safe_text(spoken))
 
 
 class ApproverCards(QWidget):
@@ -352,7 +364,11 @@ class ApproverCards(QWidget):
         self._more.hide()
 
     def show_lines(self, lines: Sequence[ApproverLine]) -> None:
-        shown = lines[:MAX_SEATS]
+        shown = [
+            line
+            for at, line in enumerate(lines)
+            if at < MAX_SEATS or line.mark in ("stop", "doubt")
+        ]
         while len(self.cards) < len(shown):
             self.cards.append(ApproverCard(is_first=not (self.cards and self._has_rules)))
             self._rows.addWidget(self.cards[-1])
@@ -367,93 +383,56 @@ class ApproverCards(QWidget):
         self._more.tell(tr("and {count} more").format(count=rest) if rest else "")
 
 
-# --- Problems and objections ---
+# --- Problems ---
 
 MAX_PROBLEMS = 3
+_REJECTION = "M28"
 
 
 class ProblemPanels(QWidget):
-    """The latest warnings and stops of an event log; hidden if there are none."""
+    """The problems that still hold; hidden if there are none."""
 
     def __init__(self) -> None:
         super().__init__()
         self._layout = vbox(self)
-        self._shown: CeremonyEventLog | None = None
+        self._shown: Sequence[OpenProblem] = ()
         self.hide()
 
-    def show_event_log(self, event_log: CeremonyEventLog) -> None:
-        if event_log is self._shown:
+    def show_problems(self, problems: Sequence[OpenProblem]) -> None:
+        """Show the first problems and all rejections, and a link that unfolds the others."""
+        if problems == self._shown:
             return
-        self._shown = event_log
-        bad = (Verdict.DOUBT, Verdict.STOP)
-        events = [event for event in event_log.entries if event.verdict in bad]
+        self._shown = problems
         clear(self._layout)
-        for event in events[: -MAX_PROBLEMS - 1 : -1]:
-            kind = "stop" if event.verdict is Verdict.STOP else "doubt"
-            panel = MessagePanel(kind, "", translate(event.words))
-            self._layout.addWidget(panel.link_checks([event.check_id]))
-        if len(events) > MAX_PROBLEMS:
-            text = tr("Earlier problems in the activity log: {count}")
-            self._layout.addWidget(
-                Label(text.format(count=len(events) - MAX_PROBLEMS), role="doubt", wrap=True)
-            )
-        self.setVisible(bool(events))
+        others = []
+        for at, problem in enumerate(problems):
+            if at < MAX_PROBLEMS or problem.check_id == _REJECTION:
+                self._layout.addWidget(_problem_panel(problem))
+            else:
+                others.append(_problem_panel(problem))
+        if others:
+            title = tr("and {count} more").format(count=len(others))
+            self._layout.addWidget(Disclosure(title, vbox(None, *others)))
+        self.setVisible(bool(problems))
 
 
-class ObjectionPanels(QWidget):
-    """Panels that show rejections and token-only approvals; hidden if there are none."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self._layout = vbox(self)
-        self._shown: list[tuple[str, str, str]] = []
-        self.hide()
-
-    def show_ceremonies(
-        self, ceremonies: Sequence[Ceremony], *, with_titles: bool = False
-    ) -> None:
-        panels: list[tuple[str, str, str]] = []
-        for ceremony in ceremonies:
-            title = translate(ceremony.operation.title()) if with_titles else ""
-            sentences = [rejection_words(file) for file in ceremony.verified_rejections]
-            if ceremony.override_reason is not None:
-                sentences.append(override_words(ceremony.override_reason))
-            panels += [("stop", title, translate(message)) for message in sentences]
-        if names := sorted({name for ceremony in ceremonies for name in ceremony.unexcused}):
-            titles = (translate(c.operation.title()) for c in ceremonies if c.unexcused)
-            title = ", ".join(titles) if with_titles else ""
-            panels.append(("doubt", title, translate(token_only_words(names))))
-        noted = sorted({name for ceremony in ceremonies for name in ceremony.excused})
-        note = ("note", "", translate(excused_words(noted)))
-        if noted:
-            panels.append(note)
-        # The outcome of a single ceremony already says how to continue.
-        if vetoed := [c for c in ceremonies if is_vetoed(c) and (c.is_live or with_titles)]:
-            has_token = all(ceremony.is_live for ceremony in vetoed)
-            advice = veto_words(rejected_by(vetoed), has_token=has_token)
-            panels.append(("note", "", translate(advice)))
-        panels = [*dict.fromkeys(panels)]  # the tokens of a transaction repeat a rejection
-        if panels != self._shown:
-            self._shown = panels
-            clear(self._layout)
-            for panel in panels:
-                check_id = {"stop": "M28", "doubt": "M24"}.get(panel[0], "")
-                check_id = "M24" if panel == note else check_id
-                self._layout.addWidget(MessagePanel(*panel).link_checks([check_id]))
-        self.setVisible(bool(panels))
+def _problem_panel(problem: OpenProblem) -> MessagePanel:
+    mark = problem.verdict.value if problem.verdict else "note"
+    return MessagePanel(mark, "", translate(problem.words)).link_checks([problem.check_id])
 
 
 # --- Clock and footer ---
 
 
 class Countdown(QWidget):
-    """The time left until a token expires, and the source of its expiry time."""
+    """The time left until a token expires. Its owner places ``until``, the exact time."""
 
     def __init__(self) -> None:
         super().__init__()
-        self.left, self.until = TimeLeft(is_large=True), Label(role="small", wrap=True)
+        self.left = TimeLeft()
+        self.until = Label(role="small", wrap=True)
         self.time_label = self.left.time_label
-        vbox(self, self.left, self.until, spacing=0)
+        vbox(self, self.left)
 
     def show_time(self, deadline: Deadline, now: datetime) -> timedelta:
         """Show and return the time left until the deadline."""
@@ -463,6 +442,7 @@ class Countdown(QWidget):
         name = tr("{left} left, {until}").format(left=self.time_label.text(), until=expiry)
         self.time_label.setAccessibleName(name)
         self.until.show_text(expiry)
+        self.setToolTip(expiry)
         return left
 
 
@@ -484,8 +464,9 @@ class Footer(EdgeFrame):
 # --- Screens ---
 
 DRIVE_CHARACTERS = 14
-LOG_PX, MAIN_PX = 180, 340
-"""The height of the open activity log and the minimum width of the main card, in pixels."""
+LOG_PX = 180  # the height of the open activity log
+_PHRASE_PX = 360
+_CAPTION_PX = 90
 
 
 @dataclass(frozen=True, slots=True)
@@ -495,66 +476,117 @@ class CeremonyViewState:
     event_log: CeremonyEventLog
     is_acting: bool  # a cluster request is in progress
     is_logged_in: bool
-    caution: Sentence | None  # a warning about the key that the operation uses
     content: AttachedSheet | None = None  # None for a drill, or until the payload is decoded
     # who accepted the request, and when if known; None if there was no review
     reviewed: Mapping[str, datetime | None] | None = None
     is_request_open: bool = False  # whether its request allows another token
 
 
+class ResultRow(QWidget):
+    """A row that says whether a result or receipt is saved, with the buttons to save it."""
+
+    def __init__(self, caption: str, *buttons: QPushButton) -> None:
+        super().__init__()
+        self.caption = Label(caption)
+        self.caption.setMinimumSize(scaled(_CAPTION_PX), scaled(36))
+        self.status = StatusLine(wrap=True)
+        self.status.words.setFocusPolicy(Qt.FocusPolicy.TabFocus)
+        words = hbox(self.caption, self.status, grows=1)
+        controls = FlowLayout(*buttons, apart=len(buttons))
+        self.line = hbox(words, controls, spacing=12, grows=0)
+        vbox(self, Rule(), self.line, spacing=12)
+
+
 class ScrolledView(QWidget):
-    """A screen with a title, the steps and scrolling content above a fixed footer."""
+    """A screen with a title and one card in a scrolling column, above a fixed footer.
+
+    Rare actions are in the menu ``more``. Only the button for the next step is highlighted.
+    """
 
     def __init__(self) -> None:
         super().__init__()
-        self.title, self.summary = Heading(), Label(role="muted", wrap=True)
-        self.view_content, self.steps = button(tr("View content")), CeremonyStepBar()
-        self.headline, self.objections = Heading(), ObjectionPanels()
+        self.title = Heading()
+        self.summary = Label(role="muted", wrap=True)
+        self.steps = CeremonyStepBar()
+        self.headline = Heading()
+        set_property(self.headline, "role", "finding")
+        self.problems = ProblemPanels()
         self.late_panel = MessagePanel("stop")
-        self.event_table, self.facts = EventTable(), Label(role="small", wrap=True, focus=True)
+        self.more = MoreMenu()
+        self.new = QAction(tr("New operation..."), self)
+        self.save_receipt = button("")
+        self.dismiss = button("")
+        self._receipt_row = ResultRow(tr("Receipt"), self.dismiss, self.save_receipt)
+        self._receipt_row.hide()
+        self.whereabouts = self._receipt_row.status
+        names = vbox(None, None, self.title, self.summary, None, spacing=0)
+        self._top = hbox(names, spacing=GAP, grows=0)
+        self._stackable = [self._top, self._receipt_row.line]
+        self._next_actions = {self.save_receipt: NextAction.SAVE_RECEIPT}
+        self._create_details()
+
+    def _create_details(self) -> None:
+        self.event_table = EventTable()
         self.event_table.setMinimumHeight(scaled(LOG_PX))
         self.log = Disclosure(tr("Activity log"), self.event_table)
-        self.technical = vbox(None, self.facts)
+        self.operation_id = Label(role="small", focus=True)
+        self.facts = Label(role="small", wrap=True, focus=True)
+        self.technical = vbox(None, self.operation_id, self.facts)
         self.details = Disclosure(tr("Technical details"), self.technical)
-        self.operation_id = Label(role="muted", focus=True)
-        self.whereabouts, self.save_receipt = StatusLine(wrap=True), button("", role="primary")
-        self.dismiss = button("")
-        actions = FlowLayout(self.dismiss, self.save_receipt, apart=2)
-        self._hand_over = widget_of(hbox(self.whereabouts, actions, spacing=GAP, grows=0))
-        self._hand_over.hide()
+        self.view_content = QAction(tr("View content"), self)
+        self.open_log = self._opener(self.log)
+        self.open_details = self._opener(self.details)
+        self._viewing = (self.view_content, self.open_log, self.open_details)
 
-    def lay_out(self, body: QWidget | QLayout, footer: QWidget) -> None:
-        names = vbox(None, self.title, self.summary, spacing=0)
-        side = FlowLayout(self.operation_id, self.view_content, apart=2)
-        top = hbox(names, side, spacing=GAP, grows=0)
-        self._inside = vbox(None, top, self.steps, self._hand_over, body, grows=3)
-        self._area = ScrollArea(self._inside)
-        vbox(self, self._area, footer, spacing=0, grows=0)
-        for disclosure in (self.log, self.details):
-            disclosure.toggled.connect(partial(self._reveal, disclosure))
-
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        """Centre the content in a wide window, and use smaller gaps in a short one."""
-        super().resizeEvent(event)
-        side, gap = side_margin(self.width()), 8 if self._is_low else GAP
-        top = 3 * GAP if self.height() > scaled(_TALL) else gap
-        self._inside.setContentsMargins(side, top, side, gap)
-        self._inside.setSpacing(gap)
-
-    @property
-    def _is_low(self) -> bool:
-        return self.height() < scaled(_LOW)
+    def _opener(self, disclosure: Disclosure) -> QAction:
+        """Return the menu action for a section that is on the screen only while it is open."""
+        action = QAction(disclosure.link.text(), self)
+        action.setCheckable(True)
+        action.toggled.connect(disclosure.set_open)
+        disclosure.toggled.connect(action.setChecked)
+        disclosure.toggled.connect(partial(self._reveal, disclosure))
+        disclosure.hide()
+        return action
 
     def _reveal(self, disclosure: Disclosure, is_open: bool) -> None:
-        """Scroll to content that was just opened, once it has been laid out."""
+        """Show or hide a section, and scroll to it once it has been laid out."""
+        disclosure.setVisible(is_open)
         if is_open:
+            disclosure.link.setFocus()
             QTimer.singleShot(0, self, lambda: self._area.ensureWidgetVisible(disclosure))
 
+    def lay_out(self, parts: Iterable[QWidget | QLayout], footer: QWidget) -> None:
+        """Lay out the screen with ``parts`` in its card."""
+        card = Surface()
+        self._card = vbox(card, *parts)
+        self._inside = vbox(None, self._top, self.steps, card, self.log, self.details, None)
+        self._area = ScrollArea(self._inside)
+        vbox(self, self._area, footer, spacing=0, grows=0)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Centre the column, stack its parts if it is narrow, and tighten it if it is short."""
+        super().resizeEvent(event)
+        is_low = self.height() < scaled(_LOW)
+        side = max(MARGIN, (self.width() - scaled(_COLUMN)) // 2)
+        gap = 8 if is_low else GAP
+        padding = gap + 4
+        self._inside.setContentsMargins(side, gap if is_low else 2 * gap, side, gap)
+        self._inside.setSpacing(gap)
+        self._card.setContentsMargins(padding, padding, padding, padding)
+        self._card.setSpacing(8 if is_low else 12)
+        for line in self._stackable:
+            line.setDirection(direction(beside=self._is_wide))
+            line.setStretch(0, int(self._is_wide))
+
+    @property
+    def _is_wide(self) -> bool:
+        return self.width() - 2 * MARGIN >= scaled(_NARROW)
+
     def show_hand_over(self, op_id: str, state: HandOverState) -> None:
-        """Show the operation's ID and where its files are. Call it before showing the steps."""
+        """Show the operation's ID and where its receipt is. Call it first."""
         self.operation_id.tell(tr("ID {id}").format(id=op_id) if op_id else "")
         self.steps.needs_receipt = state.is_due
-        mark = "clock" if state.is_due else "good"
+        mark = "clock" if state.is_due else "usb"
         self.whereabouts.show_status(mark, translate(state.message))
         name = button_words(state.destination, DRIVE_CHARACTERS)
         text = tr("Save receipt to {drive}") if name else tr("Save receipt...")
@@ -562,11 +594,10 @@ class ScrolledView(QWidget):
             text = tr("Save receipts to {drive}") if name else tr("Save receipts...")
         self.save_receipt.setText(text.format(drive=name))
         self.save_receipt.setVisible(state.needs_receipt)
-        set_property(self.save_receipt, "role", "primary" if state.is_due else "")
         name = button_words(state.absent, DRIVE_CHARACTERS)
         self.dismiss.setText(tr("Skip {drive}").format(drive=name))
         self.dismiss.setVisible(bool(name))
-        self._hand_over.setVisible(state.message is not None)
+        self._receipt_row.setVisible(state.needs_receipt or bool(state.receipt_drive))
 
     def show_title(self, title: str, summary: str, content: AttachedSheet | None) -> None:
         """Show the title and ``summary``, or the payload's main facts if there is a payload."""
@@ -581,9 +612,17 @@ class ScrolledView(QWidget):
         operation = execution.operation
         what = tr("ID in the journal: {id}")
         self.show_title(translate(operation.title()), translate(operation.sentence()), content)
-        self.headline.show_text(translate(headline(execution)))
         self.facts.show_text(f"{what.format(id=execution.id)}\n{in_line(facts(operation))}")
-        self.objections.show_ceremonies([execution] if isinstance(execution, Ceremony) else [])
+
+    def show_status(self, status: PageStatus) -> None:
+        """Show the headline and the open problems, and highlight the next step."""
+        self.headline.show_text(translate(status.headline))
+        self.problems.show_problems(status.problems)
+        self._highlight(status.next_action)
+
+    def _highlight(self, next_action: NextAction) -> None:
+        for control, action in self._next_actions.items():
+            set_property(control, "role", "primary" if action is next_action else "")
 
     def show_late(self, late: Sequence[LateRejection]) -> None:
         """Show the rejections that arrived after the execution. Call it last."""
@@ -591,62 +630,68 @@ class ScrolledView(QWidget):
         self.late_panel.tell("\n".join(dict.fromkeys(lines)), late_verdict(late).value)
         if late:
             self.headline.show_text(translate(late_status(late)))
+            if late_verdict(late) is Verdict.STOP:
+                self._highlight(NextAction.NONE)
 
     def show_log(self, event_log: CeremonyEventLog) -> None:
         self.event_table.show_event_log(event_log)
-        self.log.link.setText(tr("Activity log ({count})").format(count=len(event_log.entries)))
+        title = tr("Activity log ({count})").format(count=len(event_log.entries))
+        self.log.link.setText(title)
+        self.open_log.setText(title)
 
 
 class LiveView(ScrolledView):
     """The base class for the screens that collect replies from approvers.
 
-    It has a main card, and a side card for sending files to the approvers. The cards are
-    stacked if the screen is narrow.
+    The buttons next to the headline send the token, and then add the replies. The button that
+    executes has its own place in the footer, so a reply never moves it under the pointer.
     """
 
     def __init__(self, box: DropBox) -> None:
         super().__init__()
-        self.give_up, self.new = (
-            button(tr("Cancel operation...")),
-            button(tr("New operation...")),
-        )
-        self.clock, self.caution, self.box = Countdown(), MessagePanel("doubt"), box
-        self.problems, self.segments = ProblemPanels(), ApprovalSegments()
-        self.period, self.phrase = Label(role="small", wrap=True), ComparisonPhrase()
-        code_role, copy_role = ("primary", "") if is_installed() else ("", "primary")
-        self.show_code = icon_button("qr", tr("Show QR code..."), role=code_role)
-        self.hand_out = icon_button("usb", tr("Copy to USB drive..."), role=copy_role)
-        self.copy_options = button("\u2026")
-        self.copy_options.setToolTip(tr("Copy to another drive, or with other options"))
-        self.copy_options.setAccessibleName(self.copy_options.toolTip())
-        self.copy_options.setStyleSheet("min-width: 1em; padding-left: 6px; padding-right: 6px")
-        self.side, self._cards = Surface(), QBoxLayout(direction(beside=True))
-        caption = Label(tr("Send to approvers"), role="strong")
-        self._sending = widget_of(vbox(None, Rule(), caption))
-        self._copying = hbox(self.hand_out, self.copy_options, grows=0)
-        self._send_layout = vbox(None, self.show_code, self._copying)
-        self._send_buttons = widget_of(self._send_layout)
-        sending = self._sending, self._send_buttons
-        # The comparison words come first, as they do in the approver's window.
-        parts = (self.phrase, self.clock, self.period, *sending, None)
-        self.side_layout = vbox(self.side, *parts, margin=(12, 12, 12, 6))
+        self.box = box
+        self.detail = Label(role="muted", wrap=True, focus=True)
+        self.segments = ApprovalSegments()
+        self.seats = ApproverCards()
+        self.phrase = ComparisonPhrase()
+        self._top.addWidget(self.phrase)
+        self.clock = Countdown()
+        self.period = Label(role="small", wrap=True)
+        self.technical.addWidget(self.clock.until)
+        self._lacks_replies = True
+        self._create_actions()
+        self.send_button = action_button(self.hand_out)
+        self.add_button = action_button(self.add_files)
+        self._sending = (action_button(self.show_code), self.send_button)
+        self._adding = (action_button(self.read_code), self.add_button)
+        self._next_actions[self.send_button] = NextAction.SEND
+        self._next_actions[self.add_button] = NextAction.ADD_REPLIES
 
-    def lay_out_cards(self, top: QWidget | QLayout, rows: QWidget, footer: QWidget) -> None:
-        """Lay out the screen, with ``top`` above the progress bar and ``rows`` below it."""
-        main = Surface()
-        alerts = (self.late_panel, self.objections, self.caution, self.problems)
-        parts = (top, self.segments, *alerts, rows, None, self.box)
-        self.main_layout = vbox(main, *parts, spacing=10, margin=GAP)
-        self._cards.setSpacing(GAP)
-        self._cards.setContentsMargins(0, 0, 0, 0)
-        self._cards.addWidget(main, 1)
-        self._cards.addWidget(self.side)
-        cards = widget_of(self._cards)
-        cards.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
-        self._main = main
-        self._body = vbox(None, cards, self.log, self.details, None, spacing=0)
-        self._body.setStretch(0, 2)
-        self.lay_out(self._body, footer)
+    def _create_actions(self) -> None:
+        self.hand_out = QAction(tr("Copy to USB drive..."), self)
+        self.copy_options = QAction(tr("Copy with options..."), self)
+        self.show_code = QAction(tr("Show QR code..."), self)
+        self.add_files = QAction(tr("Add files..."), self)
+        self.read_code = QAction(tr("Scan QR code..."), self)
+        self.read_aloud = QAction(tr("Read aloud"), self)
+        self.give_up = QAction(tr("Cancel operation..."), self)
+        self._send_actions = (self.hand_out, self.copy_options, self.show_code)
+        self.more.add_group(*self._send_actions)
+        self.more.add_group(self.add_files, self.read_code)
+        self.more.add_group(self.read_aloud, *self._viewing)
+        self.more.add_group(self.new, self.give_up)
+
+    def lay_out(self, parts: Iterable[QWidget | QLayout], footer: QWidget) -> None:
+        """Lay out the screen with ``parts`` below the approvers."""
+        words = vbox(None, self.headline, self.detail, spacing=0)
+        lead = hbox(words, FlowLayout(*self._sending, *self._adding), spacing=12, grows=0)
+        self._stackable.append(lead)
+        above = (lead, self.segments, self.late_panel, self.problems, self.seats)
+        super().lay_out((*above, *parts, self.period, self.box, self._receipt_row), footer)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self.phrase.setMinimumWidth(scaled(_PHRASE_PX) if self._is_wide else 0)
 
     def show_hand_over(self, op_id: str, state: HandOverState) -> None:
         super().show_hand_over(op_id, state)
@@ -654,50 +699,26 @@ class LiveView(ScrolledView):
         text = tr("Copy to {drive}") if name else tr("Copy to USB drive...")
         self.hand_out.setText(text.format(drive=name))
 
-    def move_links_to_side(self) -> None:
-        """Put the links to the log and the details in the side card, to save height."""
-        self.side_layout.addLayout(FlowLayout(self.log.link, self.details.link, spacing=0))
-        for disclosure in (self.log, self.details):
-            disclosure.content.setContentsMargins(0, 8, 0, 0)
+    def show_status(self, status: PageStatus) -> None:
+        super().show_status(status)
+        self.detail.tell(translate(status.detail))
+        self.segments.setVisible(status.is_sent)
+        self.seats.show_lines(approver_lines(status.people))
+        self.seats.setVisible(bool(status.people))
+        is_sending = status.next_action is NextAction.SEND or not status.is_sent
+        is_adding = status.next_action is NextAction.ADD_REPLIES or self._lacks_replies
+        for control in self._adding:
+            control.setVisible(is_adding and not is_sending)
+        for control in self._sending:
+            control.setVisible(is_sending)
 
-    def resizeEvent(self, event: QResizeEvent) -> None:
-        super().resizeEvent(event)
-        is_low, padding = self._is_low, 12 if self._is_low else 20
-        self.side_layout.setSpacing(5 if is_low else 8)
-        self.main_layout.setSpacing(6 if is_low else 12)
-        self.main_layout.setContentsMargins(padding, padding, padding, padding)
-        # In a tall window, the cards leave some of the height unused.
-        self._body.setStretch(self._body.count() - 1, int(self.height() > scaled(_TALL)))
-        side = min(scaled(SIDE_WIDTH), round(self.width() * SIDE_SHARE))
-        widths = self.show_code.sizeHint().width(), self._copying.sizeHint().width()
-        around = 2 * (self.side_layout.contentsMargins().left() + self.side.frameWidth())
-        side = max(side, self.side.minimumSizeHint().width(), max(widths) + around)
-        main = max(scaled(MAIN_PX), self._main.minimumSizeHint().width())
-        is_beside = side + main + GAP + 3 * MARGIN <= self.width()
-        self._cards.setDirection(direction(beside=is_beside))
-        self.side.setMinimumWidth(side if is_beside else 0)
-        self.side.setMaximumWidth(side if is_beside else self.maximumWidth())
-        self._sending.setVisible(is_beside and not is_low)
-        is_row = not is_beside and sum(widths) + GAP + 3 * MARGIN <= self.width()
-        self._send_layout.setDirection(direction(beside=is_row))
-        self._place_send_buttons(is_beside=is_beside)
-
-    def _place_send_buttons(self, *, is_beside: bool) -> None:
-        """Move the buttons above stacked cards, where they are visible without scrolling."""
-        buttons, side = self._send_buttons, self.side_layout
-        if is_beside and side.indexOf(buttons) < 0:
-            side.insertWidget(side.indexOf(self._sending) + 1, buttons)
-        elif not is_beside and self._cards.indexOf(buttons) < 0:
-            self._cards.insertWidget(0, buttons)
-
-    def show_around(self, state: CeremonyViewState) -> None:
+    def show_around(self, state: CeremonyViewState, *, lacks_replies: bool) -> None:
         """Update the widgets that are shared by all screens for collecting replies."""
-        self.caution.tell(translate(state.caution))
+        self._lacks_replies = lacks_replies
         self.show_log(state.event_log)
-        self.problems.show_event_log(state.event_log)
-        for control in (self.give_up, self.show_code, self.hand_out, self.copy_options):
-            control.setEnabled(not state.is_acting)
+        for action in (self.give_up, self.read_aloud, *self._send_actions):
+            action.setEnabled(not state.is_acting)
         kept = tr(
             "If the token expires, the reviews are kept. Approvers only need to confirm again."
         )
-        self.period.tell("" if state.reviewed is None else kept)
+        self.period.tell(kept if lacks_replies and state.reviewed is not None else "")

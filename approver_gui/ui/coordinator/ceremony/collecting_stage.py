@@ -90,7 +90,6 @@ class CollectingStage(PagePart):
             event_log=state.event_log(state.chosen),
             is_acting=state.chosen in {state.acting, *state.stepping},
             is_logged_in=isinstance(self._context.state, LoggedIn),
-            caution=None,
             content=self._model.contents.select_ceremony(),
             reviewed=self._requests.reviewed(shown[0]) if shown else None,
             is_request_open=bool(shown) and self._requests.is_open(shown[0]),

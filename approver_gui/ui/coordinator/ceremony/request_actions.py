@@ -17,16 +17,16 @@ from approver_gui.flows.ceremony.ceremony import Ceremony, CoordinateState, Logg
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.event_log import NewEvents, reply_events
 from approver_gui.flows.ceremony.request_groups import RequestGroup, read_group, request_title
-from approver_gui.flows.ceremony.request_replies import ReplyState, ReviewerStatus, ReviewStatus
+from approver_gui.flows.ceremony.request_replies import ReplyState, ReviewStatus
 from approver_gui.flows.ceremony.request_store import StoredRequest
 from approver_gui.flows.ceremony.returned_files import AddedReply
 from approver_gui.flows.ceremony.review_requests import needs_password
 from approver_gui.signing.messages import Secret
-from approver_gui.text import Sentence, local_time, say
+from approver_gui.text import Sentence, say
 from approver_gui.ui.controls.dialogs import ask_to_discard
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.coordinator.ceremony.ceremony_model import CeremonyModel, PagePart
-from approver_gui.ui.coordinator.ceremony.ceremony_parts import ApproverLine, CeremonyViewState
+from approver_gui.ui.coordinator.ceremony.ceremony_parts import CeremonyViewState
 from approver_gui.ui.coordinator.ceremony.ceremony_words import veto_words
 from approver_gui.ui.coordinator.ceremony.request_view import (
     RequestCodeDialog,
@@ -191,7 +191,6 @@ class ReviewStage(PagePart):
             self._state.event_log(group.id),
             is_acting=self._acting == group.id,
             is_logged_in=True,
-            caution=None if self._acting else group.lost_token_notice(self._context.clock()),
             content=self._model.contents.select(
                 stored.id, partial(self.reviews.preview, stored)
             ),
@@ -219,7 +218,6 @@ class ReviewStage(PagePart):
             summary=" \u00b7 ".join(filter(None, summary)),
             names=tuple(translate(request_title(stored)) for stored in group.requests),
             digest=group.requests[at].request.digest,
-            lines=tuple(self._lines(group)),
             rejections=tuple(map(translate, rejections)),
             ready=group.ready,
             needed=group.needed,
@@ -234,17 +232,6 @@ class ReviewStage(PagePart):
             obstacle=obstacle,
             tokens=sheet.parts if sheet.is_transaction else len(group.requests),
         )
-
-    def _lines(self, group: RequestGroup) -> Iterator[ApproverLine]:
-        replies: dict[str, list[ReviewerStatus]] = {}
-        for status in group.statuses:
-            for reply in status.reviewers:
-                replies.setdefault(reply.voter.name, []).append(reply)
-        for name, rows in replies.items():
-            received = self._requests.received.get((group.requests[0].id, name))
-            yield ApproverLine(
-                rows[0].voter.username, *_reply(rows, len(group.requests), received)
-            )
 
     def show_code(self) -> None:
         if (group := self._requests.selected) is None or not self._model.has_codes():
@@ -343,30 +330,3 @@ def _rejections(group: RequestGroup) -> Iterator[Sentence]:
                     file=request_title(stored)
                 )
             yield message.put(name=file.rejection.username, reason=file.rejection.reason)
-
-
-def _reply(
-    rows: Sequence[ReviewerStatus], count: int, received: datetime | None
-) -> tuple[str, str, str]:
-    """Return the icon name, status and detail for an approver's replies.
-
-    ``count`` is the number of requests that the approver was asked to review.
-    """
-    for state, mark, status in (
-        (ReplyState.REJECTED, "stop", tr("Rejected")),
-        (ReplyState.NOT_COUNTED, "doubt", tr("Does not count")),
-    ):
-        if row := next((row for row in rows if row.state is state), None):
-            return mark, status, row.why if isinstance(row.why, str) else translate(row.why)
-    accepted = sum(row.state is ReplyState.ACCEPTED for row in rows)
-    if accepted == count:
-        detail = tr("Reviewed; signature verified")
-        if received:
-            detail = tr("Review received {time}; signature verified").format(
-                time=local_time(received)
-            )
-        return "good", tr("Ready"), detail
-    if accepted:
-        detail = tr("Reviewed {done} of {count} files").format(done=accepted, count=count)
-        return "clock", tr("Waiting"), detail
-    return "waiting", tr("No reply"), tr("Has not reviewed yet")

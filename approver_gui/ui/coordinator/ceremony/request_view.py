@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QCheckBox, QWidget
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.approving.code_exchange import CodeHandOut, left_out_words
+from approver_gui.flows.ceremony.ceremony_status import NextAction
 from approver_gui.flows.ceremony.operation_folders import WrittenFiles
 from approver_gui.flows.cluster.cluster_state import PASSWORD_REPLACES_KEY
 from approver_gui.text import Sentence, local_time, say
@@ -18,14 +19,12 @@ from approver_gui.ui.controls.blocks import ComparisonPhrase
 from approver_gui.ui.controls.codes import LARGE_PX, CodePanel
 from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.controls.fields import ComboBox
-from approver_gui.ui.controls.layouts import FlowLayout, vbox, widget_of
+from approver_gui.ui.controls.layouts import FlowLayout, widget_of
 from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.theme import tr, translate
-from approver_gui.ui.controls.widgets import Label, button, set_property
+from approver_gui.ui.controls.widgets import Label, button
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import CopyDialog
 from approver_gui.ui.coordinator.ceremony.ceremony_parts import (
-    ApproverCards,
-    ApproverLine,
     CeremonyStep,
     CeremonyViewState,
     DropBox,
@@ -45,7 +44,6 @@ class RequestScene:
     summary: str
     names: tuple[str, ...]  # of the files in a batch
     digest: bytes  # for the comparison words of the selected file
-    lines: tuple[ApproverLine, ...]
     rejections: tuple[str, ...]
     ready: int
     needed: int
@@ -65,30 +63,25 @@ class RequestView(LiveView):
     def __init__(self) -> None:
         super().__init__(DropBox())
         self.clock.hide()
+        self.read_aloud.setVisible(False)
         self.give_up.setText(tr("Withdraw request..."))
-        self.counted, self.seats = Label(role="finding"), ApproverCards()
-        set_property(self.headline, "role", "muted")
-        self.rejections = MessagePanel("stop")
-        self.which, self._names = ComboBox(tr("File")), tuple[str, ...]()
+        self._names: tuple[str, ...] = ()
+        self.which = ComboBox(tr("File"))
         self.which.activated.connect(self.file_chosen)
-        self.side_layout.insertWidget(1, self.which)
-        self.side_layout.insertWidget(
-            2, Label(tr("No time pressure"), role="strong", wrap=True)
-        )
-        self.missing, self.act = Label(role="muted"), button(tr("Request token"))
+        caption = Label(tr("Comparison words and content of"), role="small")
+        self._files = widget_of(FlowLayout(caption, self.which))
+        self.missing = Label(role="muted")
+        self.act = button(tr("Request token"))
+        self._next_actions[self.act] = NextAction.REQUEST_TOKEN
         self.bar = Footer()
-        controls = (self.give_up, self.new, self.missing, self.act)
-        self.bar.lines.addLayout(FlowLayout(*controls, apart=2, spacing=12))
-        top = vbox(None, self.counted, self.headline, spacing=0)
-        self.lay_out_cards(top, widget_of(vbox(None, self.rejections, self.seats)), self.bar)
-        self.move_links_to_side()
+        controls = (self.clock, self.missing, self.more, self.act)
+        self.bar.lines.addLayout(FlowLayout(*controls, apart=3, spacing=12))
+        self.lay_out((self._files,), self.bar)
 
     def show_request(self, request: RequestScene, scene: CeremonyViewState, at: int) -> None:
         """Show a request. ``at`` is the index of the selected file in a batch."""
-        is_batch, is_enough = (
-            len(request.names) > 1,
-            request.ready >= request.needed and not request.unmet,
-        )
+        is_batch = len(request.names) > 1
+        is_enough = request.ready >= request.needed and not request.unmet
         self.show_title(request.title, request.summary, scene.content)
         if is_batch:
             self.summary.show_text(request.summary)
@@ -96,20 +89,15 @@ class RequestView(LiveView):
         self.steps.show_step(
             CeremonyStep.REVIEW, is_reviewed=True, signs=request.signs, mark=mark
         )
-        counted = tr("{ready} of {needed} ready")
-        self.counted.show_text(counted.format(ready=request.ready, needed=request.needed))
-        self.headline.show_text(_next_step(request))
         self.segments.show_count(request.ready, request.needed)
-        self.rejections.tell("\n".join(request.rejections))
-        self.seats.show_lines(request.lines)
         if request.names != self._names:
             self._names = request.names
             self.which.offer([*enumerate(request.names)])
         self.which.setCurrentIndex(at)
-        self.which.setVisible(is_batch)
+        self._files.setVisible(is_batch)
         self.phrase.show_digest(request.digest)
         self.facts.show_text(f"SHA-256 {request.digest.hex(' ', 2)}")
-        self.show_around(scene)
+        self.show_around(scene, lacks_replies=not (is_enough or request.is_expired))
         period = (
             tr("The review ended at {time}.")
             if request.is_expired
@@ -118,29 +106,14 @@ class RequestView(LiveView):
             )
         )
         self.period.tell(period.format(time=local_time(request.until)))
-        for control in (self.show_code, self.hand_out, self.copy_options):
-            control.setEnabled(not (scene.is_acting or request.is_expired))
+        for action in self._send_actions:
+            action.setEnabled(not (scene.is_acting or request.is_expired))
         self.act.setText(tr("Request tokens") if request.tokens > 1 else tr("Request token"))
         self.act.setEnabled(not (scene.is_acting or request.obstacle))
-        set_property(
-            self.act, "role", "primary" if is_enough and not request.rejections else ""
-        )
         note = tr("Waiting for a response...") if scene.is_acting else request.obstacle
         self.missing.show_text(note)
         self.act.setAccessibleDescription(note)
         self.bar.waiting.setVisible(scene.is_acting)
-
-
-def _next_step(request: RequestScene) -> str:
-    if request.is_expired:
-        return tr("The review period has ended. Withdraw this request and send a new one.")
-    if request.rejections:
-        return tr("The request was rejected. Read the reason before you continue.")
-    if request.ready >= request.needed:
-        return request.unmet or tr(
-            "Request the token when the approvers are available to confirm."
-        )
-    return tr("Send the request to the approvers, then add their replies.")
 
 
 class RequestTokenDialog(TaskDialog):

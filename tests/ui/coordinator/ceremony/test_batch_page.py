@@ -100,7 +100,7 @@ def test_batch_tracks_approvals_and_signs_each_file_once(batch_ui, coordinator_u
     assert not bar.act.isVisible()
     wanted = []
     batch_ui.page.like_asked.connect(wanted.append)
-    bar.like.click()
+    bar.like.trigger()
     assert wanted == [first.operation]
 
 
@@ -234,7 +234,7 @@ def test_batch_signed_without_approvals_has_no_close_button(batch_ui, coordinato
 
 def test_expired_batch_tokens_cannot_be_sent_to_approvers(batch_ui, coordinator_ui):
     batch_ui.begin_all()
-    batch_ui.view.copy_options.click()
+    batch_ui.view.copy_options.trigger()
     dialog = coordinator_ui.dialog(HandOutBatchDialog)
     dialog.where.add_folder(coordinator_ui.stick)
     coordinator_ui.pass_time(601)

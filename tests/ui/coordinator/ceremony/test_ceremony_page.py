@@ -49,16 +49,17 @@ def test_new_ceremony_page_shows_the_approvals_needed_and_the_time_left(at):
     view, outcome = at.page.view, at.page.outcome
     assert told(at.page._views) == ""
     assert not at.page.ceremony_list.isVisible()
-    asked = (view.act, view.give_up, view.hand_out, view.read_aloud)
-    for button in (*asked, outcome.again, outcome.save):
+    for button in (view.act, outcome.again):
         button.clicked.emit()  # does nothing without a ceremony
+    for action in (view.give_up, view.hand_out, view.read_aloud, outcome.save):
+        action.trigger()
     at.page.take_files([("nothing", b"")])
     at.settle()
     assert at.stage.state.ceremonies == ()
     ceremony = at.begin()
-    assert view.headline.text() == "2 more approvals needed to sign payment-0042.json"
+    assert view.headline.text() == "Send the token to the approvers"
     assert view.headline.accessibleDescription().startswith("with key release-key (0x220e)")
-    assert view.counted.text() == "0 of 2 approvals"
+    assert "Approvals needed: 2" in view.detail.text()
     assert view.clock.time_label.text() == "10:00"
     until = "Expires 12:10:00 UTC (assuming 10 minutes)"
     assert view.clock.time_label.accessibleName() == f"10:00 left, {until}"
@@ -67,24 +68,25 @@ def test_new_ceremony_page_shows_the_approvals_needed_and_the_time_left(at):
         view.act.accessibleName() == "Sign payment-0042.json with key release-key (0x220e) now"
     )
     assert not view.act.isEnabled()
-    assert view.missing.text() == "2 approvals missing"
+    assert view.act.accessibleDescription() == "2 approvals missing"
     assert view.title.text() == "payment-0042.json"
-    assert view.steps.labels[1].text() == "Review (skipped)"
+    assert not view.steps.isVisible()
     assert view.phrase.words == to_pgp_words(sha256(ceremony.sheet.body).digest())[:8]
-    assert b64encode(ceremony.token.digest).decode()[:24] in told(view.phrase)
-    assert "without a sheet" in told(view.phrase)
+    assert view.phrase.other.isVisible()
+    view.phrase.other.click()
+    assert b64encode(ceremony.token.digest).decode()[:24] in "".join(told(view.phrase).split())
     assert f"ID in the journal: {ceremony.id}" not in told(view)
-    view.details.link.click()
+    view.open_details.trigger()
     assert f"ID in the journal: {ceremony.id}" in told(view)
     digest = ceremony.token.digest.hex()
     assert f"Token issued: {digest[:4]} {digest[4:8]} ..." == at.happened[0]
     at.page.show_ceremony("no such")
     assert at.page.board.chosen == ceremony.id
-    assert not view.caution.isVisible()
+    assert not view.problems.isVisible()
     cluster_state = at.stage.state.survey
     leaky = tuple(replace(key, is_extractable=True) for key in cluster_state.keys)
     at.stage.context._take(replace(at.stage.state, survey=replace(cluster_state, keys=leaky)))
-    assert "can be wrapped and exported from the HSMs" in told(view.caution)
+    assert "can be wrapped and exported from the HSMs" not in told(view)
 
 
 def test_payload_can_be_viewed_during_the_ceremony(at):
@@ -101,7 +103,7 @@ def test_pasted_approval_is_counted_and_invalid_text_is_shown_in_the_problem_lis
         QGuiApplication.clipboard().setText(text)
         at.page.replies.paste()
         at.settle()
-    assert view.counted.text() == "1 of 2 approvals"
+    assert view.headline.text() == "1 of 2 approvals"
     assert not view.event_table.isVisible()
     assert "Pasted text" in told(view.problems)
 
@@ -129,16 +131,16 @@ def test_last_approval_notifies_coordinator_and_enables_signing(at):
     path = at.stage.lay(at.stage.signed_by(ceremony, "user2"), "a.json")
     drop_on(at.page, path)
     at.settle()
-    assert view.counted.text() == "1 of 2 approvals"
+    assert view.headline.text() == "1 of 2 approvals"
     assert at.said == []
     at.stage.choose(at.stage.lay(at.stage.signed_by(ceremony, "user3"), "b.json"))
-    at.press(view.box.add)
+    at.press(view.add_files)
     assert at.said == ["Enough approvals: ready to sign payment-0042.json"]
     assert view.act.isEnabled()
     assert view.act.property("role") == "primary"
     assert (view.segments.done, view.segments.needed) == (2, 2)
     at.stage.choose()
-    at.press(view.box.add)
+    at.press(view.add_files)
     assert at.ending.name == "ready"
 
 
@@ -169,7 +171,7 @@ def test_missing_required_person_is_reported(at):
     ceremony = at.begin()
     at.add(("a.json", at.stage.signed_by(ceremony, "user1", "user2")))
     assert "An approval from Person user3 is still missing." in told(at.page.view)
-    assert at.page.view.missing.text() == "1 approval missing"
+    assert at.page.view.act.accessibleDescription() == "1 approval missing"
     assert not at.page.view.act.isEnabled()
 
 
@@ -207,7 +209,7 @@ def test_list_of_folders_to_watch_is_updated_when_drives_change(at):
     at.settle()
     assert at.page.watch.watch is None
     assert names() == ["No folder", "Choose a folder..."]
-    assert note.text() == "or watch a USB drive or folder for them"
+    assert not note.isVisible()
     for chosen in ((at.stage.stick,), ()):
         at.stage.choose(*chosen)
         watch.activated.emit(watch.count() - 1)
@@ -233,9 +235,9 @@ def test_approval_in_watched_folder_is_counted_while_another_ceremony_is_shown(a
 
 def test_destination_folder_is_watched_after_the_token_is_sent(at):
     at.begin()
-    at.page.view.read_aloud.click()
+    at.page.view.read_aloud.trigger()
     at.stage.dialog(ReadAloudDialog).close()
-    at.page.view.copy_options.click()
+    at.page.view.copy_options.trigger()
     dialog = at.stage.dialog(HandOutDialog)
     dialog.add_folder(at.stage.stick)
     at.press(dialog.primary)
@@ -308,9 +310,9 @@ def test_signature_is_shown_in_each_format_and_can_be_saved(signed):
     outcome, forms = signed.page.outcome, signed.ending.receipt.forms
     assert "Signed and verified" in signed.said
     for at, shown in enumerate((forms.base64, forms.der.hex(), forms.raw.hex())):
-        outcome.form.setCurrentIndex(at)
+        outcome.form.actions()[at].trigger()
         assert "".join(outcome.signature.toPlainText().split()) == shown
-    outcome.copy.click()
+    outcome.copy.trigger()
     taken = signed.stage.lay(b"older", "taken.sig")
 
     def insist(dialog: QFileDialog) -> None:
@@ -327,11 +329,12 @@ def test_signature_is_shown_in_each_format_and_can_be_saved(signed):
     signed.stage.choose(path)
     signed.press(outcome.save)
     assert path.read_bytes() == forms.raw
-    assert f"The signature was saved to {path}" in told(outcome.notice)
+    assert "Saved as a.sig" in told(outcome.notice)
+    assert outcome.notice.toolTip() == str(path)
     assert "read back and compared" in signed.happened[0]
     asked: list[str] = []
     signed.page.report_asked.connect(asked.append)
-    outcome.report.click()
+    outcome.report.trigger()
     assert asked == [signed.page.board.deed.id]
 
 
@@ -344,9 +347,9 @@ def test_unverified_signature_is_not_reported_as_success(at):
     assert at.ending.name == "unproven"
     outcome = at.page.outcome
     assert outcome.headline.text() == "The signature does not verify. Do not use it."
-    assert not outcome.signature_panel.isVisible()
+    assert not outcome.result_row.isVisible()
     assert not outcome.again.isVisible()
-    assert outcome.new.property("role") == ""
+    assert outcome.new_button.property("role") == ""
 
 
 def test_operation_that_needs_no_approvals_is_shown_without_a_ceremony(at):

@@ -7,12 +7,17 @@ from datetime import timedelta
 import pytest
 
 from approver_gui.flows.ceremony.ceremony import Ceremony, TokenUnusable, VoidReason
+from approver_gui.flows.ceremony.ceremony_status import PageFacts, page_status
 from approver_gui.flows.ceremony.event_log import CeremonyEventLog
+from approver_gui.flows.ceremony.page_state import CeremonyPageState
 from approver_gui.journal import Act
 from approver_gui.text import say
 from approver_gui.tokens.approval_count import Approver, Policy, count
-from approver_gui.ui.coordinator.ceremony.ceremony_parts import MAX_SEATS, ApproverCards
-from approver_gui.ui.coordinator.ceremony.ceremony_view import approver_lines
+from approver_gui.ui.coordinator.ceremony.ceremony_parts import (
+    MAX_SEATS,
+    ApproverCards,
+    approver_lines,
+)
 from tests.ui.findings import HOSTILE_NAME, MARKUP, SHOWN_NAME, told
 
 LOG = CeremonyEventLog()
@@ -30,6 +35,20 @@ def seats(coordinator_ui) -> ApproverCards:
     return coordinator_ui.show(ApproverCards())
 
 
+@pytest.fixture
+def lines_of(coordinator_ui):
+    """Provide a function that describes the approvers of a token that has been sent."""
+
+    def describe(ceremony: Ceremony, log: CeremonyEventLog, reviewed=None):
+        session = replace(coordinator_ui.state, ceremonies=(ceremony,))
+        now = ceremony.requested_at
+        state = CeremonyPageState().after(session, now).with_event_log(ceremony.id, log)
+        facts = PageFacts(session, now, copied={ceremony.id}, reviewed=reviewed)
+        return approver_lines(page_status(state, facts).people)
+
+    return describe
+
+
 def counted(ceremony: Ceremony, *voters: Approver, policy: Policy | None = None) -> Ceremony:
     policy = policy or ceremony.tally.policy
     tally = count(ceremony.token, (), voters, policy, lambda *_any: None)
@@ -40,65 +59,69 @@ def keyless(name: str) -> Approver:
     return Approver(name, role="crypto-user", has_key=True)
 
 
-def test_approvers_are_shown_as_waiting_until_ceremony_ends(seats, ceremony):
-    seats.show_lines(approver_lines(ceremony, LOG))
+def test_approvers_are_shown_as_waiting_until_ceremony_ends(seats, lines_of, ceremony):
+    seats.show_lines(lines_of(ceremony, LOG))
     names = [card.name.accessibleName() for card in seats.cards]
     assert names == ["user1 (you)", "user2", "user3"]
-    assert "Requester, can also approve" in told(seats.cards[0])
+    assert "No reply" in told(seats.cards[0])
     assert seats.cards[1].status.mark == "waiting"
-    assert seats.cards[1].accessibleName() == "user2: No reply. Waiting since 12:00:00"
+    assert seats.cards[1].accessibleName() == "user2: No reply"
     dead = replace(ceremony, stage=TokenUnusable(VoidReason.EXPIRED, say("Over.")))
-    seats.show_lines(approver_lines(dead, LOG))
-    assert "Did not approve" in told(seats.cards[1])
+    seats.show_lines(lines_of(dead, LOG))
+    assert seats.cards == []
 
 
-def test_approval_card_shows_time_and_whether_sheet_was_signed(seats, coordinator_ui, ceremony):
+def test_approval_card_shows_time_and_whether_sheet_was_signed(
+    seats, lines_of, coordinator_ui, ceremony
+):
     coordinator_ui.journal.record(Act.FILES_ADDED, sheet_signers=("user2",))
     ceremony = coordinator_ui.hand_in(ceremony, "user2", "user3")
     sheet = replace(ceremony.tally.sheet, names=frozenset({"user3"}))
     ceremony = replace(ceremony, tally=replace(ceremony.tally, sheet=sheet))
     at = ceremony.requested_at + timedelta(seconds=149)
-    seats.show_lines(approver_lines(ceremony, CeremonyEventLog(approved_at={"user2": at})))
+    seats.show_lines(lines_of(ceremony, CeremonyEventLog(approved_at={"user2": at})))
     _asker, second, third = seats.cards
     assert "Approved 12:02:29" in told(second)
-    assert "Approved only the token, not the operation details" in told(second)
-    assert "Approved the whole operation" in told(third)
+    assert "Signed only the token" in told(second)
+    assert third.accessibleName() == "user3: Approved"
     assert [card.status.mark for card in seats.cards] == ["waiting", "doubt", "good"]
 
 
-def test_approver_card_shows_why_an_approval_was_refused(seats, coordinator_ui, ceremony):
+def test_approver_card_shows_why_an_approval_was_refused(
+    seats, lines_of, coordinator_ui, ceremony
+):
     wrong = coordinator_ui.signed_by(ceremony, "user2").replace(b'"user2"', b'"user3"')
     coordinator_ui.do(lambda flow: flow.add(ceremony.id, [("a.json", wrong)]))
-    seats.show_lines(approver_lines(coordinator_ui.state.ceremonies[-1], LOG))
+    seats.show_lines(lines_of(coordinator_ui.state.ceremonies[-1], LOG))
     third = seats.cards[2]
     assert "Not accepted" in told(third)
     assert "This signature is listed under user3" in told(third)
     assert "Ask user2 to sign again under their own name" in told(third)
 
 
-def test_rows_show_who_reviewed_the_request(seats, ceremony):
-    seats.show_lines(approver_lines(ceremony, LOG, {"user2": ceremony.requested_at}))
-    assert "still needs to confirm" in told(seats.cards[1])
-    assert "Has not reviewed yet" in told(seats.cards[2])
+def test_rows_show_who_reviewed_the_request(seats, lines_of, ceremony):
+    seats.show_lines(lines_of(ceremony, LOG, {"user2": ceremony.requested_at}))
+    assert "Reviewed, not confirmed" in told(seats.cards[1])
+    assert "No reply" in told(seats.cards[2])
 
 
-def test_card_explains_why_user_cannot_approve(seats, ceremony):
+def test_card_explains_why_user_cannot_approve(seats, lines_of, ceremony):
     policy = Policy(needed=2, excludes_requester=True)
     voters = (keyless("aaa"), *ceremony.tally.voters)
-    seats.show_lines(approver_lines(counted(ceremony, *voters, policy=policy), LOG))
+    seats.show_lines(lines_of(counted(ceremony, *voters, policy=policy), LOG))
     assert "The policy does not allow the requester to approve" in told(seats.cards[0])
     assert seats.cards[-1].name.accessibleName() == "aaa"
     assert "Public key unknown" in told(seats.cards[-1])
 
 
-def test_approver_cards_escape_names_and_are_limited_in_number(seats, ceremony):
+def test_approver_cards_escape_names_and_are_limited_in_number(seats, lines_of, ceremony):
     for name, shown in ((HOSTILE_NAME, SHOWN_NAME), (MARKUP, MARKUP)):
-        seats.show_lines(approver_lines(counted(ceremony, keyless(name)), LOG))
+        seats.show_lines(lines_of(counted(ceremony, keyless(name)), LOG))
         assert seats.cards[0].name.accessibleName() == shown
     crowd = [keyless(f"user{n}") for n in range(MAX_SEATS + 6)]
-    seats.show_lines(approver_lines(counted(ceremony, *crowd), LOG))
+    seats.show_lines(lines_of(counted(ceremony, *crowd), LOG))
     assert len(seats.cards) == MAX_SEATS
     assert "and 6 more" in told(seats)
-    seats.show_lines(approver_lines(ceremony, LOG))
+    seats.show_lines(lines_of(ceremony, LOG))
     assert len(seats.cards) == len(ceremony.seats)
     assert "more" not in told(seats)

@@ -60,12 +60,10 @@ def test_token_and_receipt_reach_both_drives(drives):
     window, page, ceremony = drives.window, drives.window.page, drives.request_token()
     token, receipt = (f"{ceremony.operation_id}{end}.json" for end in ("-token-1", ".receipt"))
     assert token in names_in(drives.folder)
-    assert "Connect the other drive named stick to copy the token" in told(
-        page.view.whereabouts
-    )
+    assert "Connect the other drive named stick to copy the token" in told(page.view.detail)
     drives.connect("a")
     assert token in names_in(drives.folder)
-    assert "Connect" not in told(page.view.whereabouts)
+    assert "Connect" not in told(page.view.detail)
     approve(window, drives.folder, ceremony)
     dialog = ask(window, page.view.act)
     assert "is not connected" in told(dialog)
@@ -168,7 +166,7 @@ def test_rejection_in_the_first_of_two_folders_is_shown(coordinator_ui):
     name, data = rejected(stored, "user3", "user3")
     (next((coordinator_ui.folder / "first").iterdir()) / name).write_bytes(data)
     poll(window)
-    assert "user3 rejected this operation: Wrong account" in told(view.rejections)
+    assert view.seats.cards[0].accessibleName() == "user3: Rejected. Wrong account"
 
 
 def test_placeholder_of_a_rejection_is_named_in_the_confirmation(drives):
@@ -190,7 +188,7 @@ def test_new_request_is_copied_to_the_chosen_folder_if_available(coordinator_ui,
     (stored,) = send(window)
     copies = [path.name for path in root.glob("**/*.request.json")]
     assert copies == [f"{stored.operation_id}.request.json"] * is_connected
-    assert ("is saved in" in told(window.page.request_view.whereabouts)) is is_connected
+    assert ("is saved in" in told(window.page.request_view.detail)) is is_connected
     assert window.page.board.trouble is None
 
 

@@ -61,7 +61,7 @@ def test_request_tokens_and_receipt_share_one_folder_and_id_across_a_restart(win
     window.press(view.hand_out)
     folder = stick / f"key-usage-payment-0042-{op_id}"
     assert names_in(folder) == {"payment-0042.json", f"{op_id}.request.json"}
-    assert "Take stick to the approvers" in told(view.whereabouts)
+    assert "Take stick to the approvers" in told(view.detail)
     for place, user in ((folder, "user2"), (stick, "user3")):
         name, data = reply(stored, user)
         (place / name).write_bytes(data)
@@ -74,7 +74,7 @@ def test_request_tokens_and_receipt_share_one_folder_and_id_across_a_restart(win
     window.settle()
     poll(window)
     assert page.watch.watch.folder == stick
-    assert page.request_view.counted.text().startswith("2 ")
+    assert page.request_view.headline.text().startswith("2 ")
     window.press(page.request_view.act)
     poll(window)
     window.stage.pass_time(660)
@@ -107,8 +107,7 @@ def test_send_buttons_are_visible_without_scrolling_at_every_width(coordinator_u
         for width in (1280, 900, 640, 1280):
             stage.window.resize(width, 800)
             stage.settle()
-            assert view.side.isAncestorOf(view.hand_out) or width < 1280
-            for control in (view.show_code, view.hand_out, view.copy_options):
+            for control in (view.send_button, view.more.link):
                 assert control.visibleRegion().boundingRect() == control.rect()
 
     stage.controller.show_ceremony(stage.request().id)
@@ -192,11 +191,11 @@ def test_reissued_token_is_copied_when_the_drive_returns(window):
     window.do(lambda flow: flow.forget(first.id))
     window.press(page.outcome.again)
     poll(window)
-    assert "Connect stick to copy the token" in told(page.view.whereabouts)
+    assert "Connect stick to copy the token" in told(page.view.detail)
     away.rename(stick)
     poll(window)
     assert f"{first.operation_id}-token-2.json" in names_in(folder)
-    assert "The token is saved" in told(page.view.whereabouts)
+    assert "The token is saved" in told(page.view.detail)
 
 
 def test_replies_are_collected_from_a_second_drive(window):
@@ -224,7 +223,7 @@ def test_rejection_in_the_operation_folder_is_shown(window):
     name, data = rejected(stored, "user2", "user2")
     (next(window.stage.stick.iterdir()) / name).write_bytes(data)
     poll(window)
-    assert "Wrong account" in told(window.page.request_view.rejections)
+    assert "Wrong account" in told(window.page.request_view.seats)
 
 
 def test_id_is_kept_for_a_reissued_token_but_not_for_a_second_execution(window):
@@ -296,8 +295,6 @@ def test_empty_mount_point_is_not_available(tmp_path):
 
 def test_copying_is_the_main_button_without_the_qr_code_package(coordinator_ui, monkeypatch):
     monkeypatch.setitem(sys.modules, "zxingcpp", None)
-    view = CoordinatorEnv(coordinator_ui).page.view
-    assert (view.show_code.property("role") or "", view.hand_out.property("role")) == (
-        "",
-        "primary",
-    )
+    window = CoordinatorEnv(coordinator_ui)
+    window.begin()
+    assert window.page.view.send_button.property("role") == "primary"

@@ -191,7 +191,7 @@ def approve_without_sheets(table):
 @pytest.mark.long
 def test_missing_sheet_is_a_note_until_the_user_has_returned_one(table):
     approve_without_sheets(table)
-    assert "no record of a sheet from user2, user3" in told(table.page.view.objections)
+    assert "no record of a sheet from user2, user3" in told(table.page.view.seats)
     table.add(("user2.sheet.json", approved_sheet(table.ceremony.sheet, "user2")))
     table.stage.press(table.page.view.act)
     table.settle()
@@ -208,7 +208,7 @@ def test_missing_sheet_is_a_note_until_the_user_has_returned_one(table):
 def test_missing_sheet_is_a_warning_if_the_user_has_accepted_a_request(table):
     table.stage.journal.record(Act.REVIEW_REPLY_ADDED, accepted_by=("user3",))
     approve_without_sheets(table)
-    assert "but not the sheet: user3." in told(table.page.view.objections)
+    assert "but not the sheet: user3." in told(table.page.view.seats)
 
 
 @pytest.mark.long
@@ -303,7 +303,7 @@ def test_one_file_of_entries_counts_for_every_token_of_a_batch(coordinator_ui):
 def test_damaged_sheet_makes_every_missing_sheet_a_warning(table):
     approve_without_sheets(table)
     table.add(("user2.signed.sheet.json", approved_sheet(table.ceremony.sheet, "user2")[:-40]))
-    assert "but not the sheet: user2, user3." in told(table.page.view.objections)
+    assert "but not the sheet: user2, user3." in told(table.page.view.seats)
 
 
 @pytest.mark.long
@@ -326,7 +326,7 @@ def test_incomplete_journal_excuses_a_user_only_after_one_confirmed_execution(se
     table.settle()
     table.ask_to_sign("second.json", b"{}")
     approve_without_sheets(table)
-    assert "no record of a sheet from user2, user3" in told(table.page.view.objections)
+    assert "no record of a sheet from user2, user3" in told(table.page.view.seats)
 
 
 @pytest.mark.long

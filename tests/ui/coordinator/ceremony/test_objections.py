@@ -69,7 +69,7 @@ def test_execution_needs_confirmation_if_approvers_signed_the_token_but_not_the_
     have_returned_sheets(coordinator_ui)
     window.ready()
     assert "approved the token but not the sheet: user2, user3" in told(
-        window.page.view.objections
+        window.page.view.problems
     )
     ask(window, window.page.view.act).cancel.click()
     window.settle()

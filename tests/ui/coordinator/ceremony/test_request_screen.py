@@ -69,7 +69,7 @@ def rejected(stored, name, signer):
 def test_reviews_of_a_request_are_collected_and_kept_after_its_token_expires(window):
     (stored,), stage, page = send(window), window.stage, window.page
     view = page.request_view
-    assert (view.title.text(), view.counted.text()) == ("payment-0042.json", "0 of 2 ready")
+    assert (view.title.text(), view.headline.text()) == ("payment-0042.json", "0 of 2 ready")
     assert not view.clock.isVisible()
     assert view.phrase.words == to_pgp_words(stored.request.digest)[:8]
     window.press(view.copy_options)
@@ -82,7 +82,7 @@ def test_reviews_of_a_request_are_collected_and_kept_after_its_token_expires(win
         stage.lay(data, name)
     for _scan in range(3):
         window.look()
-    assert view.counted.text() == "2 of 2 ready"
+    assert view.headline.text() == "2 of 2 ready"
     assert not view.problems.isVisible()
     window.press(view.act)
     assert "still needs to confirm" in told(page.view.seats)
@@ -109,14 +109,14 @@ def test_request_page_shows_rejections_and_unusable_files_in_their_own_panels(wi
     window.add(rejected(stored, "user2", signer="stranger"), ("notes.json", b"{"))
     assert "cannot be verified" in told(view.problems)
     assert "notes.json" in told(view.problems)
-    assert not view.rejections.isVisible()
+    assert not view.problems.isVisible()
     window.add(rejected(stored, "user2", signer="user2"))
-    assert "user2 rejected this operation: Wrong account" in told(view.rejections)
+    assert view.seats.cards[0].accessibleName() == "user2: Rejected. Wrong account"
     window.press(view.act)
     dialog = window.stage.dialog(RequestTokenDialog)
     assert "Approvers who are ready: 0 of 2" in told(dialog)
     window.press(dialog.primary)
-    assert "Wrong account" in told(window.page.view.objections)
+    assert "Wrong account" in told(window.page.view.seats)
 
 
 def test_reply_in_a_qr_code_is_counted(window):
@@ -131,7 +131,7 @@ def test_reply_in_a_qr_code_is_counted(window):
     )
     window.page.replies.take_code(window.stage.dialog(ReadCodeDialog), CodeContent({}, answer))
     window.settle()
-    assert view.counted.text() == "1 of 2 ready"
+    assert view.headline.text() == "1 of 2 ready"
 
 
 def test_request_is_listed_after_a_restart_until_it_is_withdrawn(window):
@@ -141,7 +141,7 @@ def test_request_is_listed_after_a_restart_until_it_is_withdrawn(window):
     assert window.page.board.requests == ()
     restarted = CoordinatorEnv(window.stage)
     restarted.settle()
-    assert restarted.page.request_view.counted.text() == "1 of 2 ready"
+    assert restarted.page.request_view.headline.text() == "1 of 2 ready"
     window.stage.answer(QMessageBox.StandardButton.Discard)
     restarted.press(restarted.page.request_view.give_up)
     assert restarted.page.board.requests == ()
@@ -151,15 +151,15 @@ def test_request_is_listed_after_a_restart_until_it_is_withdrawn(window):
 def test_request_reports_a_token_that_a_restart_voided(window, logs_out):
     (stored,), view = send(window), window.page.request_view
     window.add(reply(stored, "user2"), reply(stored, "user3"))
-    assert not view.caution.isVisible()
+    assert not view.problems.isVisible()
     window.press(view.act)
     if logs_out:
         window.do(lambda flow: flow.log_out())
     restarted = CoordinatorEnv(window.stage.restart())
     restarted.settle()
     view = restarted.page.request_view
-    assert view.caution.isVisible()
-    assert "belongs to an earlier session" in told(view.caution)
+    assert view.problems.isVisible()
+    assert "belongs to an earlier session" in told(view.problems)
     assert view.act.isEnabled()
 
 
@@ -170,7 +170,7 @@ def test_approver_counts_as_ready_only_after_accepting_every_file_of_a_batch(win
     )
     view = window.page.request_view
     window.add(reply(first, "user2"), reply(second, "user2"), reply(first, "user3"))
-    assert view.counted.text() == "1 of 2 ready"
+    assert view.headline.text() == "1 of 2 ready"
     assert "Reviewed 1 of 2 files" in told(view.seats)
     window.add(reply(second, "user3"))
     window.press(view.act)

@@ -23,6 +23,7 @@ from approver_gui.text import to_pgp_words
 from approver_gui.tokens import codec, rejection
 from approver_gui.ui.controls.blocks import ComparisonPhrase
 from approver_gui.ui.controls.codes import ReadCodeDialog
+from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import (
     ConfirmExecutionDialog,
     ReadAloudDialog,
@@ -195,7 +196,7 @@ def test_psbt_with_three_inputs_is_one_ceremony_with_one_result(window):
     window.approve("user2")
     window.approve("user3", parts=slice(2))
     assert window.seats["user2"].startswith("Approved")
-    assert (view.counted.text(), window.seats["user3"]) == ("1 of 2 approvals", "Incomplete")
+    assert (view.headline.text(), window.seats["user3"]) == ("1 of 2 approvals", "Incomplete")
     assert not view.act.isEnabled()
     window.approve("user3", parts=slice(2, 3))
     assert view.headline.text() == "Enough approvals: ready to sign payment.psbt"
@@ -235,7 +236,7 @@ def test_transaction_is_sent_by_drive_and_collected_from_the_watched_folder(wind
     for _scan in range(3):
         window.page.watch.look()
         window.settle()
-    assert window.view.counted.text() == "1 of 2 approvals"
+    assert window.view.headline.text() == "1 of 2 approvals"
     assert not window.view.problems.isVisible()
     window.add(*window.signed_files("user3", parts))
     window.press(window.view.act)
@@ -263,9 +264,9 @@ def test_transaction_tokens_share_comparison_words_and_are_approved_by_one_qr_re
     answer = replace(first, other_parts=tuple(others))
     window.page.replies.take_code(stage.dialog(ReadCodeDialog), CodeContent({}, answer))
     window.settle()
-    assert window.view.counted.text() == "1 of 2 approvals"
-    assert not window.view.objections.isVisible()
-    window.view.read_aloud.click()
+    assert window.view.headline.text() == "1 of 2 approvals"
+    assert not window.view.problems.isVisible()
+    window.view.read_aloud.trigger()
     spoken = stage.dialog(ReadAloudDialog).accessibleDescription()
     assert tuple(spoken.split()[:8]) == words_of(parts)
 
@@ -279,7 +280,7 @@ def test_rejection_of_one_token_applies_to_the_whole_transaction(window):
     window.add(rejected(parts[2], "user3"))
     window.press(view.act)
     dialog = window.stage.dialog(ConfirmExecutionDialog)
-    assert len(dialog.findChildren(type(view.caution))) == 1
+    assert len(dialog.findChildren(MessagePanel)) == 1
     assert window.stage.backstage.asked_for(Sign) == 0
     dialog.reason.setText("Payee confirmed by telephone")
     window.press(dialog.primary)
@@ -305,7 +306,7 @@ def test_transaction_is_cancelled_and_requested_again_as_a_whole(window):
     assert [part.stage.name for part in stage.state.ceremonies] == ["void"] * 3
     assert outcome.headline.text() == "Cancelled. Nothing was executed."
     window.press(outcome.again)
-    assert window.view.counted.text() == "0 of 2 approvals"
+    assert window.view.headline.text() == "0 of 2 approvals"
     assert window.view.phrase.words == words_of(stage.state.live()) != words_of(first)
     stage.pass_time(660)
     window.page.tick()
@@ -405,7 +406,8 @@ def test_lost_session_during_signing_is_shown_for_the_whole_transaction(window):
     window.stage.lose_at(Sign)
     window.press(window.view.act)
     assert window.outcome.headline.text() == "The session was lost. Nothing was executed."
-    assert (window.outcome.login.isVisible(), window.outcome.save.isVisible()) == (True, False)
+    assert window.stage.controller.lost.again.isVisible()
+    assert not window.outcome.save.isVisible()
 
 
 def test_psbt_with_three_inputs_is_reviewed_as_one_request_before_tokens_are_requested(window):

@@ -215,7 +215,10 @@ def test_rejected_transaction_is_signed_only_after_the_same_person_approves(wind
     assert "(E4)" in told(outcome)
     window.press(outcome.again)
     window.approve("user1", "user2")
-    assert (view.act.isEnabled(), view.missing.text()) == (False, "Approval needed from user3")
+    assert (view.act.isEnabled(), view.act.accessibleDescription()) == (
+        False,
+        "Approval needed from user3",
+    )
     window.approve("user3")
     window.press(view.act)
     assert outcome.save.isVisible()

@@ -87,7 +87,7 @@ class Operator(Coordinator):
             person.confirm(words)
             drive.reply(person, self)
         self.press(self.view.act)
-        assert ": saved to " in self.page.outcome.notice.words.text()
+        assert "Saved as " in self.page.outcome.notice.words.text()
         assert not self.page.unsaved()
 
     def openssl(self, arguments: str) -> str:
@@ -130,7 +130,7 @@ def create_root(operator: Operator, folder: Path) -> None:
     stage.context.change_settings(settings.load(stage.places.settings_file).settings)
     operator.approve_and_execute()
     assert operator.page.outcome.save.text() == "Save certificate..."
-    assert operator.page.outcome.like.isHidden()
+    assert not operator.page.outcome.like.isVisible()
     page = operator.certificates()
     assert page.root.text().startswith("Example Root \u00b7 ")
     assert page.ca.subject.startswith("CN=Example Root,O=Example")
