@@ -9,7 +9,7 @@ from functools import partial
 from pathlib import Path
 
 from PySide6.QtCore import QRectF, Qt, QTimer, Signal
-from PySide6.QtGui import QAction, QColor, QPainter, QPaintEvent, QResizeEvent
+from PySide6.QtGui import QAction, QColor, QPainter, QPaintEvent, QResizeEvent, QShowEvent
 from PySide6.QtWidgets import QLayout, QPushButton, QSizePolicy, QWidget
 
 from approver_gui.flows.approving.overview import overview
@@ -30,6 +30,7 @@ from approver_gui.flows.ceremony.ceremony_status import (
 from approver_gui.flows.ceremony.drive_copies import HandOverState
 from approver_gui.flows.ceremony.event_log import CeremonyEventLog
 from approver_gui.flows.exchange.watched_folder import FolderContent, FolderState
+from approver_gui.payloads.display import CONTENT_NOT_SHOWN
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, safe_text
 from approver_gui.ui.controls.blocks import (
@@ -164,8 +165,7 @@ def summary_of(attached: AttachedSheet) -> str:
     """Return an operation's main facts and its key on one line."""
     summary, key = overview(attached), attached.file.sheet.key
     parts = [translate(summary.headline), translate(summary.detail)]
-    payload = attached.file.sheet.payload
-    if payload and parts[0] == payload.name:  # the screen's title
+    if attached.picture and summary.headline == CONTENT_NOT_SHOWN:  # a binary file
         del parts[0]
     if key:
         parts.append(f"{key.label} ({key.reference})" if key.label else key.reference)
@@ -577,6 +577,15 @@ class ScrolledView(QWidget):
         for line in self._stackable:
             line.setDirection(direction(beside=self._is_wide))
             line.setStretch(0, int(self._is_wide))
+
+    def showEvent(self, event: QShowEvent) -> None:
+        super().showEvent(event)
+        QTimer.singleShot(0, self, self._hide_inherited_focus)
+
+    def _hide_inherited_focus(self) -> None:
+        """Do not underline the title if it has the focus only because the screen changed."""
+        if self.title.hasFocus():
+            self.title.begin()
 
     @property
     def _is_wide(self) -> bool:

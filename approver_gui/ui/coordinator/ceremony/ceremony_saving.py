@@ -10,6 +10,7 @@ from PySide6.QtCore import Signal
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony import receipts
+from approver_gui.flows.ceremony._headlines import deciding_part
 from approver_gui.flows.ceremony.artefacts import duplicate_crls
 from approver_gui.flows.ceremony.batch import Batch, Execution, overview, save_transaction
 from approver_gui.flows.ceremony.ceremony import Executed, LoggedIn
@@ -29,7 +30,6 @@ from approver_gui.ui.coordinator.ceremony._recipient_dialog import RecipientDial
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import SaveBatchDialog, ask_to_remove
 from approver_gui.ui.coordinator.ceremony.ceremony_model import CeremonyModel, PagePart
 from approver_gui.ui.coordinator.ceremony.ceremony_outcome import OutcomeView
-from approver_gui.ui.coordinator.ceremony.ceremony_words import deciding_part
 from approver_gui.ui.coordinator.ceremony.drive_watch import DriveWatch
 from approver_gui.ui.coordinator.ceremony.request_actions import OpenRequests, ReviewStage
 

@@ -25,7 +25,6 @@ from approver_gui.flows.ceremony.importing import (
     code_images,
     scanned_files,
 )
-from approver_gui.flows.ceremony.operations import Operation
 from approver_gui.flows.ceremony.page_state import (
     CeremonyPageState,
     collecting_id,
@@ -33,7 +32,6 @@ from approver_gui.flows.ceremony.page_state import (
     ids_to_cancel,
     receiving_id,
 )
-from approver_gui.flows.cluster.cluster_state import Drill
 from approver_gui.flows.people._public_keys import public_keys_among
 from approver_gui.signing.checks import Verdict
 from approver_gui.system import IS_LINUX
@@ -83,7 +81,7 @@ class CollectingStage(PagePart):
         )
         return page_status(self._state, facts)
 
-    def view_state(self, operation: Operation | Drill | None = None) -> CeremonyViewState:
+    def view_state(self) -> CeremonyViewState:
         state = self._state
         shown = [item for item in state.shown if isinstance(item, Ceremony)]
         return CeremonyViewState(

@@ -13,6 +13,7 @@ from functools import partial
 from PySide6.QtCore import Signal
 
 from approver_gui.errors import ApproverError, FileAccessError
+from approver_gui.flows.ceremony._headlines import veto_words
 from approver_gui.flows.ceremony.ceremony import Ceremony, CoordinateState, LoggedIn
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.event_log import NewEvents, reply_events
@@ -27,7 +28,6 @@ from approver_gui.ui.controls.dialogs import ask_to_discard
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.coordinator.ceremony.ceremony_model import CeremonyModel, PagePart
 from approver_gui.ui.coordinator.ceremony.ceremony_parts import CeremonyViewState
-from approver_gui.ui.coordinator.ceremony.ceremony_words import veto_words
 from approver_gui.ui.coordinator.ceremony.request_view import (
     RequestCodeDialog,
     RequestScene,

@@ -12,6 +12,7 @@ from pathlib import Path
 
 from PySide6.QtWidgets import QWidget
 
+from approver_gui.flows.ceremony._headlines import deciding_part
 from approver_gui.flows.ceremony.batch import BatchStatus, sentence_of
 from approver_gui.flows.ceremony.ceremony import Ceremony, OutcomeUnknown, status_of
 from approver_gui.flows.ceremony.ceremony_status import NextAction
@@ -35,10 +36,7 @@ from approver_gui.ui.coordinator.ceremony.ceremony_parts import (
     ScrolledView,
 )
 from approver_gui.ui.coordinator.ceremony.ceremony_view import CeremonyButtons
-from approver_gui.ui.coordinator.ceremony.ceremony_words import (
-    deciding_part,
-    verdict_of,
-)
+from approver_gui.ui.coordinator.ceremony.ceremony_words import verdict_of
 from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch
 
 

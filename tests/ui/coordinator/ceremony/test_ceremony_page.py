@@ -126,7 +126,7 @@ def test_countdown_updates_and_names_source_of_deadline(at):
 
 
 @pytest.mark.long
-def test_last_approval_notifies_coordinator_and_enables_signing(at):
+def test_last_approval_is_shown_once_and_enables_signing(at):
     ceremony, view = at.begin(), at.page.view
     path = at.stage.lay(at.stage.signed_by(ceremony, "user2"), "a.json")
     drop_on(at.page, path)
@@ -135,7 +135,8 @@ def test_last_approval_notifies_coordinator_and_enables_signing(at):
     assert at.said == []
     at.stage.choose(at.stage.lay(at.stage.signed_by(ceremony, "user3"), "b.json"))
     at.press(view.add_files)
-    assert at.said == ["Enough approvals: ready to sign payment-0042.json"]
+    assert view.headline.text() == "2 of 2 approvals"
+    assert at.said == []  # The status line does not repeat the page.
     assert view.act.isEnabled()
     assert view.act.property("role") == "primary"
     assert (view.segments.done, view.segments.needed) == (2, 2)
@@ -218,7 +219,9 @@ def test_list_of_folders_to_watch_is_updated_when_drives_change(at):
 
 
 def test_approval_in_watched_folder_is_counted_while_another_ceremony_is_shown(at):
-    old, new = at.begin(), at.begin()
+    signing = at.stage.a_signing()
+    old = at.begin(replace(signing, payload=replace(signing.payload, name="other.json")))
+    new = at.begin()
     at.do(lambda flow: flow.forget(old.id))
     at.page.show_ceremony(old.id)
     at.page.watch.choose(at.stage.stick)
