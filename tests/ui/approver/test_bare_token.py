@@ -60,6 +60,7 @@ def test_words_of_a_bare_token_are_only_in_the_technical_details(approver):
     screens.append(visible(dialog))
     dialog.passphrase.setText(PASSPHRASE)
     approver.click(dialog.primary)
+    approver.page.done.show_code.click()
     screens.append(visible(approver.window))
     for screen in screens:
         assert words not in screen

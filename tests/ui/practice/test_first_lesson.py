@@ -86,7 +86,8 @@ def test_lesson_without_a_coordinator_ends_with_two_verified_signatures(learner,
 @needs_coordinator
 def test_both_roles_see_the_same_value_without_a_click(learner):
     start = learner.page.review.card.words.token_start.text()
-    for label in SIGN:
+    learner.follow(*SIGN[:3])
+    for label in SIGN[3:]:
         learner.expect(label)
         learner.wait(lambda: learner.visible(ComparisonPhrase))
         (phrase,) = learner.visible(ComparisonPhrase)

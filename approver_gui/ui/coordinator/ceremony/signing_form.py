@@ -375,7 +375,7 @@ class SignForm(OperationForm):
         )
 
     def _on_choose_certificate(self) -> None:
-        if path := ask_file(self, tr("Certificate of the signing key, followed by its chain")):
+        if path := ask_file(self, tr("Certificate of the HSM key, followed by its chain")):
             self._run(
                 partial(read_certificate, path), partial(self._set_certificate, path.name)
             )

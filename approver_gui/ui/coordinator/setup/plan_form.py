@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The Where, People and Signing key cards, which edit a draft plan."""
+"""The Where, People and HSM key cards, which edit a draft plan."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
@@ -348,7 +348,7 @@ class PlanForm(QWidget):
         more = fields.disclosure_row(self._summary(choices.key_summary), settings)
         note = Label(advice, role="small", wrap=True)
         tools = self._only(attrgetter("use"), fixed(self._other_tools()))
-        return fields.section(tr("Signing key"), (), fixed(first), note, wallet, tools, more)
+        return fields.section(tr("HSM key"), (), fixed(first), note, wallet, tools, more)
 
     def _other_tools(self) -> QWidget:
         text = tr("Also accept approvals made with OpenSSL or other tools")
