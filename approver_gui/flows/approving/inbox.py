@@ -86,6 +86,7 @@ class InboxNote(Enum):
     RETURN = say("eject the drive {drive} and return it to the coordinator")
     NO_RECEIPT = say("you approved it {when}; ask the coordinator for the receipt")
     SOME_RECEIPTS = say("tokens that you approved without a receipt: {count}")
+    EARLIER_TOKENS = say("earlier tokens that you approved without a receipt: {count}")
     CHECKING = say("checking the receipt")
     UNCHECKED = say("the receipt could not be checked")
     MISMATCH = InboxReminder.MISMATCH.value
@@ -182,6 +183,38 @@ class _ListedOperation:
             with suppress(ValueError, OverflowError):  # Only a token has this fact.
                 times.append(moment(entry.text("issued_at")))
         return max(times, default=None)
+
+    def replaced_tokens(self) -> set[str]:
+        """Return the digests of the approved tokens for which a later token has a receipt.
+
+        Each part of a transaction needs its own receipt.
+        """
+        approvals: dict[str, Entry] = {}
+        replaced: set[str] = set()
+        for entry in self.events:
+            digest = entry.texts("digests")[0]
+            if entry.act == Act.TOKEN_SIGNED:
+                approvals.setdefault(digest, entry)
+            elif entry.act in _RECEIPTS:
+                used = approvals.get(digest, entry)
+                replaced.update(key for key, it in approvals.items() if _replaces(used, it))
+        return replaced
+
+    def final_event(self) -> Entry:
+        """Return the event that ended it. Closing an unused token does not hide that event."""
+        last = self.events[-1]
+        if last.act != Act.APPROVAL_CLOSED:
+            return last
+        before = next((it for it in reversed(self.events) if it.act != last.act), last)
+        is_replaced = self.replaced_tokens().issuperset(last.texts("digests"))
+        return before if is_replaced or before.act == Act.TOKEN_REJECTED else last
+
+
+def _replaces(used: Entry, approval: Entry) -> bool:
+    """Return whether the token of ``used`` is a later one for the same signature."""
+    if used.texts("signing_digests") != approval.texts("signing_digests"):
+        return False
+    return (used.text("issued_at"), used.number) > (approval.text("issued_at"), approval.number)
 
 
 def id_for(path: Path, digest: str, review: AcceptedRequest | None) -> str:
@@ -553,19 +586,13 @@ class _InboxBuilder:
             row = replace(base, state=InboxState.CONFIRM, acceptance=review, file=None)
             row = replace(row, note=InboxNote.NO_TOKEN, at=review.at)
             return self._with_expired_token(row, operation) or row
-        last, approvals = events[-1], [it for it in events if it.act == Act.TOKEN_SIGNED]
+        last = operation.final_event()
+        approvals = [it for it in events if it.act == Act.TOKEN_SIGNED]
         row = replace(base, at=last.at, receipt=receipts[-1].path if receipts else None)
         if pending := self._pending_of(operation):
-            note = InboxNote.NO_RECEIPT
-            if any(it.digest in pending and it not in self._verdicts for it in receipts):
-                note = InboxNote.CHECKING
-            elif any(self._records.about_token(it, Act.RECEIPT_NOTED) for it in pending):
-                note = InboxNote.UNPROVEN
-            elif any(entry.act in _RECEIPTS for entry in events):
-                note = InboxNote.SOME_RECEIPTS
-            return replace(
-                row, state=InboxState.RECEIPT, note=note, pending=pending, at=approvals[-1].at
-            )
+            row = replace(row, pending=pending)
+            if reason := self._reason_to_wait(operation, pending):
+                return replace(row, state=InboxState.RECEIPT, note=reason, at=approvals[-1].at)
         note = _FINAL_NOTES[last.act]
         if note is InboxNote.MATCHED and approvals:
             row = replace(row, at=approvals[-1].at)
@@ -576,6 +603,19 @@ class _InboxBuilder:
         elif review and review.entry is last and review.until <= self._now:
             note, row = InboxNote.EXPIRED, replace(row, at=review.until)
         return replace(row, note=note)
+
+    def _reason_to_wait(
+        self, operation: _ListedOperation, pending: Collection[str]
+    ) -> InboxNote | None:
+        """Return why a receipt is still expected, or None if later tokens have theirs."""
+        if any(it.digest in pending and it not in self._verdicts for it in operation.receipts):
+            return InboxNote.CHECKING
+        if any(self._records.about_token(it, Act.RECEIPT_NOTED) for it in pending):
+            return InboxNote.UNPROVEN
+        if not any(entry.act in _RECEIPTS for entry in operation.events):
+            return InboxNote.NO_RECEIPT
+        is_replaced = operation.replaced_tokens().issuperset(pending)
+        return None if is_replaced else InboxNote.SOME_RECEIPTS
 
     def _with_drive(self, row: InboxRow, operation: _ListedOperation) -> InboxRow:
         """Name the drive that has the latest reply, if the coordinator may still need it."""

@@ -7,10 +7,10 @@ from datetime import datetime
 from PySide6.QtWidgets import QWidget
 
 from approver_gui.codes.pictures import is_installed
-from approver_gui.flows.approving.inbox import InboxNote, InboxRow
+from approver_gui.flows.approving.inbox import InboxRow
 from approver_gui.flows.approving.record import PENDING_LIMIT, InboxReminder
 from approver_gui.text import Sentence, safe_text
-from approver_gui.ui.approver.inbox_view import note_of
+from approver_gui.ui.approver.inbox_view import note_of, state_of
 from approver_gui.ui.approver.request_rows import shown_id, shown_name
 from approver_gui.ui.controls.codes import CodePanel
 from approver_gui.ui.controls.dialogs import PlainDialog, TaskDialog, ask_to_discard
@@ -69,7 +69,7 @@ def _closing(row: InboxRow) -> tuple[str, str]:
 
 
 class OperationDialog(TaskDialog):
-    """What the journal says about an operation. A row that is not done can be closed here."""
+    """What the journal says about an operation. Anything still open can be closed here."""
 
     def __init__(self, row: InboxRow, now: datetime, parent: QWidget | None) -> None:
         self._action, self._confirmation = _closing(row)
@@ -78,8 +78,7 @@ class OperationDialog(TaskDialog):
         super().__init__(
             shown_name(row.name), action, parent, role="" if is_unsent else "primary"
         )
-        state = tr("Signed") if row.note is InboxNote.SIGNED else translate(row.state.value)
-        self.note(f"{shown_id(row.operation_id)} \u00b7 {state}: {note_of(row, now)}.")
+        self.note(f"{shown_id(row.operation_id)} \u00b7 {state_of(row)}: {note_of(row, now)}.")
         self.show_file = button(
             tr("Show request") if row.file and row.file.is_request else tr("Show token")
         )

@@ -72,18 +72,33 @@ def _look(row: InboxRow) -> tuple[str, str]:
 
 def _action(row: InboxRow) -> str:
     match row.state:
-        case _ if row.reply:
+        case _ if row.reply or row.state is InboxState.REPLY:
             return tr("Show reply")
+        case InboxState.DONE if row.pending:
+            return tr("Open")
         case InboxState.REVIEW | InboxState.DONE if row.receipt:
             return tr("Show receipt")
         case InboxState.REVIEW:
             return tr("Review")
         case InboxState.CONFIRM:
             return tr("Confirm")
-        case InboxState.REPLY:
-            return tr("Show reply")
         case _:
             return tr("Open")
+
+
+def state_of(row: InboxRow) -> str:
+    """Return the name of a row's state. A finished row is named after the way it ended."""
+    match row.note if row.state is InboxState.DONE else None:
+        case InboxNote.SIGNED:
+            return tr("Signed")
+        case InboxNote.REJECTED:
+            return tr("Rejected")
+        case InboxNote.WITHDRAWN:
+            return tr("Withdrawn")
+        case InboxNote.EXPIRED:
+            return tr("Expired")
+        case _:
+            return translate(row.state.value)
 
 
 def note_of(row: InboxRow, now: datetime) -> str:
@@ -92,7 +107,11 @@ def note_of(row: InboxRow, now: datetime) -> str:
     when = tr("on {date}").format(date=shown[:10])
     if shown[:10] == short_time(now)[:10]:
         when = tr("at {time}").format(time=shown[11:16])
-    notes = (row.note, InboxNote.RETURN) if row.drive else (row.note,)
+    notes = [row.note]
+    if row.state is InboxState.DONE and row.pending:
+        notes.append(InboxNote.EARLIER_TOKENS)
+    if row.drive:
+        notes.append(InboxNote.RETURN)
     values = {"when": when, "drive": row.drive, "count": len(row.pending)}
     return " \u00b7 ".join(translate(note.value.put(**values)) for note in notes)
 
@@ -151,9 +170,7 @@ class ListedRequestRow(QWidget):
         mark, colour = _look(row)
         self._icon.draw(mark, lambda: str(getattr(colours(), colour)))
         set_property(self.state, "role", colour)
-        self.state.show_text(
-            tr("Signed") if row.note is InboxNote.SIGNED else translate(row.state.value)
-        )
+        self.state.show_text(state_of(row))
         self.countdown.setVisible(row.deadline is not None)
         self.countdown.setMinimumWidth(scaled(_CLOCK_WIDTH))
         # The same link closes a warning whose button shows the receipt.

@@ -127,6 +127,7 @@ def groups(*items, **options):
 # --- States from the journal ---
 
 THREE = signed(-30, T1), signed(-29, T2), signed(-28, T3)
+PARTS = signed(-30, T1, signing_digests=("d1",)), signed(-29, T2, signing_digests=("d2",))
 ALL_MATCHED = matched(-9, T1), matched(-8, T2), matched(-7, T3)
 WAITING = row("CONFIRM", "NO_TOKEN", -50, acceptance=AcceptedRequest.of(accepted(-50)))
 
@@ -144,6 +145,9 @@ WAITING = row("CONFIRM", "NO_TOKEN", -50, acceptance=AcceptedRequest.of(accepted
         ([signed(-40, sheet=None, service="policy")], "SIGNED", -40),
         ([signed(-40, sheet=None)], "SIGNED", -40),
         ([*THREE, *ALL_MATCHED], "MATCHED", -28),
+        ([*THREE[:2], matched(-9, T2), closed(-5)], "MATCHED", -29),
+        ([*PARTS, matched(-9, T2), closed(-5)], "CLOSED", -5),
+        ([signed(-30), rejected(-20, T2), closed(-5)], "REJECTED", -20),
         ([matched(-20)], "MATCHED", -20),
         ([signed(-40), matched(-30), noted(-20, T2)], "OTHERS", -20),
         ([signed(-40), closed(-30), noted(-20)], "DISMISSED", -20),
@@ -165,7 +169,15 @@ def test_finished_operation_is_described_by_its_last_event(entries, note, minute
         ([*THREE[:2], signed(-28, T3, sheet=None)], "NO_RECEIPT", -28, (T1, T2)),
         ([signed(-30, sheet=None), noted(-9)], "UNPROVEN", -30, (T1,)),
         ([*THREE, matched(-9, T2)], "SOME_RECEIPTS", -28, (T1, T3)),
-        ([signed(-30), noted(-9, T2)], "SOME_RECEIPTS", -30, (T1,)),
+        ([noted(-40, T2), signed(-30)], "SOME_RECEIPTS", -30, (T1,)),
+        ([*PARTS, matched(-9, T2)], "SOME_RECEIPTS", -29, (T1,)),
+        ([*THREE, noted(-9, T1), matched(-8, T3)], "UNPROVEN", -28, (T1, T2)),
+        (
+            [signed(-30, issued_at=utc(at(-31))), noted(-9, T2, issued_at=utc(at(-50)))],
+            "SOME_RECEIPTS",
+            -30,
+            (T1,),
+        ),
         ([*THREE, noted(-9, T2)], "UNPROVEN", -28, (T1, T2, T3)),
     ],
 )
@@ -173,6 +185,23 @@ def test_approval_waits_for_its_receipt(items, note, minute, pending):
     (result,) = inbox(*items).rows
     assert result == row("RECEIPT", note, minute, pending=pending)
     assert result.needs_approver is False
+
+
+@pytest.mark.parametrize(
+    ("items", "note", "minute", "pending"),
+    [
+        ([*THREE, matched(-9, T3)], "MATCHED", -28, (T1, T2)),
+        ([signed(-30), noted(-9, T2)], "OTHERS", -9, (T1,)),
+        (
+            [*PARTS, noted(-9, T3, signing_digests=("d1",)), matched(-8, T2)],
+            "MATCHED",
+            -29,
+            (T1,),
+        ),
+    ],
+)
+def test_receipt_of_a_later_token_ends_the_wait(items, note, minute, pending):
+    assert inbox(*items).rows == (row("DONE", note, minute, pending=pending),)
 
 
 def test_acceptance_waits_for_its_token_until_the_request_expires():

@@ -122,7 +122,7 @@ class ApproverComputer:
             ShownRow(
                 row.operation_id,
                 str(row.name),
-                row.state is InboxState.DONE,
+                row.state is InboxState.DONE and not row.pending,
                 row.note is InboxNote.MISMATCH,
                 f"{row.operation_id} {row.name}: {row.state.value}, {row.note.name}",
             )

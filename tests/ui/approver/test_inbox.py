@@ -13,6 +13,7 @@ from approver_gui.flows.approving.record import OperationRecords, records_of
 from approver_gui.flows.exchange.operation_names import folder_name
 from approver_gui.flows.exchange.watched_folder import PATIENCE_LOOKS
 from approver_gui.flows.receipts.receipt_file import dump
+from approver_gui.journal import Act
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.tokens.operation_file import parse_operation
@@ -200,7 +201,7 @@ def test_countdowns_come_first_and_expired_tokens_leave_the_open_rows(inbox):
     poll(inbox)
     assert [row.needs_approver for row in inbox.page.finder.inbox.rows] == [True, False, False]
     inbox.clock.move(days=1)
-    assert states(inbox) == ["To review", "Done"]
+    assert states(inbox) == ["To review", "Expired"]
     assert inbox.page.blank.requests.more_done.text() == "1 more done"
 
 
@@ -455,7 +456,7 @@ def test_rejecting_needs_the_passphrase_unless_the_approver_chooses_not_to_sign(
     inbox.click(first(inbox).open)
     inbox.answer(QMessageBox.StandardButton.Discard)
     inbox.click(inbox.dialog(OperationDialog).primary)
-    assert states(inbox) == ["Done"]
+    assert states(inbox) == ["Rejected"]
 
 
 @pytest.mark.parametrize("way", ["drive", "other folder", "QR code"])
@@ -481,7 +482,7 @@ def test_rejection_that_could_not_be_saved_is_returned_later(inbox, way):
             code = inbox.dialog(ReplyCodeDialog)
             assert "rejected.json" in "".join(content_of(code.code._content).files)
             code.reject()
-    assert states(inbox) == ["Done"]
+    assert states(inbox) == ["Rejected"]
     assert len(list(away.glob("*.rejected.json"))) == (way != "QR code")
 
 
@@ -512,3 +513,45 @@ def test_rejection_is_not_left_unsigned_if_the_key_locks_while_the_dialog_is_ope
     dialog.passphrase.setText(PASSPHRASE)
     inbox.click(dialog.primary)
     assert len(list(inbox.stick.glob("*.rejected.json"))) == 1
+
+
+@pytest.mark.parametrize("kind", ["token", "missing file", "empty folder"])
+def test_drives_are_read_only_after_the_file_that_the_window_starts_with(stage, kind):
+    send_operation(stage, "march")
+    stage.drives.append(stage.stick)
+    path = stage.folder / "downloads"
+    path.mkdir()
+    if kind == "token":
+        path = send_token(stage, "april", folder=path)
+    elif kind == "missing file":
+        path /= "token.json"
+    stage.context.starts_with_files = True
+    finder = stage.open_window().page.finder
+    finder.watch(on=False)
+    finder.poll_drives()
+    stage.settle()
+    assert (finder.inbox.rows, finder.is_reading) == ((), True)
+
+    stage.window.open_files([path])
+    stage.settle()
+    if kind == "empty folder":
+        poll(stage)
+    assert "march.txt" in [str(row.name) for row in finder.inbox.rows]
+    assert not finder.is_reading
+
+
+def test_finished_row_names_an_earlier_token_until_it_is_closed(inbox):
+    receipt = approve_from_inbox(inbox)
+    (approval,) = records_of(inbox.book).approvals()
+    earlier = {"digests": ("ab" * 32,), "issued_at": "2020-01-01T00:00:00Z"}
+    inbox.book.record(Act.TOKEN_SIGNED, **{**approval.facts, **earlier})
+    inbox.book.record(Act.REPLY_SHOWN, digests=earlier["digests"])
+    inbox.lay(dump(receipt), "r.json")
+    assert states(inbox) == ["Done"]
+    assert "earlier tokens that you approved without a receipt: 1" in first(inbox).detail.text()
+
+    inbox.click(first(inbox).open)
+    inbox.answer(QMessageBox.StandardButton.Discard)
+    inbox.click(inbox.dialog(OperationDialog).primary)
+    assert states(inbox) == ["Done"]
+    assert "without a receipt" not in first(inbox).detail.text()

@@ -70,7 +70,7 @@ def test_accepted_request_is_listed_after_a_restart_until_it_expires(approver, s
     approver.bot.waitUntil(lambda: listed(restarted) == expected)
     assert listed(approver.page) == expected
     approver.clock.move(days=7)
-    approver.bot.waitUntil(lambda: listed(restarted) == [("march.txt", "Done")])
+    approver.bot.waitUntil(lambda: listed(restarted) == [("march.txt", "Expired")])
 
 
 def test_opening_a_folder_opens_only_a_token_that_is_unexpired_and_undecided(approver):
@@ -242,7 +242,7 @@ def test_inbox_does_not_ask_for_the_drive_while_a_rejection_is_being_written(slo
         dialog.primary.click()
     assert [row.reminder for row in rows if row.reminder] == []
     assert (listed(slow.page), len(list(slow.stick.glob("*.rejected*")))) == (
-        [("a.txt", "Done")],
+        [("a.txt", "Rejected")],
         1,
     )
 
