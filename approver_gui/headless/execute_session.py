@@ -51,8 +51,9 @@ if TYPE_CHECKING:
     from approver_gui.tokens.rejection import RejectionFile
 
 _AWS_LOOK_S = 10.0  # while each round queries AWS
-LOOK_S = 1.5
-"""Seconds between folder scans. Should be at least 1; see ``watched_folder``."""
+_PATIENT_LOOK_S = 1.5  # while a file may be half-written; see ``scan_folder``
+LOOK_S = 2 / 3
+"""Seconds between folder scans. A reply is read by the second scan that finds it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -237,8 +238,18 @@ class ApprovalSession:
                 while remaining := waiting():  # A transaction's tokens all end together.
                     self._flow.forget(remaining[0].id)
             elif waiting():
-                self._context.pause(self._look_s)
+                self._context.pause(self._pause_s(folders))
         self._report_unrelated_files()
+
+    def _pause_s(self, folders: Iterable[WatchedFolder]) -> float:
+        """Return the time until the next scan.
+
+        The wait for an incomplete file is counted in scans, so quick scans would shorten it.
+        An obstacle may be such a file in another place.
+        """
+        if self._obstacles or any(folder.has_partial_file() for folder in folders):
+            return max(self._look_s, _PATIENT_LOOK_S)
+        return self._look_s
 
     def _cleared(self, ceremonies: Sequence[Ceremony]) -> Sequence[Ceremony]:
         """Return the current state of these ceremonies if all can be executed now, else ().

@@ -167,14 +167,22 @@ class WatchedFolder:
         self.watch, fresh, _is_there = scan_with_timeout(self.watch, read_all=read_all)
         return tuple((path.name, data) for path, data in fresh)
 
+    def has_partial_file(self) -> bool:
+        """Return whether a reply that is not reported yet may be half-written. Never raises."""
+        try:
+            return in_folder(self.watch.folder, partial(_has_partial_file, self.watch))
+        except (SilentFolderError, OSError):
+            return True
+
 
 def scan_folder(
     watch: FolderContent, most_names: int = MAX_NAMES, *, read_all: bool = False
 ) -> FolderScan:
     """Scan a folder once. Never raises, even if the drive fails or is removed.
 
-    Scans should be at least a second apart, because some drives store times with a resolution
-    of only two seconds. With ``read_all``, every remaining file is read, even if it is new.
+    While a file may be half-written, scans should be at least a second apart, because some
+    drives store times with a resolution of only two seconds. With ``read_all``, every remaining
+    file is read, even if it is new.
     """
     listing = list_folder(watch.folder, most_names)
     if listing.error:
@@ -262,6 +270,26 @@ def scan_folders(
     names = {folder.name for folder in watches}
     removed = (watch for watch in before if watch.unread and watch.folder.name not in names)
     return [*map(scan_with_timeout, (*watches.values(), *removed))]
+
+
+def _has_partial_file(watch: FolderContent) -> bool:
+    """Look ahead at the files that the next scan reads. Raises OSError."""
+    from approver_gui.keys._loose_files import read_signatures
+
+    names = [
+        name
+        for name, file in watch.seen.items()
+        if not file.is_done and file.waited <= PATIENCE_LOOKS
+    ]
+    names.sort(key=lambda name: _turn(name, watch.seen[name]))
+    for name in names[:MAX_FILES_A_LOOK]:
+        data = _content(watch.folder / name, watch.seen[name].stamp)
+        if not data or not any(data):  # Some programs set the size before they write.
+            return True
+        is_whole = _is_json(data) or read_signatures(data)
+        if not is_whole and _is_wanted(watch.wanted, name, data):
+            return True
+    return False
 
 
 def _is_unread(name: str, file: SeenFile) -> bool:
