@@ -82,6 +82,11 @@ class CoordinatorComputer(BaseDriver):
         while self._clusters:
             self._clusters.pop().close()
 
+    def disconnect(self) -> None:
+        """End the session without the window's knowledge."""
+        self._session.close()
+        self._clusters.pop().close()
+
     def kill(self, *others: Path) -> None:
         """End the window without the effects of a clean shutdown.
 
@@ -112,7 +117,8 @@ class CoordinatorComputer(BaseDriver):
             connection.state_file if isinstance(connection, Embedded) else self.aws.state_file
         )
         self._clusters.append(Cluster.open(file, clock=self.clock, safe=ClusterKeys(QUICK)))
-        return ToolSession(self._clusters[-1])
+        self._session = ToolSession(self._clusters[-1])
+        return self._session
 
 
 def approver_computer(bot: QtBot, folder: Path, name: str, clock: Clock) -> Stage:

@@ -8,7 +8,12 @@ not end because approvals arrive.
 import re
 from collections.abc import Iterable, Sequence
 
-from approver_gui.flows.ceremony._reply_notes import NoteCause, ReplyNote, is_file_name
+from approver_gui.flows.ceremony._reply_notes import (
+    NoteCause,
+    ReplyNote,
+    about_file,
+    is_file_name,
+)
 from approver_gui.flows.ceremony.ceremony import Ceremony
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import ServiceToken
@@ -115,6 +120,29 @@ def _has_sender_approved(file: str, ceremony: Ceremony) -> bool:
     if ".sheet." in file:
         names &= ceremony.tally.sheet.names
     return "sig" in file and not names.isdisjoint(re.split(r"\W", file))
+
+
+def carried_over(
+    notes: Sequence[ReplyNote], earlier: Iterable[Ceremony]
+) -> Sequence[ReplyNote]:
+    """Return the notes on an operation, updated with the replies to its earlier tokens."""
+    for ceremony in earlier:
+        signers = token_signers(ceremony)
+        kept = [
+            note
+            for note in notes
+            if note.signer not in signers
+            or note.operation_id != ceremony.operation_id
+            or note.token_number >= ceremony.token_number
+        ]
+        rejections = dict(ceremony.rejections)
+        for finding in ceremony.tally.findings:
+            if finding.check_id == "M29" and (file := finding.file):
+                cause = NoteCause.UNVERIFIED_REJECTION
+                words = about_file(file, finding.words)
+                kept.append(ReplyNote(file, cause, words, rejection=rejections[file]))
+        notes = kept
+    return notes
 
 
 def open_notes(

@@ -13,7 +13,12 @@ from hashlib import sha256
 
 from approver_gui.flows.ceremony._headlines import headline, headline_of, progress, veto_words
 from approver_gui.flows.ceremony._missing_sheets import excused_words
-from approver_gui.flows.ceremony._open_findings import open_findings, open_notes, token_signers
+from approver_gui.flows.ceremony._open_findings import (
+    carried_over,
+    open_findings,
+    open_notes,
+    token_signers,
+)
 from approver_gui.flows.ceremony._reply_notes import NoteCause, ReplyNote, about_file
 from approver_gui.flows.ceremony.batch import BatchStatus, Execution, overview
 from approver_gui.flows.ceremony.ceremony import (
@@ -142,10 +147,13 @@ def _notes_on(
 ) -> list[ReplyNote]:
     ids = {ceremony.operation_id for ceremony in ceremonies}
     live = [ceremony for ceremony in ceremonies if ceremony.is_live]
+    tokens = [it for it in _ceremonies(state.deeds) if it.operation_id in ids]
+    shown = {ceremony.id for ceremony in ceremonies}
+    earlier = [token for token in tokens if token.id not in shown]
     return open_notes(
-        (note for note in facts.notes if note.operation_id in ids),
+        carried_over([note for note in facts.notes if note.operation_id in ids], earlier),
         live,
-        (file for it in _ceremonies(state.deeds) for file in it.verified_rejections),
+        (file for it in tokens for file in it.verified_rejections),
         is_complete=all(ceremony.tally.is_complete for ceremony in live),
     )
 
@@ -321,7 +329,10 @@ def _waiting(
 ) -> PersonStatus:
     name = _name(seat, ceremony)
     is_requester = seat.voter.name == ceremony.who.username.lower()
-    if is_requester and ceremony.tally.policy.excludes_requester:
+    is_excluded = is_requester and ceremony.tally.policy.excludes_requester
+    if ceremony.tally.is_complete and (is_excluded or seat.voter.verify is None):
+        return PersonStatus(name, "waiting", say("Cannot approve"))
+    if is_excluded:
         detail = say("The policy does not allow the requester to approve")
         return PersonStatus(name, "waiting", say("Cannot approve"), detail)
     if seat.voter.verify is None:

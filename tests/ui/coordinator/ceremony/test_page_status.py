@@ -1,0 +1,183 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests that a problem is stated once, and for exactly as long as its cause lasts."""
+
+from hashlib import sha256
+
+import pytest
+
+from approver_gui.flows.ceremony.ceremony_status import NextAction
+from approver_gui.flows.ceremony.operation_folders import send_tokens
+from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ShowCodeDialog
+from tests.hsm.approvers import approved, approved_sheet, key_of
+from tests.journeys.coordinator.table import Table
+from tests.ui.coordinator.ceremony import test_request_screen as reviews
+from tests.ui.coordinator.ceremony.test_batch_page import BatchPageDriver
+from tests.ui.coordinator.ceremony.test_loose_signatures import entry, signature_of
+from tests.ui.coordinator.ceremony.test_objections import REASON, rejected
+from tests.ui.coordinator.shown_pages import CoordinatorEnv
+from tests.ui.findings import told
+
+pytestmark = pytest.mark.long
+
+
+@pytest.fixture
+def table(seated):
+    table = Table(seated)
+    table.ask_to_sign()
+    return table
+
+
+def status(window):
+    return window.page.collecting.status()
+
+
+def problems(window):
+    return [str(problem.words) for problem in status(window).problems]
+
+
+def row(window, name):
+    (person,) = (it for it in status(window).people if str(it.name).startswith(name))
+    return str(person.status)
+
+
+def approval(ceremony, name):
+    return (
+        (f"{name}.signed.json", approved(ceremony.original, name)),
+        (f"{name}.signed.sheet.json", approved_sheet(ceremony.sheet, name)),
+    )
+
+
+def approve(table):
+    table.add(*approval(table.ceremony, "user2"), *approval(table.ceremony, "user3"))
+
+
+def expire(window):
+    window.stage.pass_time(660)
+    window.page.tick()
+    window.settle()
+
+
+def renew(table):
+    expire(table)
+    assert status(table).next_action is NextAction.NEW_TOKEN
+    table.press(table.page.outcome.again)
+
+
+def test_token_is_not_sent_by_showing_its_qr_code_but_by_a_reply(table):
+    table.page.collecting.show_code()
+    table.stage.dialog(ShowCodeDialog).reject()
+    assert status(table).next_action is NextAction.SEND
+    assert "not been copied" in told(table.page.view)
+    assert "No reply" not in told(table.page.view)
+    table.add(*approval(table.ceremony, "user2"))
+    assert status(table).next_action is NextAction.ADD_REPLIES
+    renew(table)
+    assert status(table).next_action is NextAction.SEND
+
+
+def test_token_is_sent_if_the_journal_has_a_copy(table):
+    send_tokens([table.ceremony], table.stage.stick, table.stage.journal)
+    table.look()
+    assert table.headline == "0 of 2 approvals"
+
+
+@pytest.mark.parametrize("form", ["signature", "entry", "files"])
+@pytest.mark.parametrize("way", ["added", "watched"])
+def test_approval_of_the_previous_token_is_in_its_row_until_the_user_signs_again(
+    table, form, way
+):
+    signature = signature_of("user3", table.ceremony)
+    files = {
+        "signature": [("late.bin", signature)],
+        "entry": [("late.json", entry(signature, "user3"))],
+        "files": approval(table.ceremony, "user3"),
+    }[form]
+    folder = table.hand_out().parent
+    renew(table)
+    if way == "added":
+        table.add(*files)
+    else:
+        for name, data in files:
+            (folder / name).write_bytes(data)
+        table.look()
+    assert told(table.page.view).count("Signed the previous token") == 1
+    assert (row(table, "user3"), problems(table)) == ("Signed the previous token", [])
+    approve(table)
+    assert row(table, "user3").startswith("Approved")
+    assert problems(table) == []
+    assert status(table).next_action is NextAction.EXECUTE
+
+
+def test_previous_token_is_not_attributed_by_a_claimed_name(table):
+    forged = entry(signature_of("stranger", table.ceremony), "user3")
+    renew(table)
+    table.add(("user3.json", forged))
+    assert row(table, "user3") == "Not accepted"
+
+
+def test_mistakes_end_when_their_signers_approve(table):
+    ceremony = table.ceremony
+    table.add(
+        ("whole.bin", key_of("user2").sign(sha256(ceremony.original).digest())),
+        ("twice.bin", key_of("user3").sign(sha256(ceremony.token.digest).digest())),
+        ("user3.sig", signature_of("user3", ceremony)[:200]),
+    )
+    table.add(("token.json", ceremony.original))
+    assert (row(table, "user2"), row(table, "user3")) == ("Not accepted", "Not accepted")
+    assert len(problems(table)) == 2
+    approve(table)
+    assert problems(table) == []
+
+
+def test_unreadable_rejection_outlasts_a_new_token_and_approvals_until_it_is_read(table):
+    name, data = rejected(table.ceremony.token)
+    table.add((name, data[:50]))
+    renew(table)
+    approve(table)
+    (problem,) = problems(table)
+    assert "It may be a rejection" in problem
+    table.add((name, data))
+    assert (row(table, "user1"), problems(table)) == ("Rejected", [])
+    assert told(table.page.view).count(REASON) == 1
+    assert status(table).next_action is NextAction.NONE
+
+
+def test_unreadable_text_outlasts_other_pasted_text_and_the_execution(table):
+    table.add(("Pasted text", b"{"))
+    table.add(("Pasted text", approved(table.ceremony.original, "user2", "user3")))
+    table.act()
+    assert table.headline == "Signed and verified"
+    assert problems(table)[0].startswith("Pasted text")
+
+
+def test_unverified_rejection_outlasts_approvals_and_a_new_token(table):
+    table.add(rejected(table.ceremony.token, signer="stranger"))
+    approve(table)
+    (problem,) = problems(table)
+    assert "cannot be verified" in problem
+    renew(table)
+    assert problems(table) == [problem]
+
+
+def test_batch_names_a_late_signer_until_they_sign_again(coordinator_ui):
+    batch = BatchPageDriver(coordinator_ui)
+    late = [("late.bin", signature_of("user3", ceremony)) for ceremony in batch.begin_all()]
+    assert status(batch).next_action is NextAction.SEND
+    expire(batch)
+    batch.page.execution.batches.retry()
+    batch.settle()
+    batch.add(*late)
+    assert problems(batch) == ["user3 signed an earlier token. Ask them to sign the new one."]
+    batch.approve(*batch.page.board.live)
+    assert (problems(batch), status(batch).next_action) == ([], NextAction.EXECUTE)
+
+
+def test_request_keeps_a_damaged_reply_until_that_file_is_read(coordinator_ui):
+    window = CoordinatorEnv(coordinator_ui)
+    (stored,) = reviews.send(window)
+    assert status(window).next_action is NextAction.SEND
+    name, data = reviews.reply(stored, "user3")
+    window.add((name, data[:50]), reviews.reply(stored, "user2"))
+    assert (len(problems(window)), status(window).next_action) == (1, NextAction.ADD_REPLIES)
+    window.add((name, data))
+    assert (problems(window), status(window).next_action) == ([], NextAction.REQUEST_TOKEN)
