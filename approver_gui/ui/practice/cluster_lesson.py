@@ -76,7 +76,10 @@ class ClusterLessonGuide(FirstLessonGuide):
         lesson = self.lesson
         match self.stage:
             case FirstLessonStage.ONE_APPROVAL:
-                text = tr("One approval is not enough. {name} has sent a signature file.")
+                text = tr(
+                    'The start of "token" is the one that you saw. One approval is not enough;'
+                    " {name} has sent another."
+                )
                 text = text.format(name=COLLEAGUE)
                 label = tr("Add {name}'s signature").format(name=COLLEAGUE)
                 chapter, job = 2, lesson.add_colleague
@@ -126,3 +129,7 @@ class ClusterLessonGuide(FirstLessonGuide):
                 super()._show_stage()
                 return
         self.guide.turn_to(self.guide.coordinator)
+        if self.stage is FirstLessonStage.QUORUM:  # The banner's button had the focus.
+            headline = controller.ceremony.view.headline
+            headline.setFocus()
+            headline.is_quiet = True

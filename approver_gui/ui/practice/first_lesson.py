@@ -47,7 +47,7 @@ class LessonEndDialog(PracticeEndDialog):
     sample_chosen = Signal(int)
 
     def __init__(self, session: PracticeSession, parent: QWidget) -> None:
-        title = tr("Optional: see what will be signed")
+        title = tr("Optional: review the file too")
         panel = Panel("read", title)
         super().__init__(omissions(session), parent, [panel])
         self.samples = [
