@@ -14,13 +14,13 @@ from approver_gui.flows.ceremony.ceremony import SignedOut
 from approver_gui.flows.ceremony.payload import PayloadSource
 from approver_gui.flows.ceremony.signatures import OutputForm
 from approver_gui.flows.cluster.cluster_state import Drill
-from approver_gui.hsm.requests import GenerateToken
+from approver_gui.hsm.requests import GenerateToken, ListKeys
 from approver_gui.hsm.types import Hash, Mechanism
 from approver_gui.keys.algorithms import KeyKind
 from approver_gui.keys.roster import dump
 from approver_gui.keys.signatures import verifies
 from approver_gui.signing.key_file import Secret
-from tests.flows.cluster_harness import a_roster
+from tests.flows.cluster_harness import a_roster, answering
 from tests.hsm.approvers import public_pem
 from tests.ui.coordinator.shown_pages import OperationPageDriver
 from tests.ui.findings import HOSTILE_NAME, SHOWN_NAME, texts, told
@@ -155,6 +155,17 @@ def test_files_can_be_chosen_by_dialog_or_dropped(operation_ui, coordinator_ui):
     assert "\u202e" not in told(operation_ui.page)
     operation_ui.page.choose(operation_ui.page.share)
     assert not drop_on(operation_ui.page, path)
+
+
+def test_form_warns_of_an_extractable_key(coordinator_ui):
+    def extractable(key_page):
+        keys = (replace(key, is_extractable=True) for key in key_page.keys)
+        return replace(key_page, keys=tuple(keys))
+
+    coordinator_ui.backstage.troubles[ListKeys] = answering(extractable)
+    driver = OperationPageDriver(coordinator_ui)
+    driver.take(b"{}")
+    assert "This private key is extractable" in driver.panel
 
 
 def test_several_files_are_signed_as_a_batch(operation_ui, coordinator_ui):
