@@ -153,7 +153,6 @@ def test_only_the_custodian_uses_the_program_without_public_keys(team, new_compu
 def test_everybody_uses_the_program(qtbot, tmp_path, team, new_computer):
     team.close()
     (drive := tmp_path / "drive").mkdir()
-    signature = tmp_path / "release.sig"
     computer = CoordinatorComputer(qtbot, tmp_path / "cus", now)
     computer.open_hsm = start_cli
     computer.open_window()
@@ -180,7 +179,8 @@ def test_everybody_uses_the_program(qtbot, tmp_path, team, new_computer):
             import_key_and_sign(new_computer(name), team.private / f"{name}.key", token)
         cus.click("Sign with release")
         cus.read("Signed and verified")
-        cus.click_and_choose("Save the signature", signature)
+        cus.click("Save to drive")
+        (signature,) = drive.rglob("*.sig.b64")
     finally:
         computer.close()
     assert team.verify(base64.b64decode(signature.read_bytes())) == VERIFIED

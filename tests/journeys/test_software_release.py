@@ -77,7 +77,7 @@ def request_tokens(journey: SetupJourney, folder: Path, mechanism: str) -> None:
     user.read("not sent with a token: .* Approvers need the author's checksum")
     user.read("Not yet compared with earlier approvals")  # shown only if there is no warning
     user.click(f"Request {FILE_COUNT} tokens")
-    user.read(f"0 of {FILE_COUNT} files have enough approvals")
+    user.read("Send the tokens to the approvers")
     user.click(f"Copy to {journey.tokens.name}")
 
 

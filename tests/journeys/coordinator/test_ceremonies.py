@@ -43,14 +43,14 @@ def test_two_approvals_sign_file_and_produce_verifiable_receipt(table, approver)
     approve(approver("user2"), "user2", token)
     stage.pass_time(150)
     table.look()
-    assert table.headline == "1 more approval needed to sign payment-0042.json"
+    assert table.headline == "1 of 2 approvals"
     assert "Approved 12:02:30" in table.seat("user2")
     assert not view.act.isEnabled()
     announcements: list[str] = []
     table.page.said.connect(announcements.append)
     approve(approver("user3"), "user3", token)
     table.look()
-    assert announcements == ["Enough approvals: ready to sign payment-0042.json"]
+    assert announcements == ["2 of 2 approvals"]
     assert any("user3 approved the whole" in line for line in table.happened)
     sheet = token.with_name(f"{token.stem}.user3.signed.sheet.json").read_bytes()
     assert len(parse_operation(sheet).signatures) == 2

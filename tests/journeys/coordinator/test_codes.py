@@ -193,7 +193,7 @@ def test_wrong_qr_code_or_image_is_reported_and_not_counted(table, approver, tak
     image.save(str(blank))
     opened(blank, "No QR code found in this image")
     dialog.cancel.click()
-    assert table.headline.startswith("2 more approvals")
+    assert table.headline.startswith("Send the token")
 
 
 def test_qr_code_is_hidden_when_token_expires(table):

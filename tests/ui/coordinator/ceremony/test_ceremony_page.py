@@ -26,7 +26,7 @@ from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import (
 )
 from approver_gui.ui.coordinator.ceremony.ceremony_page import CeremonyPage
 from approver_gui.ui.coordinator.ceremony.receipt_code_dialog import ReceiptCodeDialog
-from tests.flows.cluster_harness import a_roster, answering, before, refused, word
+from tests.flows.cluster_harness import a_roster, answering, before, ecdsa, refused, word
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
 from tests.ui.findings import HOSTILE_NAME, SHOWN_NAME, told
 from tests.ui.onlooker import drop_on
@@ -219,8 +219,7 @@ def test_list_of_folders_to_watch_is_updated_when_drives_change(at):
 
 
 def test_approval_in_watched_folder_is_counted_while_another_ceremony_is_shown(at):
-    signing = at.stage.a_signing()
-    old = at.begin(replace(signing, payload=replace(signing.payload, name="other.json")))
+    old = at.begin(replace(at.stage.a_signing(), payload=ecdsa(b"another file")))
     new = at.begin()
     at.do(lambda flow: flow.forget(old.id))
     at.page.show_ceremony(old.id)
