@@ -369,10 +369,10 @@ def _ended_status(
     *,
     can_repeat: bool,
 ) -> PageStatus:
-    if any(state.is_unsaved(execution.id) for execution in executions):
-        action = NextAction.SAVE_RESULT
-    elif not isinstance(facts.session, LoggedIn):
+    if not isinstance(facts.session, LoggedIn):
         action = NextAction.LOG_IN
+    elif any(state.is_unsaved(execution.id) for execution in executions):
+        action = NextAction.SAVE_RESULT
     elif any(isinstance(it.stage, OutcomeUnknown | SignatureUnverified) for it in executions):
         action = NextAction.NONE
     elif facts.hand_over.needs_receipt and facts.hand_over.is_due:
