@@ -61,7 +61,7 @@ def test_two_approvals_sign_file_and_produce_verifiable_receipt(table, approver)
     table.act()
     assert table.headline == "Signed and verified"
     assert "The public key verifies the signature." in told(table.page.outcome)
-    assert "Verified approvals from user2, user3" in told(table.page.outcome)
+    assert "Approved by user2, user3" in told(table.page.outcome)
     assert_signed(table)
     saved = stage.folder / f"{NAME}.sig.b64"
     stage.choose(saved)

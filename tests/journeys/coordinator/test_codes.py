@@ -125,7 +125,8 @@ def test_two_of_three_approve_using_only_qr_codes(table, approver, take):
         assert len(answer.view.codes) == 1
         read(stage, table.page.view.read_code, take(answer))
         table.settle()
-        assert "Approved the whole operation" in table.seat(name)
+        assert "Approved" in table.seat(name)
+        assert "only the token" not in table.seat(name)
     table.act()
     assert table.ending.name == "executed"
 

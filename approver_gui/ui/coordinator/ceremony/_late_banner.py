@@ -147,6 +147,11 @@ class LateRejectionBanner(QWidget):
                 groups.setdefault((late.operation_id, late.recorded.id), []).append(late)
         return groups
 
+    @property
+    def shown(self) -> Sequence[LateRejection]:
+        """The rejections that the warning shows now."""
+        return next(reversed(self._open().values()), ())
+
     def _render(self) -> None:
         groups, caption, text = [*self._open().values()], "", ""
         if groups:

@@ -110,7 +110,7 @@ class EndedView(ScrolledView):
         self.more.add_group(*self._viewing)
         self.more.add_group(self.like, self.away)
         title = marked(self._mark, vbox(None, self.headline, self.by, spacing=0))
-        messages = (self.problems, self.panel, self.late_panel)
+        messages = (self.late_panel, self.panel, self.problems)
         self.lay_out((title, *messages, row, self.advice, self._receipt_row, *below), self.bar)
 
     def _usual_save(self) -> QAction:

@@ -685,10 +685,13 @@ class ScrolledView(QWidget):
         for control, action in self._next_actions.items():
             set_property(control, "role", "primary" if action is next_action else "")
 
-    def show_late(self, late: Sequence[LateRejection]) -> None:
-        """Show the rejections that arrived after the execution. Call it last."""
+    def explain_late(self, late: Sequence[LateRejection]) -> None:
+        """Show the reasons for rejections that arrived after the execution."""
         lines = (f"{translate(it.words())}\n{translate(it.advice())}" for it in late)
         self.late_panel.tell("\n".join(dict.fromkeys(lines)), late_verdict(late).value)
+
+    def show_late(self, late: Sequence[LateRejection]) -> None:
+        """Mark the operation as rejected after its execution, if it was. Call it last."""
         if late:
             self.headline.show_text(translate(late_status(late)))
             if late_verdict(late) is Verdict.STOP:

@@ -69,7 +69,9 @@ def rejected(stored, name, signer):
 def test_reviews_of_a_request_are_collected_and_kept_after_its_token_expires(window):
     (stored,), stage, page = send(window), window.stage, window.page
     view = page.request_view
-    assert (view.title.text(), view.headline.text()) == ("payment-0042.json", "0 of 2 ready")
+    assert view.title.text() == "payment-0042.json"
+    assert view.headline.text() == "Send the request to the approvers"
+    assert view.steps.isVisible()
     assert not view.clock.isVisible()
     assert view.phrase.words == to_pgp_words(stored.request.digest)[:8]
     window.press(view.copy_options)

@@ -199,7 +199,7 @@ def test_psbt_with_three_inputs_is_one_ceremony_with_one_result(window):
     assert (view.headline.text(), window.seats["user3"]) == ("1 of 2 approvals", "Incomplete")
     assert not view.act.isEnabled()
     window.approve("user3", parts=slice(2, 3))
-    assert view.headline.text() == "Enough approvals: ready to sign payment.psbt"
+    assert view.headline.text() == "2 of 2 approvals"
     assert not view.problems.isVisible()
     window.press(view.act)
     assert (outcome.headline.text(), window.page.unsaved()) == ("Signed and verified", 1)
@@ -306,7 +306,7 @@ def test_transaction_is_cancelled_and_requested_again_as_a_whole(window):
     assert [part.stage.name for part in stage.state.ceremonies] == ["void"] * 3
     assert outcome.headline.text() == "Cancelled. Nothing was executed."
     window.press(outcome.again)
-    assert window.view.headline.text() == "0 of 2 approvals"
+    assert window.view.headline.text() == "Send the tokens to the approvers"
     assert window.view.phrase.words == words_of(stage.state.live()) != words_of(first)
     stage.pass_time(660)
     window.page.tick()
