@@ -20,6 +20,7 @@ from approver_gui.hsm.types import Role
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence
+from approver_gui.tokens.approval_count import ApprovalCount
 from approver_gui.ui.controls.blocks import CaptionedValue, ComparisonPhrase, Rule, TimeLeft
 from approver_gui.ui.controls.codes import CodePanel, ReadCodeDialog
 from approver_gui.ui.controls.dialogs import PlainDialog, SecretField, ask_files, ask_folder
@@ -504,7 +505,8 @@ class ApprovalsView(TokenView[stops.ApprovalsStop]):
         if stop.operation:
             title, about = translate(stop.operation), _instruction(stop)
         super().__init__(controller, stop, title, ComparisonPhrase())
-        start = "" if stop.tally.policy.requires_sheet else stop.token.start
+        needs_sheet = isinstance(stop.tally, ApprovalCount) and stop.tally.policy.requires_sheet
+        start = "" if needs_sheet else stop.token.start
         self.phrase.show_digest(stop.token.digest, token_start=start)
         self.about.tell(about)
         self._segments, self._people = ApprovalSegments(), ApproverCards(has_rules=False)
