@@ -229,6 +229,7 @@ def test_lost_session_notice_is_shown_on_every_page_until_handled(seated):
     assert not controller.lost.isVisible()
     lose(seated)
     assert "Tokens that are no longer valid" not in told(controller.lost)
+    seated.lose_at(ListUsers)
     seated.press(controller.lost.again)  # The connection fails again.
     assert controller.connecting.trouble.isVisible()
     assert not controller.lost.isVisible()
