@@ -37,6 +37,9 @@ SURPLUS: Mapping[str, Sentence] = {
     "{counted} of {needed}": say("{counted} ({needed} needed)"),
     "{counted} of {needed}: {names}": say("{counted} ({needed} needed): {names}"),
     "{counted} of {needed} approvals": say("{counted} approvals ({needed} needed)"),
+    "{counted} of {needed} approvals verified": say(
+        "{counted} approvals verified ({needed} needed)"
+    ),
     "{counted} of {needed} approved, {left} left": say(
         "{counted} approved ({needed} needed), {left} left"
     ),
@@ -190,6 +193,7 @@ SINGULAR: Mapping[str, tuple[Sentence, ...]] = {
         say("Watching {folder}, newest files first; 1 file remains to be read"),
     ),
     "{counted} of {needed} approvals": (say("{counted} of 1 approval"),),
+    "{counted} of {needed} approvals verified": (say("{counted} of 1 approval verified"),),
     "{count} approvals": (say("1 approval"),),
     "{count} bytes": (say("1 byte"),),
     "{count} events have no readable time and were not matched.": (

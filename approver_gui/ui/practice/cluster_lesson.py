@@ -130,6 +130,4 @@ class ClusterLessonGuide(FirstLessonGuide):
                 return
         self.guide.turn_to(self.guide.coordinator)
         if self.stage is FirstLessonStage.QUORUM:  # The banner's button had the focus.
-            headline = controller.ceremony.view.headline
-            headline.setFocus()
-            headline.is_quiet = True
+            controller.ceremony.view.headline.begin()
