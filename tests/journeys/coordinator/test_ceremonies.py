@@ -50,7 +50,7 @@ def test_two_approvals_sign_file_and_produce_verifiable_receipt(table, approver)
     table.page.said.connect(announcements.append)
     approve(approver("user3"), "user3", token)
     table.look()
-    assert announcements == ["2 of 2 approvals"]
+    assert announcements == []  # The status line does not repeat the page.
     assert any("user3 approved the whole" in line for line in table.happened)
     sheet = token.with_name(f"{token.stem}.user3.signed.sheet.json").read_bytes()
     assert len(parse_operation(sheet).signatures) == 2
@@ -60,6 +60,7 @@ def test_two_approvals_sign_file_and_produce_verifiable_receipt(table, approver)
     )
     table.act()
     assert table.headline == "Signed and verified"
+    table.page.outcome.open_details.trigger()
     assert "The public key verifies the signature." in told(table.page.outcome)
     assert "Approved by user2, user3" in told(table.page.outcome)
     assert_signed(table)
@@ -158,7 +159,7 @@ def test_token_expiring_with_one_of_two_approvals_requires_new_approvals(table):
     table.settle()
     assert table.headline == "Token expired. Nothing was executed."
     assert table.ending.name == "void"
-    assert "All approvals must be given again" in told(page.outcome.panel)
+    assert "All approvals must be given again" in told(page.outcome)
     assert stage.backstage.asked_for(Sign) == 0
     page.outcome.again.click()  # the same operation with a new token
     table.settle()

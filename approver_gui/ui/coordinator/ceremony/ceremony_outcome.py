@@ -318,6 +318,9 @@ class OutcomeView(EndedView):
                     "The reviews are kept. If you request a new token, approvers only need"
                     " to confirm again."
                 )
+        elif may_ask_again and isinstance(execution, Ceremony) and execution.tally.votes:
+            if not needs_explanation(stage):
+                advice = tr("All approvals must be given again for a new token.")
         self.advice.tell(advice)
         self.receipt.setVisible(receipt_of(execution) is not None)
         self.receipt_code.setVisible(self.receipt.isVisible())

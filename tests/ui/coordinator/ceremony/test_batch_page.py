@@ -75,7 +75,7 @@ def test_batch_tracks_approvals_and_signs_each_file_once(batch_ui, coordinator_u
     view, bar = batch_ui.view, batch_ui.bar
     assert view.isVisible()
     assert not batch_ui.page.ceremony_list.isVisible()
-    assert view.headline.text() == "0 of 3 files have enough approvals"
+    assert view.headline.text() == "Send the tokens to the approvers"
     assert view.clock.time_label.text() == "10:00"
     assert not bar.act.isEnabled()
     batch_ui.approve(first, third)

@@ -60,10 +60,10 @@ def test_token_and_receipt_reach_both_drives(drives):
     window, page, ceremony = drives.window, drives.window.page, drives.request_token()
     token, receipt = (f"{ceremony.operation_id}{end}.json" for end in ("-token-1", ".receipt"))
     assert token in names_in(drives.folder)
-    assert "Connect the other drive named stick to copy the token" in told(page.view.detail)
+    assert "Connect the other drive named stick to copy the token" in told(page.view)
     drives.connect("a")
     assert token in names_in(drives.folder)
-    assert "Connect" not in told(page.view.detail)
+    assert "Connect" not in told(page.view)
     approve(window, drives.folder, ceremony)
     dialog = ask(window, page.view.act)
     assert "is not connected" in told(dialog)
@@ -188,7 +188,7 @@ def test_new_request_is_copied_to_the_chosen_folder_if_available(coordinator_ui,
     (stored,) = send(window)
     copies = [path.name for path in root.glob("**/*.request.json")]
     assert copies == [f"{stored.operation_id}.request.json"] * is_connected
-    assert ("is saved in" in told(window.page.request_view.detail)) is is_connected
+    assert ("is saved in" in told(window.page.request_view)) is is_connected
     assert window.page.board.trouble is None
 
 

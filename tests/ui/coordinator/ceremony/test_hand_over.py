@@ -61,7 +61,7 @@ def test_request_tokens_and_receipt_share_one_folder_and_id_across_a_restart(win
     window.press(view.hand_out)
     folder = stick / f"key-usage-payment-0042-{op_id}"
     assert names_in(folder) == {"payment-0042.json", f"{op_id}.request.json"}
-    assert "Take stick to the approvers" in told(view.detail)
+    assert "Take stick to the approvers" in told(view)
     for place, user in ((folder, "user2"), (stick, "user3")):
         name, data = reply(stored, user)
         (place / name).write_bytes(data)
@@ -191,11 +191,11 @@ def test_reissued_token_is_copied_when_the_drive_returns(window):
     window.do(lambda flow: flow.forget(first.id))
     window.press(page.outcome.again)
     poll(window)
-    assert "Connect stick to copy the token" in told(page.view.detail)
+    assert "Connect stick to copy the token" in told(page.view)
     away.rename(stick)
     poll(window)
     assert f"{first.operation_id}-token-2.json" in names_in(folder)
-    assert "The token is saved" in told(page.view.detail)
+    assert "The token is saved" in told(page.view)
 
 
 def test_replies_are_collected_from_a_second_drive(window):

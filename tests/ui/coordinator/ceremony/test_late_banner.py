@@ -69,7 +69,8 @@ def test_warning_stays_on_the_page_after_selecting_another_operation(drives):
     drives.window.begin()
     page.show_ceremony(drives.ceremony.id)
     assert page.outcome.headline.text() == "Executed, then rejected"
-    assert WARNING in told(page.outcome.late_panel)
+    assert WARNING in told(page.late)
+    assert WARNING not in told(page.outcome)
 
 
 def test_warning_survives_a_restart_until_it_is_closed_with_a_reason(drives):

@@ -184,6 +184,11 @@ def test_execute_counts_signatures_and_still_warns_about_missing_sheets(tmp_path
     assert "user1.sig: This file looks like a damaged signature" in result.err
 
 
+def token_only_marks(table) -> dict[str, str]:
+    rows = (row for row in table.page.view.seats.cards if "Signed only the token" in told(row))
+    return {row.name.text(): row.status.mark for row in rows}
+
+
 def approve_without_sheets(table):
     table.add(*((name, signature_of(name, table.ceremony)) for name in ("user2", "user3")))
 
@@ -191,7 +196,7 @@ def approve_without_sheets(table):
 @pytest.mark.long
 def test_missing_sheet_is_a_note_until_the_user_has_returned_one(table):
     approve_without_sheets(table)
-    assert "no record of a sheet from user2, user3" in told(table.page.view.seats)
+    assert token_only_marks(table) == {"user2": "good", "user3": "good"}
     table.add(("user2.sheet.json", approved_sheet(table.ceremony.sheet, "user2")))
     table.stage.press(table.page.view.act)
     table.settle()
@@ -208,7 +213,7 @@ def test_missing_sheet_is_a_note_until_the_user_has_returned_one(table):
 def test_missing_sheet_is_a_warning_if_the_user_has_accepted_a_request(table):
     table.stage.journal.record(Act.REVIEW_REPLY_ADDED, accepted_by=("user3",))
     approve_without_sheets(table)
-    assert "but not the sheet: user3." in told(table.page.view.seats)
+    assert token_only_marks(table) == {"user2": "good", "user3": "doubt"}
 
 
 @pytest.mark.long
@@ -303,7 +308,7 @@ def test_one_file_of_entries_counts_for_every_token_of_a_batch(coordinator_ui):
 def test_damaged_sheet_makes_every_missing_sheet_a_warning(table):
     approve_without_sheets(table)
     table.add(("user2.signed.sheet.json", approved_sheet(table.ceremony.sheet, "user2")[:-40]))
-    assert "but not the sheet: user2, user3." in told(table.page.view.seats)
+    assert token_only_marks(table) == {"user2": "doubt", "user3": "doubt"}
 
 
 @pytest.mark.long
@@ -326,7 +331,7 @@ def test_incomplete_journal_excuses_a_user_only_after_one_confirmed_execution(se
     table.settle()
     table.ask_to_sign("second.json", b"{}")
     approve_without_sheets(table)
-    assert "no record of a sheet from user2, user3" in told(table.page.view.seats)
+    assert token_only_marks(table) == {"user2": "good", "user3": "good"}
 
 
 @pytest.mark.long

@@ -68,9 +68,8 @@ def test_execution_needs_confirmation_if_approvers_signed_the_token_but_not_the_
 ):
     have_returned_sheets(coordinator_ui)
     window.ready()
-    assert "approved the token but not the sheet: user2, user3" in told(
-        window.page.view.problems
-    )
+    for name in ("user2", "user3"):
+        assert f"Signed only the token. Ask {name} for" in told(window.page.view.seats)
     ask(window, window.page.view.act).cancel.click()
     window.settle()
     assert coordinator_ui.backstage.asked_for(Sign) == 0
@@ -87,7 +86,9 @@ def test_rejection_under_another_name_needs_a_reason(window, coordinator_ui):
 def test_rejection_and_reason_are_in_journal_reports_and_receipt(window, coordinator_ui):
     name, data = rejected(window.ready().token)
     window.add((name, data))
-    assert window.page.view.headline.text() == f"Rejected by user1: {REASON}"
+    assert (
+        window.page.view.seats.cards[0].accessibleName() == f"user1 (you): Rejected. {REASON}"
+    )
     dialog = ask(window, window.page.view.act)
     dialog.reason.setText("  ")
     assert not dialog.primary.isEnabled()
@@ -136,7 +137,9 @@ def test_unread_rejection_in_the_watched_folder_stops_execution(
     (tmp_path / "drive" / name).write_bytes(data)
     window.press(window.page.view.act)
     assert coordinator_ui.backstage.asked_for(Sign) == 0
-    assert window.page.view.headline.text() == f"Rejected by user1: {REASON}"
+    assert (
+        window.page.view.seats.cards[0].accessibleName() == f"user1 (you): Rejected. {REASON}"
+    )
 
 
 def test_rejection_added_after_its_ceremony_ended_applies_to_the_next_token(window):
@@ -144,7 +147,9 @@ def test_rejection_added_after_its_ceremony_ended_applies_to_the_next_token(wind
     window.do(lambda flow: flow.forget(first.id))
     window.add(rejected(first.token))
     window.begin()
-    assert window.page.view.headline.text() == f"Rejected by user1: {REASON}"
+    assert (
+        window.page.view.seats.cards[0].accessibleName() == f"user1 (you): Rejected. {REASON}"
+    )
 
 
 def test_file_rejected_while_a_batch_is_being_confirmed_needs_a_second_confirmation(

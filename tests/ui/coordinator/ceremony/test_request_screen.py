@@ -87,7 +87,7 @@ def test_reviews_of_a_request_are_collected_and_kept_after_its_token_expires(win
     assert view.headline.text() == "2 of 2 ready"
     assert not view.problems.isVisible()
     window.press(view.act)
-    assert "still needs to confirm" in told(page.view.seats)
+    assert "Reviewed, not confirmed" in told(page.view.seats)
     assert page.board.requests == ()
     window.press(page.view.show_code)
     code = stage.dialog(ShowCodeDialog)
