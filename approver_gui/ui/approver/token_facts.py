@@ -121,7 +121,9 @@ class DecodedToken(Panel):
         title = hbox(Icon("signed"), self._title, spacing=6, grows=1)
         spacing, margin = (16, 24) if is_large else (3, 10)
         parts = (title, self._note, self._facts, self._digest_note)
-        vbox(self, *parts, spacing=spacing, margin=margin)
+        layout = vbox(self, *parts, spacing=spacing, margin=margin)
+        if not is_large:
+            layout.addStretch(1)
 
     def set_compact(self, is_compact: bool) -> None:
         was_compact, self._is_compact = self._is_compact, is_compact
