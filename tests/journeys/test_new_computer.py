@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Each role backs up its records in the window and moves to a new computer."""
 
+import re
 from contextlib import closing
 from pathlib import Path
 
@@ -155,4 +156,6 @@ def test_coordinator_s_roster_and_rejection_survive_the_move(qtbot, tmp_path):
         user.click("Later")
         pages = CoordinatorEnv(new)
         pages.begin()
-        assert pages.page.view.headline.text() == f"Rejected by user1: {REASON}"
+        assert re.fullmatch(
+            f"user1.*: Rejected. {REASON}", pages.page.view.seats.cards[0].accessibleName()
+        )

@@ -71,7 +71,7 @@ def test_rejection_is_returned_as_qr_code(table, approver, take):
     assert len(shown.code.view.codes) == 1
     read(table.stage, table.page.view.read_code, take(shown.code))
     table.settle()
-    assert table.headline == "Rejected by user2: Wrong account"
+    assert {"Rejected", "Wrong account"} <= set(table.seat("user2").splitlines())
 
 
 @pytest.mark.parametrize("with_other_file", [False, True])

@@ -309,6 +309,7 @@ class OutcomeView(EndedView):
     ) -> None:
         stage, may_ask_again = execution.stage, is_logged_in and may_repeat(execution)
         advice = translate(self._receipt.next_step) if self._receipt else ""
+        had_approvals = isinstance(execution, Ceremony) and bool(execution.tally.votes)
         if isinstance(execution, Ceremony) and execution.review:
             may_ask_again = (
                 is_logged_in and is_request_open and isinstance(stage, TokenUnusable)
@@ -318,9 +319,8 @@ class OutcomeView(EndedView):
                     "The reviews are kept. If you request a new token, approvers only need"
                     " to confirm again."
                 )
-        elif may_ask_again and isinstance(execution, Ceremony) and execution.tally.votes:
-            if not needs_explanation(stage):
-                advice = tr("All approvals must be given again for a new token.")
+        elif may_ask_again and had_approvals and not needs_explanation(stage):
+            advice = tr("All approvals must be given again for a new token.")
         self.advice.tell(advice)
         self.receipt.setVisible(receipt_of(execution) is not None)
         self.receipt_code.setVisible(self.receipt.isVisible())

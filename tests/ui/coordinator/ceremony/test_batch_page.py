@@ -85,7 +85,7 @@ def test_batch_tracks_approvals_and_signs_each_file_once(batch_ui, coordinator_u
         "enough approvals",
     ]
     assert view.rows.index(0, 1).data() == "2 of 2: user2, user3"
-    assert batch_ui.said[-1] == "2 of 3 files have enough approvals"
+    assert view.headline.text() == "2 of 3 files have enough approvals"
     assert bar.act.text() == "Sign 2 files now"
     batch_ui.press(bar.act)
     assert view.headline.text() == "2 signed; 0 of the other 1 have enough approvals"

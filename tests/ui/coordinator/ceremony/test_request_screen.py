@@ -106,12 +106,12 @@ def test_reviews_of_a_request_are_collected_and_kept_after_its_token_expires(win
     assert page.requests.groups == {}
 
 
-def test_request_page_shows_rejections_and_unusable_files_in_their_own_panels(window):
+def test_request_page_shows_rejections_in_rows_and_unusable_files_in_panels(window):
     (stored,), view = send(window), window.page.request_view
     window.add(rejected(stored, "user2", signer="stranger"), ("notes.json", b"{"))
     assert "cannot be verified" in told(view.problems)
     assert "notes.json" in told(view.problems)
-    assert not view.problems.isVisible()
+    assert "Rejected" not in told(view.seats)
     window.add(rejected(stored, "user2", signer="user2"))
     assert view.seats.cards[0].accessibleName() == "user2: Rejected. Wrong account"
     window.press(view.act)
@@ -176,7 +176,7 @@ def test_approver_counts_as_ready_only_after_accepting_every_file_of_a_batch(win
     assert "Reviewed 1 of 2 files" in told(view.seats)
     window.add(reply(second, "user3"))
     window.press(view.act)
-    assert window.page.batch_view.headline.text() == "0 of 2 files have enough approvals"
+    assert window.page.batch_view.headline.text() == "Send the tokens to the approvers"
 
 
 def test_new_password_is_asked_for_when_the_token_is_requested(window):

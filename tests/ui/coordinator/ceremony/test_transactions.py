@@ -275,7 +275,7 @@ def test_rejection_of_one_token_applies_to_the_whole_transaction(window):
     view, parts = window.view, window.begin()
     window.approve("user1", "user2")
     window.add(rejected(parts[1], "user3"))
-    assert view.headline.text() == "Rejected by user3: Wrong payee"
+    assert view.seats.cards[0].accessibleName() == "user3: Rejected. Wrong payee"
     assert window.seats["user3"] == "Rejected"
     window.add(rejected(parts[2], "user3"))
     window.press(view.act)
@@ -405,7 +405,7 @@ def test_lost_session_during_signing_is_shown_for_the_whole_transaction(window):
     window.approve("user2", "user3")
     window.stage.lose_at(Sign)
     window.press(window.view.act)
-    assert window.outcome.headline.text() == "The session was lost. Nothing was executed."
+    assert window.outcome.headline.text() == "Nothing was executed."
     assert window.stage.controller.lost.again.isVisible()
     assert not window.outcome.save.isVisible()
 
@@ -419,7 +419,7 @@ def test_psbt_with_three_inputs_is_reviewed_as_one_request_before_tokens_are_req
     window.add(reply(stored, "user2"), reply(stored, "user3"))
     assert request_view.act.text() == "Request tokens"
     window.press(request_view.act)
-    assert "still needs to confirm" in told(window.view.seats)
+    assert window.seats["user2"] == "Reviewed"
     window.stage.pass_time(660)
     page.tick()
     window.settle()
