@@ -145,7 +145,8 @@ def test_missing_key_warning_ends_only_for_the_file_that_now_counts(seated, way)
         else:
             (folder / name).write_bytes(signature_of(signer, ceremony))
             table.look()
-    assert "user2.sig" in told(table.page.view.problems)
+    warning = "No public key is known for user2" if way == "added" else "user2.sig"
+    assert told(table.page.view).count(warning) == 1
 
     drop_on(table.page, seated.lay(public_pem("user2"), "user2.pub"))
     table.settle()
@@ -154,7 +155,7 @@ def test_missing_key_warning_ends_only_for_the_file_that_now_counts(seated, way)
     seated.press(dialog.primary)
 
     assert approvers(table.ceremony) == ["user2"]
-    assert "user2.sig" not in told(table.page.view.problems)
+    assert warning not in told(table.page.view)
     assert "signature.bin" in told(table.page.view.problems)
     assert any(line.startswith("user2.sig") for line in table.happened)
 
@@ -285,7 +286,8 @@ def test_signatures_are_reassigned_once_after_swapped_keys_are_corrected(seated)
     table = Table(seated)
     table.ask_to_sign()
     approve_without_sheets(table)
-    assert "the key in the roster" in told(table.page.view)
+    assert table.headline == "2 of 2 approvals"
+    assert "registered key" not in told(table.page.view)
     seated.keeper.save(right, ids)
     for _ in range(2):
         seated.do(lambda flow: flow.reload_roster())
