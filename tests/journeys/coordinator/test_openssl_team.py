@@ -55,7 +55,7 @@ def test_first_login_and_ceremony_with_openssl_signatures(qtbot, tmp_path):
         team.sign_with_openssl("ann", token)
         team.sign_with_openssl("ben", token, as_base64=True)
         table.look()
-        user.read("no record of a sheet from ann, ben")
+        user.read("(?s)ann.Signed only the token.*ben.Signed only the token")
         stage.press(table.page.view.act)
         user.settle()
         assert not stage.dialogs(ConfirmExecutionDialog)
