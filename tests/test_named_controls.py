@@ -69,7 +69,9 @@ def modules() -> tuple[tuple[Path, ast.Module], ...]:
     return tuple((path, ast.parse(text)) for path, text in sources if relevant.search(text))
 
 
-CREATES_BUTTON = re.compile(r"button|link|Card|_card|setText|CheckBox|Disclosure|Dialog$")
+CREATES_BUTTON = re.compile(
+    r"button|link|Card|_card|setText|CheckBox|Disclosure|QAction|Dialog$"
+)
 RETURNS_LABEL = re.compile(r"(act|approving|button)_(words|text|label)")
 
 
@@ -96,8 +98,9 @@ def _button_labels_in(function: ast.FunctionDef, *, is_dialog: bool) -> Iterator
     arguments = []
     for call in (node for node in nodes if isinstance(node, ast.Call)):
         name = getattr(call.func, "id", getattr(call.func, "attr", ""))
+        is_menu_item = name == "add" and ast.unparse(call.func).endswith("more.add")
         # A dialog passes the label of its main button to its base class.
-        if CREATES_BUTTON.search(name) or (is_dialog and name == "__init__"):
+        if CREATES_BUTTON.search(name) or is_menu_item or (is_dialog and name == "__init__"):
             arguments += ast.walk(call)
     yield from map(sentence, arguments)
     variables = {node.id for node in arguments if isinstance(node, ast.Name)} - {"self"}

@@ -227,6 +227,13 @@ def is_mfa_wanted(error: ApproverError) -> bool:
     return isinstance(error, HsmRefusedError) and error.code == Refusal.MFA_NEEDED
 
 
+def is_wrong_password(error: ApproverError) -> bool:
+    """Return whether a login was refused because of its user name or password."""
+    from approver_gui.hsm.refusals import Refusal
+
+    return isinstance(error, HsmRefusedError) and error.code == Refusal.LOGIN_FAILED
+
+
 def tool(connection: Connection) -> "ToolCommandLine":
     from approver_gui.hsm.tool_host import ToolCommandLine
 

@@ -13,7 +13,6 @@ from PySide6.QtWidgets import QButtonGroup, QCheckBox, QComboBox, QLineEdit, QWi
 
 from approver_gui.errors import (
     ApproverError,
-    HsmRefusedError,
     OtherClusterError,
     UnknownHsmsError,
 )
@@ -35,6 +34,7 @@ from approver_gui.flows.cluster.cluster_connection import (
     destination_error,
     embedded,
     is_mfa_wanted,
+    is_wrong_password,
     local,
     over_ssh,
     parse,
@@ -572,12 +572,10 @@ class ConnectPage(Page):
                 password.wipe()
 
         def failed(error: ApproverError) -> None:
-            from approver_gui.hsm.refusals import Refusal
-
             if is_mfa_wanted(error):
                 self.login.second_factor.setChecked(True)
             self._fail(error)
-            if isinstance(error, HsmRefusedError) and error.code == Refusal.LOGIN_FAILED:
+            if is_wrong_password(error):
                 self.trouble.show_problem(
                     tr("Wrong user or password; five wrong passwords lock the account.")
                 )
