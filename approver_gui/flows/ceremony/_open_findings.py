@@ -6,7 +6,7 @@ not end because approvals arrive.
 """
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from approver_gui.flows.ceremony._reply_notes import (
     NoteCause,
@@ -37,20 +37,21 @@ def open_findings(ceremony: Ceremony, notes: Iterable[ReplyNote]) -> list[FileFi
         findings = [it for it in findings if it.check_id in ("M4", "M23", "M25", "M29")]
     if not findings:
         return []
-    replies = _ReceivedReplies(ceremony, notes)
+    replies = _ReceivedReplies(ceremony, [*notes])
     return [finding for finding in findings if not replies.is_settled(finding)]
 
 
 class _ReceivedReplies:
     """An index of a ceremony's files, of which there can be thousands."""
 
-    def __init__(self, ceremony: Ceremony, notes: Iterable[ReplyNote]) -> None:
+    def __init__(self, ceremony: Ceremony, notes: Sequence[ReplyNote]) -> None:
         self._ceremony = ceremony
         self._signers = token_signers(ceremony)
         self._counted = {vote.voter.name for vote in ceremony.tally.votes}
         self._late = {it.file for it in notes if it.cause is NoteCause.EARLIER_TOKEN}
         self._tokens: dict[str, list[ServiceToken]] = {}
         self._readable = {name for name, _file in (*ceremony.sheet_files, *ceremony.rejections)}
+        self._readable |= {it.file for it in notes if it.cause is NoteCause.EARLIER_REJECTION}
         self._signed_sheets = {name for name, file in ceremony.sheet_files if file.signatures}
         self._unanswered: set[str] = set()  # the files since the last signed token
         for name, content in ceremony.files:
@@ -119,7 +120,26 @@ def _has_sender_approved(file: str, ceremony: Ceremony) -> bool:
     names = {vote.voter.name for vote in ceremony.tally.votes}
     if ".sheet." in file:
         names &= ceremony.tally.sheet.names
-    return "sig" in file and not names.isdisjoint(re.split(r"\W", file))
+    words = re.split(r"\W", file)
+    approvers = {seat.voter.name for seat in ceremony.seats}
+    sender = next((word for word in reversed(words) if word in approvers), "")
+    return sender in names and not {"sig", "signed", "signature"}.isdisjoint(words)
+
+
+def still_unread(
+    earlier: Ceremony, later: Sequence[Ceremony], notes: Sequence[ReplyNote]
+) -> Iterator[ReplyNote]:
+    """Yield notes on a replaced token's unreadable files, unless they were added again."""
+    for finding in open_findings(earlier, notes):
+        if finding.check_id != "M4" or not (file := finding.file):
+            continue
+        names = {
+            name for it in later for name, _ in (*it.files, *it.sheet_files, *it.rejections)
+        }
+        names.update(note.file for note in notes)
+        is_added_again = is_file_name(file) and file in names
+        if not is_added_again and not any(_has_sender_approved(file, it) for it in later):
+            yield ReplyNote(file, NoteCause.UNREAD, about_file(file, finding.words))
 
 
 def carried_over(

@@ -19,6 +19,7 @@ from approver_gui.flows.ceremony.returned_files import (
     Delivery,
     FileNotice,
     ReturnedFile,
+    is_damaged_reply,
 )
 from approver_gui.flows.ceremony.review_requests import unsigned_file
 from approver_gui.flows.exchange._returned import count_sheets
@@ -117,7 +118,7 @@ def _of_notice(notice: FileNotice, state: LoggedIn, index: CoordinatorIndex) -> 
     file = notice.file
     words = about_file(file.name, notice.words)
     note = ReplyNote(file.name, NoteCause.DAMAGED, words, file.target, verdict=notice.verdict)
-    if notice.words == DAMAGED_REPLY:
+    if notice.words == DAMAGED_REPLY or is_damaged_reply(file.name, file.data):
         return replace(note, cause=NoteCause.UNREAD)
     if isinstance(reply := parse_reply(file.data), RejectionFile):
         if attributed(reply, state.roster.members) is None:

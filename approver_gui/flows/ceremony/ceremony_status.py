@@ -17,6 +17,7 @@ from approver_gui.flows.ceremony._open_findings import (
     carried_over,
     open_findings,
     open_notes,
+    still_unread,
     token_signers,
 )
 from approver_gui.flows.ceremony._reply_notes import NoteCause, ReplyNote, about_file
@@ -79,6 +80,7 @@ class OpenProblem:
     verdict: Verdict | None  # None for a note
     words: Sentence
     check_id: str = ""
+    may_be_rejection: bool = field(default=False, compare=False)
 
 
 @dataclass(frozen=True, slots=True)
@@ -105,6 +107,7 @@ class PageFacts:
     requests: RequestGroup | None = None  # if they are selected
     reviewed: Collection[str] | None = None  # who accepted; None if there was no review
     is_request_open: bool = False
+    open_requests: RequestGroup | None = None  # those of the selected tokens, once these ended
 
 
 _TEXT = Sentence("{text}")
@@ -133,6 +136,8 @@ def page_status(state: CeremonyPageState, facts: PageFacts) -> PageStatus:
         )
     else:
         return PageStatus(Sentence(""), NextAction.NEW_OPERATION)
+    if facts.open_requests:
+        status = _with_later_rejections(status, facts.open_requests, _ceremonies(state.shown))
     order = (Verdict.STOP, Verdict.DOUBT, None)
     problems = sorted(dict.fromkeys(status.problems), key=lambda it: order.index(it.verdict))
     return replace(
@@ -145,13 +150,19 @@ def page_status(state: CeremonyPageState, facts: PageFacts) -> PageStatus:
 def _notes_on(
     ceremonies: Sequence[Ceremony], state: CeremonyPageState, facts: PageFacts
 ) -> list[ReplyNote]:
-    ids = {ceremony.operation_id for ceremony in ceremonies}
-    live = [ceremony for ceremony in ceremonies if ceremony.is_live]
-    tokens = [it for it in _ceremonies(state.deeds) if it.operation_id in ids]
     shown = {ceremony.id for ceremony in ceremonies}
+    listed = _ceremonies(state.deeds)
+    replaced = [it for it in listed if it.id not in shown and state.current_id(it.id) in shown]
+    ids = {ceremony.operation_id for ceremony in (*ceremonies, *replaced)}
+    live = [ceremony for ceremony in ceremonies if ceremony.is_live]
+    tokens = [it for it in listed if it.operation_id in ids]
+    notes = [note for note in facts.notes if note.operation_id in ids]
+    unread: list[ReplyNote] = []
+    for at, token in enumerate(replaced, 1):
+        unread += still_unread(token, [*replaced[at:], *ceremonies], notes)
     earlier = [token for token in tokens if token.id not in shown]
     return open_notes(
-        carried_over([note for note in facts.notes if note.operation_id in ids], earlier),
+        carried_over([*notes, *unread], earlier),
         live,
         (file for it in tokens for file in it.verified_rejections),
         is_complete=all(ceremony.tally.is_complete for ceremony in live),
@@ -169,11 +180,14 @@ def _ceremonies(executions: Iterable[Execution]) -> list[Ceremony]:
 
 def _problem(cause: FileFinding | ReplyNote) -> OpenProblem:
     if isinstance(cause, FileFinding):
-        return OpenProblem(cause.verdict, about_file(cause.file, cause.words), cause.check_id)
+        words = about_file(cause.file, cause.words)
+        is_rejection = cause.check_id == "M29"
+        return OpenProblem(cause.verdict, words, cause.check_id, may_be_rejection=is_rejection)
     if cause.cause is NoteCause.EARLIER_TOKEN:
         message = say("{name} signed an earlier token. Ask them to sign the new one.")
         return OpenProblem(cause.verdict, message.put(name=cause.signer), "M12")
-    return OpenProblem(cause.verdict, cause.words)
+    causes = (NoteCause.UNREAD, NoteCause.UNVERIFIED_REJECTION, NoteCause.EARLIER_REJECTION)
+    return OpenProblem(cause.verdict, cause.words, may_be_rejection=cause.cause in causes)
 
 
 # --- Live tokens ---
@@ -386,6 +400,18 @@ def _ended_status(
         *map(_problem, _notes_on(ceremonies, state, facts)),
     )
     return PageStatus(title, action, problems=problems)
+
+
+def _with_later_rejections(
+    status: PageStatus, group: RequestGroup, ceremonies: Sequence[Ceremony]
+) -> PageStatus:
+    """Add the rejections that an open request received after its tokens had ended."""
+    known = {rejection_words(file) for it in ceremonies for file in it.verified_rejections}
+    stated = (rejection_words(file) for it in group.requests for file in it.rejections)
+    later = [OpenProblem(Verdict.STOP, words, "M28") for words in stated if words not in known]
+    if later and status.next_action is NextAction.NEW_TOKEN:
+        status = replace(status, next_action=NextAction.NONE)
+    return replace(status, problems=(*later, *status.problems))
 
 
 def _objections(ceremonies: Sequence[Ceremony]) -> Iterator[OpenProblem]:

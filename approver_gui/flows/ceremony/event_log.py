@@ -48,6 +48,10 @@ class CeremonyEventLog:
     def tell(self, at: datetime, verdict: Verdict | None, words: Sentence) -> Self:
         return self._with([CeremonyEvent(at, verdict, words)])
 
+    def following(self, earlier: Self) -> Self:
+        """Return the log with the events of an earlier token before its own."""
+        return replace(self, entries=(*earlier.entries, *self.entries)[-MAX_EVENTS:])
+
     def plus(self, news: "NewEvents") -> Self:
         """Return the log with the new events added.
 

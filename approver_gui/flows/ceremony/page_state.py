@@ -24,6 +24,7 @@ from approver_gui.flows.ceremony.transactions import transaction_of
 from approver_gui.flows.cluster.cluster_state import Drill
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence
+from approver_gui.tokens.content import content_digest
 
 
 @dataclass(frozen=True, slots=True)
@@ -129,13 +130,18 @@ class CeremonyPageState:
         batch = next((batch for batch in self.batches if batch.id == item_id), None)
         if batch and self._is_superseded(batch):
             item_id = self._members(batch)[0].id
-        while item_id in self.successors:
-            item_id = self.successors[item_id]
+        item_id = self.current_id(item_id)
         items: tuple[_Row, ...] = (*self.deeds, *self.batches, *self.requests)
         if all(item.id != item_id for item in items):
             item_id = next(iter(self.rows()), "")
         batch = self.batch_of(item_id)
         return replace(self, chosen=batch.id if batch and batch.transaction else item_id)
+
+    def current_id(self, item_id: str) -> str:
+        """Return the ID of a superseded token's last successor. Other IDs are unchanged."""
+        while item_id in self.successors:
+            item_id = self.successors[item_id]
+        return item_id
 
     def rows(self) -> dict[str, _Row]:
         """Return one row for each operation, by ID: requests first, each kind newest first.
@@ -185,8 +191,10 @@ class CeremonyPageState:
         if not isinstance(row, Batch):
             return row.id in self.successors
         members = self._members(row)
-        if row.id in self.stepping or len(members) < (1 if row.transaction else len(row.items)):
+        if row.id in self.stepping or not members:
             return False
+        if not row.transaction:
+            return all(item.is_superseded for item in row.items)
         return all(member.id in self.successors for member in members)
 
     def _successors_among(self, executions: list[Execution]) -> dict[str, str]:
@@ -209,7 +217,8 @@ class CeremonyPageState:
                 is_other_part = is_in_batch and token.operation is not current.operation
                 if token is not current and not is_other_part:
                     successors[token.id] = current.id
-        return successors
+        remaining = [it for it in executions if it.id not in successors]
+        return successors | _repeated_with_review(remaining)
 
     def with_news(self, target_id: str, news: NewEvents) -> "CeremonyPageState":
         """Return the state with events added to a log, and to the log of its batch."""
@@ -295,12 +304,20 @@ class CeremonyPageState:
         others = [*(row.id for row in self.requests), *(batch.id for batch in self.batches)]
         event_logs |= {other: self.event_log(other) for other in others}
         successors = self._successors_among(executions)
+        for earlier, later in successors.items():
+            if earlier not in self.successors:
+                event_logs[later] = event_logs[later].following(event_logs[earlier])
+        started = [execution for execution in executions if execution.id not in before]
+        batches = (
+            batch if batch.id in self.stepping else _mark_started_elsewhere(batch, started)
+            for batch in self.batches
+        )
         return replace(
             self,
             deeds=tuple(executions),
             event_logs=event_logs,
             successors=successors,
-            batches=tuple(_mark_superseded(it, executions, successors) for it in self.batches),
+            batches=tuple(_mark_superseded(it, executions, successors) for it in batches),
         ).selecting(chosen)
 
     def _updated_log(
@@ -342,6 +359,40 @@ def _current_token(tokens: list[Ceremony]) -> Ceremony:
     if isinstance(newest.operation, SignPayload) and transaction_of(newest.operation):
         return newest  # One signed part does not complete a transaction.
     return next((t for t in reversed(tokens) if not isinstance(t.stage, TokenUnusable)), newest)
+
+
+def _repeated_with_review(executions: list[Execution]) -> dict[str, str]:
+    """Map each unused token without a review to a later, reviewed one for the same content."""
+    unused: dict[str, list[str]] = {}
+    successors: dict[str, str] = {}
+    for token in executions:
+        if not isinstance(token, Ceremony) or token.sheet is None:
+            continue
+        if token.review is None and _is_unused(token):
+            unused.setdefault(content_digest(token.sheet.sheet), []).append(token.id)
+        elif token.review and unused:
+            earlier = unused.pop(content_digest(token.sheet.sheet), [])
+            successors |= dict.fromkeys(earlier, token.id)
+    return successors
+
+
+def _signing_inputs(operation: SignPayload) -> tuple[object, ...]:
+    payload = operation.payload
+    return operation.key, payload.name, payload.sha256, payload.mechanism, payload.hash_function
+
+
+def _mark_started_elsewhere(batch: Batch, started: list[Execution]) -> Batch:
+    """Return a stopped batch that does not continue with files that were started outside it."""
+    others = (execution.operation for execution in started if not batch.has(execution))
+    inputs = {_signing_inputs(it) for it in others if isinstance(it, SignPayload)}
+    if not inputs or batch.transaction:
+        return batch
+    for at, item in enumerate(batch.items):
+        if not item.is_begun and _signing_inputs(item.wish) in inputs:
+            batch = batch.put(
+                at, replace(item, is_asked=True, is_superseded=True, trouble=None)
+            )
+    return batch
 
 
 def _mark_superseded(batch: Batch, executions: list[Execution], ids: Collection[str]) -> Batch:

@@ -108,7 +108,7 @@ class EndedView(ScrolledView):
         self.notice = row.status
         self._stackable.append(row.line)
         self.more.add_group(*self._viewing)
-        self.more.add_group(self.like, self.away)
+        self.more.add_group(self.like, self.withdraw, self.away)
         title = marked(self._mark, vbox(None, self.headline, self.by, spacing=0))
         messages = (self.late_panel, self.panel, self.problems)
         self.lay_out((title, *messages, row, self.advice, self._receipt_row, *below), self.bar)

@@ -415,7 +415,7 @@ class ProblemPanels(QWidget):
         clear(self._layout)
         others = []
         for at, problem in enumerate(problems):
-            if at < MAX_PROBLEMS or problem.check_id == _REJECTION:
+            if at < MAX_PROBLEMS or problem.check_id == _REJECTION or problem.may_be_rejection:
                 self._layout.addWidget(_problem_panel(problem))
             else:
                 others.append(_problem_panel(problem))
@@ -566,6 +566,8 @@ class ScrolledView(QWidget):
         self.late_panel = MessagePanel("stop")
         self.more = MoreMenu()
         self.new = QAction(tr("New operation..."), self)
+        self.withdraw = QAction(tr("Withdraw request..."), self)  # after its tokens have ended
+        self.withdraw.setVisible(False)
         self.save_receipt = button("")
         self.dismiss = button("")
         self._receipt_row = ResultRow(tr("Receipt"), self.dismiss, self.save_receipt)
@@ -743,7 +745,7 @@ class LiveView(ScrolledView):
         self.more.add_group(*self._send_actions)
         self.more.add_group(self.add_files, self.read_code)
         self.more.add_group(self.read_aloud, *self._viewing)
-        self.more.add_group(self.new, self.give_up)
+        self.more.add_group(self.new, self.give_up, self.withdraw)
 
     def lay_out(self, parts: Iterable[QWidget | QLayout], footer: QWidget) -> None:
         """Lay out the screen with ``parts`` below the approvers."""

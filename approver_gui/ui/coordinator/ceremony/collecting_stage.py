@@ -78,6 +78,7 @@ class CollectingStage(PagePart):
             requests=self._requests.selected,
             reviewed=self._requests.reviewed(first) if first else None,
             is_request_open=first is not None and self._requests.is_open(first),
+            open_requests=self._requests.of_ended_tokens(),
         )
         return page_status(self._state, facts)
 

@@ -99,6 +99,15 @@ class OpenRequests(PagePart):
     def selected(self) -> RequestGroup | None:
         return self.groups.get(self._state.chosen)
 
+    def of_ended_tokens(self) -> RequestGroup | None:
+        """Return the open requests of the selected tokens, unless they have a live token."""
+        state = self._state
+        if state.chosen in state.stepping:
+            return None
+        tokens = [item for item in state.shown if isinstance(item, Ceremony)]
+        groups = (group for group in self.groups.values() if any(map(group.has, tokens)))
+        return next((group for group in groups if not any(map(group.has, state.live))), None)
+
     def group_of(self, request_id: str) -> str:
         """Return the ID under which a request is listed, or ""."""
         groups = self.groups.values()
@@ -308,7 +317,8 @@ class ReviewStage(PagePart):
             if not self._state.chosen:
                 self.emptied.emit()
 
-        if (group := self._requests.selected) is None:
+        group = self._requests.selected or self._requests.of_ended_tokens()
+        if group is None:
             return
         lost = tr(
             "No token can be requested for it, and the reviews received so far will be lost."

@@ -1,0 +1,149 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests that an operation's single row loses no problem, history or action."""
+
+from dataclasses import replace
+
+import pytest
+from PySide6.QtCore import QTimer
+from PySide6.QtWidgets import QApplication, QMessageBox
+
+from approver_gui.flows.ceremony.operations import CreateUserOperation
+from approver_gui.hsm.types import Role
+from tests.flows.cluster_harness import word
+from tests.ui.coordinator.ceremony.test_batch_page import BatchPageDriver
+from tests.ui.coordinator.ceremony.test_objections import REASON, rejected
+from tests.ui.coordinator.ceremony.test_page_status import expire, problems
+from tests.ui.coordinator.ceremony.test_request_screen import reply, send
+from tests.ui.findings import told
+
+pytestmark = pytest.mark.long
+
+
+@pytest.fixture
+def env(coordinator_ui):
+    return BatchPageDriver(coordinator_ui)
+
+
+def renew(env):
+    expire(env)
+    env.press(env.page.outcome.again)
+
+
+def request_after_review(env, *operations):
+    requests = send(env, *operations)
+    env.add(*(reply(it, name) for it in requests for name in ("user2", "user3")))
+    env.press(env.page.request_view.act)
+    return env.page.board.live
+
+
+def test_token_that_is_repeated_with_a_review_is_not_offered_again(env):
+    name, data = rejected(env.begin().token)
+    env.add((name, data[:50]))
+    expire(env)
+    (token,) = request_after_review(env)
+    env.approve(token)
+    env.press(env.page.view.act)
+    assert [*env.page.board.rows()] == [token.id]
+    assert "It may be a rejection" in told(env.page.outcome)
+
+
+def test_stopped_batch_does_not_offer_files_that_were_signed_since(env):
+    def stop(_state):
+        env.page.execution.batches.stop()
+
+    env.stage.context.state_changed.connect(stop)
+    assert len(env.begin_all()) == 1
+    env.stage.context.state_changed.disconnect(stop)
+    expire(env)
+    env.begin_all()
+    env.approve(*env.page.board.live)
+    env.press(env.bar.act)
+    env.page.show_ceremony(env.page.board.batches[0].id)
+    assert not env.bar.again.isVisible()
+    assert len(env.page.board.rows()) == 1
+
+
+def test_unreadable_file_outlasts_a_new_token_until_it_is_read(env):
+    _name, data = rejected(env.begin().token)
+    env.add(("reply.json", data[:50]))
+    (problem,) = problems(env)
+    renew(env)
+    assert problems(env) == [problem]
+    env.add(("reply.json", data[:50]))
+    assert problems(env) == [problem]
+    env.add(("reply.json", data))
+    assert problems(env) == []
+    assert REASON in told(env.page.view)
+
+
+@pytest.mark.parametrize(
+    ("name", "count"),
+    [("design.user2.json", 1), ("pay-user2.user1.signed.json", 1), ("a.user2.signed.json", 0)],
+)
+def test_approval_ends_only_its_own_senders_unreadable_approval(env, name, count):
+    token = env.begin()
+    env.add((name, b"{"))
+    env.approve(token)
+    assert len(problems(env)) == count
+
+
+@pytest.mark.parametrize("name", ["reply.json", "Pasted text"])
+def test_truncated_rejection_outlasts_the_execution_of_a_batch(env, name):
+    tokens = env.begin_all()
+    env.add((name, rejected(tokens[1].token)[1][:-40]))
+    (problem,) = problems(env)
+    env.approve(*tokens)
+    env.press(env.bar.act)
+    assert problems(env) == [problem]
+
+
+def test_possible_rejection_is_not_folded_below_other_problems(env):
+    name, data = rejected(env.begin().token)
+    env.add(*((f"{number}.json", b"{") for number in range(4)), (name, data[:50]))
+    assert "It may be a rejection" in told(env.page.view)
+
+
+def test_rejection_after_a_reviewed_token_expired_is_on_its_page(env):
+    (token,) = request_after_review(env)
+    expire(env)
+    env.add(rejected(token.token))
+    assert told(env.page).count(REASON) == 1
+    assert env.page.outcome.again.property("role") != "primary"
+
+
+def test_activity_log_keeps_the_events_of_earlier_tokens(env):
+    env.ready()
+    before = env.happened
+    renew(env)
+    renew(env)
+    assert env.happened[-len(before) :] == before
+    assert env.happened.count(before[0]) == 1
+
+
+@pytest.mark.parametrize("count", [1, 2])
+def test_request_can_be_withdrawn_after_its_token_expires(env, count):
+    def confirm():
+        box = QApplication.activeModalWidget()
+        assert isinstance(box, QMessageBox)
+        next(it for it in box.buttons() if it.text() == "Withdraw").click()
+
+    first = env.stage.a_signing()
+    second = replace(first, payload=replace(first.payload, name="other.json"))
+    request_after_review(env, *(first, second)[:count])
+    expire(env)
+    view = env.page.outcome if count == 1 else env.view
+    (action,) = (it for it in view.more.menu.actions() if it.text().startswith("Withdraw"))
+    assert action.isVisible()
+    QTimer.singleShot(0, confirm)
+    env.press(action)
+    assert env.page.requests.groups == {}
+    assert not action.isVisible()
+    assert not env.page.outcome.again.isVisible()
+
+
+def test_result_says_that_a_new_user_has_to_register_a_key(coordinator_ui):
+    coordinator_ui.open_window().log_in("admin")
+    operation = CreateUserOperation("carol", Role.CRYPTO_USER, word("carol"))
+    coordinator_ui.do(lambda flow: flow.run(operation))
+    coordinator_ui.controller.show_ceremonies()
+    assert told(coordinator_ui.window).count("carol still has to register a key") == 1
