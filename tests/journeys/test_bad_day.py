@@ -61,7 +61,7 @@ class BadDay:
         return self.cus.wait(lambda: next(self.drive.glob(pattern), None), pattern)
 
     def expect(self, *facts, blue):
-        """Check that the window states exactly these facts, each once, with one blue button."""
+        """Check that the window states exactly these facts, each once, and the blue button."""
         self.cus.settle()
         window = self.computer.window
         lines = self.cus.text.splitlines()
@@ -75,10 +75,9 @@ class BadDay:
         sentences = Counter(it for line in lines for it in re.split(r"\. |\.$", line))
         assert not [it for it, count in sentences.items() if count > 1 and it.count(" ") > 2]
         buttons = (it for it in window.findChildren(QPushButton) if it.isVisible())
-        (primary,) = (
-            it for it in buttons if it.property("role") == "primary" and it.isEnabled()
-        )
-        assert plain(primary.text()).startswith(blue)
+        primary = [it for it in buttons if it.property("role") == "primary" and it.isEnabled()]
+        assert len(primary) == (1 if blue else 0)
+        assert all(plain(it.text()).startswith(blue) for it in primary)
 
 
 @pytest.fixture
@@ -165,7 +164,7 @@ def lose_the_session(day):
     day.expect("lost", "not executed", "rejected", "reason", blue="Log in again")
     day.cus.click("Log in again")
     day.cus.type("Password", PASSWORD, enter=True)
-    day.expect("not executed", "rejected", "reason", blue="Request new token")
+    day.expect("not executed", "rejected", "reason", blue=None)
 
 
 def test_each_fact_is_stated_once_and_only_while_it_is_true(day):

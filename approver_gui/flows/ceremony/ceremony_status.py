@@ -138,6 +138,9 @@ def page_status(state: CeremonyPageState, facts: PageFacts) -> PageStatus:
         return PageStatus(Sentence(""), NextAction.NEW_OPERATION)
     if facts.open_requests:
         status = _with_later_rejections(status, facts.open_requests, _ceremonies(state.shown))
+    is_rejected = any(problem.check_id == "M28" for problem in status.problems)
+    if is_rejected and status.next_action is NextAction.NEW_TOKEN:
+        status = replace(status, next_action=NextAction.NONE)
     order = (Verdict.STOP, Verdict.DOUBT, None)
     problems = sorted(dict.fromkeys(status.problems), key=lambda it: order.index(it.verdict))
     return replace(
@@ -409,8 +412,6 @@ def _with_later_rejections(
     known = {rejection_words(file) for it in ceremonies for file in it.verified_rejections}
     stated = (rejection_words(file) for it in group.requests for file in it.rejections)
     later = [OpenProblem(Verdict.STOP, words, "M28") for words in stated if words not in known]
-    if later and status.next_action is NextAction.NEW_TOKEN:
-        status = replace(status, next_action=NextAction.NONE)
     return replace(status, problems=(*later, *status.problems))
 
 

@@ -154,7 +154,9 @@ class TransactionOutcomeView(EndedView):
         )
         self.away.setVisible(is_idle and not batch.at_once)
         is_open = batch.items[0].review is None or state.is_request_open
-        self.again.setVisible(is_idle and is_open and bool(status.undone))
+        stages = (entry.deed.stage for entry in status.places if entry.deed)
+        is_unknown = any(isinstance(stage, OutcomeUnknown) for stage in stages)
+        self.again.setVisible(is_idle and is_open and bool(status.undone) and not is_unknown)
         label = tr("Request new tokens") if count > 1 else tr("Request new token")
         self.again.setText(tr("Try again") if batch.at_once else label)
         self.like.setVisible(is_idle and is_signed)

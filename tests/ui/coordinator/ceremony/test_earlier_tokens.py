@@ -8,12 +8,14 @@ from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QApplication, QMessageBox
 
 from approver_gui.flows.ceremony.operations import CreateUserOperation
+from approver_gui.hsm.requests import Sign
 from approver_gui.hsm.types import Role
-from tests.flows.cluster_harness import word
+from tests.flows.cluster_harness import after, unknown, word
 from tests.ui.coordinator.ceremony.test_batch_page import BatchPageDriver
 from tests.ui.coordinator.ceremony.test_objections import REASON, rejected
 from tests.ui.coordinator.ceremony.test_page_status import expire, problems
 from tests.ui.coordinator.ceremony.test_request_screen import reply, send
+from tests.ui.coordinator.transaction_window import TransactionWindow
 from tests.ui.findings import told
 
 pytestmark = pytest.mark.long
@@ -109,6 +111,24 @@ def test_rejection_after_a_reviewed_token_expired_is_on_its_page(env):
     env.add(rejected(token.token))
     assert told(env.page).count(REASON) == 1
     assert env.page.outcome.again.property("role") != "primary"
+
+
+def test_new_token_is_not_suggested_below_a_rejection(env):
+    env.add(rejected(env.begin().token))
+    expire(env)
+    assert env.page.outcome.again.isVisible()
+    assert env.page.outcome.again.property("role") != "primary"
+
+
+def test_transaction_with_an_unknown_outcome_offers_no_new_tokens(seated):
+    window = TransactionWindow(seated)
+    window.begin()
+    window.approve("user2", "user3")
+    seated.backstage.troubles[Sign] = after(unknown())
+    window.press(window.view.act)
+    seated.log_in()
+    assert "Outcome unknown" in told(window.outcome)
+    assert not window.outcome.again.isVisible()
 
 
 def test_activity_log_keeps_the_events_of_earlier_tokens(env):
