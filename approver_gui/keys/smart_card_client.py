@@ -290,7 +290,7 @@ _KNOWN: Mapping[str, Callable[[], KeyStoreError]] = {
     "no-signing": lambda: KeyStoreError(
         say("This key cannot sign"),
         say("The smart card reserves this key for another use, such as encryption."),
-        say("Use another key on the smart card, or generate a signing key."),
+        say("Use another key on the smart card, or generate one that can sign."),
     ),
     "no-making": lambda: cannot_generate_error(
         say("the manufacturer's software, or pkcs15-init")
