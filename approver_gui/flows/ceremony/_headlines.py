@@ -164,7 +164,11 @@ def _transaction_headline(status: BatchStatus, *, is_acting: bool) -> Sentence:
 def headline_of(found: BatchStatus, *, is_acting: bool) -> Sentence:
     if found.batch.transaction:
         return _transaction_headline(found, is_acting=is_acting)
-    return _files_headline(found, is_acting=is_acting)
+    title = _files_headline(found, is_acting=is_acting)
+    stages = (file.deed.stage for file in found.places if file.deed)
+    if unknown := sum(isinstance(stage, OutcomeUnknown) for stage in stages):
+        return say("{status}; outcome unknown: {unknown}").put(status=title, unknown=unknown)
+    return title
 
 
 def _files_headline(found: BatchStatus, *, is_acting: bool) -> Sentence:

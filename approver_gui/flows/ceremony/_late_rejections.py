@@ -112,6 +112,22 @@ def _execution(entries: Sequence[Entry]) -> tuple[int, bool]:
     return begun[-1], steps[-1].act == Act.EXECUTION_DONE or was_done is True
 
 
+def executed_separately(journal: Journal, request_digest: str) -> dict[str, bool]:
+    """Return the other operations that executed a request's content after it was created.
+
+    Each operation's ID maps to whether it surely succeeded.
+    """
+    index = index_of(journal)
+    since = index.journal_positions.get(request_digest, 0)
+    entries = journal.summary(ExecutionEntries).entries
+    operations = {}
+    for token in index.record_of(request_digest).tokens:
+        position, is_executed = _execution(entries.get(token.ceremony, ()))
+        if token.request != request_digest and position > since:
+            operations[token.operation_id] = is_executed
+    return operations
+
+
 def late_in_record(
     record: CoordinatorRecord, ceremony_id: str, entries: Sequence[Entry]
 ) -> tuple[LateRejection, ...]:

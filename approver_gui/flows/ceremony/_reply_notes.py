@@ -63,6 +63,7 @@ class ReplyNote:
     live_ids: frozenset[str] = frozenset()  # the live ceremonies when the file arrived
     rejection: RejectionFile | None = None
     rejected_ids: frozenset[str] = frozenset()  # the operations that it applies to
+    verified_rejection: RejectionFile | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -121,11 +122,17 @@ def _of_notice(notice: FileNotice, state: LoggedIn, index: CoordinatorIndex) -> 
     if notice.words == DAMAGED_REPLY or is_damaged_reply(file.name, file.data):
         return replace(note, cause=NoteCause.UNREAD)
     if isinstance(reply := parse_reply(file.data), RejectionFile):
-        if attributed(reply, state.roster.members) is None:
+        verified = attributed(reply, state.roster.members)
+        if verified is None:
             return replace(note, cause=NoteCause.UNVERIFIED_REJECTION, rejection=reply)
         scope = RejectionScope(index.record_of(reply.rejection.token.hex()).key)
         rejected_ids = frozenset(index.ids_in(scope))
-        return replace(note, cause=NoteCause.EARLIER_REJECTION, rejected_ids=rejected_ids)
+        return replace(
+            note,
+            cause=NoteCause.EARLIER_REJECTION,
+            rejected_ids=rejected_ids,
+            verified_rejection=verified,
+        )
     if not (signatures := [loose.signature for loose in read_signatures(file.data)]):
         return note
     note = replace(note, cause=NoteCause.SIGNATURE, signatures=frozenset(signatures))

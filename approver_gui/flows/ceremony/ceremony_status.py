@@ -136,8 +136,10 @@ def page_status(state: CeremonyPageState, facts: PageFacts) -> PageStatus:
         )
     else:
         return PageStatus(Sentence(""), NextAction.NEW_OPERATION)
-    if facts.open_requests:
-        status = _with_later_rejections(status, facts.open_requests, _ceremonies(state.shown))
+    status = _with_later_rejections(status, facts, _ceremonies(state.shown))
+    group = facts.requests or facts.open_requests
+    if group and group.repeat_warnings:
+        status = _with_repeat_warnings(status, group)
     is_rejected = any(problem.check_id == "M28" for problem in status.problems)
     if is_rejected and status.next_action is NextAction.NEW_TOKEN:
         status = replace(status, next_action=NextAction.NONE)
@@ -406,13 +408,27 @@ def _ended_status(
 
 
 def _with_later_rejections(
-    status: PageStatus, group: RequestGroup, ceremonies: Sequence[Ceremony]
+    status: PageStatus, facts: PageFacts, ceremonies: Sequence[Ceremony]
 ) -> PageStatus:
-    """Add the rejections that an open request received after its tokens had ended."""
+    """Add the rejections that were received after the tokens had ended unused."""
+    requests = facts.open_requests.requests if facts.open_requests else ()
+    files = [file for stored in requests for file in stored.rejections]
+    unused = {it.operation_id for it in ceremonies if isinstance(it.stage, TokenUnusable)}
+    for note in facts.notes:
+        if note.verified_rejection and note.rejected_ids & unused:
+            files.append(note.verified_rejection)
     known = {rejection_words(file) for it in ceremonies for file in it.verified_rejections}
-    stated = (rejection_words(file) for it in group.requests for file in it.rejections)
+    stated = map(rejection_words, files)
     later = [OpenProblem(Verdict.STOP, words, "M28") for words in stated if words not in known]
     return replace(status, problems=(*later, *status.problems))
+
+
+def _with_repeat_warnings(status: PageStatus, group: RequestGroup) -> PageStatus:
+    """Warn that a request's content was executed separately, and suggest no further token."""
+    warnings = (OpenProblem(Verdict.DOUBT, words) for words in group.repeat_warnings)
+    if status.next_action in (NextAction.NEW_TOKEN, NextAction.REQUEST_TOKEN):
+        status = replace(status, next_action=NextAction.NONE, detail=None)
+    return replace(status, problems=(*warnings, *status.problems))
 
 
 def _objections(ceremonies: Sequence[Ceremony]) -> Iterator[OpenProblem]:
@@ -439,9 +455,7 @@ def _batch_status(
     executions = [file.deed for file in batch.places if file.deed]
     ceremonies = _ceremonies(executions)
     if not batch.live:
-        is_open = (
-            state.has_files or batch.batch.items[0].review is None or facts.is_request_open
-        )
+        is_open = batch.batch.items[0].review is None or facts.is_request_open
         status = _ended_status(
             title, executions, state, facts, can_repeat=is_open and bool(batch.undone)
         )

@@ -150,8 +150,16 @@ def _request_ids(flow: CoordinateFlow, reviews: ReviewRequests | None) -> Collec
     return {stored.batch or stored.id for stored in requests}
 
 
-def add_late_rejections(flow: CoordinateFlow, files: Sequence[Path | File]) -> list[Sentence]:
-    """Record the rejections among files that were added while no ceremony was selected."""
+def add_late_rejections(
+    flow: CoordinateFlow,
+    files: Sequence[Path | File],
+    *,
+    updates: list[NoteUpdate] | None = None,
+) -> list[Sentence]:
+    """Record the rejections among files that were added while no ceremony was selected.
+
+    The notes on them are appended to ``updates``.
+    """
     contents = [file for file in files if isinstance(file, tuple)]
     for chosen in (file for file in files[:MAX_FILES] if isinstance(file, Path)):
         require_response(chosen)
@@ -160,6 +168,8 @@ def add_late_rejections(flow: CoordinateFlow, files: Sequence[Path | File]) -> l
                 contents.append((path.name, read_file(path, MAX_FILE_BYTES)))
     rejections = [ReturnedFile(*f, is_found=False) for f in contents if is_rejection(f[1])]
     delivery = add_returned(flow, rejections)
+    if updates is not None:
+        updates.append(note_update(flow, rejections, delivery, ()))
     added = (
         f.words
         for c in delivery.counted.values()

@@ -2,10 +2,11 @@
 """Open requests as the window lists them: the requests of a batch form one group."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 
 from approver_gui.flows.approving.draft_titles import title_in_name
+from approver_gui.flows.ceremony._late_rejections import executed_separately
 from approver_gui.flows.ceremony.ceremony import Ceremony, CoordinateState, LoggedIn, VoidReason
 from approver_gui.flows.ceremony.page_state import RequestRow
 from approver_gui.flows.ceremony.record import RecordedToken, index_of
@@ -27,6 +28,8 @@ class RequestGroup:
     requests: tuple[StoredRequest, ...]
     statuses: tuple[ReviewStatus, ...]
     lost_token_at: datetime | None = None  # issue time of a token from an earlier session
+    # one for each other operation that has executed the same content since
+    repeat_warnings: tuple[Sentence, ...] = field(default=(), kw_only=True)
 
     @property
     def id(self) -> str:
@@ -93,6 +96,9 @@ class RequestGroup:
     def _row(self, now: datetime) -> RequestRow:
         if any(stored.rejections for stored in self.requests):
             return RequestRow(self.id, self.title, say("rejected in review"), Verdict.STOP)
+        if self.repeat_warnings:
+            status = say("requested again separately")
+            return RequestRow(self.id, self.title, status, Verdict.DOUBT)
         if now >= self.until:
             return RequestRow(self.id, self.title, say("review period ended"), Verdict.DOUBT)
         status = say("in review, {ready} of {needed} ready")
@@ -121,7 +127,29 @@ def read_group(
         if tokens and tokens[-1].ceremony not in listed and _ended_with_session(tokens[-1]):
             times.append(tokens[-1].issued.at)
     statuses = tuple(review_status(stored, state.roster) for stored in shown)
-    return RequestGroup(shown, statuses, max(times, default=None))
+    warnings = _repeat_warnings(requests, journal)
+    return RequestGroup(shown, statuses, max(times, default=None), repeat_warnings=warnings)
+
+
+def _repeat_warnings(
+    requests: Sequence[StoredRequest], journal: Journal
+) -> tuple[Sentence, ...]:
+    executed = say(
+        "{name}: already executed as operation {id}. Withdraw this request, unless you want to"
+        " execute it again."
+    )
+    unknown = say(
+        "{name}: may have been executed as operation {id}. Check its outcome before you request"
+        " a token."
+    )
+    warnings = []
+    for stored in requests:
+        others = executed_separately(journal, stored.request.digest.hex())
+        for operation_id, is_executed in others.items():
+            message = executed if is_executed else unknown
+            if operation_id != stored.operation_id or not stored.batch:
+                warnings.append(message.put(name=request_title(stored), id=operation_id))
+    return tuple(warnings)
 
 
 def _ended_with_session(token: RecordedToken) -> bool:

@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QApplication
 from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.approving.code_exchange import CodeContent
 from approver_gui.flows.ceremony._reply_notes import NoteUpdate, unread_note
-from approver_gui.flows.ceremony.ceremony import Ceremony, LoggedIn
+from approver_gui.flows.ceremony.ceremony import Ceremony, LoggedIn, TokenUnusable
 from approver_gui.flows.ceremony.ceremony_status import PageFacts, PageStatus, page_status
 from approver_gui.flows.ceremony.event_log import NewEvents, error_event
 from approver_gui.flows.ceremony.execution_steps import is_vetoed, send_rejections
@@ -77,7 +77,7 @@ class CollectingStage(PagePart):
             notes=self._model.notes,
             requests=self._requests.selected,
             reviewed=self._requests.reviewed(first) if first else None,
-            is_request_open=first is not None and self._requests.is_open(first),
+            is_request_open=self._requests.is_selection_open(),
             open_requests=self._requests.of_ended_tokens(),
         )
         return page_status(self._state, facts)
@@ -91,7 +91,7 @@ class CollectingStage(PagePart):
             is_logged_in=isinstance(self._context.state, LoggedIn),
             content=self._model.contents.select_ceremony(),
             reviewed=self._requests.reviewed(shown[0]) if shown else None,
-            is_request_open=bool(shown) and self._requests.is_open(shown[0]),
+            is_request_open=self._requests.is_selection_open(),
         )
 
     def report_changes(self, before: CeremonyPageState) -> None:
@@ -196,10 +196,24 @@ class ReplyIntake(PagePart):
             if images:
                 self._scan(images=images)
         elif isinstance(self._context.state, LoggedIn):
-            step = partial(add_late_rejections, files=files)
-            self._context.do(step, self._on_late_files, self._model.fail)
+            self._add_late_files(files)
         else:
             self._on_late_files(())
+
+    def _add_late_files(self, files: Sequence[Path | File]) -> None:
+        # An executed operation reports its rejections in the late-rejection banner.
+        is_unused = all(isinstance(it.stage, TokenUnusable) for it in self._state.shown)
+        target_id = self._state.chosen if is_unused else ""
+        updates: list[NoteUpdate] = []
+
+        def done(messages: Sequence[Sentence]) -> None:
+            for update in updates:
+                notes = tuple(replace(note, target=target_id) for note in update.notes)
+                self._on_noted(replace(update, notes=notes))
+            self._on_late_files(messages)
+
+        step = partial(add_late_rejections, files=files, updates=updates)
+        self._context.do(step, done, self._model.fail)
 
     def _on_late_files(self, messages: Sequence[Sentence]) -> None:
         message = tr("No files were added. Select an operation that is waiting for replies.")

@@ -48,13 +48,13 @@ class OpenRequests(PagePart):
         self._damaged: set[str] = set()
 
     def follow(self, state: CoordinateState) -> None:
-        """Reload the requests if the user, the roster or a reviewed ceremony changed."""
+        """Reload the requests if the user, the roster or a relevant ceremony changed."""
         session = None
         if isinstance(state, LoggedIn):
             stages = [
                 (c.id, c.stage.name, c.verified_rejections)
                 for c in state.ceremonies
-                if c.review or c.verified_rejections
+                if c.review or c.verified_rejections or (self.groups and not c.is_live)
             ]
             session = state.who, state.face, state.roster, stages
         if session != self._session:
@@ -124,6 +124,15 @@ class OpenRequests(PagePart):
 
     def is_open(self, ceremony: Ceremony) -> bool:
         return self.find(ceremony) is not None
+
+    def is_selection_open(self) -> bool:
+        """Return whether the selected token, or any file of a batch, has an open request."""
+        state = self._state
+        if state.batch is None:
+            return state.ceremony is not None and self.is_open(state.ceremony)
+        bodies = {item.review.request.body for item in state.batch.items if item.review}
+        requests = (stored for group in self.groups.values() for stored in group.requests)
+        return any(stored.request.body in bodies for stored in requests)
 
     def reviewed(self, ceremony: Ceremony) -> Mapping[str, datetime | None] | None:
         """Map each approver who accepted a ceremony's request to the time of the reply.

@@ -8,6 +8,7 @@ from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QApplication, QMessageBox
 
 from approver_gui.flows.ceremony.operations import CreateUserOperation
+from approver_gui.flows.ceremony.page_state import batch_status
 from approver_gui.hsm.requests import Sign
 from approver_gui.hsm.types import Role
 from tests.flows.cluster_harness import after, unknown, word
@@ -113,6 +114,53 @@ def test_rejection_after_a_reviewed_token_expired_is_on_its_page(env):
     assert env.page.outcome.again.property("role") != "primary"
 
 
+def test_open_request_warns_if_its_file_was_signed_separately(env):
+    (expired,) = request_after_review(env)
+    expire(env)
+    token = env.begin()
+    env.approve(token)
+    env.press(env.page.view.act)
+    (request_id,) = env.page.requests.groups
+    assert [*env.page.board.rows()] == [request_id, token.id]
+    buttons = {expired.id: env.page.outcome.again, request_id: env.page.request_view.act}
+    for item_id, button in buttons.items():
+        env.page.show_ceremony(item_id)
+        assert told(env.page).count(f"already executed as operation {token.operation_id}") == 1
+        assert button.property("role") != "primary"
+
+
+def test_request_does_not_warn_of_an_execution_before_it_was_created(env):
+    env.approve(env.begin())
+    env.press(env.page.view.act)
+    request_after_review(env)
+    expire(env)
+    assert problems(env) == []
+
+
+@pytest.mark.parametrize("is_batch", [False, True])
+def test_rejection_after_an_unreviewed_token_expired_is_on_its_page(env, is_batch):
+    token = env.begin_all()[1] if is_batch else env.begin()
+    again = env.bar.again if is_batch else env.page.outcome.again
+    expire(env)
+    file = rejected(token.token)
+    env.add(file)
+    env.add(file)
+    assert told(env.page).count(REASON) == 1
+    assert again.property("role") != "primary"
+    env.press(again)
+    assert problems(env) == []  # The approver's or file's row shows it.
+
+
+def test_batch_names_an_unknown_outcome(env):
+    env.approve(*env.begin_all())
+    env.stage.backstage.troubles[Sign] = after(unknown())
+    env.press(env.bar.act)
+    env.stage.log_in()
+    assert env.view.headline.text().endswith("outcome unknown: 1")
+    file = batch_status(env.page.board, env.page.board.chosen).places[0]
+    assert str(file.words).startswith("outcome unknown, may have been signed")
+
+
 def test_new_token_is_not_suggested_below_a_rejection(env):
     env.add(rejected(env.begin().token))
     expire(env)
@@ -154,11 +202,13 @@ def test_request_can_be_withdrawn_after_its_token_expires(env, count):
     view = env.page.outcome if count == 1 else env.view
     (action,) = (it for it in view.more.menu.actions() if it.text().startswith("Withdraw"))
     assert action.isVisible()
+    again = env.page.outcome.again if count == 1 else env.bar.again
+    assert again.isVisible()
     QTimer.singleShot(0, confirm)
     env.press(action)
     assert env.page.requests.groups == {}
     assert not action.isVisible()
-    assert not env.page.outcome.again.isVisible()
+    assert not again.isVisible()
 
 
 def test_result_says_that_a_new_user_has_to_register_a_key(coordinator_ui):
