@@ -189,7 +189,9 @@ class ApprovalSession:
     def _wants_approvals(self, operation: Operation, state: LoggedIn) -> bool:
         """Print any cautions, and return whether the operation needs approvals."""
         self._flow.require_roster(operation, state.survey)
-        for caution in cautions(operation, state.survey, state.known_keys, state.roster):
+        for caution in cautions(
+            operation, state.survey, state.known_keys, state.roster, state.who
+        ):
             self._remark(f"Caution: {caution}")
         if note := listed_keys_note(operation, state.known_keys):
             self._remark(f"Note: {note}")

@@ -105,7 +105,9 @@ def create(terminal: Terminal, arguments: Namespace, context: ExecuteContext) ->
         if transaction := transaction_of(requested[0]):
             show_review(terminal, transaction)
         abandon = getattr(arguments, "abandon_key", None) or ()  # absent from older callers
-        for caution in cautions(requested[0], state.survey, state.known_keys, state.roster):
+        for caution in cautions(
+            requested[0], state.survey, state.known_keys, state.roster, state.who
+        ):
             terminal.remark(f"Caution: {caution}")
         if note := listed_keys_note(requested[0], state.known_keys):
             terminal.remark(f"Note: {note}")

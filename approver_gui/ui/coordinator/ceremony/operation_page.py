@@ -126,7 +126,7 @@ def preview_of(operation: Operation, state: LoggedIn) -> OperationPreview:
         labels = [loss.name for loss in losses]  # The page asks for each of them.
         require_allowed(operation, state.survey, state.who, state.known_keys, labels)
         how_many = needed(operation, state.survey, state.who)
-        warnings = cautions(operation, state.survey, state.known_keys, state.roster)
+        warnings = cautions(operation, state.survey, state.known_keys, state.roster, state.who)
     except (RefusedError, HsmRefusedError) as error:
         return OperationPreview(sentence, 0, error.detail, button, refusal=error)
     if note := listed_keys_note(operation, state.known_keys):
