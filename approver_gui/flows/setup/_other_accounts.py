@@ -2,7 +2,8 @@
 """The accounts that a person still has after one of them was removed or got a new key.
 
 A change of people records them when it starts, because it erases the key and name that link
-them. They are named until they are deleted or have registered another key.
+them. They are named until they are deleted or have registered another key, or the team records
+that the person stays. That record never ends a warning about a lost key.
 """
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
@@ -11,7 +12,7 @@ from typing import NamedTuple
 from approver_gui.flows.ceremony.checks import OTHER_ACCOUNT
 from approver_gui.flows.cluster.cluster_selection import ClusterJournal
 from approver_gui.flows.cluster.cluster_state import ClusterState
-from approver_gui.journal import Act
+from approver_gui.journal import Act, Entry
 from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.text import Sentence, say
 
@@ -35,6 +36,15 @@ class OtherAccount(NamedTuple):
     user: str
     fingerprint: str  # of the account's key, or empty
     account: str
+
+    @property
+    def can_stay(self) -> bool:
+        """Whether the warning ends if the person only gave up a role."""
+        return self.kind == "left"
+
+    def warning(self) -> Sentence:
+        user = self.user.partition("/")[2]
+        return _MESSAGES[self.kind].put(user=user, account=self.account.lstrip("/"))
 
 
 def find_accounts(
@@ -68,7 +78,7 @@ def recorded_accounts(
     acts = Act.PEOPLE_CHANGE_STARTED, Act.PEOPLE_CHANGE_ENDED
     for entry in journal.find(*acts, cluster=journal.cluster_id):
         if entry.act == Act.PEOPLE_CHANGE_STARTED:
-            changes.append([OtherAccount(*it.split(" ", 3)) for it in entry.texts("accounts")])
+            changes.append(_accounts_in(entry))
         elif entry.text("outcome") == "abandoned":  # This undoes no removal and no new key.
             changes[-1] = [
                 it
@@ -76,17 +86,48 @@ def recorded_accounts(
                 if it.user not in keys
                 or (it.kind == "lost" and keys[it.user] != it.fingerprint)
             ]
-    for accounts in changes:
-        is_whole = is_result and accounts is changes[-1]
-        yield from (it for it in accounts if is_whole or it.kind != "named")
+    found = [it for accounts in changes[:-1] for it in accounts if it.kind != "named"]
+    found += (it for it in changes[-1] if is_result or it.kind != "named")
+    yield from without_staying(journal, found)
+
+
+def record_staying(journal: ClusterJournal, accounts: Iterable[OtherAccount]) -> None:
+    """Record that the persons who gave up a role keep these accounts."""
+    if texts := tuple(" ".join(it) for it in accounts if it.can_stay):
+        journal.record(Act.PERSON_STAYS, accounts=texts)
+
+
+def without_staying(
+    journal: ClusterJournal, accounts: Iterable[OtherAccount]
+) -> list[OtherAccount]:
+    """Omit the accounts whose person was recorded as staying after the latest removal."""
+    staying: set[tuple[str, str]] = set()
+    acts = Act.PEOPLE_CHANGE_STARTED, Act.PERSON_STAYS
+    for entry in journal.find(*acts, cluster=journal.cluster_id):
+        pairs = {(it.user, it.account) for it in _accounts_in(entry)}
+        if entry.act == Act.PERSON_STAYS:
+            staying |= pairs
+        else:
+            staying -= pairs
+    return [it for it in accounts if not (it.can_stay and (it.user, it.account) in staying)]
+
+
+def _accounts_in(entry: Entry) -> list[OtherAccount]:
+    return [OtherAccount(*it.split(" ", 3)) for it in entry.texts("accounts")]
 
 
 def account_warnings(
     accounts: Iterable[OtherAccount], roster: Roster, state: ClusterState | None
 ) -> tuple[Sentence, ...]:
-    """Return a warning for each account that still exists and has proven no other key."""
+    return tuple(it.warning() for it in open_accounts(accounts, roster, state))
+
+
+def open_accounts(
+    accounts: Iterable[OtherAccount], roster: Roster, state: ClusterState | None
+) -> tuple[OtherAccount, ...]:
+    """Return the accounts that still exist and have proven no other key."""
     return tuple(
-        _MESSAGES[it.kind].put(user=it.user.partition("/")[2], account=it.account.lstrip("/"))
+        it
         for it in dict.fromkeys(accounts)
         for user in roster.members
         if user.ident == it.account

@@ -9,9 +9,12 @@ from collections.abc import Iterator
 from approver_gui.flows.people.policy import has_rules
 from approver_gui.flows.people.roster import MAX_PERSON_CHARACTERS
 from approver_gui.flows.setup._other_accounts import (
-    account_warnings,
+    OtherAccount,
     find_accounts,
+    open_accounts,
+    record_staying,
     recorded_accounts,
+    without_staying,
 )
 from approver_gui.flows.setup._signing_key import signing_key
 from approver_gui.flows.setup.config import UserConfig
@@ -57,9 +60,34 @@ def planned_change(plan: SetupPlan, flow: SetupFlow, facts: Facts) -> PeopleChan
 
 
 def remaining_accounts(
-    plan: SetupPlan, flow: SetupFlow, facts: Facts, is_result: bool
+    plan: SetupPlan, flow: SetupFlow, facts: Facts, is_result: bool, *, records: bool = False
 ) -> tuple[Sentence, ...]:
-    """Return warnings about leavers' other accounts, and about lost keys that are in use."""
+    """Return warnings about leavers' other accounts, and about lost keys that are in use.
+
+    The plan's ``staying`` accounts are omitted. With ``records``, the journal remembers them.
+    """
+    staying = []
+    warnings = []
+    for other in _other_accounts(plan, flow, facts, is_result):
+        name = other.account.partition("/")[2]
+        if not other.can_stay:
+            warnings.append(other.warning())
+        elif name in plan.staying or other.account in plan.staying:
+            staying.append(other)
+        else:
+            message = say(
+                '{warning} If they stay, put staying = ["{name}"] above the first table of the'
+                " plan."
+            )
+            warnings.append(message.put(warning=other.warning(), name=name))
+    if records:
+        record_staying(flow.means.journal, staying)
+    return tuple(warnings)
+
+
+def _other_accounts(
+    plan: SetupPlan, flow: SetupFlow, facts: Facts, is_result: bool
+) -> tuple[OtherAccount, ...]:
     keys = [it.key.fingerprint().hex() for it in facts.roster.members if it.key]
     stated = {it.ident: plan.lost_keys.get(it.username) for it in plan.wishes.users}
     lost = {
@@ -72,9 +100,9 @@ def remaining_accounts(
     found = find_accounts(
         facts.roster, [it for it in leaving if not stated.get(it) or it in lost], lost
     )
-    accounts = [it for it in found if it.kind != "named"]
+    accounts = without_staying(flow.means.journal, (it for it in found if it.kind != "named"))
     accounts += recorded_accounts(flow.means.journal, facts.roster, is_result=is_result)
-    return account_warnings(accounts, facts.roster, facts.survey)
+    return open_accounts(accounts, facts.roster, facts.survey)
 
 
 def _joining(

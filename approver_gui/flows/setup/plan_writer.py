@@ -105,6 +105,7 @@ def _tables(plan: SetupPlan, folder: Path) -> Iterator[tuple[str, _Settings]]:
     config, host = plan.wishes, plan.host
     people: _Settings = {
         "leaving": plan.leaving or None,
+        "staying": plan.staying or None,
         "acting_admin": plan.acting_admin or None,
         "executor": plan.has_executor,
     }
