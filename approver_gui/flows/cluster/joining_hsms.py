@@ -12,34 +12,66 @@ Describe = Callable[[str], Description | None]  # by cluster ID; None if AWS is 
 _UNCHECKED = say(
     "Cannot check whether AWS is adding an HSM, which would miss this change. {why}."
 )
+_RETRY_AFTER = timedelta(minutes=5)
+_TIME_TO_JOIN = timedelta(minutes=10)
 
 
 class HsmWatch:
     """Queries AWS before a change of users. Without access, it only warns."""
 
     def __init__(self, describe: Describe, clock: Callable[[], datetime]) -> None:
-        self._describe, self._clock, self._is_joining = describe, clock, False
-        self._retry_at: dict[str, datetime] = {}  # a query can take 30 s to fail
+        self._describe = describe
+        self._clock = clock
+        self._joining: dict[str, tuple[Description, datetime]] = {}  # and when AWS reported it
+        self._failures: dict[str, tuple[Sentence, datetime]] = {}  # and when to try again
+        self._warned: list[tuple[str, Callable[[Sentence], object]]] = []
         self.count = 0  # the HSMs that AWS listed at the last query; 0 if unknown
 
     def joining(
         self, cluster_id: str, warn: Callable[[Sentence], object]
     ) -> Description | None:
-        """Return the cluster if an HSM is being added. A failed query during a wait raises."""
-        was_joining, self._is_joining, now = self._is_joining, False, self._clock()
-        self.count = 0
+        """Return the cluster if an HSM is being added.
+
+        If queries fail, each ``warn`` is called once. An HSM that AWS was adding before the
+        failure is then given the usual time to become active.
+        """
+        cluster = self._query(cluster_id) if cluster_id else None
+        if cluster_id in self._failures:
+            if (cluster_id, warn) not in self._warned:
+                self._warned.append((cluster_id, warn))
+                warning, _retry_at = self._failures[cluster_id]
+                warn(warning)
+            cluster = self._recently_joining(cluster_id)
+        hsms = cluster.hsms if cluster else ()
+        self.count = sum(not hsm.state.startswith("DELETE") for hsm in hsms)
+        return self._recently_joining(cluster_id)
+
+    def forget_failures(self) -> None:
+        """Query AWS at the next change, and warn again if that fails."""
+        self._failures.clear()
+        self._warned.clear()
+
+    def _query(self, cluster_id: str) -> Description | None:
+        now = self._clock()
+        _warning, retry_at = self._failures.get(cluster_id, (None, now))
+        if now < retry_at and not self._recently_joining(cluster_id):
+            return None
         try:
-            is_due = cluster_id and now >= self._retry_at.get(cluster_id, now)
-            if is_due and (cluster := self._describe(cluster_id)):
-                states = [it.state for it in cluster.hsms if not it.state.startswith("DELETE")]
-                self.count, self._is_joining = len(states), AwsClusterState.CREATING in states
-                return cluster if self._is_joining else None
+            cluster = self._describe(cluster_id)
         except ApproverError as error:
-            if was_joining:
-                raise
-            self._retry_at[cluster_id] = now + timedelta(minutes=5)
-            warn(_UNCHECKED.put(why=error.title))
-        return None
+            self._failures[cluster_id] = (_UNCHECKED.put(why=error.title), now + _RETRY_AFTER)
+            return None
+        self._failures.pop(cluster_id, None)
+        self._joining.pop(cluster_id, None)
+        if cluster and any(hsm.state == AwsClusterState.CREATING for hsm in cluster.hsms):
+            self._joining[cluster_id] = (cluster, now)
+        return cluster
+
+    def _recently_joining(self, cluster_id: str) -> Description | None:
+        if cluster_id not in self._joining:
+            return None
+        cluster, reported_at = self._joining[cluster_id]
+        return cluster if self._clock() < reported_at + _TIME_TO_JOIN else None
 
 
 def joining_error() -> RefusedError:

@@ -13,6 +13,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Protocol, runtime_checkable
 
 from approver_gui.cluster.port import Description
 from approver_gui.errors import FileAccessError, RefusedError
@@ -121,12 +122,27 @@ class PlanStore:
                 yield
 
 
+@runtime_checkable
+class _RemotePlane(Protocol):
+    """A control plane whose ordinary queries can prompt or take long."""
+
+    def describe_briefly(self, cluster_id: str) -> Description: ...
+
+
 def describe_at_aws(
     ports: SetupPorts, cluster_id: str, plane: PlaneChoice | None = None
 ) -> Description | None:
-    """Query AWS if ``plane``, by default that of the cluster's stored plan, uses its API."""
+    """Query AWS if ``plane``, by default that of the cluster's stored plan, uses its API.
+
+    This makes one short attempt without prompting. Any failure raises ``ApproverError``.
+    """
     plane = plane or PlanStore(ports.places).plane_of(cluster_id)
-    return ports.aws(plane).describe(cluster_id) if isinstance(plane, AwsChoice) else None
+    if not isinstance(plane, AwsChoice):
+        return None
+    control_plane = ports.aws(plane)
+    if isinstance(control_plane, _RemotePlane):
+        return control_plane.describe_briefly(cluster_id)
+    return control_plane.describe(cluster_id)
 
 
 @dataclass(frozen=True, slots=True)
