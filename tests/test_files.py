@@ -14,10 +14,12 @@ import pytest
 from approver_gui.files import (
     TEMPORARY_PREFIX,
     TEMPORARY_SUFFIX,
+    allowing_pipes,
     locked,
     make_backup_copy,
     make_private_folder,
     make_public_folder,
+    read_limited,
     write_atomically,
 )
 from tests.kill_nine import killed_at_every_step
@@ -157,3 +159,11 @@ def test_file_has_old_or_new_content_if_writer_is_killed_at_any_step(tmp_path, v
             assert name.endswith(TEMPORARY_SUFFIX), run
         killed += run.killed
     assert killed >= 6
+
+
+@pytest.mark.skipif(os.name != "posix", reason="needs named pipes")
+def test_idle_pipe_is_reported_and_still_read(tmp_path):
+    pipe = tmp_path / "idle"
+    os.mkfifo(pipe)
+    with allowing_pipes([str(pipe)], lambda path: path.write_bytes(b"late"), idle_s=0):
+        assert read_limited(pipe, 10) == b"late"
