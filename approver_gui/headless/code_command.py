@@ -170,7 +170,8 @@ def _other_signed_parts(
     others = [
         (part.token, _saved_sheet(part.path))
         for part in (attached.other_parts if attached else ())
-        if part.token.approvals and part.token.approvals[-1].username == username
+        if part.token.approvals
+        and part.token.approvals[-1].username.lower() == username.lower()
     ]
     if len(others) + 1 < parts:
         message = say(

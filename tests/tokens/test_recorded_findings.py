@@ -328,3 +328,7 @@ RESULTS = RecordedResults("sheets-and-approvals", SHEET_CASES | COUNT_CASES)
 @RESULTS.each_case
 def test_result_equals_the_recorded_result(case):
     assert RESULTS.actual(case) == RESULTS.expected[case]
+
+
+def test_requester_in_sheet_matches_the_token_in_any_case():
+    assert checked("S2", requester=SHEET.requester.upper())() == checked("S2")()

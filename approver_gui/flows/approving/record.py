@@ -387,7 +387,7 @@ class OperationRecords:
         return tuple(self._uses.get(scope, {}).values())
 
     def has_approved_as(self, username: str) -> bool:
-        return username in self._usernames
+        return username.lower() in self._usernames
 
     def _filed(self, *key: object) -> Sequence[Entry]:
         return self._entries.get(key, ())
@@ -488,7 +488,7 @@ class OperationRecords:
     def _add_approval(self, entry: Entry) -> Iterator[Hashable]:
         """Note an approval's user, key and missing receipt, and yield its index keys."""
         facts = entry.facts
-        self._usernames.add(entry.text("username"))
+        self._usernames.add(entry.text("username").lower())
         use = KeyUse.of(entry)
         for scope in values_of(facts.get("hsm_key") or facts.get("service")):
             uses = dict(self._uses.get(scope, {}))

@@ -139,6 +139,8 @@ def check_recent_approvals(
     asked.pop("issued_at", None)
     if not isinstance(token, ServiceToken) or "requester" not in asked:
         return
+    requester = asked.pop("requester")
+    requesters = {name.lower() for name in values_of(requester)}
 
     def is_another(entry: Entry) -> bool:
         names = ("content", "payload_digest", "operation")  # Old entries have no content.
@@ -155,6 +157,7 @@ def check_recent_approvals(
     ):
         if (
             entry.holds(asked)
+            and requesters <= {name.lower() for name in values_of(entry.facts.get("requester"))}
             and own.isdisjoint(entry.texts("digests"))
             and not is_another(entry)
         ):
@@ -162,7 +165,7 @@ def check_recent_approvals(
                 "You approved the same request from {requester} at {when}, with another token."
                 " Approving this token allows the operation again."
             )
-            yield featured(note("T13", message, requester=asked["requester"], when=entry.at))
+            yield featured(note("T13", message, requester=requester, when=entry.at))
             return
 
 
@@ -593,7 +596,7 @@ def check_history(
             )
     requester = attached.file.sheet.requester
     requesters = tuple(dict.fromkeys(use.requester for use in earlier if use.requester))
-    if requesters and requester not in requesters:
+    if requesters and requester.lower() not in map(str.lower, requesters):
         message = say(
             "{requester} is a new requester for this key. Earlier requesters: {earlier}."
         )

@@ -401,7 +401,7 @@ def _check_repeats(
         entry
         for entry in earlier(Act.TOKEN_SIGNED)
         if entry.text("content") == scope.content
-        or (entry.text("content") and entry.holds({"requester": requester}))
+        or (entry.text("content") and entry.text("requester").lower() == requester.lower())
     ]
     approvals = [it for it in signed if own_digests.isdisjoint(it.texts("digests"))]
     is_own_approved = len(approvals) < len(signed)

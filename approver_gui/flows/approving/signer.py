@@ -129,7 +129,7 @@ def question_of_role(
                 "This token needs approvals from admins. Your approval as {role} may not count."
             )
         return message.put(role=role)
-    if last and last.username == username and last.role != role:
+    if last and last.username.lower() == username.lower() and last.role != role:
         message = say(
             "This token needs approvals from crypto users, but {user} last signed as {role}."
         )

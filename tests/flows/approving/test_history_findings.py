@@ -81,6 +81,15 @@ def test_new_requester_is_a_note(approver):
     assert not texts(opened, "S10", "doubt")
 
 
+def test_requester_in_another_case_is_not_new(approver):
+    earlier = replace(
+        FEBRUARY, token=key_token(requester="User8"), sheet={"requester": "User8"}
+    )
+    token = key_token(requester="USER8")
+    request = replace(MARCH, token=token, sheet={"requester": "USER8"}, earlier=(earlier,))
+    assert "new requester" not in texts(request.opened(approver), "S10", "note")
+
+
 def test_reason_with_a_false_total_is_a_warning(approver):
     opened = march(reason="Suppliers, 204.50 EUR").opened(approver)
     assert "add up to 1,204.50 EUR" in texts(opened, "S9", "doubt")

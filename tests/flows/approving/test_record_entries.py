@@ -132,6 +132,7 @@ def test_entries_are_found_by_token_payload_result_and_scope(feeder):
     ] == [[second, first], [first], [second]]
     assert list(records.latest_approvals("user")) == [third]
     assert [records.has_approved_as(name) for name in ("ann", "bob")] == [True, False]
+    assert records.has_approved_as("Ann")
 
 
 def test_uses_list_the_latest_occurrence_of_each_description(feeder):
