@@ -171,7 +171,8 @@ def _show_key_files(terminal: Terminal, folder: Path) -> None:
 
 def show_gaps(terminal: Terminal, gaps: Mapping[str, KeyGap]) -> None:
     for name, gap in gaps.items():
-        if not gap.needs_backup and is_unread(terminal.out):  # cron would mail it every night
+        is_safe = gap.is_elsewhere or not gap.needs_backup
+        if is_safe and is_unread(terminal.out):  # cron would mail it every night
             continue
         terminal.remark(
             f"{' '.join(map(str, gap.sentences))}\n  To include the key: approver-gui backup"

@@ -5,6 +5,7 @@ A file is ``MAGIC``, an 8-byte key ID, a 32-byte salt, and the content and tag o
 which also authenticates the header. Each file has its own key, so the nonce is zero.
 """
 
+import hashlib
 import secrets
 from collections.abc import Iterable, Iterator
 
@@ -29,6 +30,11 @@ def key_of(code: Secret) -> bytes:
 def signature_of(key: bytes) -> bytes:
     """Return the bytes that every file encrypted with a key starts with."""
     return MAGIC + _derive(key, b"id")[:_ID_BYTES]
+
+
+def code_id(key: bytes) -> str:
+    """Identify a key's code in the journal. It reveals no more than a backup's plain header."""
+    return hashlib.sha256(signature_of(key)).hexdigest()
 
 
 def encrypt(key: bytes, chunks: Iterable[bytes]) -> Iterator[bytes]:

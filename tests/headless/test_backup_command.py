@@ -262,3 +262,25 @@ def test_unattended_backup_does_not_repeat_the_note_on_two_codes(create, keyed, 
     assert "two codes" in create().err
     with os.fdopen(os.open(os.devnull, os.O_WRONLY), "w") as null:
         assert "two codes" not in create(out=null).err
+
+
+def test_unattended_backup_names_a_key_only_without_a_current_backup_elsewhere(
+    create, keyed, tmp_path
+):
+    def mail(folder: Path) -> str:
+        with os.fdopen(os.open(os.devnull, os.O_WRONLY), "w") as null:
+            return keyed.run("backup", "create", "--out", folder, out=null).err
+
+    nas = tmp_path / "nas"
+    nas.mkdir()
+    create()
+    assert "key mine" in mail(nas)
+    key_file = Path(with_key(create, "--new-code", "--json").json["key_file"])
+    assert "key mine" not in mail(nas)
+    assert "saved elsewhere" in keyed.run("backup", "create", "--out", nas).err
+    nas.rename(tmp_path / "away")
+    assert "saved elsewhere" in keyed.run("keys", "list").err
+    key_file.unlink()
+    assert "key mine" in mail(key_file.parent)
+    create("--new-code")
+    assert "key mine" in mail(tmp_path / "away")

@@ -11,6 +11,7 @@ from approver_gui.flows.setup.plan_writer import open_plan, write_plan
 from approver_gui.headless.exit_codes import ExitCode
 from approver_gui.hsm.requests import FinishMfa, StartMfa
 from approver_gui.hsm.types import Role
+from approver_gui.journal import Act
 from approver_gui.signing.messages import Secret
 from approver_gui.signing.token_file import with_signatures
 from approver_gui.tokens.codec import digests, dump, parse
@@ -203,3 +204,19 @@ def test_a_policy_change_without_approvals_is_kept_for_the_next_run(tmp_path):
         assert ended.code == ExitCode.TOO_FEW, ended.err
         kept += (line for line in ended.err.splitlines() if line.startswith("Kept"))
     assert kept == [kept[0]] * 2
+
+
+@pytest.mark.long
+def test_a_plan_records_who_stays_but_a_dry_run_does_not(tmp_path):
+    site = finished(tmp_path)
+    flow = open_setup(open_plan(site.plan).target, site.context().ports)
+    member = next(it for it in flow.look().roster.members if it.username == "user3")
+    account = f"left admin/admin2 {member.key.fingerprint().hex()} {member.ident}"
+    flow.means.journal.record(Act.PEOPLE_CHANGE_STARTED, accounts=(account,))
+    flow.means.journal.record(Act.PEOPLE_CHANGE_ENDED, outcome="finished")
+    assert 'staying = ["user3"]' in site.run().err
+    state(site, 'staying = ["User3"]')
+    assert "admin2" not in site.run("--dry-run").err
+    assert not flow.means.journal.find(Act.PERSON_STAYS)
+    assert "admin2" not in site.run().err
+    assert flow.means.journal.find(Act.PERSON_STAYS)

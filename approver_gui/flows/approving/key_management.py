@@ -23,6 +23,7 @@ from approver_gui.flows.approving.earlier_payloads import EarlierPayloads
 from approver_gui.flows.approving.record import records_of
 from approver_gui.incoming.file_types import FileKind, identify_file
 from approver_gui.journal import Act, Entry, Fact, Journal, Task, TaskOutcome, act_of, log_task
+from approver_gui.keys import records_cipher
 from approver_gui.keys.inserted_cards import Card
 from approver_gui.keys.passphrase import FILE_NAME, KEY_NAME, refuse_secret_in
 from approver_gui.keys.records_cipher import MAGIC
@@ -199,7 +200,8 @@ def recorded_backups(journal: Journal) -> dict[str, list[RecordedBackup]]:
                 backup.has_earlier_code = True
             for key, start in begun.items() if entry.act == Act.RECORDS_RESTORED else ():
                 if start.text("made_at") == entry.text("made_at"):
-                    backups[key].append(RecordedBackup(start, code_id))
+                    shared = "" if entry.text("backup_fingerprint") else code_id
+                    backups[key].append(RecordedBackup(start, shared))
         elif entry.act == _BEGUN and entry.text("made_at"):
             begun[name] = entry
         elif entry.act in (_BEGUN, _FAILED):
@@ -221,6 +223,8 @@ def recorded_backups(journal: Journal) -> dict[str, list[RecordedBackup]]:
 
 def _restored(entry: Entry, known: list[RecordedBackup], code_id: str) -> RecordedBackup:
     """Describe a restored file, which keeps its code and sets the key's passphrase."""
+    if used := entry.text("backup_fingerprint"):  # Versions up to 0.6.0 did not record it.
+        return RecordedBackup(entry, code_id if used == code_id else "")
     for backup in reversed(known):
         if backup.entry.text("sha256") in ("", entry.text("sha256")):
             return RecordedBackup(entry, backup.code_id)
@@ -548,7 +552,9 @@ class KeyManager:
                     " restore this key's other backup: {path}"
                 ).put(path=str(other))
                 raise WrongPassphraseError(error.title, error.detail, hint) from error
-        return self._done(Act.KEY_RESTORED, key_info, sha256=backup_digest(untrusted))
+        code_id = records_cipher.code_id(records_cipher.key_of(recovery_code))
+        digest = backup_digest(untrusted)
+        return self._done(Act.KEY_RESTORED, key_info, sha256=digest, backup_fingerprint=code_id)
 
     def delete(self, name: str, typed_name: str) -> Sentence | None:
         """Permanently delete a key if the user has typed its name to confirm."""

@@ -15,7 +15,6 @@ from typing import BinaryIO, TypeVar
 from approver_gui.errors import ApproverError, FileAccessError, KeyStoreError, RefusedError
 from approver_gui.files import open_regular, write_atomically
 from approver_gui.flows.approving.key_management import inspect_backup
-from approver_gui.flows.backup._code_id import code_id
 from approver_gui.flows.backup._rotation import superseded
 from approver_gui.flows.backup.archive import (
     CHUNK_BYTES,
@@ -113,7 +112,9 @@ def create_backup(
             facts = {"file": str(backup.file), "last_seal": backup.last_seal}
             if backup.not_included:
                 facts["not_included"] = "; ".join(storable_paths(backup.not_included))
-            journal.record(Act.RECORDS_BACKED_UP, **facts, fingerprint=code_id(key))
+            journal.record(
+                Act.RECORDS_BACKED_UP, **facts, fingerprint=records_cipher.code_id(key)
+            )
             if _is_automatic:
                 with suppress(OSError, ApproverError):  # The next backup tries again.
                     _save(_pruned(config, journal), places, is_new_code=False)

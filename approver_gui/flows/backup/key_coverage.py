@@ -16,15 +16,16 @@ from approver_gui.errors import FileAccessError, JournalError, KeyStoreError
 from approver_gui.flows.approving.key_management import (
     INTERRUPTED_CHANGE,
     GivenBackup,
+    KeyManager,
     RecordedBackup,
     recorded_backups,
 )
-from approver_gui.flows.backup._code_id import code_id
 from approver_gui.flows.backup._with_keys import BackupFolder, find_backups
 from approver_gui.flows.backup.creating import is_backup_folder_available
 from approver_gui.flows.backup.status import BackupConfig
 from approver_gui.flows.folder_timeout import in_folder
 from approver_gui.journal import Act, Journal
+from approver_gui.keys.records_cipher import code_id
 from approver_gui.keys.store import KeyStore, Protection, no_keyring
 from approver_gui.settings import AppFolders
 from approver_gui.text import Sentence, say
@@ -42,6 +43,7 @@ _UNKNOWN = say(
 )
 _MISSING = say("{folder} has no readable backup of key {key}.")
 _WAS_MISSING = say("Key {key} was not in the backup folder when the records were last saved.")
+_ELSEWHERE = say("Its current backup was saved elsewhere.")
 _BEST_FIRST = (None, _OWN_CODE, INTERRUPTED_CHANGE, _UNKNOWN, _PASSPHRASE, _CODE, _OTHER_CODE)
 
 
@@ -51,6 +53,7 @@ class KeyGap:
 
     sentences: tuple[Sentence, ...]
     needs_backup: bool = True  # False if the key only has its own recovery code
+    is_elsewhere: bool = False  # whether a current backup was saved outside the folder
 
 
 class KeyCoverage:
@@ -60,10 +63,11 @@ class KeyCoverage:
         self._places, self._journal = places, journal
         self._config = config = BackupConfig.load(places)
         self._code_id = code_id(bytes.fromhex(config.key)) if config.key else ""
+        self._store = KeyStore(places.keys_folder, no_keyring, datetime.now)
         self.keys: dict[str, bytes] = {}  # the fingerprints, by name
         self._recorded: dict[str, list[RecordedBackup]] = {}
         with suppress(JournalError, KeyStoreError):  # Neither may prevent a backup of records.
-            keys = KeyStore(places.keys_folder, no_keyring, datetime.now).cards()
+            keys = self._store.cards()
             self.keys = {
                 it.name: it.fingerprint for it in keys if it.protection is not Protection.CARD
             }
@@ -86,9 +90,12 @@ class KeyCoverage:
                 if file.fingerprint == fingerprint
             ]
             if problem := min(problems, key=_BEST_FIRST.index, default=_MISSING):
-                texts = [problem, *[_OWN_CODE] * (not problems and self._has_own_code(name))]
+                is_elsewhere = problem is not _OWN_CODE and self._is_elsewhere(name, folder)
+                texts = [problem, _ELSEWHERE] if is_elsewhere else [problem]
+                if not problems and self._has_own_code(name):
+                    texts.append(_OWN_CODE)
                 sentences = tuple(text.put(key=name, folder=str(folder)) for text in texts)
-                gaps[name] = KeyGap(sentences, problem is not _OWN_CODE)
+                gaps[name] = KeyGap(sentences, problem is not _OWN_CODE, is_elsewhere)
         return gaps
 
     def gaps_of_backup_drive(self) -> dict[str, KeyGap]:
@@ -98,11 +105,16 @@ class KeyCoverage:
                 return self.gaps(folder)
         gaps = {}
         for name, fingerprint in self.keys.items():
-            texts = [_WAS_MISSING] * (fingerprint.hex() in self._config.missing_keys)
-            if texts := texts + [_OWN_CODE] * self._has_own_code(name):
-                gaps[name] = KeyGap(
-                    tuple(it.put(key=name) for it in texts), _OWN_CODE not in texts
-                )
+            texts = []
+            if fingerprint.hex() in self._config.missing_keys:
+                texts.append(_WAS_MISSING)
+                if self._is_elsewhere(name, self._last_folder()):
+                    texts.append(_ELSEWHERE)
+            if self._has_own_code(name):
+                texts.append(_OWN_CODE)
+            if texts:
+                sentences = tuple(it.put(key=name) for it in texts)
+                gaps[name] = KeyGap(sentences, _OWN_CODE not in texts, _ELSEWHERE in texts)
         return gaps
 
     def _connected_folder(self) -> Path | None:
@@ -117,9 +129,35 @@ class KeyCoverage:
             )
         return None
 
+    def _last_folder(self) -> Path | None:
+        if self._config.folder:
+            return Path(self._config.folder)
+        with suppress(JournalError):
+            for entry in self._journal.find_latest_first(Act.RECORDS_BACKED_UP):
+                return Path(entry.text("file")).parent
+        return None
+
+    def _is_elsewhere(self, name: str, folder: Path | None) -> bool:
+        """Return whether the journal has a current backup of a key outside a folder.
+
+        A restore records no folder, so its file counts only if no other is recorded.
+        """
+        if (
+            folder is None
+            or name in KeyManager(self._store, self._journal).keys_without_backup()
+        ):
+            return False
+        current = [
+            it.entry.text("file")
+            for it in self._recorded.get(name, [])
+            if self._problem(it, self._code_id) in (None, _OWN_CODE)
+        ]
+        folders = {os.path.normpath(Path(file).absolute().parent) for file in current if file}
+        return bool(current) and folders != {os.path.normpath(folder.absolute())}
+
     def _has_own_code(self, name: str) -> bool:
-        known = self._recorded.get(name)
-        return bool(self._code_id and known and not any(it.code_id for it in known))
+        codes = {it.code_id for it in self._recorded.get(name, [])}
+        return "" in codes and self._code_id not in codes
 
     def _record_of(
         self, name: str, file: GivenBackup, content: BackupFolder

@@ -21,7 +21,6 @@ from pathlib import Path
 from approver_gui import files
 from approver_gui._home_lock import only_user_of_home
 from approver_gui.errors import ApproverError, FileAccessError, RefusedError, file_advice
-from approver_gui.flows.backup._code_id import code_id
 from approver_gui.flows.backup._notes import backup_notes
 from approver_gui.flows.backup.archive import (
     BROKEN_JOURNAL,
@@ -37,6 +36,7 @@ from approver_gui.journal import MAX_LINE_BYTES, Act, Fact, Journal
 from approver_gui.journal.verifier import blocks_of, reading
 from approver_gui.journal.writer import unfinished_restore
 from approver_gui.keys import roster
+from approver_gui.keys.records_cipher import code_id
 from approver_gui.settings import AppFolders
 from approver_gui.signing.files import replace_file
 from approver_gui.system import IS_WINDOWS
@@ -257,6 +257,8 @@ class _Restore:
                     config = config.covering(backup.made_at, *last_seal_in(file))
             facts = {"made_at": f"{backup.made_at:%Y-%m-%dT%H:%M:%SZ}", **link}
             facts["fingerprint"] = code_id(bytes.fromhex(config.key))
+            if config.key != self._opened.key.hex():  # Its key files keep the backup's code.
+                facts["backup_fingerprint"] = code_id(self._opened.key)
             if self._newer:
                 facts["set_aside"], facts["folder"] = len(self._newer), self.kept
                 facts["set_aside_from"] = utc(self._newer[0])

@@ -341,3 +341,28 @@ def test_killed_passphrase_change_outdates_the_backup_but_a_refused_one_does_not
         key_manager.deletion_warning("ann"),
     )
     assert {"interrupted" in str(text) for text in texts} == {was_killed}
+
+
+@pytest.mark.parametrize("name", ["ann", "renamed"])
+@pytest.mark.parametrize("is_in_records", [False, True])
+def test_two_codes_are_still_needed_after_a_restore(keyed, new, is_in_records, name):
+    records = keyed.back_up()
+    file = keyed.drive / "ann.json"
+    code = KeyManager(store_of(keyed), keyed.journal).back_up("ann", secret(), file)
+    if is_in_records:
+        records = keyed.back_up()
+    new.restore(records.file)
+    key_manager = KeyManager(store_of(new), new.journal)
+    key_manager.restore(file, secret(), code, name, Protection.PASSPHRASE_ONLY)
+    assert "two codes" in gaps_of(new)[name]
+    assert "two codes" in gaps_of(new, new.drive)[name]
+    back_up(new, typed={name: PASSPHRASE})
+    assert gaps_of(new) == {}
+
+
+def test_two_codes_are_needed_if_the_new_computer_keeps_its_own_code(keyed, new):
+    back_up(keyed)
+    new.journal.record(Act.PUBLIC_KEY_EXPORTED, key="other")
+    new.back_up(OTHER_CODE).file.unlink()
+    restore(new)
+    assert "two codes" in gaps_of(new)["ann"]

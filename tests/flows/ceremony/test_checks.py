@@ -359,3 +359,32 @@ def test_overview_lists_quorum_keys_first_and_marks_those_at_risk(custodian):
     seen = overview(state.survey, None, None)  # before login
     assert seen.users
     assert (seen.health, seen.drills, dict(seen.able)) == ((), (), {})
+
+
+RENAME = ChangeKeyAttribute(KEY, "label", "x")
+SHARE = ShareKeyWith(KEY, "user4")
+
+
+@pytest.mark.parametrize(
+    ("operation", "name", "key", "expected"),
+    [
+        (RENAME, "user2", {}, "Have user1 log in"),
+        (SHARE, "user2", {}, "Have user1 log in"),
+        (UnshareKeyFrom(KEY, "user3"), "user2", {}, "Have user1 log in"),
+        (RENAME, "user1", {"owners": ("User1",)}, ""),
+        (RENAME, "user2", {"owners": ()}, ""),
+        (RENAME, "user2", {"inconsistent_fields": ("key-owners",)}, ""),
+        (SIGN, "user2", {}, ""),
+        (SIGN, "user1", {"attributes": (("sign", "false"),)}, "sign=false"),
+        (SIGN, "user1", {"attributes": (("sign", '"inconsistent"'),)}, ""),
+        (RENAME, "user1", {"attributes": (("sign", "false"),)}, ""),
+        (RENAME, "user1", {"attributes": (("modifiable", "false"),)}, "modifiable=false"),
+        (SHARE, "user1", {"attributes": (("modifiable", "false"),)}, ""),
+    ],
+)
+def test_warning_if_the_key_list_rules_the_operation_out(operation, name, key, expected):
+    state = a_cluster_state(keys=(a_key(**key),), more=(a_user("user4"),))
+    require_allowed(operation, state, a_who(name))
+    text = " ".join(map(str, cautions(operation, state, who=a_who(name))))
+    assert expected in text
+    assert ("expect the cluster to refuse" in text) == bool(expected)

@@ -29,8 +29,11 @@ def team_with(folder, admin: RosterUser) -> Team:
     return team
 
 
-def plan_warnings(team: Team):
-    return remaining_accounts(team.setup.plan, team.flow, team.flow.look(), is_result=False)
+def plan_warnings(team: Team, *, records: bool = False, **settings):
+    plan = replace(team.setup.plan, **settings)
+    return remaining_accounts(
+        plan, team.flow, team.flow.look(), is_result=False, records=records
+    )
 
 
 def test_lost_key_on_an_admin_account_is_named_until_it_is_replaced(tmp_path):
@@ -42,16 +45,30 @@ def test_lost_key_on_an_admin_account_is_named_until_it_is_replaced(tmp_path):
     assert team.finish(change, restarts=True).stop.warnings == plan_warnings(team) == (warning,)
     team.flow.means.journal.record(Act.PEOPLE_CHANGE_ENDED, outcome="abandoned")
     assert plan_warnings(team) == (warning,)
+    assert plan_warnings(team, staying=("admin",), records=True) == (warning,)
     change = PeopleChange(lost=(LostKey(user("admin"), KEY.fingerprint().hex()),))
     assert team.finish(change).stop.warnings == plan_warnings(team) == ()
 
 
-def test_removal_names_an_account_with_the_same_person(tmp_path):
+def test_removal_names_an_account_with_the_same_person_until_they_stay(tmp_path):
     team = team_with(tmp_path, RosterUser("admin", "admin", "bob"))
     warning = review(team, LEAVING).warnings[0]
     assert "also has the account admin/admin" in str(warning)
     deletion = DeleteUserOperation("user3", Role.CRYPTO_USER)
     assert warning in cautions(deletion, team.flow.look().survey, None, team.roster)
-    assert team.finish(LEAVING).stop.warnings == plan_warnings(team) == (warning,)
-    team.flow.means.journal.record(Act.PEOPLE_CHANGE_STARTED)
-    assert plan_warnings(team) == (warning,)
+    assert team.finish(LEAVING).stop.warnings == (warning,)
+    (reminder,) = plan_warnings(team)
+    assert str(reminder).startswith(f'{warning} If they stay, put staying = ["admin"]')
+    journal = team.flow.means.journal
+    (removal,) = journal.find(Act.PEOPLE_CHANGE_STARTED)
+    journal.record(Act.PEOPLE_CHANGE_STARTED)
+    assert plan_warnings(team, staying=("crypto-user/admin",), records=True) == (reminder,)
+    assert plan_warnings(team, staying=("admin/admin",)) == ()
+    assert plan_warnings(team) == (reminder,)
+
+    for _run in range(2):
+        assert plan_warnings(team, staying=("admin",), records=True) == ()
+    assert len(journal.find(Act.PERSON_STAYS)) == 1
+    assert plan_warnings(team, leaving=("user3",)) == ()
+    journal.record(Act.PEOPLE_CHANGE_STARTED, accounts=removal.texts("accounts"))
+    assert plan_warnings(team) == (reminder,)

@@ -4,11 +4,14 @@
 from dataclasses import replace
 
 import pytest
+from PySide6.QtWidgets import QCheckBox, QPushButton
 
 from approver_gui.flows.cluster.cluster_identity import cluster_of
+from approver_gui.journal import Act
 from approver_gui.keys.roster import RosterUser, dump, present_terms, terms_of
 from approver_gui.tokens.policy import change_of, parse
 from approver_gui.tokens.voters import Policy
+from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.coordinator.people._roster_repair import RosterRepairDialog
 from approver_gui.ui.coordinator.people.no_roster_dialog import NoRosterDialog
 from approver_gui.ui.coordinator.people.people_dialogs import PolicyDialog
@@ -89,3 +92,20 @@ def test_login_asks_for_a_roster_whose_policy_the_journal_records(stage):
     stage.context.keeper.path.unlink()
     stage.restart().open_window().log_in()
     assert stage.dialogs(NoRosterDialog)
+
+
+@pytest.mark.long
+def test_recording_that_a_person_stays_ends_only_their_warning(stage):
+    accounts = ("left admin/bob  crypto-user/user2", "left admin/eve  crypto-user/user3")
+    stage.context.meeting.journal.record(Act.PEOPLE_CHANGE_STARTED, accounts=accounts)
+    stage.context.meeting.journal.record(Act.PEOPLE_CHANGE_ENDED, outcome="finished")
+    page = page_with(stage, a_roster())
+    for name in ("bob", "eve"):
+        assert name in told(page.warnings)
+        stage.press(page.warnings.findChild(QPushButton))
+        dialog = stage.dialog(TaskDialog)
+        assert not dialog.primary.isEnabled()
+        dialog.findChildren(QCheckBox)[0].setChecked(True)
+        stage.press(dialog.primary)
+        assert name not in told(page.warnings)
+    assert not page.warnings.isVisible()
