@@ -127,6 +127,12 @@ def registering_user(path: Path, token: Token) -> str:
             return name if is_hsm_name(name) and name.lower() not in _NOT_USERS else ""
 
 
+def review_heading(opened: TokenOpened) -> Sentence:
+    """Return the question above a review, with the user that a registration is for."""
+    user = registering_user(opened.path, opened.token)
+    return registration_name(user) if user else opened.window_question
+
+
 def _sheet_name(sheet: OperationRequest) -> Sentence | str:
     return payload_title(sheet.payload.name, None) if sheet.payload else headline(sheet)
 

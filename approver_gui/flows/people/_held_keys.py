@@ -2,13 +2,15 @@
 """The rule that a user's new approval key must not have been held before on this cluster.
 
 The holders are taken from the roster, its policy history and this computer's journal. There are
-three exceptions:
+four exceptions:
 
 1. A user may keep their key, unless the account was deleted or the key was replaced.
 2. One current key may serve an admin and a crypto user, because no quorum of the cluster counts
    both roles. It must not be lost or a leaver's, and the two must not be different persons.
 3. A key that was assigned to the wrong user by hand can be reassigned, unless it has signed as
    that user or a policy lists it.
+4. A key that was registered for the wrong user is free once that user has disowned it and
+   registered again, unless a policy lists it.
 """
 
 from collections.abc import Collection, Iterator
@@ -19,7 +21,8 @@ from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony.record import ID_DIGITS
 from approver_gui.journal import Act, Entry, Fact, Journal, Task, TaskOutcome, act_of
 from approver_gui.keys.roster import Roster, RosterUser, changes
-from approver_gui.text import Sentence, say
+from approver_gui.signing.rsa_key import PublicKey
+from approver_gui.text import Sentence, first_words, say
 
 _BEGUN, _DONE, _REFUSED = (
     act_of(Task.REGISTRATION, outcome)
@@ -37,6 +40,19 @@ class _Holders:
     former: set[str] = field(default_factory=set)  # left the roster, or replaced the key
     deleted: set[str] = field(default_factory=set)  # the user name may be in use again
     ending: list[set[str]] = field(default_factory=list)  # leave or lost it, for each change
+    disowned: set[str] = field(default_factory=set)  # said that the key is not theirs
+
+    def settle(self, entry: Entry, fingerprint: str) -> None:
+        """Forget a user who has disowned the key and then registered another."""
+        user = _user_in(entry)
+        is_this_key = _new_key_in(entry) == fingerprint
+        if entry.act == Act.REGISTRATION_DISOWNED and is_this_key:
+            self.disowned.add(user)
+        elif entry.act == Act.REGISTRATION_CONFIRMED:
+            self.disowned.discard(user)
+        elif entry.act == _DONE and user in self.disowned and not is_this_key:
+            self.confirmed.discard(user)
+            self.former.discard(user)
 
     def add(self, entry: Entry, fingerprint: str) -> None:
         user, new = _user_in(entry), _new_key_in(entry)
@@ -79,6 +95,12 @@ def held_key_error(
     if user.key is None:
         return None
     holders = _holders(user.key.fingerprint(), old, journal)
+    if ident in holders.disowned:
+        return RefusedError(
+            say("This key has been used before"),
+            say("{user} has stated that this key is not theirs.").put(user=user.username),
+            say("Request a new token, and have only {user} sign it.").put(user=user.username),
+        )
     own = {ident, f"/{user.username}"}  # a plain list of keys has no roles
     current = {member.ident for member in old.members if member.key == user.key}
     held = holders.deleted & own
@@ -97,14 +119,29 @@ def held_key_error(
     if not held:
         return None
     message = say("The key for {user} belongs to {users}, or did so earlier.")
+    hint = say(
+        "Anyone with a copy of it could approve as {user}. Have {user} create a new key,"
+        " even if the user name or the computer is the same."
+    )
+    if others := [it for it in active_holders(old, user.key, journal) if it.ident in held]:
+        hint = say(
+            "Have {user} and {other} both compare this key's words with those on their own"
+            " computers: {words}. If it is the key of {user}, {other} must register again."
+            " Otherwise, {user} must use their own key."
+        ).put(other=others[0].username, words=first_words(user.key.fingerprint()))
     return RefusedError(
         say("This key has been used before"),
         message.put(user=user.username, users=", ".join(it.lstrip("/") for it in sorted(held))),
-        say(
-            "Anyone with a copy of it could approve as {user}. Have {user} create a new key,"
-            " even if the user name or the computer is the same."
-        ).put(user=user.username),
+        hint.put(user=user.username),
     )
+
+
+def active_holders(roster: Roster, key: PublicKey, journal: Journal) -> list[RosterUser]:
+    """Return the users who have a key now, or none if it is lost, replaced or a leaver's."""
+    holders = _holders(key.fingerprint(), roster, journal)
+    if holders.former.union(holders.deleted, *holders.ending):
+        return []
+    return [member for member in roster.members if member.key == key]
 
 
 def require_new_keys(
@@ -162,6 +199,8 @@ def _holders(key: bytes, roster: Roster, journal: Journal) -> _Holders:
     holders = before = _Holders(users - arrived, listed | proven)
     entries += journal.find(Act.ROSTER_CHANGED, Act.ROSTER_IMPORTED, **scope)
     entries += journal.find(Act.PEOPLE_CHANGE_STARTED, Act.PEOPLE_CHANGE_ENDED, **scope)
+    answers = (Act.REGISTRATION_DISOWNED, Act.REGISTRATION_CONFIRMED)
+    entries += journal.find(*answers, **scope)
     for entry in sorted(
         (*entries, *_executed(users, journal, scope)), key=lambda it: it.number
     ):
@@ -169,8 +208,10 @@ def _holders(key: bytes, roster: Roster, journal: Journal) -> _Holders:
             before = deepcopy(holders)
         if entry.act == _REFUSED:  # the roster was restored
             holders = before
-        else:
+        elif entry.act not in answers:
             holders.add(entry, fingerprint)
+        holders.settle(entry, fingerprint)
+    holders.confirmed |= listed
     holders.former |= listed - set[str]().union(*policies[-1:])
     return holders
 

@@ -177,6 +177,13 @@ class PeopleRunner(SetupRunner):
             state = facts.survey or ClusterState(facts.asked_at)
             if not self._record.is_started:  # afterwards, the listings become outdated
                 state = replace(state, keys=tuple(chain.from_iterable(self._listed.values())))
+            again = {doubt.user for doubt in facts.key_doubts if doubt.is_disowned}
+            again &= {user.ident for user in self.change.visitors}
+            users = (
+                replace(it, quorum=()) if f"{it.role}/{it.username.lower()}" in again else it
+                for it in state.users
+            )
+            state = replace(state, users=tuple(users))
             meeting = self.flow.means.meeting
             keys = meeting.known_keys.load().with_users(state.users) if meeting else KnownKeys()
             done = self._record.done()
@@ -383,6 +390,9 @@ class PeopleRunner(SetupRunner):
         users = self.change.visitors
         user = self._step.user if self._step else None
         return users.index(user) + 1 if user in users else 1, len(users)
+
+    def _registering_users(self) -> tuple[UserConfig, ...]:
+        return () if self._record.has_ended else self.change.visitors
 
     def _others(self, user: UserConfig) -> tuple[UserConfig, ...]:
         del user

@@ -40,17 +40,22 @@ from approver_gui.flows.ceremony.objections import (
 from approver_gui.flows.ceremony.operations import key_cautions, require_new_password
 from approver_gui.flows.ceremony.session import wrong_state_error
 from approver_gui.flows.ceremony.sheets import answer_files, answered, pack_tokens
-from approver_gui.flows.exchange.watched_folder import Files
+from approver_gui.flows.exchange.watched_folder import Files, WatchedFolder
 from approver_gui.flows.files import read_file, writing
 from approver_gui.flows.people._roster_check import check_roster
 from approver_gui.flows.people.policy import has_rules
 from approver_gui.flows.setup import steps
+from approver_gui.flows.setup._key_doubts import KeyDoubt, confirm_key, disown_key
+from approver_gui.flows.setup._late_replies import find_late_replies, note_late_replies
 from approver_gui.flows.setup._mfa_login import MfaLogin
 from approver_gui.flows.setup.cluster_stage import ClusterStage
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.flow import SetupFlow, SetupPorts, open_setup
 from approver_gui.flows.setup.login import Login
-from approver_gui.flows.setup.open_token import TokenExchange, remove_stale_files
+from approver_gui.flows.setup.open_token import (
+    TokenExchange,
+    remove_stale_files,
+)
 from approver_gui.flows.setup.people_tokens import PolicyRenewal
 from approver_gui.flows.setup.plan import SetupPlan
 from approver_gui.flows.setup.registration import (
@@ -134,6 +139,7 @@ class SetupRunner(ClusterStage):
         self._chosen: UserConfig | None = None
         self._attempts: Counter[object] = Counter()
         self._polls = 0
+        self._late_replies = WatchedFolder(self.folder)
         self._steps: Mapping[SetupStep, Callable[[StepView], Stop | None]] = {
             SetupStep.CLUSTER: self._cluster,
             SetupStep.PAPERS: self._certificates,
@@ -158,6 +164,7 @@ class SetupRunner(ClusterStage):
     def look(self) -> Progress:
         """Query the cluster without changing anything, and return the progress."""
         self.flow.look()
+        self._find_late_replies()
         if self._stop is None or isinstance(self._stop, FinishedStop):
             self._stop = self._finished() if self._is_finished() else None
         return self._report()
@@ -198,6 +205,7 @@ class SetupRunner(ClusterStage):
         if self._secrets.is_idle:
             self._wipe()
         try:
+            self._find_late_replies()
             stop = self._advance()
         finally:
             self._secrets.keep_only(tuple(self._needed_secrets()))
@@ -205,6 +213,12 @@ class SetupRunner(ClusterStage):
             self._stop = stop
             self._attempts.clear()
         return stop
+
+    def _find_late_replies(self) -> bool:
+        """Return whether a new file in the tokens' folder has put a registered key in doubt."""
+        if self._late_replies.watch.folder != self.folder:
+            self._late_replies = WatchedFolder(self.folder)
+        return bool(self._late_replies.look()) and find_late_replies(self.flow, self.folder)
 
     def _advance(self) -> Stop | None:
         if self._token:
@@ -244,6 +258,7 @@ class SetupRunner(ClusterStage):
         if stop is None:
             return self.progress or self.look()
         is_due = self._is_answered or (self._secrets.is_idle and self._wipe())
+        is_due = self._find_late_replies() or is_due
         self._polls += 1
         if isinstance(stop, WaitingStop):
             is_due = is_due or self._polls % POLLS_PER_QUERY == 0
@@ -461,11 +476,33 @@ class SetupRunner(ClusterStage):
             if token.is_superseded:
                 self._discard_token()
                 return
+            token.scan()  # a second key may have answered since the last poll
+            if isinstance(token.pending, Registration) and (conflict := token.pending.conflict):
+                raise conflict
             try:
                 self.flow.finish_registration(token.reply.signed_file, token.reply.key.pem())
             finally:
                 self.cancel_token()
             self._chosen = None
+
+    def confirm_key(self, doubt: KeyDoubt) -> None:
+        """End a doubt, once the user has found the key's words on their own computer."""
+        confirm_key(self.flow.means.journal, doubt)
+        if doubt.is_disowned:
+            self._discard_token()
+        self.flow.look_here()
+
+    def register_again(self, doubt: KeyDoubt) -> None:
+        """Cancel the open token, and continue with a new registration for a key's user."""
+        users = {user.ident: user for user in self._registering_users()}
+        disown_key(self.flow.means.journal, self.flow.means.keeper.load(), doubt, users)
+        self._discard_token()
+        self._chosen = users[doubt.user]
+        self.flow.said = ()
+        self.retry()
+
+    def _registering_users(self) -> Iterable[UserConfig]:
+        return self.plan.wishes.to_register
 
     # --- Tokens ---
 
@@ -523,6 +560,7 @@ class SetupRunner(ClusterStage):
                 key.fingerprint() if key else None,
                 pending.doubts(key) if key else None,
                 self._others(user),
+                has_conflict=pending.conflict is not None,
             )
         step = SetupStep.QUORUM if isinstance(pending, UserQuorumChange) else SetupStep.REHEARSE
         return self._approvals_stop(token, cast("OpenCeremony", pending), step)
@@ -604,7 +642,8 @@ class SetupRunner(ClusterStage):
 
     def _add(self, files: Files) -> None:
         with self._answering(object):
-            if self.offer(files) or self._token is None:
+            is_late = note_late_replies(self.flow, files)
+            if self.offer(files) or is_late or self._token is None:
                 return
             pending = self._token.pending
             if not isinstance(pending, Registration):

@@ -270,8 +270,9 @@ class RegistrationStop:
     count: int
     token: OpenToken
     key_fingerprint: bytes | None = None  # None until a valid signed file has been returned
-    warning: Sentence | None = None  # set if the key already belongs to another person
+    warning: Sentence | None = None  # set if the key cannot be registered
     others: tuple[UserConfig, ...] = ()
+    has_conflict: bool = False  # True if different keys have signed the token
 
     @property
     def key_words(self) -> str:

@@ -14,6 +14,7 @@ from approver_gui.flows.ceremony.objections import Acknowledgement, rejection_wo
 from approver_gui.flows.ceremony.operations import PASSWORD_RULE, password_fault
 from approver_gui.flows.files import drive_name
 from approver_gui.flows.setup import stops
+from approver_gui.flows.setup._key_doubts import KeyDoubt
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.steps import UNDO, SetupStep, StepStatus
 from approver_gui.hsm.types import Role
@@ -27,6 +28,7 @@ from approver_gui.ui.controls.dialogs import PlainDialog, SecretField, ask_files
 from approver_gui.ui.controls.layouts import (
     FlowLayout,
     TurningRow,
+    clear,
     hbox,
     marked,
     vbox,
@@ -129,6 +131,41 @@ def _introduce(
     view.caption.tell(f"{text} \u00b7 {role_name(stop.user.role)}")
     if stop.others:
         view.footer_buttons = (_menu_button(tr("Choose another person..."), fill),)
+
+
+class KeyDoubtList(QWidget):
+    """The registered keys that are in doubt, each with the two answers that end the doubt."""
+
+    def __init__(self, controller: SetupController) -> None:
+        super().__init__()
+        self._controller = controller
+        self._shown: tuple[KeyDoubt, ...] = ()
+        self._rows = vbox(self)
+        self.hide()
+
+    def refresh(self) -> None:
+        progress = self._controller.progress
+        doubts = progress.facts.key_doubts if progress else ()
+        if doubts != self._shown:
+            self._shown = doubts
+            clear(self._rows)
+            for doubt in doubts:
+                self._rows.addWidget(self._row(doubt))
+        self.setVisible(bool(doubts))
+        self.setEnabled(not self._controller.is_working)
+
+    def _row(self, doubt: KeyDoubt) -> QWidget:
+        def confirm() -> None:
+            self._controller.answer(lambda runner: runner.confirm_key(doubt))
+
+        def register() -> None:
+            self._controller.answer(lambda runner: runner.register_again(doubt))
+
+        name = button_words(doubt.username)
+        answers = FlowLayout(button(tr("{user} has the same words").format(user=name), confirm))
+        if not doubt.is_disowned:
+            answers.addWidget(button(tr("Register {user} again").format(user=name), register))
+        return widget_of(vbox(None, *_cautions([doubt.message]), answers))
 
 
 # --- Errors ---
@@ -429,6 +466,8 @@ class RegistrationView(TokenView[stops.RegistrationStop]):
             )
         if stop.warning:
             title, about = tr("This key has been used before"), ""
+        if stop.has_conflict:
+            title = tr("Different keys signed this registration")
         phrase = ComparisonPhrase(
             tr("Words of the received key") if stop.key_fingerprint else ""
         )
@@ -440,6 +479,8 @@ class RegistrationView(TokenView[stops.RegistrationStop]):
         self.fill(self.token_row, *warnings, self.problem, self.drop)
         if stop.key_fingerprint:
             self.drop.hide()
+        if stop.warning:
+            self.token_row.hide()
         if stop.key_fingerprint and not stop.warning:
             self.footer_buttons = (
                 *self.footer_buttons,
@@ -451,6 +492,7 @@ class RegistrationView(TokenView[stops.RegistrationStop]):
         is_same_key = (
             isinstance(stop, stops.RegistrationStop)
             and stop.key_fingerprint == self.stop.key_fingerprint
+            and stop.warning == self.stop.warning
         )
         return is_same_key and super().accepts(stop)
 
@@ -689,9 +731,11 @@ class FinishedView(StopView[stops.FinishedStop]):
         link = FlowLayout(
             button(tr("Set-up report..."), controller.report_asked.emit, role="link")
         )
+        steps = controller.progress.steps if controller.progress else ()
+        shown_above = [view.warning for view in steps if view.step is SetupStep.REGISTER]
         self.fill(
             result,
-            *_cautions(stop.warnings),
+            *_cautions(warning for warning in stop.warnings if warning not in shown_above),
             _hint("file", tr("Save the report"), Label(report, role="small", wrap=True), link),
             _hint(
                 "signed",

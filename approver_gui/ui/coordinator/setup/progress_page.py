@@ -52,7 +52,7 @@ from approver_gui.ui.coordinator.ceremony.ceremony_words import time_of_day
 from approver_gui.ui.coordinator.context import alert_user
 from approver_gui.ui.coordinator.setup.cluster_stops import CLUSTER_VIEWS
 from approver_gui.ui.coordinator.setup.dialogs import TearDownDialog
-from approver_gui.ui.coordinator.setup.people_stops import PEOPLE_VIEWS
+from approver_gui.ui.coordinator.setup.people_stops import PEOPLE_VIEWS, KeyDoubtList
 from approver_gui.ui.coordinator.setup.side_card import MARKS, SideCard
 from approver_gui.ui.coordinator.setup.stop_view import SetupController, StopView, StopViews
 
@@ -200,12 +200,15 @@ class RunnerPage(QWidget):
         self._needs_you.setParent(self._frame)
         self._before, self._after = vbox(), vbox()
         self.notes.setContentsMargins(8, 0, 8, 0)
+        self._key_doubts = KeyDoubtList(self._controller)
         parts = (self._before, self._frame, self._after, None, self.notes)
         self._list = vbox(self._main, *parts, margin=12)
         self._cards = hbox(self._main, self.side, spacing=GAP, grows=0)
         self._both = widget_of(self._cards)
         top = hbox(vbox(None, self.title, self.summary, spacing=0), self.link, grows=0)
-        self._inside = vbox(None, top, *([stages] if stages else []), self._both, None)
+        self._inside = vbox(
+            None, top, *([stages] if stages else []), self._key_doubts, self._both, None
+        )
         self._area, self._footer = ScrollArea(self._inside), Footer()
         controls = (self.pause, *buttons, self.note, self.primary)
         self._buttons = FlowLayout(*controls, apart=2, spacing=10)
@@ -257,6 +260,7 @@ class RunnerPage(QWidget):
             self._replace_view()
         self.pause.setVisible(controller.is_running or is_working)
         self._render_progress(progress)
+        self._key_doubts.refresh()
         self._render_view()
         self.notes.tell(" ".join(map(translate, progress.notes)) if progress else "")
         self._footer.waiting.setVisible(is_working)

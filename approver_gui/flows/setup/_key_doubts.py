@@ -1,0 +1,166 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Doubts about whether a registered approval key belongs to its user.
+
+Anyone who can read a registration token can sign it. A registered key is in doubt if a second
+key answered its token, or if it also answered another user's token. The doubt is kept in the
+journal until the user confirms the key's words or the key is replaced.
+"""
+
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from dataclasses import dataclass
+
+from approver_gui.errors import ApproverError, RefusedError
+from approver_gui.flows.exchange.watched_folder import Files
+from approver_gui.incoming.pem import is_key_like
+from approver_gui.journal import Act, Entry, Journal, Task, TaskOutcome, act_of
+from approver_gui.keys._loose_files import read_signatures
+from approver_gui.keys.pem import parse_public_pem
+from approver_gui.keys.roster import Roster
+from approver_gui.signing.rsa_key import PublicKey
+from approver_gui.signing.token_file import RegistrationToken
+from approver_gui.text import Sentence, first_words, say
+from approver_gui.tokens.codec import parse
+
+_SENT = act_of(Task.REGISTRATION, TaskOutcome.BEGUN)
+
+
+@dataclass(frozen=True, slots=True)
+class KeyDoubt:
+    """A registered key that may be another person's."""
+
+    user: str  # role/username
+    fingerprint: bytes
+    also_for: str = ""  # the other user whose registration the key answered, if any
+    is_disowned: bool = False  # True if the user is to register again
+
+    @property
+    def username(self) -> str:
+        return self.user.partition("/")[2]
+
+    @property
+    def message(self) -> Sentence:
+        cause = say("Two different keys answered the registration of {user}.")
+        if self.is_disowned:
+            cause = say("{user} has yet to register again.")
+        elif self.also_for:
+            cause = say("The key of {user} also answered the registration of {other}.")
+        return say(
+            "{cause} Someone else may be able to approve as {user}. Have {user} compare their"
+            " own key with the words of the registered one: {words}."
+        ).put(
+            cause=cause.put(user=self.username, other=self.also_for),
+            user=self.username,
+            words=first_words(self.fingerprint),
+        )
+
+    def is_open(self, roster: Roster) -> bool:
+        """Return whether the user is still in the roster, without a proven other key."""
+        return any(
+            not (
+                member.key and member.proven_at and member.key.fingerprint() != self.fingerprint
+            )
+            for member in roster.members
+            if member.ident == self.user
+        )
+
+
+def recorded_doubts(entries: Iterable[Entry]) -> tuple[KeyDoubt, ...]:
+    """Return each user's latest unconfirmed doubt, even if the key has been replaced."""
+    doubts: dict[str, KeyDoubt] = {}
+    for entry in entries:
+        if entry.act == Act.REGISTRATION_CONFIRMED:
+            doubts.pop(entry.text("user"), None)
+        elif entry.act in (Act.REGISTRATION_DOUBTED, Act.REGISTRATION_DISOWNED):
+            user = entry.text("user")
+            key = bytes.fromhex(entry.text("fingerprint"))
+            disowned = KeyDoubt(user, key, is_disowned=True)
+            if entry.act == Act.REGISTRATION_DISOWNED:
+                doubts[user] = disowned
+            elif doubts.get(user) != disowned:
+                doubts[user] = KeyDoubt(user, key, entry.text("also_for"))
+    return tuple(doubts.values())
+
+
+def confirm_key(journal: Journal, doubt: KeyDoubt) -> None:
+    """Record that a user has compared the registered key's words with their own."""
+    journal.record(
+        Act.REGISTRATION_CONFIRMED, user=doubt.user, fingerprint=doubt.fingerprint.hex()
+    )
+
+
+def disown_key(
+    journal: Journal, roster: Roster, doubt: KeyDoubt, visitors: Iterable[str]
+) -> None:
+    """Record that a key is not its user's, so that the user registers again.
+
+    Raises RefusedError if the user is not one of the ``visitors`` who register in this run, or
+    if an approval policy lists the key and must therefore be renewed.
+    """
+    listed = (
+        person.fingerprint for step in roster.steps for person in step.change.after.people
+    )
+    if doubt.user not in visitors or doubt.fingerprint in listed:
+        raise RefusedError(
+            say("Cannot register again here"),
+            say("Replacing the key of {user} is a separate change of people.").put(
+                user=doubt.username
+            ),
+            say("Choose Replace lost key on the People tab, or set lost_key in the plan."),
+        )
+    journal.record(
+        Act.REGISTRATION_DISOWNED, user=doubt.user, fingerprint=doubt.fingerprint.hex()
+    )
+
+
+class ReplyPool:
+    """The public keys and registration signatures in returned files, whatever their names."""
+
+    def __init__(self) -> None:
+        self._keys: dict[bytes, PublicKey] = {}
+        self._signatures: set[bytes] = set()
+
+    def add(self, files: Files) -> None:
+        for _name, untrusted in files:
+            self._signatures.update(_signatures_in(untrusted))
+            if is_key_like(untrusted):
+                with suppress(ApproverError):
+                    key = parse_public_pem(untrusted)
+                    self._keys[key.fingerprint()] = key
+
+    def signers(self, digest: bytes) -> dict[bytes, PublicKey]:
+        """Return the keys that have signed a digest, by fingerprint."""
+        return {
+            fingerprint: key
+            for fingerprint, key in self._keys.items()
+            if any(key.verify(digest, signature) for signature in self._signatures)
+        }
+
+
+def _signatures_in(untrusted: bytes) -> Iterator[bytes]:
+    try:
+        token = parse(untrusted)
+    except ApproverError:
+        yield from (loose.signature for loose in read_signatures(untrusted))
+        return
+    if isinstance(token, RegistrationToken):
+        yield from (entry.signature for entry in token.entries[:1] if entry.signature)
+
+
+def record_second_keys(journal: Journal, roster: Roster, files: Files) -> bool:
+    """Record other keys that answered a registered key's token. Return whether any is new."""
+    pool = ReplyPool()
+    pool.add(files)
+    current = {it.ident: it.key.fingerprint().hex() for it in roster.members if it.key}
+    is_new = False
+    for entry in journal.find(_SENT):
+        user = f"{entry.text('role')}/{entry.text('username')}"
+        key = entry.text("fingerprint")
+        if current.get(user) != key or not entry.text("answered"):
+            continue
+        for other in pool.signers(bytes.fromhex(entry.text("answered"))):
+            facts = {"user": user, "fingerprint": key, "second_key": other.hex()}
+            if other.hex() != key and not journal.find(Act.REGISTRATION_DOUBTED, **facts):
+                journal.record(Act.REGISTRATION_DOUBTED, **facts)
+                is_new = True
+    return is_new
