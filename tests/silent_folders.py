@@ -9,6 +9,8 @@ from pathlib import Path
 
 import pytest
 
+from approver_gui.flows.folder_timeout import watching
+
 
 class Silence:
     """``silence(folder)`` blocks all access to a folder until ``silence.end()``.
@@ -56,6 +58,7 @@ def silence(monkeypatch: pytest.MonkeyPatch) -> Iterator[Silence]:
     for name in ("stat", "lstat", "scandir", "listdir", "open", "access", "mkdir"):
         monkeypatch.setattr(os, name, silence.wrap(getattr(os, name)))
     monkeypatch.setattr(io, "open", silence.wrap(io.open))
-    yield silence
+    with watching():  # A test that needs the long limit sets it with ``time_limit``.
+        yield silence
     silence.end()
     assert not silence.main_thread_paths

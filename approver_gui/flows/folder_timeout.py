@@ -3,15 +3,19 @@
 
 A blocked system call cannot be interrupted. The job therefore runs in a daemon thread, which
 the caller can abandon and which does not delay the exit of the process.
+
+Work that the user asked for waits 20 seconds, because a disk may have to wake up or flush. Work
+that a timer repeats runs inside :func:`watching`, and waits three.
 """
 
 import os
 import shutil
 import sys
 import time
-from collections.abc import Callable, Generator
+from collections.abc import Callable, Generator, Iterator
 from concurrent.futures import Future
-from contextlib import suppress
+from contextlib import AbstractContextManager, contextmanager, suppress
+from contextvars import ContextVar, copy_context
 from pathlib import Path
 from tempfile import gettempdir
 from threading import Thread, current_thread, get_ident, main_thread
@@ -24,7 +28,10 @@ _S = TypeVar("_S")
 _T = TypeVar("_T")
 TIMEOUT_S = 3.0
 _STEP_S, _QUICK_S = 0.1, 0.3
-_ABANDONED: dict[Thread, Path] = {}
+_NOTICE_S = 1.0
+_LIMIT_S = ContextVar("folder_limit_s", default=20.0)
+_ABANDONED: dict[Thread, tuple[Path, float]] = {}  # with the limit that each one exceeded
+_AWAITED: dict[Thread, Path] = {}
 
 
 class SilentFolderError(FileAccessError):
@@ -44,6 +51,7 @@ class _FolderThread(Thread, Generic[_T]):
         super().__init__(name="folder", daemon=True)
         self.outcome: Future[_T] = Future()
         self._job, self._calls = job, 0
+        self._caller = copy_context()
         self._cpu_clock: int | None = None
 
     def run(self) -> None:
@@ -52,7 +60,7 @@ class _FolderThread(Thread, Generic[_T]):
         else:
             sys.setprofile(self._count_call)
         try:
-            self.outcome.set_result(self._job())
+            self.outcome.set_result(self._caller.run(self._job))
         except BaseException as error:  # noqa: BLE001 - raised again in the caller's thread
             self.outcome.set_exception(error)
 
@@ -67,12 +75,36 @@ class _FolderThread(Thread, Generic[_T]):
         return self._calls
 
 
+@contextmanager
+def time_limit(seconds: float) -> Iterator[None]:
+    """Set the limit for a block, and for the jobs that it passes to a window's workers."""
+    previous = _LIMIT_S.set(seconds)
+    try:
+        yield
+    finally:
+        _LIMIT_S.reset(previous)
+
+
+def watching() -> AbstractContextManager[None]:
+    """Set the short limit, for work that is repeated or that the user can do without."""
+    return time_limit(min(TIMEOUT_S, _LIMIT_S.get()))
+
+
+def awaited_folders() -> tuple[Path, ...]:
+    """Return the slow folders that any job except a watcher is waiting for. Never blocks."""
+    return tuple(_AWAITED.copy().values())
+
+
 def silent_folder_of(path: Path) -> Path | None:
-    """Return the folder at or above ``path`` that is known not to respond. Never blocks."""
-    for thread, folder in _ABANDONED.copy().items():
+    """Return the folder at or above ``path`` that has exceeded the limit. Never blocks."""
+    return _silent_for(path, _LIMIT_S.get())
+
+
+def _silent_for(path: Path, seconds: float) -> Path | None:
+    for thread, (folder, waited_s) in _ABANDONED.copy().items():
         if not thread.is_alive():
             _ABANDONED.pop(thread, None)
-        elif path.absolute().is_relative_to(folder):
+        elif waited_s >= seconds and path.absolute().is_relative_to(folder):
             # One blocked file in these folders must not disable the program's own below them.
             is_general = any(
                 it.is_relative_to(folder) for it in (Path.home(), Path(gettempdir()))
@@ -82,32 +114,42 @@ def silent_folder_of(path: Path) -> Path | None:
     return None
 
 
-def in_folder(folder: Path, job: Callable[[], _T], timeout_s: float = TIMEOUT_S) -> _T:
+def in_folder(folder: Path, job: Callable[[], _T], timeout_s: float | None = None) -> _T:
     """Run a job that accesses ``folder``, and return its result or raise its exception.
 
     The job may take any time while it makes progress. Raises SilentFolderError if it is blocked
-    for ``timeout_s``. Until that job ends, calls for the folder or anything in it fail at once.
+    for ``timeout_s``, by default the current limit. Until that job ends, calls for the folder
+    or anything in it fail at once, unless their limit is longer.
 
     An abandoned job continues when the folder responds. It should therefore return its results
     rather than change shared state, and must not hold a lock or wait for anything else.
     """
-    if silent := silent_folder_of(folder):
+    limit_s = _LIMIT_S.get()
+    timeout_s = limit_s if timeout_s is None else timeout_s
+    if silent := _silent_for(folder, min(timeout_s, limit_s)):
         raise SilentFolderError(silent)
     thread = _FolderThread(job)
     thread.start()
     # Count steps instead of time, so that a suspended or overloaded computer is not a timeout.
-    progress, blocked_steps = -1, 0
-    while thread.is_alive():
-        before, progress = progress, thread.progress()
-        blocked_steps = blocked_steps + 1 if progress == before else 0
-        if blocked_steps * _STEP_S >= timeout_s:
-            _ABANDONED[thread] = folder.absolute()
-            raise SilentFolderError(folder)
-        thread.join(_STEP_S)
+    progress = -1
+    blocked_steps = 0
+    try:
+        while thread.is_alive():
+            before = progress
+            progress = thread.progress()
+            blocked_steps = blocked_steps + 1 if progress == before else 0
+            if blocked_steps * _STEP_S >= timeout_s:
+                _ABANDONED[thread] = (folder.absolute(), timeout_s)
+                raise SilentFolderError(folder)
+            if blocked_steps * _STEP_S >= _NOTICE_S and timeout_s > TIMEOUT_S:
+                _AWAITED[thread] = folder.absolute()
+            thread.join(_STEP_S)
+    finally:
+        _AWAITED.pop(thread, None)
     return thread.outcome.result()
 
 
-def time_limited(folder: Path, job: Callable[[], _T], timeout_s: float = TIMEOUT_S) -> _T:
+def time_limited(folder: Path, job: Callable[[], _T], timeout_s: float | None = None) -> _T:
     """Use :func:`in_folder` in a window's worker. A command waits, and can be interrupted."""
     if current_thread() is main_thread() or isinstance(current_thread(), _FolderThread):
         return job()

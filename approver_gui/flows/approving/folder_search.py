@@ -29,7 +29,7 @@ from approver_gui.flows.approving.sheet import (
 from approver_gui.flows.exchange.listing import FolderListing, list_folder
 from approver_gui.flows.exchange.operation_names import labelled_id
 from approver_gui.flows.files import portable_file_name, read_file, read_in_pieces
-from approver_gui.flows.folder_timeout import SilentFolderError, in_folder
+from approver_gui.flows.folder_timeout import SilentFolderError, in_folder, watching
 from approver_gui.incoming.file_types import FileKind, identify_file
 from approver_gui.incoming.mail import is_mail
 from approver_gui.incoming.text import ParseError, decode_text, plain_bytes
@@ -96,7 +96,8 @@ def _ranked(
         with suppress(OSError, SilentFolderError):
             is_likely = entry.name in expected or entry.name.endswith(_STATEMENT_ENDINGS)
             if entry.is_symlink() and not is_likely:  # It may lead to an unrelated share.
-                in_folder(Path(entry), entry.stat)
+                with watching():
+                    in_folder(Path(entry), entry.stat)
             if entry.is_file() and (most_bytes is None or entry.stat().st_size <= most_bytes):
                 files.append(listing.folder / entry.name)
     return files

@@ -80,6 +80,7 @@ _Parsed = _TokenCopy | OperationRequest | ReceiptOnDrive | RejectionFile | Appro
 class _ScannedFolder:
     watch: FolderContent
     changed_ns: int = -1
+    changed_in: int = 0  # the number of the scan that found it, or its latest change
     parsed: dict[str, tuple[tuple[int, ...], _Parsed]] = field(default_factory=dict)
     links: tuple[str, ...] = ()
     inner: tuple[str, ...] = ()  # the operations' folders in an operation's folder
@@ -93,6 +94,7 @@ class InboxScanner:
         self._folders: dict[Path, _ScannedFolder] = {}
         self._problems: tuple[Sentence, ...] = ()
         self._turn = self._skipped = 0
+        self._scans = 0
         self._watched: dict[Path, list[Path]] = {}  # by place
         self._finished: set[str] = set()  # the paths of the older folders that have a receipt
         self._stamps: object = None  # from before the latest poll that left nothing to read
@@ -128,8 +130,10 @@ class InboxScanner:
 
         Yields after each folder whether :attr:`files` has changed.
         """
+        self._scans += 1
         scans = latest_scans(received)
         always, older, problems = [*places, *scans], dict[Path, int](), list[Sentence]()
+        unfinished: set[Path] = set()
         self._stamps, self._skipped, self._watched = None, 0, {}
         for place in places:
             try:
@@ -141,6 +145,7 @@ class InboxScanner:
             problems += unlisted
             self._watched[place] = [path for path, _time in folders[:_WATCHED_FOLDERS]]
             always += (path for path, _time in folders[:FOLDERS_PER_SCAN])
+            unfinished.update(self._unfinished(place))
             older.update(folders[FOLDERS_PER_SCAN:MAX_OPERATION_FOLDERS])
             if len(folders) > MAX_OPERATION_FOLDERS:
                 message = say(
@@ -169,9 +174,25 @@ class InboxScanner:
         for index, (path, changed_ns) in enumerate(older.items()):
             known = self._folders.get(path)
             is_due = (index - self._turn) % len(older) < FOLDERS_PER_SCAN
+            is_due |= path in unfinished or path / path.name in unfinished
             if not known or is_due or known.changed_ns != changed_ns or known.watch.unread:
                 yield from self._read(path, changed_ns, is_place=False)
         self._finished = {str(path) for path in older if self._folders[path].files.receipts}
+        for place, watched in self._watched.items():
+            watched.extend(sorted({*self._unfinished(place)} - {*watched}))
+
+    def _unfinished(self, place: Path) -> list[Path]:
+        """Return the most recently active of a place's folders that still expect a receipt.
+
+        Their files are compared at every poll, because some shares never update folder times.
+        """
+        folders = [
+            folder
+            for path, folder in self._folders.items()
+            if place in path.parents[:2] and not _has_all_receipts(folder.files)
+        ]
+        folders.sort(key=_latest_activity, reverse=True)
+        return [folder.watch.folder for folder in folders[:FOLDERS_PER_SCAN]]
 
     def _read(self, path: Path, changed_ns: int, *, is_place: bool) -> Iterator[bool]:
         with suppress(SilentFolderError):  # The next scan reports its place.
@@ -180,7 +201,9 @@ class InboxScanner:
                 yield from self._read_folder(path / path.name, -1, is_place=False)
 
     def _read_folder(self, path: Path, changed_ns: int, *, is_place: bool) -> Iterator[bool]:
-        folder = self._folders.setdefault(path, _ScannedFolder(FolderContent(path)))
+        folder = self._folders.setdefault(
+            path, _ScannedFolder(FolderContent(path), changed_in=self._scans)
+        )
         before = folder.watch
         # ``told`` is cleared so that a file is reported again if it is removed and restored.
         (watch, fresh, _is_there), listing = time_limited(
@@ -206,7 +229,17 @@ class InboxScanner:
         folder.watch, folder.parsed, folder.changed_ns = watch, parsed, changed_ns
         if is_changed := is_changed or watch.state is not before.state:
             folder.files = _listing(folder, is_place=is_place)
+            folder.changed_in = self._scans
         yield is_changed
+
+
+def _has_all_receipts(files: InboxFiles) -> bool:
+    return len(files.receipts) >= max(len({row.content for row in files.rows}), 1)
+
+
+def _latest_activity(folder: _ScannedFolder) -> tuple[int, int]:
+    times_ns = (file.stamp[3] for file in folder.watch.seen.values())
+    return folder.changed_in, max(times_ns, default=0)
 
 
 def _entry_stamps(folders: Sequence[Path], finished: Collection[str]) -> list[object]:

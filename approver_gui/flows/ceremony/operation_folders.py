@@ -118,6 +118,7 @@ def write_receipts(
 ) -> WrittenFiles:
     """Write receipts to their operation's folder, which must exist."""
     require_response(folder)
+    destination = destination_facts(folder)
     written = []
     for receipt in receipts:
         data, name = receipt.data, receipt_name(receipt.operation_id, receipt.part)
@@ -129,7 +130,7 @@ def write_receipts(
             ceremony=receipt.ceremony,
             file=str(path),
             sha256=sha256(data).hexdigest(),
-            **destination_facts(folder),
+            **destination,
         )
         written.append((path, data))
     return written
@@ -200,8 +201,8 @@ def _make_folder(
             raise FileNotFoundError(errno.ENOENT, os.strerror(errno.ENOENT))
         if folder.is_symlink():
             raise FileExistsError(errno.EEXIST, os.strerror(errno.EEXIST))
-        is_new = not folder.exists()
         make_folder_like_parent(folder)
+        is_new = not any(folder.iterdir())  # also if an earlier copy failed to write the ID
     if is_new:
         mark_destination(folder)
     return folder

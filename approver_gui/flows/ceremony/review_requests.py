@@ -272,9 +272,9 @@ class ReviewRequests:
             data = unsigned_file(stored)
             proposed = request_name(stored.operation_id) if by_id else file_name(stored)
             path, exists = sheets.place_for(folder, proposed, data, REQUEST_ENDING)
+            facts = {"file": str(path.absolute()), **destination_facts(folder)}
             if not exists:
                 write_file(path, data)
-            facts = {"file": str(path.absolute()), **destination_facts(folder)}
             self._record(Act.REVIEW_HANDED_OUT, stored, **facts)
             paths.append(path)
         return tuple(paths)

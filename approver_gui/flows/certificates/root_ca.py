@@ -35,7 +35,7 @@ from approver_gui.flows.files import (
     write_file,
     writing,
 )
-from approver_gui.flows.folder_timeout import SilentFolderError, in_folder
+from approver_gui.flows.folder_timeout import SilentFolderError, in_folder, watching
 from approver_gui.journal import Journal
 from approver_gui.keys.pem import public_der
 from approver_gui.pki.alternative_names import DNS, IP, NAME_TYPES, split_names
@@ -293,7 +293,7 @@ def _defaults(folder: Path) -> tuple[str, str]:
 
 def key_reference_in(folder: Path) -> str:
     """Return the key reference of a CA's latest order, or "" if there is none."""
-    with suppress(SilentFolderError):  # The Certificates tab reports it.
+    with watching(), suppress(SilentFolderError):  # The Certificates tab reports it.
         return in_folder(folder, partial(_defaults, folder))[0]
     return ""
 

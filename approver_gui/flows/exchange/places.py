@@ -6,6 +6,7 @@ the path does not identify one. Each operation folder therefore contains a hidde
 random ID, which is recorded in the journal with every copy.
 """
 
+import errno
 import os
 import re
 import secrets
@@ -26,6 +27,15 @@ from approver_gui.flows.folder_timeout import SilentFolderError, in_folder
 _MARKER = ".destination"
 _MARKER_BYTES = 8
 _MOST_SUBFOLDERS = 200
+_NO_MARKER = (
+    errno.ENOENT,
+    errno.ENOTDIR,
+    errno.EFBIG,
+    errno.EISDIR,
+    errno.EINVAL,
+    errno.EACCES,
+    errno.EPERM,
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,19 +72,34 @@ def mark_destination(folder: Path) -> None:
 
 
 def destination_id(folder: Path) -> str:
-    """Return the ID of the destination that is in a folder now."""
+    """Return the ID of the destination that is in a folder now. Raises SilentFolderError."""
     if not folder_id(folder.name):
         return str(folder)
-    with suppress(FileAccessError):
+    try:
+        return _read_marker(folder)
+    except SilentFolderError:
+        raise
+    except FileAccessError:  # The folder's replies must still be read.
+        return ""
+
+
+def _read_marker(folder: Path) -> str:
+    """Return a folder's ID, or "" if it has none. Raises FileAccessError if the drive fails."""
+    try:
         untrusted = read_file(folder / _MARKER, 2 * _MARKER_BYTES)
-        if re.fullmatch(b"[0-9a-f]+", untrusted):
-            return untrusted.decode()
-    return ""
+    except FileAccessError as error:
+        if isinstance(error.__cause__, OSError) and error.__cause__.errno in _NO_MARKER:
+            return ""
+        raise
+    return untrusted.decode() if re.fullmatch(b"[0-9a-f]+", untrusted) else ""
 
 
 def destination_facts(folder: Path) -> dict[str, str]:
-    """Return the journal facts that identify the folder to which a file is written."""
-    marker = destination_id(folder) if folder_id(folder.name) else ""
+    """Return the journal facts that identify the folder to which a file is written.
+
+    Raises FileAccessError, so call it first: a file that was written must also be recorded.
+    """
+    marker = _read_marker(folder) if folder_id(folder.name) else ""
     return {"destination": marker} if marker else {}
 
 

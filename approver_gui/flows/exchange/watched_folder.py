@@ -29,7 +29,7 @@ import errno
 import json
 import os
 from collections.abc import Collection, Iterable, Mapping
-from contextlib import suppress
+from contextlib import nullcontext, suppress
 from dataclasses import dataclass, field, replace
 from enum import Enum
 from functools import partial
@@ -41,7 +41,7 @@ from approver_gui.errors import FileAccessError
 from approver_gui.files import NO_LINK, open_regular
 from approver_gui.flows.exchange.listing import MAX_NAMES, FolderListing, list_folder
 from approver_gui.flows.files import unreadable
-from approver_gui.flows.folder_timeout import SilentFolderError, in_folder
+from approver_gui.flows.folder_timeout import SilentFolderError, in_folder, watching
 from approver_gui.incoming.pem import is_key_like
 from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.text import Sentence, say
@@ -170,7 +170,8 @@ class WatchedFolder:
     def has_partial_file(self) -> bool:
         """Return whether a reply that is not reported yet may be half-written. Never raises."""
         try:
-            return in_folder(self.watch.folder, partial(_has_partial_file, self.watch))
+            with watching():
+                return in_folder(self.watch.folder, partial(_has_partial_file, self.watch))
         except (SilentFolderError, OSError):
             return True
 
@@ -238,7 +239,8 @@ def scan_folder(
 def scan_with_timeout(watch: FolderContent, *, read_all: bool = False) -> FolderScan:
     """Scan a folder like :func:`scan_folder`, but give up if it does not respond."""
     try:
-        return in_folder(watch.folder, partial(scan_folder, watch, read_all=read_all))
+        with nullcontext() if read_all else watching():  # Only a partial scan is repeated.
+            return in_folder(watch.folder, partial(scan_folder, watch, read_all=read_all))
     except SilentFolderError:
         return _failed_scan(watch, is_silent=True)
 

@@ -16,7 +16,12 @@ from approver_gui.flows.ceremony.sheets import HandedOutToken, remove_token_file
 from approver_gui.flows.ceremony.token_locks import TokenLock, locked_tokens
 from approver_gui.flows.exchange.places import is_available
 from approver_gui.flows.exchange.watched_folder import Files, WatchedFolder
-from approver_gui.flows.folder_timeout import SilentFolderError, in_folder, require_response
+from approver_gui.flows.folder_timeout import (
+    SilentFolderError,
+    in_folder,
+    require_response,
+    watching,
+)
 from approver_gui.flows.receipts.receipt_file import dump
 from approver_gui.flows.setup._mfa_login import MfaLogin
 from approver_gui.flows.setup.cluster_info import ClusterInfo
@@ -126,8 +131,9 @@ class TokenExchange:
 
         The token is written again if a person or another window has removed its file.
         """
-        self.save(self._folder)
-        with suppress(SilentFolderError):  # It is reported below.
+        with watching():
+            self.save(self._folder)
+        with watching(), suppress(SilentFolderError):  # It is reported below.
             if not (self.is_expired or self.reply) and in_folder(
                 self._folder, self._is_removed
             ):

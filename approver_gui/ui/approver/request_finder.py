@@ -16,7 +16,7 @@ from approver_gui.flows.approving.inbox_reader import InboxReader
 from approver_gui.flows.approving.request_list import ListedRequest
 from approver_gui.flows.approving.stored_payloads import unrecorded_files
 from approver_gui.flows.files import KEYS_ON_STICK, drive_name
-from approver_gui.flows.folder_timeout import ask_quickly
+from approver_gui.flows.folder_timeout import ask_quickly, watching
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.controls.worker import BackgroundSearch, Failed, Timer, Worker
 
@@ -210,7 +210,8 @@ class RequestFinder(QObject):
                 self.changed.emit()
 
         self._search = BackgroundSearch(steps(), take, self._on_searched)
-        self._worker.search(self._search, context.trouble.emit)
+        with watching():
+            self._worker.search(self._search, context.trouble.emit)
 
     def _on_searched(self) -> None:
         if not self._may_scan:
@@ -246,7 +247,8 @@ class RequestFinder(QObject):
     def _save_replies(self) -> None:
         if self._reader and self.inbox.unsent and not self._is_saving:
             self._is_saving, save = True, partial(self._reader.save_replies, self.inbox)
-            self._context.worker.run(save, self._on_saved, self._context.trouble.emit)
+            with watching():
+                self._context.worker.run(save, self._on_saved, self._context.trouble.emit)
 
     def _on_saved(self, paths: list[Path]) -> None:
         self._is_saving = False

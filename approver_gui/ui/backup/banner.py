@@ -23,6 +23,7 @@ from approver_gui.flows.folder_timeout import in_folder
 from approver_gui.journal import Journal
 from approver_gui.settings import AppFolders
 from approver_gui.text import Sentence, local_time, say
+from approver_gui.ui.controls._folder_wait import run_with_notice
 from approver_gui.ui.controls.dialogs import ask_file, ask_files, ask_folder
 from approver_gui.ui.controls.layouts import vbox
 from approver_gui.ui.controls.panels import MessagePanel, show_error
@@ -108,7 +109,8 @@ class BackupBanner(QWidget):
         if not is_running or window.after_restart:
             return
         window.hide()
-        outlook = self._schedule.run(is_closing=True)
+        back_up = partial(self._schedule.run, is_closing=True)
+        outlook = run_with_notice(back_up, tr("Backing up the records"), window)
         failure, left_out = outlook.failure, outlook.not_included
         is_reported = self._outlook.failure and not self._is_postponed
         if failure and not is_reported:

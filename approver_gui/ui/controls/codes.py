@@ -55,9 +55,9 @@ from approver_gui.flows.approving.code_exchange import (
     scan_file,
 )
 from approver_gui.flows.files import write_file
-from approver_gui.flows.folder_timeout import contact, in_folder
 from approver_gui.system import IS_LINUX
 from approver_gui.text import say
+from approver_gui.ui.controls._folder_wait import run_with_notice
 from approver_gui.ui.controls.dialogs import TaskDialog, ask_files, ask_new_file, last_folder
 from approver_gui.ui.controls.fields import ComboBox
 from approver_gui.ui.controls.layouts import FlowLayout, clear, reading_order, vbox, widget_of
@@ -277,8 +277,8 @@ class CodePanel(QWidget):
         if path is None:
             return
         try:
-            in_folder(path.parent, lambda: contact(path.parent))
-            write_file(path, as_png(self.view.picture()))
+            image = as_png(self.view.picture())
+            run_with_notice(lambda: write_file(path, image), tr("Save the image"), self)
         except ApproverError as error:
             show_error(error, self)
         else:

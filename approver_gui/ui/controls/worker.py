@@ -9,6 +9,7 @@ import sys
 import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
+from contextvars import copy_context
 from functools import partial
 from threading import Event
 from typing import Any, Generic, TypeVar
@@ -125,9 +126,11 @@ class Worker(QObject):
         if self._waiting == 1:
             self.busy_changed.emit(True)
 
+        caller = copy_context()  # has the time limit for folders
+
         def work() -> Callable[[], None]:
             try:
-                value = _run_and_wipe(job, secrets)
+                value = caller.run(_run_and_wipe, job, secrets)
             except ApproverError as error:
                 return partial(failed, error)
             except Exception as bug:  # noqa: BLE001 - passed to the crash dialog

@@ -36,6 +36,7 @@ from approver_gui.errors import ApproverError, FileAccessError
 from approver_gui.settings import TEXT_SIZES
 from approver_gui.text import Sentence, safe_text, say
 from approver_gui.translations import resources
+from approver_gui.ui.controls._folder_wait import waiting_message
 from approver_gui.ui.controls.cluster_badge import ClusterBadge, ColourStripe
 from approver_gui.ui.controls.layouts import hbox, vbox
 from approver_gui.ui.controls.page_stack import (
@@ -69,7 +70,7 @@ from approver_gui.ui.controls.widgets import (
     StatusButton,
     breakable,
 )
-from approver_gui.ui.controls.worker import workers_of
+from approver_gui.ui.controls.worker import Timer, workers_of
 from approver_gui.ui.shell.context import WindowContext
 
 # --- Tabs ---
@@ -300,6 +301,7 @@ Greeting = Callable[[BaseWindow], object]
 # --- Controller and shared context ---
 
 STATUS_MS = 15_000
+_WAITING_MS = 500
 
 
 class WindowController(QObject):
@@ -323,6 +325,18 @@ class WindowController(QObject):
         self._text_size_actions = self._make_text_size_actions()
         if self._view_menu:
             self._view_menu.aboutToShow.connect(self._list_text_size_actions)
+        self._waiting_message = ""
+        Timer(self, _WAITING_MS, self._show_waiting).start()
+
+    def _show_waiting(self) -> None:
+        """Name a slow folder next to the menus, for as long as an action waits for it."""
+        before = self._waiting_message
+        self._waiting_message = message = waiting_message()
+        status = self.window.statusBar()
+        if message and (message != before or not status.currentMessage()):
+            self.say(message)
+        elif before and not message and status.currentMessage() == before:
+            status.clearMessage()
 
     def _make_text_size_actions(self) -> list[QAction]:
         separator = QAction(self.window)

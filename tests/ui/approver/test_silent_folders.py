@@ -8,7 +8,7 @@ import pytest
 from approver_gui.flows.approving.flow import TokenSigned
 from approver_gui.flows.approving.inbox_scan import MAX_SKIPPED_SCANS, InboxScanner
 from approver_gui.flows.files import media
-from approver_gui.flows.folder_timeout import SilentFolderError
+from approver_gui.flows.folder_timeout import SilentFolderError, time_limit
 from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.approver.requests import poll, send_operation
 
@@ -62,6 +62,33 @@ def test_reply_is_stored_until_its_folder_responds(approver, silence):
     silence.end()
     poll(approver)
     assert len(list(folder.glob("*.signed.json"))) == 1
+
+
+@pytest.mark.long
+def test_window_names_a_slow_folder_until_its_file_opens(approver, silence, qtbot):
+    path = approver.open().path
+    status = approver.window.statusBar()
+    silence(path.parent)
+    with time_limit(60):
+        approver.page.open_files([path])
+    qtbot.waitUntil(lambda: "Waiting for" in status.currentMessage(), timeout=30_000)
+    silence.end()
+    approver.settle()
+    qtbot.waitUntil(lambda: "Waiting for" not in status.currentMessage())
+    assert approver.page.error is None
+
+
+def test_next_poll_reads_an_unfinished_operation_if_folder_times_are_frozen(tmp_path):
+    folders = [tmp_path / f"key-usage-pay-{number:08x}" for number in range(200)]
+    for folder in folders:
+        folder.mkdir()
+    (token := folders[0] / "token.json").write_text("{}")
+    os.utime(folders[0], (10**9, 10**9))
+    scanner = InboxScanner()
+    for _poll in range(3):
+        list(scanner.poll([tmp_path], tmp_path / "received"))
+    token.write_text("[1, 2]")  # This changes none of the folder's times.
+    assert any(list(scanner.poll([tmp_path], tmp_path / "received")))
 
 
 def test_idle_polls_scan_rarely_but_notice_a_file_in_an_old_folder(tmp_path):

@@ -15,7 +15,12 @@ from approver_gui.errors import WrongPassphraseError
 from approver_gui.flows.backup.archive import open_backup
 from approver_gui.flows.backup.creating import create_backup
 from approver_gui.flows.backup.status import backup_status
-from approver_gui.flows.folder_timeout import SilentFolderError, in_folder, silent_folder_of
+from approver_gui.flows.folder_timeout import (
+    SilentFolderError,
+    in_folder,
+    silent_folder_of,
+    time_limit,
+)
 from approver_gui.journal import Act, Journal
 from approver_gui.keys.sealed import new_recovery_code
 from approver_gui.keys.smart_cards import SmartCardKey
@@ -444,10 +449,21 @@ def test_coordinators_dialog_names_the_key_that_a_new_code_will_not_restore(comp
 
 
 @pytest.mark.long
-def test_silent_folder_is_named_and_used_when_it_responds(computer, qtbot, request):
+def test_backup_on_closing_is_made_after_a_watcher_gave_up(computer, request):
     request.addfinalizer((responds := Event()).set)
     with pytest.raises(SilentFolderError):
         in_folder(computer.folder, responds.wait, 0.1)
+    computer.decide()
+    computer.stage.window.close()
+    assert len(computer.backups) == 2
+
+
+@pytest.mark.long
+@time_limit(2)
+def test_silent_folder_is_named_and_used_when_it_responds(computer, qtbot, request):
+    request.addfinalizer((responds := Event()).set)
+    with pytest.raises(SilentFolderError):
+        in_folder(computer.folder, responds.wait)
     computer.decide()
     computer.wait(minutes=1)
     computer.user.read("backup failed.* is not responding")

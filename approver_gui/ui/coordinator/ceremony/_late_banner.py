@@ -19,7 +19,12 @@ from approver_gui.flows.ceremony._late_rejections import (
     late_status,
 )
 from approver_gui.flows.ceremony.ceremony import LoggedIn
-from approver_gui.flows.folder_timeout import SilentFolderError, silent_folder_of
+from approver_gui.flows.folder_timeout import (
+    SilentFolderError,
+    awaited_folders,
+    silent_folder_of,
+    watching,
+)
 from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.controls.layouts import vbox
 from approver_gui.ui.controls.panels import MessageBar, MessagePanel
@@ -81,7 +86,10 @@ class LateRejectionBanner(QWidget):
     def show_silent(self, folders: Iterable[Path]) -> None:
         """Name those of these folders that do not respond, until they respond again."""
         before = self._silent
-        self._silent = set(filter(None, map(silent_folder_of, (*before, *folders))))
+        with watching():
+            self._silent = set(filter(None, map(silent_folder_of, (*before, *folders))))
+        for awaited in awaited_folders():  # It may only be busy with the user's own copy.
+            self._silent -= {awaited, *awaited.parents} - before
         for folder in sorted(before ^ self._silent):
             error = SilentFolderError(folder) if folder in self._silent else None
             self.trouble.add_trouble(error, cause=str(folder))
@@ -92,11 +100,12 @@ class LateRejectionBanner(QWidget):
             chosen, now = context.settings.hand_over_folder, context.clock()
             roots = [Path(chosen)] if chosen else []
             is_due, self._is_due = self._is_due, False
-            self._worker.run(
-                lambda: self._folders.poll(roots, self._drives(), now, is_due=is_due),
-                self._record,
-                self._fail,
-            )
+            with watching():
+                self._worker.run(
+                    lambda: self._folders.poll(roots, self._drives(), now, is_due=is_due),
+                    self._record,
+                    self._fail,
+                )
 
     def _record(self, has_unchecked: bool) -> None:
         context, state = self._context, self._context.state

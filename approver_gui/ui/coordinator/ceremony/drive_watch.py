@@ -20,6 +20,7 @@ from approver_gui.flows.exchange.operation_names import drive_folder
 from approver_gui.flows.exchange.places import is_available
 from approver_gui.flows.exchange.watched_folder import FolderContent, FolderScan, scan_folders
 from approver_gui.flows.files import drive_name
+from approver_gui.flows.folder_timeout import watching
 from approver_gui.ui.controls.worker import Worker
 from approver_gui.ui.coordinator.context import LOOK_MS, CoordinatorContext, FolderWatch
 
@@ -69,7 +70,9 @@ class DriveWatch(FolderWatch):
 
     @property
     def destination(self) -> Path | None:
-        """The chosen folder if it is available, otherwise the only connected drive, or None."""
+        """The chosen folder unless it is absent, else the only connected drive, or None."""
+        if self.folder and any(map(self.folder.is_relative_to, self.found.places.silent)):
+            return self.folder  # A copy waits longer than a scan.
         return self.found.root or (self.media[0] if len(self.media) == 1 else None)
 
     @property
@@ -121,11 +124,12 @@ class DriveWatch(FolderWatch):
             take = partial(self._take_scan, watch, self._own)
             # The session's worker writes the files. Queue the result behind it, so that a
             # half-written copy is not mistaken for a missing one.
-            self._worker.run(
-                lambda: self._scan(watch, *arguments),
-                lambda result: self._context.worker.run(lambda: result, take, self._fail),
-                self._fail,
-            )
+            with watching():
+                self._worker.run(
+                    lambda: self._scan(watch, *arguments),
+                    lambda result: self._context.worker.run(lambda: result, take, self._fail),
+                    self._fail,
+                )
 
     def _scan(
         self,

@@ -18,7 +18,7 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QLayout, QPushButton, QWidget
 
 from approver_gui.errors import ApproverError
-from approver_gui.flows.folder_timeout import SilentFolderError, in_folder
+from approver_gui.flows.folder_timeout import SilentFolderError, in_folder, watching
 from approver_gui.flows.setup.facts import Facts
 from approver_gui.flows.setup.flow import SetupFlow
 from approver_gui.flows.setup.plan import SetupPlan
@@ -51,7 +51,7 @@ IDLE = timedelta(minutes=15)
 
 def _has_file(path: Path) -> bool | None:
     """Return whether a file exists, or None if its folder does not respond."""
-    with suppress(SilentFolderError):
+    with watching(), suppress(SilentFolderError):
         return in_folder(path.parent, partial(lexists, path))
     return None
 

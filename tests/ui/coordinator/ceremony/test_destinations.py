@@ -81,6 +81,7 @@ def test_silent_drive_is_named_and_gets_its_receipt_when_it_responds(drives, sil
     assert not window.stage.context.worker.is_busy
     poll(window)
     assert f"{drives.mount} is not responding" in told(page.late)
+    assert page.watch.destination == drives.mount
     window.add(("a.json", window.stage.signed_by(ceremony, "user2", "user3")))
     dialog = ask(window, page.view.act)
     assert "may contain a rejection" in told(dialog)
