@@ -2,6 +2,7 @@
 """The input that ``cluster setup`` needs from people: secrets and signed tokens."""
 
 import hashlib
+from argparse import Namespace
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
@@ -17,7 +18,11 @@ from approver_gui.flows.ceremony.operations import require_new_password
 from approver_gui.flows.ceremony.sheets import HandedOutToken, remove_token_file
 from approver_gui.flows.exchange.watched_folder import Files, WatchedFolder
 from approver_gui.flows.files import read_file, writing
+from approver_gui.flows.setup._key_doubts import KeyDoubt, confirm_key, disown_key
+from approver_gui.flows.setup._late_replies import find_late_replies
 from approver_gui.flows.setup.config import UserConfig
+from approver_gui.flows.setup.facts import Facts
+from approver_gui.flows.setup.flow import SetupFlow
 from approver_gui.flows.setup.open_token import files_in_use
 from approver_gui.flows.setup.plan import PlanSecrets, SetupPlan, parse_secrets
 from approver_gui.flows.setup.registration import Registration, verified_pair
@@ -111,6 +116,45 @@ class SecretCache:
         if require:
             require(known[name])
         return Secret(known[name].reveal())
+
+
+# --- Registered keys that are in doubt ---
+
+
+def answer_key_doubts(plan: SetupPlan, flow: SetupFlow, arguments: Namespace) -> Facts:
+    """Read late replies, then apply ``--confirm-key`` and ``--register-again``."""
+    find_late_replies(flow, plan.registrations)
+    facts = flow.facts or flow.look()
+    if user := getattr(arguments, "confirm_key", ""):  # absent from older callers
+        confirm_key(flow.means.journal, _doubt_about(user, facts))
+        facts = flow.look_here()
+    if user := getattr(arguments, "register_again", ""):
+        visitors = [it.ident for it in plan.wishes.to_register]
+        disown_key(flow.means.journal, facts.roster, _doubt_about(user, facts), visitors)
+        facts = flow.look_here()
+    return facts
+
+
+def _doubt_about(user: str, facts: Facts) -> KeyDoubt:
+    for doubt in facts.key_doubts:
+        if user.lower() in (doubt.user, doubt.username):
+            return doubt
+    raise UsageError(
+        say("This key is not in doubt"),
+        say("There is no warning about the registered key of {user}.").put(user=user),
+        say("Check the user name, or run the command without this option."),
+    )
+
+
+def warn_of_key_doubts(terminal: Terminal, facts: Facts) -> None:
+    for doubt in facts.key_doubts:
+        terminal.warn(doubt.message)
+        name = safe_text(doubt.username)
+        if not doubt.is_disowned:
+            terminal.remark(
+                f"  If they are the same, add --confirm-key {name}."
+                f" Otherwise, add --register-again {name}."
+            )
 
 
 # --- Collecting signatures ---

@@ -32,7 +32,7 @@ def past_users(token: Token, journal: Journal) -> frozenset[LastUser]:
 def account_warning(
     user: str, key_info: KeyInfo, past: Collection[LastUser]
 ) -> Sentence | None:
-    """Return a warning if neither a key's name nor its past is that of a registration's user."""
+    """Return a warning if neither a key's name nor its past matches a registration's user."""
     names = {name_in(key_info.name), *re.split(r"\W", key_info.name.lower())}
     names.update(
         it.username.lower() for it in past if it.fingerprint == key_info.fingerprint.hex()

@@ -23,6 +23,7 @@ from approver_gui.flows.folder_timeout import (
     watching,
 )
 from approver_gui.flows.receipts.receipt_file import dump
+from approver_gui.flows.setup._late_replies import note_late_replies
 from approver_gui.flows.setup._mfa_login import MfaLogin
 from approver_gui.flows.setup.cluster_info import ClusterInfo
 from approver_gui.flows.setup.people_tokens import PolicyRenewal
@@ -152,10 +153,14 @@ class TokenExchange:
 
     def add(self, files: Files) -> None:
         """Accept the files that answer this token, and ignore all others."""
-        if self.is_expired or self.reply:  # a key is never replaced while it is compared
+        if self.is_expired:
             return
         if not isinstance(self.pending, Registration):
             self.pending.take(files)
+            return
+        if self.pending.note_replies(files):
+            self._cluster.look_here()
+        if self.reply:  # a key is never replaced while it is compared
             return
         self._returned.update(files)
         if pair := verified_pair(self._returned.items(), self.pending.check):
@@ -258,9 +263,11 @@ def remove_stale_files(
     files = set(_recorded_files(entries)) - set(_recorded_files(kept))
     tokens = {entry.text("token") for entry in entries} - {*in_use, ""}
     for folder in {path.parent for path, _digest in files} if with_replies else ():
+        replies = WatchedFolder(folder).look(read_all=True)
+        note_late_replies(cluster, replies)
         files.update(
             (folder / name, sha256(data).digest())
-            for name, data in WatchedFolder(folder).look()
+            for name, data in replies
             if token_of(data).hex() in tokens
         )
     for path, digest in sorted(files):
