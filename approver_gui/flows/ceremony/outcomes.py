@@ -26,6 +26,7 @@ from approver_gui.flows.ceremony.operations import (
     other_label_error,
 )
 from approver_gui.flows.ceremony.signatures import KeptSignature, OutputForm
+from approver_gui.flows.cluster._missed_hsms import SentUserChange, UserChangeKind
 from approver_gui.flows.cluster.cluster_state import REGISTERED, ClusterState
 from approver_gui.hsm.answers import INCONSISTENT, KeyPair, Signature, TrustAnchor, UserRef
 from approver_gui.journal import Fact
@@ -36,10 +37,18 @@ _PARTIAL = say(
     "{done} The cluster now lists {user} as inconsistent, so the change may have missed an HSM."
     " Repeat it when all HSMs are reachable."
 )
-_MISSED = say(
-    "The deletion may have missed an HSM, on which {user} could still log in. When all HSMs are"
-    " reachable, delete the user again if they are listed."
-)
+
+
+def sent_change(operation: Operation) -> SentUserChange | None:
+    """Return an operation as a change of a user, without HSM counts. None if it is not one."""
+    if not isinstance(operation, CreateUserOperation | DeleteUserOperation | CredentialChange):
+        return None
+    kind = UserChangeKind(operation.kind)
+    return SentUserChange(kind, operation.username.lower(), operation.role.value, 0, 0)
+
+
+def in_doubt(change: SentUserChange, at: datetime) -> Executed:
+    return Executed(Receipt(at, change.warning(), has_warning=True))
 
 
 def outcome(
@@ -54,8 +63,8 @@ def outcome(
 
     A signature is accepted only if it verifies with the previously exported public key.
     """
-    if missed and isinstance(operation, DeleteUserOperation):
-        return Executed(Receipt(at, _MISSED.put(user=operation.username), has_warning=True))
+    if missed and (change := sent_change(operation)):
+        return in_doubt(change, at)
     if not isinstance(operation, SignPayload):
         return Executed(Receipt(at, done(operation, answer)))
     payload = operation.payload
@@ -93,14 +102,12 @@ def with_lost_key(
     if latest := after or before:
         next_step = registration_note(operation, latest)
         stage = replace(stage, receipt=replace(stage.receipt, next_step=next_step))
-    if after and isinstance(
-        operation, CreateUserOperation | DeleteUserOperation | CredentialChange
-    ):
-        listed = after.user(operation.username, operation.role)
+    if after and not stage.receipt.has_warning and (change := sent_change(operation)):
+        listed = after.user(change.username, change.role)
         if listed and listed.coverage == INCONSISTENT:
-            words = _PARTIAL.put(done=stage.receipt.words, user=operation.username)
-            if isinstance(operation, DeleteUserOperation):
-                words = _MISSED.put(user=operation.username)
+            words = _PARTIAL.put(done=stage.receipt.words, user=change.username)
+            if change.kind is UserChangeKind.DELETION:
+                words = change.warning()
             stage = replace(
                 stage, receipt=replace(stage.receipt, words=words, has_warning=True)
             )

@@ -386,7 +386,10 @@ class PeopleSteps:
         known: KnownKeys,
         roster: Roster,
         noted: Collection[str] = (),
+        *,
+        repeats: Collection[str] = (),  # the users whose new key may have missed an HSM
     ) -> None:
+        self._repeats = repeats
         self._change, self._state, self._known = change, state, known
         self._roster, self._noted = roster, noted
         self._members = {member.ident: member for member in roster.members}
@@ -686,7 +689,7 @@ class PeopleSteps:
 
     def _new_key_steps(self, lost: LostKey) -> Iterator[Step]:
         user, own = lost.user, self._members.get(lost.user.ident)
-        is_new = bool(
+        is_new = user.ident not in self._repeats and bool(
             own and own.key and own.proven_at and own.key.fingerprint().hex() != lost.key
         )
         has_executor = self._change.has_executor and user.role is Role.CRYPTO_USER

@@ -168,6 +168,7 @@ def _lost(
             words = first_words(own) if own else say("none")
             raise fault("lost_key", "", message.put(user=user.username, words=words))
         is_open = named == own.hex() or LostKey(user, named) in pending.lost
+        is_open |= user.ident in flow.missed_hsms.keys_to_repeat(facts.survey)
         if is_open or (facts.user(user) and _is_edited_by_hand(user, flow, facts)):
             recorded = (it.successor for it in pending.lost if it == LostKey(user, named))
             successor = plan.successors.get(user.username) or next(recorded, "")

@@ -101,6 +101,11 @@ _SIGN_CHALLENGE = say("{user}, sign the login challenge with your MFA key")
 class _PeopleFlow(SetupFlow):
     """A flow that needs only cloudhsm-cli, so that it works with any activated cluster."""
 
+    watch: HsmWatch | None = None
+
+    def _listed_hsms(self) -> int:
+        return self.watch.count if self.watch else 0
+
     def look(self) -> Facts:
         if not self.registration:
             self._asked_at = self.means.clock()
@@ -159,9 +164,9 @@ class PeopleRunner(SetupRunner):
         super().__init__(plan, ports, lambda _plan: None, options, flow)
         self.change, self._shown = change, set(map(str, shown))
         self._watch = HsmWatch(lambda it: describe_at_aws(ports, it, access), ports.clock)
+        flow.watch = self._watch
         self._result: object = None  # the stage in which the latest operation ended
         self._doubts: list[Sentence] = []
-        self._missed: dict[Sentence, int] = {}  # the HSMs that each doubtful deletion reached
         self._listed: dict[str, tuple[Key, ...]] = {}  # by the user who listed them
         self._step: Step | None = None  # the latest one that was begun
         self._session: CoordinateFlow | None = None
@@ -187,7 +192,9 @@ class PeopleRunner(SetupRunner):
             meeting = self.flow.means.meeting
             keys = meeting.known_keys.load().with_users(state.users) if meeting else KnownKeys()
             done = self._record.done()
-            self._known = facts, PeopleSteps(self.change, state, keys, facts.roster, done)
+            repeats = self.flow.missed_hsms.keys_to_repeat(facts.survey)
+            steps = PeopleSteps(self.change, state, keys, facts.roster, done, repeats=repeats)
+            self._known = facts, steps
         return self._known[1]
 
     # --- Running ---
@@ -363,8 +370,7 @@ class PeopleRunner(SetupRunner):
     def _finished(self) -> FinishedStop:
         accounts = recorded_accounts(self.flow.means.journal, self.facts.roster, is_result=True)
         warnings = account_warnings(accounts, self.facts.roster, self.facts.survey)
-        hsms = len(self.facts.survey.hsms) if self.facts.survey else 0
-        warnings += tuple(words for words, count in self._missed.items() if hsms <= count)
+        warnings += self._missed_hsms()
         return FinishedStop((*self.steps.left_undone, *warnings, *dict.fromkeys(self._doubts)))
 
     def _failed(self, error: ApproverError) -> FailureStop:
@@ -540,9 +546,7 @@ class PeopleRunner(SetupRunner):
             survey = self.facts.survey
             is_sound = survey and survey.hsms[1:] and all(u.is_consistent for u in survey.users)
             if is_sound and not self._watch.count:  # A spare HSM may have been deleted.
-                (self.options.announce or self._doubts.append)(stage.receipt.words)
                 return
-            self._missed[stage.receipt.words] = len(survey.hsms) if survey else 0
             hint = say("Continue the change when all HSMs are reachable.")
             raise RefusedError(say("Cannot confirm the deletion"), stage.receipt.words, hint)
 

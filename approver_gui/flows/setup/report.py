@@ -47,6 +47,9 @@ def of_setup(
     """Return the report. ``backed_up_at`` is the time of the issuing CA's last backup."""
     steps = views(facts)
     verdict, outcome = _outcome(steps)
+    for warning in facts.missed_hsms:
+        verdict = Verdict.DOUBT if verdict is Verdict.GOOD else verdict
+        outcome = Sentence("{first} {second}").put(first=outcome, second=warning)
     return Report(
         title=say("Set-up of {cluster}").put(cluster=facts.cluster_id or say("a cluster")),
         what=say("How this cluster was set up, from the uninitialised HSM to the first key."),

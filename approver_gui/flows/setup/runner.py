@@ -40,6 +40,7 @@ from approver_gui.flows.ceremony.objections import (
 from approver_gui.flows.ceremony.operations import key_cautions, require_new_password
 from approver_gui.flows.ceremony.session import wrong_state_error
 from approver_gui.flows.ceremony.sheets import answer_files, answered, pack_tokens
+from approver_gui.flows.cluster._missed_hsms import IF_GONE
 from approver_gui.flows.exchange.watched_folder import Files, WatchedFolder
 from approver_gui.flows.files import read_file, writing
 from approver_gui.flows.people._roster_check import check_roster
@@ -341,7 +342,13 @@ class SetupRunner(ClusterStage):
 
     def _finished(self) -> FinishedStop:
         warnings = (view.warning for view in planned_views(self.plan, self.facts))
-        return FinishedStop(tuple(dict.fromkeys(filter(None, warnings))))
+        return FinishedStop((*dict.fromkeys(filter(None, warnings)), *self._missed_hsms()))
+
+    def _missed_hsms(self) -> tuple[Sentence, ...]:
+        self.flow.missed_hsms.confirm(self.facts.survey)
+        warnings = self.flow.missed_hsms.warnings()
+        self.flow.said = tuple(it for it in self.flow.said if it not in warnings)
+        return (*warnings, IF_GONE) if warnings else ()
 
     # --- Secrets ---
 

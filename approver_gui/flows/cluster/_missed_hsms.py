@@ -1,0 +1,237 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The changes of users that may have missed an HSM, according to the journal.
+
+AWS never synchronises users. The user list compares only the HSMs that respond, and neither
+their passwords nor their keys. A doubt therefore lasts until the change is repeated on all
+HSMs, their user list proves it, or a person records that the other HSMs are gone.
+"""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from enum import StrEnum
+
+from approver_gui.errors import RefusedError
+from approver_gui.flows.cluster.cluster_identity import KnownCluster
+from approver_gui.flows.cluster.cluster_state import REGISTERED, ClusterState
+from approver_gui.hsm.answers import INCONSISTENT
+from approver_gui.journal import Act, Entry, Fact, Journal
+from approver_gui.text import Sentence, say
+
+_RECENT = timedelta(days=30)
+
+
+class UserChangeKind(StrEnum):
+    """The values are stored in the journal. The first four equal ``Operation.kind``."""
+
+    CREATION = "create-user"
+    DELETION = "delete-user"
+    PASSWORD = "change-password"  # noqa: S105
+    MFA = "remove-mfa"
+    FIRST_KEY = "register-key"
+    NEW_KEY = "replace-key"
+
+
+_KEYS = (UserChangeKind.FIRST_KEY, UserChangeKind.NEW_KEY)
+_OVERWRITES: dict[UserChangeKind, tuple[UserChangeKind, ...]] = {
+    UserChangeKind.DELETION: tuple(UserChangeKind),
+    UserChangeKind.MFA: (UserChangeKind.MFA, UserChangeKind.PASSWORD),
+    **dict.fromkeys(_KEYS, _KEYS),
+}
+_WARNINGS = {
+    UserChangeKind.CREATION: say(
+        "The creation of {user} may have missed an HSM. When all HSMs are reachable, create the"
+        " user again if they are listed as inconsistent."
+    ),
+    UserChangeKind.DELETION: say(
+        "The deletion may have missed an HSM, on which {user} could still log in. When all HSMs"
+        " are reachable, delete the user again if they are listed."
+    ),
+    UserChangeKind.PASSWORD: say(
+        "The new password of {user} may have missed an HSM, on which the old one would still"
+        " work. When all HSMs are reachable, change the password again."
+    ),
+    UserChangeKind.MFA: say(
+        "The removal of MFA from {user} may have missed an HSM, on which the old password and"
+        " MFA key would still work. When all HSMs are reachable, remove MFA again."
+    ),
+    UserChangeKind.FIRST_KEY: say(
+        "The approval key of {user} may have missed an HSM. When all HSMs are reachable,"
+        " register a key again if the user is listed as inconsistent."
+    ),
+    UserChangeKind.NEW_KEY: say(
+        "The new approval key of {user} may have missed an HSM, on which the old key could"
+        " still approve. When all HSMs are reachable, replace the key again or rerun the plan."
+    ),
+}
+_COUNTED = say("{warning} HSMs that responded: {reached} of {expected}.")
+IF_GONE = say(
+    "If the HSM no longer exists, record that on the Cluster tab or with approver-gui hsm gone."
+)
+
+
+@dataclass(frozen=True, slots=True)
+class SentUserChange:
+    """A change of one user, and the number of HSMs that it reached and had to reach."""
+
+    kind: UserChangeKind
+    username: str  # in lower case
+    role: str
+    reached: int  # 0 if unknown
+    expected: int
+    ceremony: str = ""
+
+    @property
+    def lacks_hsm(self) -> bool:
+        return 0 < self.reached < self.expected
+
+    def warning(self) -> Sentence:
+        warning = _WARNINGS[self.kind].put(user=self.username)
+        if not self.lacks_hsm:
+            return warning
+        return _COUNTED.put(warning=warning, reached=self.reached, expected=self.expected)
+
+    def overwrites(self, earlier: "SentUserChange") -> bool:
+        is_same_user = (self.username, self.role) == (earlier.username, earlier.role)
+        return is_same_user and earlier.kind in _OVERWRITES.get(self.kind, (self.kind,))
+
+    def is_proven_by(self, state: ClusterState) -> bool:
+        """Return whether the user list proves the change, provided that all HSMs respond."""
+        user = state.user(self.username, self.role)
+        if user is None:
+            return bool(state.users)
+        if self.kind is UserChangeKind.FIRST_KEY:
+            return user.is_consistent and REGISTERED in user.quorum
+        if self.kind is UserChangeKind.MFA:
+            return user.is_consistent and not user.has_mfa
+        return self.kind is UserChangeKind.CREATION and user.is_consistent
+
+    def facts(self) -> dict[str, Fact]:
+        return {
+            "operation": self.kind.value,
+            "username": self.username,
+            "role": self.role,
+            "hsms": self.reached,
+            "expected_hsms": self.expected,
+            **({"ceremony": self.ceremony} if self.ceremony else {}),
+        }
+
+
+def _change_in(entry: Entry) -> SentUserChange:
+    return SentUserChange(
+        UserChangeKind(entry.text("operation")),
+        entry.text("username"),
+        entry.text("role"),
+        entry.amount("hsms"),
+        entry.amount("expected_hsms"),
+        entry.text("ceremony"),
+    )
+
+
+@dataclass(frozen=True, slots=True)
+class MissedHsms:
+    """One cluster's doubtful changes. ``journal`` must tag new entries with that cluster."""
+
+    journal: Journal
+    cluster: KnownCluster | None
+    clock: Callable[[], datetime]
+    listed: int = 0  # the HSMs that AWS has just listed; 0 if unknown
+
+    def expected(self) -> int:
+        """Return the number of HSMs that AWS lists or, failing that, that recently existed."""
+        if self.listed:
+            return self.listed
+        counts = [0]
+        for entry in self._entries(Act.CLUSTER_MET, Act.SESSION_OPENED, Act.HSM_GONE):
+            if entry.act == Act.HSM_GONE or entry.at < self.clock() - _RECENT:
+                counts.clear()  # Of the older sessions, only the last one counts.
+            count = entry.facts.get("hsms")
+            counts.append(count if isinstance(count, int) else len(entry.texts("hsms")))
+        return max(counts + [change.expected for change in self._recorded()])
+
+    def warnings(self, state: ClusterState | None = None) -> tuple[Sentence, ...]:
+        """Return the doubts that ``state`` does not end. This records nothing."""
+        proven = self._proven(state)
+        latest: list[SentUserChange] = []
+        for change in self._recorded():
+            if change not in proven:
+                latest = [it for it in latest if not change.overwrites(it)] + [change]
+        return tuple(change.warning() for change in latest)
+
+    def keys_to_repeat(self, state: ClusterState | None) -> frozenset[str]:
+        """Return ``role/username`` for each doubtful new key, once all HSMs respond."""
+        changes = [it for it in self._recorded() if it.kind is UserChangeKind.NEW_KEY]
+        if not (changes and state) or len(state.hsms) < max(it.expected for it in changes):
+            return frozenset()
+        return frozenset(f"{it.role}/{it.username}" for it in changes)
+
+    def record(self, change: SentUserChange, after: ClusterState | None) -> bool:
+        """Record a change that the cluster accepted, and return whether it is in doubt."""
+        user = after.user(change.username, change.role) if after else None
+        if change.lacks_hsm or (user and user.coverage == INCONSISTENT):
+            self._doubt(change)
+            return True
+        if change.reached:
+            self._settle([it for it in self._recorded() if change.overwrites(it)], "repeated")
+        return False
+
+    def record_shortfall(self, change: SentUserChange | None) -> None:
+        """Record a doubt if too few HSMs responded. The change's outcome may be unknown."""
+        if change and change.lacks_hsm:
+            self._doubt(change)
+
+    def _doubt(self, change: SentUserChange) -> None:
+        self.journal.record(Act.HSM_MISSED, **change.facts(), warning=str(change.warning()))
+
+    def confirm(self, state: ClusterState | None) -> None:
+        """Record the end of each doubt that the user list of all HSMs resolves."""
+        self._settle(self._proven(state), "confirmed")
+
+    def record_gone(self, reason: str) -> None:
+        """Record a person's statement that the missed HSMs no longer exist."""
+        if not reason.strip():
+            raise RefusedError(
+                say("A reason is required"),
+                say("The journal records why these warnings ended."),
+                say("State how you know that the HSM no longer exists."),
+            )
+        if changes := self._recorded():
+            self.journal.record(Act.HSM_GONE, hsms=changes[-1].reached, reason=reason.strip())
+            self._settle(changes, "gone")
+
+    def _settle(self, changes: list[SentUserChange], outcome: str) -> None:
+        for change in changes:
+            self.journal.record(Act.MISSED_HSM_SETTLED, **change.facts(), outcome=outcome)
+
+    def _is_whole(self, state: ClusterState) -> bool:
+        return len(state.hsms) >= max(self.expected(), 1)
+
+    def _proven(self, state: ClusterState | None) -> list[SentUserChange]:
+        if state is None:
+            return []
+        # A list from before a change proves nothing about it.
+        changes = [
+            change
+            for change, at in self._recorded_at().items()
+            if at <= state.taken_at and change.is_proven_by(state)
+        ]
+        return changes if changes and self._is_whole(state) else []
+
+    def _recorded(self) -> list[SentUserChange]:
+        return list(self._recorded_at())
+
+    def _recorded_at(self) -> dict[SentUserChange, datetime]:
+        changes: dict[SentUserChange, datetime] = {}
+        for entry in self._entries(Act.HSM_MISSED, Act.MISSED_HSM_SETTLED):
+            if entry.text("operation") in _WARNINGS:
+                change = _change_in(entry)
+                changes.pop(change, None)
+                if entry.act == Act.HSM_MISSED:
+                    changes[change] = entry.at
+        return changes
+
+    def _entries(self, *acts: Act) -> list[Entry]:
+        if self.cluster is None:
+            return []
+        idents = self.cluster.idents
+        return [entry for entry in self.journal.find(*acts) if entry.text("cluster") in idents]

@@ -1,0 +1,52 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The warnings about changes that may have missed an HSM, and the ``hsm gone`` command."""
+
+from argparse import Namespace
+from collections.abc import Callable
+from datetime import datetime
+
+from approver_gui.errors import JournalError
+from approver_gui.flows.cluster._missed_hsms import IF_GONE, MissedHsms
+from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
+from approver_gui.flows.cluster.cluster_state import ClusterState
+from approver_gui.headless.exit_codes import ExitCode
+from approver_gui.headless.terminal import Terminal
+from approver_gui.settings import AppFolders
+
+
+def warn_of_missed_hsms(
+    terminal: Terminal, missed: MissedHsms, state: ClusterState | None, shown: str
+) -> bool:
+    """Report each doubt once, and return whether there are any.
+
+    A doubt that the result ``shown`` already contains is only added to the JSON output.
+    """
+    try:
+        warnings = [str(warning) for warning in missed.warnings(state)]
+    except JournalError:  # The result must be shown anyway.
+        return False
+    new = [warning for warning in warnings if warning not in terminal.said.warnings]
+    for warning in new:
+        if warning in shown:
+            terminal.said.warnings.append(warning)
+        else:
+            terminal.warn(warning)
+    if any(warning not in shown for warning in new):
+        terminal.remark(f"  {IF_GONE}")
+    return bool(warnings)
+
+
+def record_gone(
+    terminal: Terminal, arguments: Namespace, places: AppFolders, clock: Callable[[], datetime]
+) -> ExitCode:
+    recognition = ClusterRecognition(places, clock)
+    missed = MissedHsms(recognition.journal, recognition.turn_to(arguments.cluster), clock)
+    warnings = missed.warnings()
+    missed.record_gone(arguments.reason)
+    if warnings:
+        terminal.show("Recorded that the missed HSMs are gone. These warnings have ended:")
+    else:
+        terminal.show("No change of users is in doubt. Nothing was recorded.")
+    for warning in warnings:
+        terminal.show(f"  {warning}")
+    return ExitCode.DONE

@@ -1,0 +1,135 @@
+# SPDX-License-Identifier: Apache-2.0
+"""How the doubt about a change that may have missed an HSM begins, lasts and ends."""
+
+import json
+from contextlib import closing
+from functools import partial
+
+import pytest
+
+from approver_gui.errors import RefusedError
+from approver_gui.flows.ceremony.operations import (
+    ChangePasswordOperation,
+    CreateUserOperation,
+    DeleteUserOperation,
+)
+from approver_gui.flows.cluster._missed_hsms import SentUserChange, UserChangeKind
+from approver_gui.flows.setup.flow import open_setup
+from approver_gui.flows.setup.plan_writer import open_plan
+from approver_gui.headless._missed_hsms import record_gone
+from approver_gui.hsm.embedded.cluster import Cluster
+from approver_gui.hsm.embedded.state import Fault, FaultKind
+from approver_gui.hsm.types import Role
+from approver_gui.journal import Act
+from approver_gui.signing.messages import Secret
+from approver_gui.ui.coordinator.cluster._missed_hsms import HsmGoneDialog, MissedHsmsPanel
+from approver_gui.ui.coordinator.controller import CLUSTER
+from tests.headless.console import run_alone
+from tests.headless.setup_site import WORD
+from tests.headless.test_setup_people import changes, finished, with_lost_key
+from tests.journeys.test_every_hsm import MISSED, at_aws, disconnect, execute
+from tests.ui.coordinator.setup.people_stage import PeopleStage
+
+pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]
+
+
+def hide_an_hsm(site):
+    """Disconnect an HSM in such a way that the user list does not show it."""
+    with Cluster.open(site.state) as cluster:
+        cluster.set_fault(Fault(FaultKind.PARTIAL_PASSWORD_HIDDEN))
+    disconnect(site.state, 1)
+
+
+def doubts(ended):
+    assert ended.code == 0, ended.err
+    return [it for it in json.loads(ended.out).get("warnings", ()) if MISSED in it]
+
+
+def flow_of(site):
+    flow = open_setup(open_plan(site.plan).target, site.context().ports)
+    flow.look()
+    return flow
+
+
+def doubts_after(site, *operations):
+    with closing(flow_of(site).at_tool.ceremonies()) as session:
+        session.open_session()
+        session.log_in("admin", Role.ADMIN, Secret(WORD))
+        for operation in operations:
+            session.run(operation)
+        return len(session.missed_hsms.warnings())
+
+
+def password(name):
+    return ChangePasswordOperation(name, Role.CRYPTO_USER, Secret("another password"))
+
+
+def test_replaced_key_is_in_doubt_until_the_plan_repeats_it_on_all_hsms(tmp_path):
+    site = with_lost_key(tmp_path)
+    hide_an_hsm(site)
+    for options in (), (), ("--dry-run",):
+        (warning,) = doubts(site.run("--json", *options))
+        assert "the old key could still approve" in warning
+    assert warning in str(flow_of(site).report().outcome)
+    count = len(changes(site))
+    disconnect(site.state, 0)
+    assert doubts(site.run("--json")) == []
+    assert changes(site)[count:] == ["registration_begun"]
+    assert MISSED not in str(flow_of(site).report().outcome)
+    assert "Nothing to do" in site.run().out
+
+
+def test_password_is_in_doubt_until_execute_repeats_it_on_all_hsms(tmp_path):
+    run = at_aws(tmp_path)
+    change = partial(execute, run, "--json", "--change-password")
+    hide_an_hsm(run.site)
+    (warning,) = doubts(change("user3"))
+    assert "1 of 2" in warning
+    assert doubts(change("user3")) == [warning]
+    disconnect(run.site.state, 0)
+    assert doubts(change("user2")) == [warning]
+    assert doubts(change("user3")) == []
+
+
+def test_only_the_user_list_of_all_hsms_confirms_a_deletion(tmp_path):
+    site = finished(tmp_path)
+    hide_an_hsm(site)
+    assert doubts_after(site, CreateUserOperation("temp", Role.CRYPTO_USER, Secret(WORD))) == 1
+    assert doubts_after(site, DeleteUserOperation("temp", Role.CRYPTO_USER)) == 1
+    assert doubts_after(site) == 1
+    disconnect(site.state, 0)
+    assert doubts_after(site) == 0
+    disconnect(site.state, 1)
+    assert doubts_after(site) == 0
+
+
+def test_hsm_gone_ends_the_doubt_and_lowers_the_expected_count(tmp_path):
+    site = finished(tmp_path)
+    hide_an_hsm(site)
+    assert doubts_after(site, password("user3")) == 1
+    command = partial(record_gone, places=site.places, clock=site.clock)
+    gone = partial(run_alone, command, "hsm", "gone", "--reason")
+    with pytest.raises(RefusedError):
+        gone(" ")
+    assert "user3" in gone("deleted at AWS").out
+    assert doubts_after(site, password("user2")) == 0
+    assert "Nothing was recorded" in gone("again").out
+
+
+def test_cluster_tab_shows_the_doubt_until_the_hsm_is_recorded_as_gone(qtbot, tmp_path):
+    with closing(PeopleStage(qtbot, tmp_path)) as stage:
+        window = stage.open_people().window()
+        change = SentUserChange(UserChangeKind.NEW_KEY, "user3", "crypto-user", 2, 3)
+        stage.context.flow.missed_hsms.record_shortfall(change)
+        window.controller.turn_to(CLUSTER)
+        panel = window.findChild(MissedHsmsPanel)
+        qtbot.waitUntil(panel.isVisible)
+        assert MISSED in panel.words.text()
+        panel.gone.click()
+        dialog = window.findChild(HsmGoneDialog)
+        assert dialog.lacks()
+        qtbot.keyClicks(dialog.reason, "deleted at AWS")
+        dialog.primary.click()
+        qtbot.waitUntil(panel.isHidden)
+        (entry,) = stage.context.journal.find(Act.HSM_GONE)
+        assert entry.text("reason") == "deleted at AWS"
