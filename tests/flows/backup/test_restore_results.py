@@ -11,13 +11,12 @@ from pathlib import Path
 import pytest
 
 from approver_gui.errors import FileAccessError, JournalError, RefusedError
-from approver_gui.flows.backup._code_id import code_id
 from approver_gui.flows.backup.archive import CHUNK_BYTES, RecordsBackup
 from approver_gui.flows.backup.contents import JOURNAL
 from approver_gui.flows.backup.restoring import _count_lost_requests
 from approver_gui.flows.backup.status import BackupConfig
 from approver_gui.journal import Act
-from approver_gui.keys.records_cipher import key_of
+from approver_gui.keys.records_cipher import code_id, key_of
 from approver_gui.keys.roster import Roster, dump
 from approver_gui.text import utc
 from approver_gui.tokens.sheet import SheetCluster
