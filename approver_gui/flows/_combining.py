@@ -12,7 +12,7 @@
 """
 
 import os
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import datetime
@@ -103,8 +103,18 @@ class InputFile:
     @property
     def username(self) -> str:
         """The owner of a public key or likely signer of a bare signature; "" if unknown."""
+        return self.username_among(())
+
+    @property
+    def possible_names(self) -> list[str]:
+        """The user names that the file's name may mean, longest first."""
+        if self.path and self.given_username is None:
+            return _loose_files.possible_names(self.name)
+        return [self.username] if self.username else []
+
+    def username_among(self, known: Container[str]) -> str:
         if self.given_username is None:
-            return _loose_files.name_in(self.name) if self.path else ""
+            return _loose_files.name_in(self.name, known) if self.path else ""
         return self.given_username.lower() if is_hsm_name(self.given_username) else ""
 
     @cached_property
@@ -390,10 +400,55 @@ def _require_no_policy(
 # --- Public key files ---
 
 
+class _SignerNames:
+    """The user names that accompany a token's signatures, in entries and in file names."""
+
+    def __init__(self, token: ServiceToken, files: Iterable[InputFile]) -> None:
+        self._digest = token.digest
+        self._entries: set[tuple[str, bytes]] = set()
+        self._bare: list[tuple[InputFile, bytes]] = []
+        for file in files:
+            for entry in file.token.approvals if file.token else file.signatures:
+                if entry.username:
+                    self._entries.add((entry.username.lower(), entry.signature))
+                elif file.username:
+                    self._bare.append((file, entry.signature))
+        self.in_entries = {name for name, _signature in self._entries}
+
+    def owner_of(self, file: InputFile, key: PublicKey) -> str:
+        """Return the user in a key file's name, preferring a name on the key's signature."""
+        in_file_names = [
+            (name, signature) for bare, signature in self._bare for name in bare.possible_names
+        ]
+        for claims in (self._entries, in_file_names):
+            for name in file.possible_names:
+                signatures = (signature for other, signature in claims if other == name)
+                if any(key.verify(self._digest, signature) for signature in signatures):
+                    return name
+        return file.username_among({file.username, *self.in_entries})
+
+    def shortened(
+        self, files: Sequence[InputFile], usernames: Mapping[str, str], signers: Iterable[str]
+    ) -> Iterator[FileFinding]:
+        """Yield a note for each signer whose name is known only as part of a file name."""
+        for name in set(signers) - self.in_entries:
+            sources = [file for file in files if usernames.get(file.name) == name]
+            if sources and all(file.possible_names[0] != name for file in sources):
+                file = sources[0]
+                message = _SHORTENED.put(name=name, whole=file.possible_names[0])
+                yield FileFinding("M32", Verdict.GOOD, message, file.name, name, is_note=True)
+
+
+_SHORTENED = say(
+    "The user name {name} was shortened from {whole}. Correct it if the HSM user is not {name}."
+)
+
+
 def _public_keys(
-    files: Iterable[InputFile],
-) -> tuple[dict[str, PublicKey], dict[str, str], list[FileFinding]]:
-    """Return the keys and their file names by user name, and findings for unusable keys."""
+    files: Iterable[InputFile], names: _SignerNames
+) -> tuple[dict[str, PublicKey], dict[str, str], dict[str, str], list[FileFinding]]:
+    """Return the keys and their file names by user, each file's user, and any problems."""
+    owners: dict[str, str] = {}
     keys: dict[str, PublicKey] = {}
     key_files: dict[str, str] = {}
     unusable = []
@@ -405,14 +460,16 @@ def _public_keys(
             message = message.put(why=error.detail, fix=error.hint)
             unusable.append(FileFinding("M4", Verdict.DOUBT, message, file.name))
             continue
-        name, short = file.username, PurePath(file.name).name
+        name = names.owner_of(file, key)
+        short = PurePath(file.name).name
         if not name:
             raise UnclearKeyError(_UNCLEAR_OWNER.put(file=short))
         if keys.setdefault(name, key) != key:
             message = say("{first} and {second} are different keys for {name}.")
             raise UnclearKeyError(message.put(first=key_files[name], second=short, name=name))
         key_files.setdefault(name, short)
-    return keys, key_files, unusable
+        owners[file.name] = name
+    return keys, key_files, owners, unusable
 
 
 _UNCLEAR_OWNER = say(
@@ -444,6 +501,8 @@ class Combination:
     key_files: Mapping[str, str] = field(default_factory=dict)  # by user name
     unverified: tuple[Approval, ...] = ()  # unambiguous signatures that have no public key
     rejections: tuple[Sentence, ...] = ()  # including unverified and damaged ones
+    # the owners of keys and likely signers of bare signatures, by ``InputFile.name``
+    usernames: Mapping[str, str] = field(default_factory=dict)
 
     @property
     def is_blocked(self) -> bool:
@@ -526,6 +585,8 @@ class Combiner:
         ]
         own = _own_sheet(original, token, sheets)
         key_files: dict[str, str] = {}
+        usernames: dict[str, str] = {}
+        names = _SignerNames(token, (original, *files))
         if roster_file:
             roster = read_roster(roster_file, self.memory, own.sheet.cluster if own else None)
             more = [
@@ -533,11 +594,13 @@ class Combiner:
             ]
         else:
             _require_no_policy((original, *files), token, self.has_policy)
-            keys, key_files, more = _public_keys(key_inputs)
+            keys, key_files, usernames, more = _public_keys(key_inputs, names)
             roster = plain_roster(keys)
+        known = names.in_entries | {member.username for member in roster.members}
         for file in loose:
+            usernames[file.name] = file.username_among(known)
             approvals = [
-                _loose_files.approval_of(signature, token, roster, file.username)
+                _loose_files.approval_of(signature, token, roster, usernames[file.name])
                 for signature in file.signatures
             ]
             if named := [approval for approval in approvals if approval]:
@@ -560,6 +623,8 @@ class Combiner:
         unverified: tuple[Approval, ...] = ()
         if not roster_file:
             tally, unverified = _judged_by_key_files(tally, roster, key_files)
+            signers = (approval.username for approval in (*tally.approvals, *unverified))
+            more += names.shortened((*key_inputs, *loose), usernames, signers)
         findings = approval_count.in_order([*tally.findings, *more])
         rejections = [*_applicable(rejected, tally, own, requests, roster.signers(service))]
         rejections += _damaged_rejections(it for it in others if it.name not in dict(rejected))
@@ -571,6 +636,7 @@ class Combiner:
             key_files,
             unverified,
             tuple(dict.fromkeys(rejections)),
+            usernames,
         )
 
 

@@ -7,7 +7,7 @@ authentication enabled for AWS CloudHSM using CloudHSM CLI".
 """
 
 import re
-from collections.abc import Iterable
+from collections.abc import Container, Iterable
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import PurePath
@@ -21,6 +21,7 @@ from approver_gui.incoming.text import (
     base64_bytes,
     copied_base64,
     decode_text,
+    encoding_of,
     plain_bytes,
     without_prompt,
 )
@@ -44,10 +45,13 @@ _USUAL_WORDS = (
     "|bin|dat|b64|base64|txt|json|eml|copy|kopie"
 )
 _ADDITIONS = re.compile(rf"(?:(?:^|[ _-]+)(?:{_USUAL_WORDS})| ?\(\d+\))+$")
+_GIVEN_NAMES = ("bin", "dat")  # usual words that also end names, as in li_bin
 _SIGNER = re.compile(r"\.(\w+)\.sig(?:ned)?(?:\.|$)")  # as in request.ann.sig.b64
 _COMMA_AT_END = re.compile(r",(?=\s*(?:[]}]|\Z))")
 # certutil -encode, which Windows offers instead of base64, labels any data as a certificate.
 _ARMOUR = re.compile(r"-----(?:BEGIN|END) [A-Z ]+-----")
+_CONTROL = re.compile(r"[\x01-\x08\x0e-\x1f]")
+_MIN_CONTROLS = 5  # 256 random bytes contain about 16 different control characters
 _WITHOUT_ROLE = '{"username":null,"signature":null}'
 
 
@@ -60,15 +64,39 @@ class LooseSignature:
     role: str | None = None
 
 
-def name_in(file: str) -> str:
-    """Return the user name in a file name such as ``ann.pub``, or "" if it is unclear."""
+def name_in(file: str, known: Container[str] = ()) -> str:
+    """Return the user name in a file name such as ``ann.pub``, or "" if it is unclear.
+
+    A ``known`` name, in lower case, is preferred to a guess.
+    """
+    names = possible_names(file)
+    if listed := [name for name in names if name in known]:
+        return listed[0]
+    shortest = _ADDITIONS.sub("", _name_part(file))
+    guesses = (*(f"{shortest}_{word}" for word in _GIVEN_NAMES), shortest)
+    return next((name for name in guesses if name in names), "")
+
+
+def possible_names(file: str) -> list[str]:
+    """Return the user names that a file name may mean, longest first.
+
+    For ``ann_public_key.pem``, these are ``ann_public_key``, ``ann_public`` and ``ann``.
+    """
+    part = _name_part(file)
+    ends = (end for end in range(len(part), 0, -1) if _ADDITIONS.fullmatch(part, end))
+    return [*filter(is_hsm_name, (part, *(part[:end] for end in ends)))]
+
+
+def _name_part(file: str) -> str:
+    """Return the part of a file name, between dots, that names a user, or "" if unclear."""
     if str(PurePath(file).parent) in DESCRIPTOR_FOLDERS:
         return ""
     file_name = PurePath(file).name.lower()
-    names = [name for part in file_name.split(".") if (name := _ADDITIONS.sub("", part))]
-    if len(names) > 1:
-        names = [name for name in _SIGNER.findall(file_name) if name in names]
-    return names[0] if len(names) == 1 and is_hsm_name(names[0]) else ""
+    parts = file_name.split(".")
+    named = [part for part in parts if _ADDITIONS.sub("", part)] or parts[:1]
+    if len(named) > 1:
+        named = [part for part in _SIGNER.findall(file_name) if part in named]
+    return named[0] if len(named) == 1 else ""
 
 
 def read_signatures(untrusted: bytes) -> tuple[LooseSignature, ...]:
@@ -93,12 +121,23 @@ def wrong_size(untrusted: bytes) -> int | None:
 
     Returns None for any other content.
     """
-    data = b"" if _is_text(untrusted) else untrusted
+    data = b"" if _is_text(untrusted) and not _is_redirected(untrusted) else untrusted
     with suppress(ValueError):
         if not data and (text := decode_text(untrusted)).strip(hexdigits + whitespace):
-            data = copied_base64(text)
-    is_short = DIGEST_BYTES <= len(data) <= 4 * SIGNATURE_BYTES
-    return len(data) if is_short and not identify_file(untrusted) else None
+            data = copied_base64(_ARMOUR.sub("", text))
+    if not DIGEST_BYTES <= len(data) <= 4 * SIGNATURE_BYTES:
+        return None
+    is_other = identify_file(untrusted) or b"-----" in untrusted
+    return len(data) if _is_redirected(data) or not is_other else None
+
+
+def _is_redirected(untrusted: bytes) -> bool:
+    """Return whether a file looks like a signature that PowerShell's ``>`` saved as text."""
+    try:
+        text = untrusted.decode(encoding_of(untrusted))
+    except UnicodeDecodeError:
+        return False
+    return len(untrusted) > SIGNATURE_BYTES and len({*_CONTROL.findall(text)}) >= _MIN_CONTROLS
 
 
 def _is_text(untrusted: bytes) -> bool:

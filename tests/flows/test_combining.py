@@ -2,6 +2,8 @@
 """Tests for the complete results and messages of combining signatures."""
 
 import json
+import re
+from base64 import b64encode
 from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
@@ -22,6 +24,7 @@ from approver_gui.flows._combining import (
     too_many_files,
 )
 from approver_gui.journal import Journal
+from approver_gui.keys._loose_files import _USUAL_WORDS
 from approver_gui.keys.roster import Roster, RosterUser, dump
 from approver_gui.signing.checks import Verdict
 from approver_gui.tokens import operation_file, request_file
@@ -436,3 +439,101 @@ def test_earlier_tokens_rejection_applies_until_its_key_approves(
     result = Combiner(None, bool).combine(token, files, roster.path, NOW, need=2)
 
     assert len(result.rejections) == count
+
+
+# --- User names in file names ---
+
+WORDS = _USUAL_WORDS.split("|")
+
+
+def names_and_checks(*files, **options):
+    result = combine(*files, **options)
+    names = [it.username for it in (*result.tally.approvals, *result.unverified)]
+    return names, sorted(it.check_id for it in result.findings)
+
+
+@pytest.mark.parametrize("word", WORDS)
+def test_name_that_accompanies_a_signature_decides_whose_key_a_file_is(word):
+    for name in ("li", f"li_{word}"):
+        token = TOKEN.with_approval(an_approval(name.title(), signature=signature("ann")))
+        for reply in (
+            given(f"{name}.sig", signature("ann")),
+            given("reply.json", entry(name.upper(), "ann")),
+            given("reply.json", a_file(token)),
+        ):
+            for stem in (f"li_{word}", f"Li_{word}_public_key (1)"):
+                assert names_and_checks(reply, key(stem, "ann")) == ([name], ["M1"])
+    reply = given("reply.json", entry(word, "ann"))
+    assert names_and_checks(reply, key(word, "ann")) == ([word], ["M1"])
+
+
+@pytest.mark.parametrize("word", WORDS)
+def test_users_whose_names_differ_by_a_usual_word_are_kept_apart(word):
+    name = f"ann_{word}"
+    files = (bare("ann"), key("ann"), given(f"{name}.sig", signature("ben")), key(name, "ben"))
+    assert names_and_checks(*files) == (["ann", name], ["M1", "M1"])
+    wrong = given("reply.json", entry(name, "ann"))
+    assert names_and_checks(wrong, key(name, "ben")) == ([], ["M14"])
+
+    user = RosterUser(name, "crypto-user", key=key_of("ann").public)
+    team = given("team.json", dump(Roster((user,))))
+    (finding,) = combine(files[2], team=team).findings
+    assert (finding.check_id, finding.username) == ("M14", name)
+
+
+@pytest.mark.parametrize("word", WORDS)
+def test_name_is_never_shortened_without_a_note(word):
+    is_kept = word in ("bin", "dat")
+    names = [f"li_{word}" if is_kept else "li"]
+    notes = [] if is_kept else ["M32"]
+    unverified = given(f"li_{word}.sig", signature("ann"))
+    assert names_and_checks(unverified) == (names, [*notes, "M8"])
+    nameless = given("signature.bin", signature("ann"))
+    key_file = key(f"li_{word}", "ann")
+    assert names_and_checks(nameless, key_file) == (names, ["M1", *notes])
+    assert names_and_checks(nameless, replace(key_file, given_username="Li")) == (
+        ["li"],
+        ["M1"],
+    )
+
+
+# --- Signatures of the wrong size ---
+
+
+def advice(data):
+    result = combine(given("ann.sig", data))
+    (finding,) = result.findings
+    assert (finding.check_id, result.unverified) == ("M4", ())
+    assert "Ask for the file again" not in str(finding.words)
+    return str(finding.words)
+
+
+@pytest.mark.parametrize("console", ["cp437", "cp850", "cp1252", "utf-8"])
+@pytest.mark.parametrize("encoding", ["utf-16", "utf-8", "utf-8-sig", "ascii"])
+def test_signature_redirected_in_powershell_is_answered_with_out_option(console, encoding):
+    for first in range(256):
+        lines = re.sub(rb"\r\n|\r|\n", b"\r\n", bytes([first, *range(255, 0, -1)]) + b"\n")
+        data = lines.decode(console, "replace").encode(encoding, "replace")
+        if len(data) > 256:
+            assert "-out option" in advice(data)
+    if encoding == "utf-16":
+        text = b64encode(data)
+        assert "PowerShell" in advice(text)
+        assert "PowerShell" in advice(
+            b"-----BEGIN CERTIFICATE-----\n%s\n-----END CERTIFICATE-----" % text
+        )
+
+
+def test_signature_that_is_one_byte_short_is_answered_with_leading_zero():
+    whole = signature("ann")
+    for first in range(256):
+        short = bytes([first]) + whole[2:]
+        assert "leading zero" in advice(short)
+        assert "leading zero" in advice(b64encode(short))
+    for file in (entry("ann"), a_file(TOKEN.with_approval(an_approval(signature=whole)))):
+        assert "leading zero" in advice(file.replace(b64encode(whole), b64encode(whole[1:])))
+
+
+@pytest.mark.parametrize("size", [384, 512])
+def test_signature_of_a_larger_key_is_answered_with_the_key_size(size):
+    assert "RSA-2048" in advice(b"\x99" * size)

@@ -78,3 +78,8 @@ def test_token_file_is_recognised_by_extension_or_first_bytes():
     assert (
         str(unrelated_files_message(list("abcde"))) == "Not for this token: a, b, c and 2 more"
     )
+
+
+def test_damaged_token_with_any_name_is_token_like():
+    for damage in (b"", bytes(100), b"\xe4\x01"):
+        assert is_token_like("reply", b'{"version": "2.0", ' + damage)

@@ -76,9 +76,15 @@ def has_known_key(data: bytes, token: ServiceToken, roster: Roster) -> bool:
     return any(signer_of(loose.signature, token, roster) for loose in read_signatures(data))
 
 
+def _user_in(file_name: str, roster: Roster) -> str:
+    return name_in(file_name, {member.username for member in roster.members})
+
+
 def names_user(file: File, roster: Roster) -> bool:
     """Return whether a JSON entry, or a bare signature's file name, names a roster user."""
-    names = {(it.username or name_in(file[0])).lower() for it in read_signatures(file[1])}
+    names = {
+        (it.username or _user_in(file[0], roster)).lower() for it in read_signatures(file[1])
+    }
     return any(member.username in names for member in roster.members)
 
 
@@ -97,7 +103,7 @@ def is_meant_as_approval(file: File, live: Sequence[Ceremony], roster: Roster) -
     if any(payload and payload.sha256 == digest for payload in payloads):
         return False
     return (
-        any(member.username == name_in(name) for member in roster.members)
+        _user_in(name, roster) in {member.username for member in roster.members}
         or b'"username"' in data
         or bool(_GENERIC_NAME.fullmatch(name))
         or bool(size and ceremonies_signed(data[:SIGNATURE_BYTES], live, roster))
@@ -117,7 +123,7 @@ def split_loose(
                 for it in own
                 if (_ceremony_of(it, live, roster) or ceremony).id == ceremony.id
             )
-        found = (approval_of(it, token, roster, name_in(name)) for it in own)
+        found = (approval_of(it, token, roster, _user_in(name, roster)) for it in own)
         if approvals := [approval for approval in found if approval]:
             signed.append((name, signed_with(token, approvals)))
         else:

@@ -212,8 +212,7 @@ class _FileRouter:
             return False
         if not self._is_meant(file):
             return not is_token_like(file.name, file.data)
-        words = _DAMAGED_SIGNATURE.put(why=damage)
-        self.delivery.notices.append(FileNotice(file, Verdict.DOUBT, words))
+        self.delivery.notices.append(FileNotice(file, Verdict.DOUBT, damage))
         return True
 
     def _is_meant(self, file: ReturnedFile) -> bool:
@@ -292,10 +291,6 @@ KEY_NOT_IN_ROSTER = say(
 _WHOLE_FILE = say(
     "This signature does not count, because it covers the whole token file. Ask the approver to"
     " sign the digest in that file with openssl pkeyutl, not openssl dgst."
-)
-_DAMAGED_SIGNATURE = say(
-    "This file looks like a damaged signature and does not count. {why} Ask for the signature"
-    " exactly as OpenSSL wrote it."
 )
 
 

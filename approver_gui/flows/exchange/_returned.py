@@ -17,14 +17,20 @@ from typing import TypeVar
 from approver_gui.errors import TokenFileError
 from approver_gui.incoming.file_types import identify_file
 from approver_gui.incoming.mail import is_mail
+from approver_gui.incoming.text import plain_bytes
 from approver_gui.keys._loose_files import read_signatures, wrong_size
 from approver_gui.keys._rejection_signers import attributed, unverified_cause, unverified_words
 from approver_gui.keys.operation_approvals import votes
 from approver_gui.keys.roster import RosterUser
 from approver_gui.signing.checks import Verdict
-from approver_gui.signing.token_file import ServiceToken
+from approver_gui.signing.token_file import SIGNATURE_BYTES, ServiceToken
 from approver_gui.text import Sentence, say
-from approver_gui.tokens.approval_count import FileFinding, HandedIn, SheetCount
+from approver_gui.tokens.approval_count import (
+    DAMAGED_SIGNATURE,
+    FileFinding,
+    HandedIn,
+    SheetCount,
+)
 from approver_gui.tokens.codec import parse
 from approver_gui.tokens.operation_file import is_sheet, parse_operation
 from approver_gui.tokens.rejection import RejectionFile, is_rejection, parse_rejection
@@ -36,6 +42,9 @@ HandedInRejection = tuple[str, RejectionFile]
 A = TypeVar("A")
 _MAX_SIGNATURE_TEXT = 2048
 _SIGNATURE_TEXT = re.compile(rb"(?![0-9A-Fa-f]{64})[A-Za-z0-9+/]{64}")  # not a hex digest
+_SHORT_ENTRY = re.compile(rb'"signature"\s*:\s*"[A-Za-z0-9+/]{340}"')  # 255 bytes
+_LARGER_RSA_BYTES = (384, 512)
+_SEND_UNCHANGED = say("Ask for the signature exactly as OpenSSL wrote it.")
 
 
 class DamagedSheetError(TokenFileError):
@@ -63,24 +72,50 @@ def sort_returned(
 def _explained(name: str, untrusted: bytes, error: TokenFileError) -> TokenFileError:
     if is_sheet(untrusted) or ".sheet." in name.lower():
         return DamagedSheetError(error.title, error.detail, error.hint)
-    if damage := signature_damage(untrusted):
+    if damage := signature_damage(untrusted) or _short_entry(untrusted):
         return TokenFileError(error.title, damage, error.hint)
     return error
 
 
 def signature_damage(untrusted: bytes) -> Sentence | None:
-    """Return what is wrong with a file that resembles a signature, or None for other files."""
+    """Return the problem and its fix if a file resembles a signature, or else None."""
     if len(untrusted) > _MAX_SIGNATURE_TEXT or read_signatures(untrusted):
         return None
     if size := wrong_size(untrusted):
-        message = say("It contains {size} bytes, but an approver's signature has exactly 256.")
-        return message.put(size=size)
+        return _size_message(size)
     is_other = identify_file(untrusted) or is_mail(untrusted) or b"-----" in untrusted
     if b"{" in untrusted and (b'"signature"' not in untrusted or b'"signatures"' in untrusted):
         return None
     if is_other or not _SIGNATURE_TEXT.search(untrusted):
         return None
-    return say("It contains an incomplete signature, or other text as well.")
+    why = say("It contains an incomplete signature, or other text as well.")
+    return _short_entry(untrusted) or DAMAGED_SIGNATURE.put(why=why, fix=_SEND_UNCHANGED)
+
+
+def _short_entry(untrusted: bytes) -> Sentence | None:
+    is_short = _SHORT_ENTRY.search(plain_bytes(untrusted))
+    return _size_message(SIGNATURE_BYTES - 1) if is_short else None
+
+
+def _size_message(size: int) -> Sentence:
+    if size in _LARGER_RSA_BYTES:
+        fix = say(
+            "Ask the signer to use their registered RSA-2048 key and OpenSSL's -out option."
+        )
+    elif size > SIGNATURE_BYTES:
+        fix = say(
+            "Ask the signer to sign again with OpenSSL's -out option, because > in PowerShell"
+            " changes the bytes."
+        )
+    elif size >= SIGNATURE_BYTES - 2:
+        fix = say(
+            "It was cut off, or a script dropped a leading zero byte. Ask the signer to keep"
+            " leading zeros, or to sign with OpenSSL's -out option."
+        )
+    else:
+        fix = _SEND_UNCHANGED
+    why = say("It contains {size} bytes, but an approver's signature has exactly 256.")
+    return DAMAGED_SIGNATURE.put(why=why.put(size=size), fix=fix)
 
 
 def split_by_kind(

@@ -92,8 +92,7 @@ def read_keys(
         except (FileAccessError, KeyStoreError) as error:
             errors.append((file.name if isinstance(file, Path) else file[0], error))
             continue
-        names = (Path(key_file.name).stem.lower(), name_in(key_file.name))
-        name = next((it for it in names if any(user.username == it for user in users)), "")
+        name = name_in(key_file.name, {user.username for user in users})
         named = [user for user in users if user.username == name]
         named = [user for user in named if user.is_registered] or named
         keys.append(replace(key_file, user_id=named[0].ident if len(named) == 1 else ""))

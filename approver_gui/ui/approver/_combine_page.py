@@ -96,6 +96,10 @@ class _PageState:
     saved: Path | None = None
     is_next_token: bool = False  # whether the last change removed an earlier token's files
 
+    def username_of(self, file: InputFile) -> str:
+        usernames = self.result.usernames if isinstance(self.result, Combination) else {}
+        return usernames.get(file.name, file.username)
+
 
 @dataclass(frozen=True, slots=True)
 class _Line:
@@ -130,7 +134,7 @@ def _lines(state: _PageState) -> Iterator[_Line]:
         if result and findings:
             yield from (_finding_line(file, finding, result) for finding in findings)
         elif is_key and not roster_file:
-            yield _Line(file, file.username, "key", tr("Public key"), may_rename=True)
+            yield _Line(file, state.username_of(file), "key", tr("Public key"), may_rename=True)
         elif problem := problem_of(file):
             yield _Line(file, "", "doubt", translate(problem))
         else:
@@ -150,7 +154,7 @@ def _finding_line(file: InputFile, finding: FileFinding, result: Combination) ->
     # The signer of a bare signature is only a guess if no known key has made it.
     is_bare = any(signature.username is None for signature in file.signatures)
     is_guess = is_bare and finding.check_id in ("M8", "M14", "M15") and not result.has_roster
-    return _Line(file, username, mark, status, may_rename=is_guess)
+    return _Line(file, username, mark, status, may_rename=is_guess or finding.check_id == "M32")
 
 
 class _FileRow(QWidget):
@@ -334,7 +338,7 @@ class CombinePage(FileDropPage):
     def _rename(self, name: str, username: str) -> None:
         files = tuple(
             replace(file, given_username=username)
-            if file.name == name and file.username != username
+            if file.name == name and self._state.username_of(file) != username.lower()
             else file
             for file in self._state.files
         )

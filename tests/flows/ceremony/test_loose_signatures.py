@@ -4,7 +4,7 @@
 import json
 from base64 import b64encode
 from dataclasses import replace
-from hashlib import sha256
+from hashlib import sha256, shake_128
 
 import pytest
 
@@ -18,7 +18,9 @@ from approver_gui.flows.ceremony._loose_signatures import (
     split_loose,
     without_guesses,
 )
-from approver_gui.keys.roster import Roster
+from approver_gui.flows.ceremony.returned_files import Delivery, ReturnedFile, add_returned
+from approver_gui.flows.exchange.watched_folder import FileKinds, WatchedFolder
+from approver_gui.keys.roster import Roster, RosterUser
 from tests.builders import a_signature
 from tests.flows.cluster_harness import CoordinatorHarness, a_roster, ecdsa
 from tests.hsm.approvers import key_of
@@ -143,3 +145,31 @@ def test_only_files_with_the_guessed_name_and_signatures_are_removed(live):
     assert without_guesses(ceremony, []) is ceremony
     assert without_guesses(ceremony, files[:1]).files == handed_in[1:]
     assert without_guesses(ceremony, files[::2]).files == handed_in[1::2]
+
+
+def test_roster_name_that_ends_in_a_usual_word_is_recognised(live):
+    roster = Roster((RosterUser("john_key"),))
+    file = ("John_Key.sig", a_signature())
+    assert names_user(file, roster)
+    assert is_meant_as_approval(file, live, roster)
+    ((_name, token),) = split_loose([file], live[0], live, roster)[1]
+    assert token.approvals[0].username == "john_key"
+
+
+@pytest.mark.parametrize("size", [16, 32, 71, 255, 256, 512, 3000])
+def test_stray_binary_file_changes_nothing_whatever_its_first_bytes(tmp_path, size):
+    coordinator = CoordinatorHarness(tmp_path)
+    coordinator.log_in()
+    ceremony = coordinator.request(coordinator.a_signing(ecdsa(b"first")))
+    folder = tmp_path / "watched"
+    folder.mkdir()
+    starts = [bytes([first]) + second for first in range(256) for second in (b"", b"{")]
+    for start in (*starts, b'{"', b"{}", b"\xff\xfe{", b"\xef\xbb\xbf{"):
+        data = start + shake_128(start).digest(size - len(start))
+        (folder / f"{start.hex()}.bin").write_bytes(data)
+    watched = WatchedFolder(folder, FileKinds.TOKENS)
+
+    files = [ReturnedFile(*file, ceremony.id) for file in watched.look(read_all=True)]
+
+    assert watched.watch.unread == ()
+    assert add_returned(coordinator.flow, files) == Delivery()
