@@ -397,7 +397,7 @@ def _with_other_parts(
 
 
 def _signers(token: ServiceToken) -> set[str]:
-    return {approval.username for approval in token.approvals}
+    return {approval.username.lower() for approval in token.approvals}
 
 
 def _with_request_payload(
@@ -476,7 +476,7 @@ def batch_of(attached: AttachedSheet) -> list[AttachedSheet]:
     for path, file in _operations(objects(files, MOST_FILES)):
         sheet = file.sheet
         is_concurrent = sheet.made_at < own.valid_until and own.made_at < sheet.valid_until
-        is_alike = sheet.key == own.key and sheet.requester == own.requester
+        is_alike = sheet.key == own.key and sheet.requester.lower() == own.requester.lower()
         if is_concurrent and is_alike and sheet.payload not in (None, own.payload):
             others[file.body] = AttachedSheet(path, file, PayloadFacts.ABSENT)
     return [*others.values()]
