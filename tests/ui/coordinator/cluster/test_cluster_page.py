@@ -172,7 +172,7 @@ def test_refresh_shows_changes_or_lost_session(coordinator_ui, page):
     coordinator_ui.lose_at(ListUsers)
     coordinator_ui.press(page.refresh)
     assert page.trouble.isVisible()
-    assert page.connect_button.isVisible()
+    assert not page.connect_button.isVisible()  # The window's notice has the only button.
 
 
 def test_extractable_keys_are_reported_with_advice(coordinator_ui, page):
