@@ -22,6 +22,7 @@ from approver_gui.flows.approving.key_management import (
     require_new_name,
 )
 from approver_gui.journal import Act
+from approver_gui.keys import records_cipher
 from approver_gui.keys.smart_cards import SmartCardKey
 from approver_gui.keys.store import KeyInfo, KeyList, Protection, UnusableKeyFile
 from approver_gui.text import say
@@ -85,6 +86,7 @@ def test_key_operations_are_journalled_without_secrets(approver, key_manager, pe
     assert approver.store.unlock("user1", secret()).sign(DIGEST)
     assert [info.name for info in key_manager.inventory().cards] == ["user1", "user2", "user3"]
     assert len(approver.box.secrets) == 1  # only user3's secret remains
+    code_id = records_cipher.code_id(records_cipher.key_of(code))
     key, digest = {"key": "user1"}, {"sha256": hashlib.sha256(backup.read_bytes()).hexdigest()}
     assert written(approver) == [
         ("key_creation_begun", {"key": "user2"}),
@@ -100,7 +102,7 @@ def test_key_operations_are_journalled_without_secrets(approver, key_manager, pe
         ("key_deletion_begun", key),
         ("key_deleted", facts_of(key_info)),
         ("key_restore_begun", {"key": backup.name}),
-        ("key_restored", facts_of(restored) | digest),
+        ("key_restored", facts_of(restored) | digest | {"backup_fingerprint": code_id}),
     ]
     raw, recovery_code = approver.journal.path.read_bytes(), code.reveal()
     fragments = (recovery_code[at : at + 11] for at in (0, 12, 24))

@@ -8,7 +8,6 @@ from io import BytesIO
 import pytest
 
 from approver_gui.errors import FileAccessError, RefusedError
-from approver_gui.flows.backup._code_id import code_id
 from approver_gui.flows.backup._rotation import superseded
 from approver_gui.flows.backup.creating import (
     create_backup,
@@ -18,7 +17,7 @@ from approver_gui.flows.backup.creating import (
 )
 from approver_gui.flows.backup.status import BackupConfig, backup_status
 from approver_gui.journal import Act
-from approver_gui.keys.records_cipher import key_of
+from approver_gui.keys.records_cipher import code_id, key_of
 from approver_gui.settings import load, save
 from tests.flows.backup.homes import CODE, OTHER_CODE, read_independently
 from tests.flows.backup.test_creating import as_released, automatic
