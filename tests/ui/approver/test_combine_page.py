@@ -156,6 +156,29 @@ def test_correcting_name_of_key_moves_its_signature(custodian):
     assert not isinstance(custodian.row("ann.sig").username, QLineEdit)
 
 
+def test_shortened_name_is_pointed_out_and_can_be_corrected(custodian):
+    custodian.stage.lay(key_of("ann").public.pem(), "john_key.pub")
+    custodian.add("token.json", "ann.sig", "john_key.pub", "ben.sig", "ben.pub")
+    assert "john was shortened from john_key" in custodian.status("john_key.pub")[1]
+    assert custodian.row("john_key.pub").isVisibleTo(custodian.page)
+
+    custodian.rename("john_key.pub", "john_key")
+
+    assert custodian.status("john_key.pub") == ("john_key", "Public key")
+    assert [name for name, _signature in custodian.save()] == ["ben", "john_key"]
+
+
+def test_key_shows_the_name_of_its_signature_and_can_be_given_the_shorter_one(custodian):
+    custodian.stage.lay(key_of("ann").public.pem(), "ann_rsa.pub")
+    custodian.stage.lay(signature("ann"), "ann_rsa.sig")
+    custodian.add("token.json", "ann_rsa.sig", "ann_rsa.pub", "ben.sig")
+    assert custodian.status("ann_rsa.pub") == ("ann_rsa", "Public key")
+
+    custodian.rename("ann_rsa.pub", "ann")
+
+    assert custodian.status("ann_rsa.sig") == ("ann", "Matches ann_rsa.pub")
+
+
 def test_pasted_signature_is_written_once_it_has_a_name(custodian):
     custodian.add("token.json", "ann.sig", "ann.pub")
     QApplication.clipboard().setText(base64.encodebytes(signature("ben")).decode())
