@@ -82,6 +82,13 @@ def recorded_doubts(entries: Iterable[Entry]) -> tuple[KeyDoubt, ...]:
     return tuple(doubts.values())
 
 
+def open_doubts(journal: Journal, cluster_id: str, roster: Roster) -> tuple[KeyDoubt, ...]:
+    """Return a cluster's open doubts, without reading its other journal entries."""
+    acts = (Act.REGISTRATION_DOUBTED, Act.REGISTRATION_DISOWNED, Act.REGISTRATION_CONFIRMED)
+    doubts = recorded_doubts(journal.find(*acts, cluster=cluster_id))
+    return tuple(doubt for doubt in doubts if doubt.is_open(roster))
+
+
 def confirm_key(journal: Journal, doubt: KeyDoubt) -> None:
     """Record that a user has compared the registered key's words with their own."""
     journal.record(

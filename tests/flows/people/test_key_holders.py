@@ -9,6 +9,7 @@ from approver_gui.flows.ceremony.record import ID_DIGITS
 from approver_gui.flows.people._held_keys import held_key_error
 from approver_gui.journal import Act, Task, TaskOutcome, act_of
 from approver_gui.keys.roster import Roster, RosterUser
+from approver_gui.text import first_words
 from approver_gui.tokens.policy import QuorumPolicy
 from approver_gui.tokens.voters import Policy
 from tests.builders import ISSUED_AT
@@ -192,6 +193,7 @@ def test_error_names_every_holder(journal):
     ) == (
         "This key has been used before",
         "The key for bob belongs to admin/ann, crypto-user/ann, or did so earlier.",
-        "Anyone with a copy of it could approve as bob. Have bob create a new key, even if the"
-        " user name or the computer is the same.",
+        "Have bob and ann both compare this key's words with those on their own computers:"
+        f" {first_words(KEY.fingerprint())}. If it is the key of bob, ann must register again."
+        " Otherwise, bob must use their own key.",
     )

@@ -95,6 +95,18 @@ def test_login_asks_for_a_roster_whose_policy_the_journal_records(stage):
 
 
 @pytest.mark.long
+def test_key_in_doubt_is_shown_until_it_is_confirmed(stage):
+    member = a_roster().members[0]
+    key = member.key.fingerprint().hex()
+    stage.context.meeting.journal.record(
+        Act.REGISTRATION_DOUBTED, user=member.ident, fingerprint=key
+    )
+    page = page_with(stage, a_roster())
+    assert f"able to approve as {member.username}" in told(page.warnings)
+    stage.press(next(it for it in page.warnings.findChildren(QPushButton) if it.isVisible()))
+    assert not page.warnings.isVisible()
+
+
 def test_recording_that_a_person_stays_ends_only_their_warning(stage):
     accounts = ("left admin/bob  crypto-user/user2", "left admin/eve  crypto-user/user3")
     stage.context.meeting.journal.record(Act.PEOPLE_CHANGE_STARTED, accounts=accounts)

@@ -190,6 +190,34 @@ def test_another_persons_key_can_only_be_refused(visiting):
     assert visiting.backstage.asked_for(RegisterQuorumKey) == 1
 
 
+def test_second_key_replaces_the_comparison_with_a_stop(visiting):
+    visiting.enter_password()
+    for signer in ("user3", "user2"):
+        visiting.view.drop.dropped.emit(visiting.write_reply(signer, visiting.folder))
+        visiting.settle()
+    assert "Different keys signed this registration" in told(visiting.view)
+    visiting.press("Request a new token")
+    assert visiting.stop.warning is None
+    assert visiting.backstage.asked_for(RegisterQuorumKey) == 0
+
+
+@pytest.mark.parametrize("answer", ["user2 has the same words", "Register user2 again"])
+def test_either_answer_ends_the_doubt_about_a_key(visiting, answer):
+    page = visiting.page.progress
+    visiting.enter_password()
+    visiting.write_reply(signer="user3")
+    visiting.poll()
+    visiting.press("Register key")
+    visiting.enter_password()
+    visiting.write_reply()
+    visiting.poll()
+    assert "able to approve as user2" in told(page)
+    visiting.click(next(it for it in page.findChildren(QPushButton) if it.text() == answer))
+    if "again" in answer:
+        visiting.visit()
+    assert "able to approve as user2" not in told(page)
+
+
 def test_reply_is_found_if_drive_returns_under_another_mount_point(visiting):
     visiting.enter_password()
     visiting.write_reply()
