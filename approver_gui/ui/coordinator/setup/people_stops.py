@@ -156,7 +156,12 @@ class KeyDoubtList(QWidget):
 
     def _row(self, doubt: KeyDoubt) -> QWidget:
         def confirm() -> None:
-            self._controller.answer(lambda runner: runner.confirm_key(doubt))
+            controller = self._controller
+            if controller.is_running:
+                controller.answer(lambda runner: runner.confirm_key(doubt))
+            else:  # a paused set-up stays paused
+                job = partial(controller.runner.confirm_key, doubt)
+                controller.work(job, lambda _none: controller.look())
 
         def register() -> None:
             self._controller.answer(lambda runner: runner.register_again(doubt))
