@@ -231,7 +231,9 @@ def test_start_of_the_token_is_shown_for_approvers_without_a_sheet(approving):
     token = approving.stop.token
     assert len(token.start) == 24
     assert f'"{token.start}' in token.saved.path.read_text("utf-8")
-    assert token.start in told(approving.view.phrase)
+    assert approving.view.phrase.other.isVisible()
+    approving.view.phrase.other.click()
+    assert token.start in "".join(told(approving.view.phrase).split())
 
 
 def test_approvals_of_expired_token_are_not_shown(approving):
