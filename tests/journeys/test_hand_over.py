@@ -52,11 +52,14 @@ class PaymentJourney:
         self.user.select("Key", "release-key")
         self.user.click_and_choose("Choose files", path)
         self.user.click("Send for review")
-        self.operation_id = self.user.read(r"^ID (\w{8})$")[1]
+        self.user.read("Send the request to the approvers")
+
+    def read_operation_id(self) -> None:
+        self.operation_id = self.user.read(r"The request is saved in \S*-([0-9a-f]{8})\b")[1]
 
     def choose_folder(self) -> None:
         self.user.click_and_choose("Copy to USB drive", self.place)
-        self.user.read(f"The request is saved in .*{self.operation_id}")
+        self.read_operation_id()
         for name in APPROVERS:
             with self.visit(name) as person:
                 person.click_and_choose("Choose drive or folder", self.place)
@@ -169,6 +172,7 @@ def test_payment_on_a_usb_drive_needs_a_file_dialog_only_for_its_payload(payment
     payment.send_request("suppliers.xml", payments(SUPPLIERS))
     with payment.without_file_dialogs():
         payment.user.click("Copy to APPROVALS")
+        payment.read_operation_id()
         payment.complete()
 
     assert payment.files() == FILES

@@ -163,9 +163,9 @@ def record_second_keys(journal: Journal, roster: Roster, files: Files) -> bool:
     for entry in journal.find(_SENT):
         user = f"{entry.text('role')}/{entry.text('username')}"
         key = entry.text("fingerprint")
-        if current.get(user) != key or not entry.text("answered"):
+        if current.get(user) != key or not entry.text("token"):
             continue
-        for other in pool.signers(bytes.fromhex(entry.text("answered"))):
+        for other in pool.signers(bytes.fromhex(entry.text("token"))):
             facts = {"user": user, "fingerprint": key, "second_key": other.hex()}
             if other.hex() != key and not journal.find(Act.REGISTRATION_DOUBTED, **facts):
                 journal.record(Act.REGISTRATION_DOUBTED, **facts)
