@@ -7,23 +7,28 @@ from functools import partial
 
 import pytest
 
-from approver_gui.errors import RefusedError
+from approver_gui.errors import HsmOutcomeUnknownError, HsmRefusedError, RefusedError
 from approver_gui.flows.ceremony.operations import (
     ChangePasswordOperation,
     CreateUserOperation,
     DeleteUserOperation,
 )
 from approver_gui.flows.cluster._missed_hsms import SentUserChange, UserChangeKind
+from approver_gui.flows.evidence.history import CeremonyIndex
 from approver_gui.flows.setup.flow import open_setup
 from approver_gui.flows.setup.plan_writer import open_plan
 from approver_gui.headless._missed_hsms import record_gone
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.state import Fault, FaultKind
+from approver_gui.hsm.requests import ChangePassword
 from approver_gui.hsm.types import Role
 from approver_gui.journal import Act
+from approver_gui.signing.checks import Verdict
 from approver_gui.signing.messages import Secret
+from approver_gui.text import say
 from approver_gui.ui.coordinator.cluster._missed_hsms import HsmGoneDialog, MissedHsmsPanel
 from approver_gui.ui.coordinator.controller import CLUSTER
+from tests.flows.cluster_harness import after
 from tests.headless.console import run_alone
 from tests.headless.setup_site import WORD
 from tests.headless.test_setup_people import changes, finished, with_lost_key
@@ -133,3 +138,57 @@ def test_cluster_tab_shows_the_doubt_until_the_hsm_is_recorded_as_gone(qtbot, tm
         qtbot.waitUntil(panel.isHidden)
         (entry,) = stage.context.journal.find(Act.HSM_GONE)
         assert entry.text("reason") == "deleted at AWS"
+
+
+def last_operation(site):
+    index = CeremonyIndex()
+    for entry in flow_of(site).entries():
+        index.take(entry)
+    return index.ceremonies[-1]
+
+
+@pytest.mark.parametrize("is_unknown", [False, True])
+def test_past_operation_shows_the_doubt_until_it_ends(tmp_path, is_unknown):
+    site = finished(tmp_path)
+    hide_an_hsm(site)
+    if is_unknown:
+        lost = HsmOutcomeUnknownError(say("Lost"), say("No response."), say("Check."))
+        site.troubles[ChangePassword] = after(lost)
+    assert doubts_after(site, password("user3")) == 1
+    assert str(last_operation(site).words()).count("change the password again") == 1
+    flow_of(site).missed_hsms.record_gone("deleted at AWS")
+    operation = last_operation(site)
+    assert "change the password again" not in str(operation.words())
+    assert operation.verdict is (Verdict.STOP if is_unknown else Verdict.GOOD)
+
+
+def test_doubt_survives_a_kill_before_the_result_is_recorded(tmp_path):
+    site = finished(tmp_path)
+    hide_an_hsm(site)
+    doubts_after(site, password("user3"))
+    journal = site.places.journal_file
+    journal.write_bytes(journal.read_bytes().rpartition(b'{"act":"execution_done"')[0])
+    assert doubts_after(site) == 1
+
+
+def test_refused_change_leaves_no_doubt(tmp_path):
+    site = finished(tmp_path)
+    doubts_after(site, password("user3"))
+    hide_an_hsm(site)
+    with Cluster.open(site.state) as cluster:
+        cluster.set_fault(Fault(FaultKind.SAME_PASSWORD_REFUSED))
+    with pytest.raises(HsmRefusedError):
+        doubts_after(site, password("user3"))
+    assert doubts_after(site) == 0
+    assert MISSED not in str(last_operation(site).words())
+
+
+def test_replacement_of_a_gone_hsm_is_still_expected(tmp_path):
+    site = finished(tmp_path)
+    hide_an_hsm(site)
+    doubts_after(site, password("user3"))
+    disconnect(site.state, 0)
+    doubts_after(site)
+    flow_of(site).missed_hsms.record_gone("replaced by AWS")
+    disconnect(site.state, 1)
+    assert doubts_after(site, password("user2")) == 1

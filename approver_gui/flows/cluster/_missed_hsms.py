@@ -117,6 +117,11 @@ class SentUserChange:
         }
 
 
+def _hsm_count(entry: Entry) -> int:
+    count = entry.facts.get("hsms")
+    return count if isinstance(count, int) else len(entry.texts("hsms"))
+
+
 def _change_in(entry: Entry) -> SentUserChange:
     return SentUserChange(
         UserChangeKind(entry.text("operation")),
@@ -145,8 +150,7 @@ class MissedHsms:
         for entry in self._entries(Act.CLUSTER_MET, Act.SESSION_OPENED, Act.HSM_GONE):
             if entry.act == Act.HSM_GONE or entry.at < self.clock() - _RECENT:
                 counts.clear()  # Of the older sessions, only the last one counts.
-            count = entry.facts.get("hsms")
-            counts.append(count if isinstance(count, int) else len(entry.texts("hsms")))
+            counts.append(_hsm_count(entry))
         return max(counts + [change.expected for change in self._recorded()])
 
     def warnings(self, state: ClusterState | None = None) -> tuple[Sentence, ...]:
@@ -180,6 +184,10 @@ class MissedHsms:
         if change and change.lacks_hsm:
             self._doubt(change)
 
+    def withdraw(self, ceremony_id: str) -> None:
+        """End the doubt about an attempt that executed nothing."""
+        self._settle([it for it in self._recorded() if it.ceremony == ceremony_id], "refused")
+
     def _doubt(self, change: SentUserChange) -> None:
         self.journal.record(Act.HSM_MISSED, **change.facts(), warning=str(change.warning()))
 
@@ -196,7 +204,10 @@ class MissedHsms:
                 say("State how you know that the HSM no longer exists."),
             )
         if changes := self._recorded():
-            self.journal.record(Act.HSM_GONE, hsms=changes[-1].reached, reason=reason.strip())
+            # A session after the change may have included the HSM's replacement.
+            counts = map(_hsm_count, self._entries(Act.HSM_MISSED, Act.SESSION_OPENED))
+            remaining = max(changes[-1].reached, list(counts)[-1])
+            self.journal.record(Act.HSM_GONE, hsms=remaining, reason=reason.strip())
             self._settle(changes, "gone")
 
     def _settle(self, changes: list[SentUserChange], outcome: str) -> None:

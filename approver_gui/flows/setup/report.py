@@ -18,7 +18,7 @@ from approver_gui.flows.evidence.report import (
     digest_line,
 )
 from approver_gui.flows.setup.facts import Facts, InitialisationAttempt
-from approver_gui.flows.setup.steps import StepStatus, StepView, sheet_rule, views
+from approver_gui.flows.setup.steps import SetupStep, StepStatus, StepView, sheet_rule, views
 from approver_gui.flows.setup.target import SetupTarget
 from approver_gui.hsm.answers import INCONSISTENT
 from approver_gui.journal import FullJournalCheck, JournalSummary
@@ -47,8 +47,10 @@ def of_setup(
     """Return the report. ``backed_up_at`` is the time of the issuing CA's last backup."""
     steps = views(facts)
     verdict, outcome = _outcome(steps)
-    for warning in facts.missed_hsms:
-        verdict = Verdict.DOUBT if verdict is Verdict.GOOD else verdict
+    for warning in (*_user_warnings(steps), *facts.missed_hsms):
+        if verdict is Verdict.GOOD:
+            verdict = Verdict.DOUBT
+            outcome = say("Finished, with warnings.")
         outcome = Sentence("{first} {second}").put(first=outcome, second=warning)
     return Report(
         title=say("Set-up of {cluster}").put(cluster=facts.cluster_id or say("a cluster")),
@@ -73,6 +75,16 @@ def of_setup(
     )
 
 
+def _user_warnings(steps: tuple[StepView, ...]) -> list[Sentence]:
+    about_users = (SetupStep.USERS, SetupStep.REGISTER)
+    return [view.warning for view in steps if view.warning and view.step in about_users]
+
+
+def _key_warnings(steps: tuple[StepView, ...]) -> list[Sentence]:
+    about_key = (SetupStep.KEY, SetupStep.REHEARSE)
+    return [view.warning for view in steps if view.warning and view.step in about_key]
+
+
 def _outcome(steps: tuple[StepView, ...]) -> tuple[Verdict, Sentence]:
     if stopped := [
         step_view for step_view in steps if step_view.standing is StepStatus.STOPPED
@@ -83,7 +95,7 @@ def _outcome(steps: tuple[StepView, ...]) -> tuple[Verdict, Sentence]:
             "The set-up is not finished, so this is not a final report. Next step: {step}."
         )
         return Verdict.DOUBT, message.put(step=ahead[0].title)
-    if any(step_view.warning for step_view in steps):
+    if _key_warnings(steps):
         message = say("Finished, but a key can be extracted from the HSMs.")
         return Verdict.DOUBT, message
     if passed := [step_view for step_view in steps if step_view.standing is StepStatus.PASSED]:
@@ -311,7 +323,7 @@ def _key(facts: Facts) -> Iterator[Section]:
 
 
 def _leaving(steps: tuple[StepView, ...]) -> Iterator[Section]:
-    for message in dict.fromkeys(step_view.warning for step_view in steps if step_view.warning):
+    for message in dict.fromkeys(_key_warnings(steps)):
         title = say("Extractable keys")
         yield Section(title, columns=(say("What to do"),), lines=((message,),))
 
