@@ -407,7 +407,11 @@ class _SignerNames:
         self._digest = token.digest
         self._entries: set[tuple[str, bytes]] = set()
         self._bare: list[tuple[InputFile, bytes]] = []
+        self._keys: dict[str, PublicKey] = {}  # by the whole name of the file
         for file in files:
+            if file.kind is InputKind.PUBLIC_KEY and file.possible_names:
+                with suppress(KeyStoreError):
+                    self._keys[file.possible_names[0]] = parse_public_pem(file.data)
             for entry in file.token.approvals if file.token else file.signatures:
                 if entry.username:
                     self._entries.add((entry.username.lower(), entry.signature))
@@ -416,9 +420,15 @@ class _SignerNames:
         self.in_entries = {name for name, _signature in self._entries}
 
     def owner_of(self, file: InputFile, key: PublicKey) -> str:
-        """Return the user in a key file's name, preferring a name on the key's signature."""
+        """Return the user in a key file's name, preferring a name on the key's signature.
+
+        ``ann_rsa.sig`` and ``ann_rsa.pub`` are ann's, unless ``ann.pub`` is another key.
+        """
+        is_taken = self._keys.get(file.username, key) != key
         in_file_names = [
-            (name, signature) for bare, signature in self._bare for name in bare.possible_names
+            (name, signature)
+            for bare, signature in self._bare
+            for name in (bare.possible_names if is_taken else [bare.username])
         ]
         for claims in (self._entries, in_file_names):
             for name in file.possible_names:

@@ -28,7 +28,7 @@ from approver_gui.flows.executor.locking import RESUME
 from approver_gui.flows.setup.plan import parse_secrets
 from approver_gui.headless.exit_codes import ExitCode
 from approver_gui.headless.passphrases import ask_secret
-from approver_gui.headless.terminal import Terminal, read_rest, refuse_terminal
+from approver_gui.headless.terminal import Terminal, naming_idle, read_rest, refuse_terminal
 from approver_gui.hsm.port import HsmSession
 from approver_gui.journal import Journal
 from approver_gui.keys.roster import ChangeKind
@@ -287,7 +287,8 @@ class _InstallationCommand:
         descriptor, given = self.arguments.secrets_fd, {}
         if descriptor is not None:
             refuse_terminal(descriptor)
-            listed = parse_secrets(read_rest(descriptor)).passwords
+            with naming_idle(self.terminal, descriptor):
+                listed = parse_secrets(read_rest(descriptor)).passwords
             given = {name.lower(): password for name, password in listed.items()}
 
         def passwords(name: str) -> Iterator[Secret]:

@@ -29,7 +29,7 @@ from approver_gui.flows.setup.registration import Registration, verified_pair
 from approver_gui.flows.setup.stops import OpenToken
 from approver_gui.headless import merge_command
 from approver_gui.headless.passphrases import ask_new_secret, ask_secret
-from approver_gui.headless.terminal import Terminal, read_rest, refuse_terminal
+from approver_gui.headless.terminal import Terminal, naming_idle, read_rest, refuse_terminal
 from approver_gui.headless.token_output import bare_comparison
 from approver_gui.journal import Journal
 from approver_gui.keys.passphrase import require_usable
@@ -57,7 +57,8 @@ class SecretCache:
         secrets = PlanSecrets()
         if descriptor is not None:
             refuse_terminal(descriptor)
-            secrets = parse_secrets(read_rest(descriptor))
+            with naming_idle(terminal, descriptor):
+                secrets = parse_secrets(read_rest(descriptor))
         self._passwords, self._passphrases = dict(secrets.passwords), dict(secrets.passphrases)
 
     def password(self, username: str, *, is_new: bool = False) -> Secret:

@@ -457,7 +457,7 @@ def test_name_that_accompanies_a_signature_decides_whose_key_a_file_is(word):
     for name in ("li", f"li_{word}"):
         token = TOKEN.with_approval(an_approval(name.title(), signature=signature("ann")))
         for reply in (
-            given(f"{name}.sig", signature("ann")),
+            replace(bare("ann"), given_username=name),
             given("reply.json", entry(name.upper(), "ann")),
             given("reply.json", a_file(token)),
         ):
@@ -491,6 +491,8 @@ def test_name_is_never_shortened_without_a_note(word):
     nameless = given("signature.bin", signature("ann"))
     key_file = key(f"li_{word}", "ann")
     assert names_and_checks(nameless, key_file) == (names, ["M1", *notes])
+    assert names_and_checks(unverified, key_file) == (names, ["M1", *notes])
+    assert names_and_checks(given("li.sig", signature("ann")), key_file) == (["li"], ["M1"])
     assert names_and_checks(nameless, replace(key_file, given_username="Li")) == (
         ["li"],
         ["M1"],

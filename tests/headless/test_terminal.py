@@ -25,6 +25,7 @@ from approver_gui.headless.terminal import (
     MAX_LINE_BYTES,
     OutputClosedError,
     Terminal,
+    naming_idle,
     read_secret,
     refuse_terminal,
 )
@@ -219,6 +220,14 @@ def test_read_secret_handles_any_encoding_and_line_ending(tmp_path, encoding, en
         assert [read_secret(file.fileno()).reveal().decode() for _ in secrets] == secrets
     with piped("one\r\ntwo\r".encode("utf-16"), "\0") as descriptor:
         assert [read_secret(descriptor).reveal() for _ in range(2)] == [b"one", b"two"]
+
+
+def test_idle_descriptor_is_named_and_still_read():
+    descriptor, other_end = os.pipe()
+    with os.fdopen(descriptor), os.fdopen(other_end, "w") as err:  # The notice ends the wait.
+        with naming_idle(Terminal(io.StringIO(), err, input, input), descriptor, idle_s=0):
+            line = read_secret(descriptor).reveal().decode()
+        assert line.startswith(f"Waiting for data from file descriptor {descriptor}.")
 
 
 def test_read_secret_rejects_unreadable_descriptors(tmp_path):

@@ -236,7 +236,8 @@ class RequestFinder(QObject):
         else:
             return
         self._is_checking = True
-        self._context.worker.run(check, self._on_checked, self._context.trouble.emit)
+        with watching():
+            self._context.worker.run(check, self._on_checked, self._context.trouble.emit)
 
     def _on_checked(self, _none: None) -> None:
         self._is_checking = False

@@ -169,14 +169,14 @@ def test_shortened_name_is_pointed_out_and_can_be_corrected(custodian):
 
 
 def test_key_shows_the_name_of_its_signature_and_can_be_given_the_shorter_one(custodian):
-    custodian.stage.lay(key_of("ann").public.pem(), "ann_rsa.pub")
-    custodian.stage.lay(signature("ann"), "ann_rsa.sig")
-    custodian.add("token.json", "ann_rsa.sig", "ann_rsa.pub", "ben.sig")
-    assert custodian.status("ann_rsa.pub") == ("ann_rsa", "Public key")
+    custodian.stage.lay(key_of("ann").public.pem(), "ann_bin.pub")
+    custodian.stage.lay(signature("ann"), "ann_bin.sig")
+    custodian.add("token.json", "ann_bin.sig", "ann_bin.pub", "ben.sig")
+    assert custodian.status("ann_bin.pub") == ("ann_bin", "Public key")
 
-    custodian.rename("ann_rsa.pub", "ann")
+    custodian.rename("ann_bin.pub", "ann")
 
-    assert custodian.status("ann_rsa.sig") == ("ann", "Matches ann_rsa.pub")
+    assert custodian.status("ann_bin.sig") == ("ann", "Matches ann_bin.pub")
 
 
 def test_pasted_signature_is_written_once_it_has_a_name(custodian):

@@ -12,6 +12,7 @@ from approver_gui.flows.approving.inbox import build_inbox, close_without_receip
 from approver_gui.flows.approving.record import OperationRecords, records_of
 from approver_gui.flows.exchange.operation_names import folder_name
 from approver_gui.flows.exchange.watched_folder import PATIENCE_LOOKS
+from approver_gui.flows.folder_timeout import silent_folder_of, time_limit
 from approver_gui.flows.receipts.receipt_file import dump
 from approver_gui.journal import Act
 from approver_gui.signing.checks import Verdict
@@ -156,6 +157,17 @@ def test_stop_remains_until_it_is_closed_even_without_its_receipt(inbox, has_mat
     inbox.answer(QMessageBox.StandardButton.Discard)
     inbox.click(dialog.primary)
     assert states(inbox) == ["Done"]
+
+
+@pytest.mark.long
+def test_automatic_receipt_check_uses_the_short_time_limit(inbox, silence):
+    path = inbox.lay(dump(approve_from_inbox(inbox)), "r.json")
+    finder = inbox.page.finder
+    finder.changed.connect(lambda: finder.inbox.unchecked and silence(path))
+    with time_limit(20):
+        states(inbox)
+        assert silent_folder_of(path) is None  # The user can still open it.
+    assert silent_folder_of(path)
 
 
 def test_receipt_for_an_unknown_token_is_reported(inbox):
