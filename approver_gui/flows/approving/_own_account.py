@@ -33,7 +33,9 @@ def account_warning(
     user: str, key_info: KeyInfo, past: Collection[LastUser]
 ) -> Sentence | None:
     """Return a warning if neither a key's name nor its past matches a registration's user."""
-    names = {name_in(key_info.name), *re.split(r"\W", key_info.name.lower())}
+    words = set(re.split(r"\W", key_info.name.lower()))
+    words.discard("admin")  # In ben-admin, it is the role.
+    names = {name_in(key_info.name), *words}
     names.update(
         it.username.lower() for it in past if it.fingerprint == key_info.fingerprint.hex()
     )

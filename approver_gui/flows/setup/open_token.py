@@ -127,10 +127,11 @@ class TokenExchange:
         )
         return own
 
-    def scan(self) -> None:
+    def scan(self, *, read_all: bool = False) -> None:
         """Accept the new files in every folder to which the token was saved.
 
-        The token is written again if a person or another window has removed its file.
+        The token is written again if a person or another window has removed its file. With
+        ``read_all``, files that have only just appeared are read too, even from a slow drive.
         """
         with watching():
             self.save(self._folder)
@@ -140,7 +141,7 @@ class TokenExchange:
             ):
                 self._write()
         for folder, watched in self._watched.items():
-            if files := watched.look():
+            if files := watched.look(read_all=read_all):
                 self._names.setdefault(str(folder.absolute()), set()).update(dict(files))
                 self.add(files)
         silent = next((path for path, it in self._watched.items() if it.watch.is_silent), None)

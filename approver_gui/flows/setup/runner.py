@@ -483,7 +483,7 @@ class SetupRunner(ClusterStage):
             if token.is_superseded:
                 self._discard_token()
                 return
-            token.scan()  # a second key may have answered since the last poll
+            token.scan(read_all=True)  # a second key may have answered since the last poll
             if isinstance(token.pending, Registration) and (conflict := token.pending.conflict):
                 raise conflict
             try:

@@ -33,6 +33,14 @@ def with_own_key(roster):
     return {it.username for it in roster.members if it.key == key_of(it.username).public}
 
 
+def test_second_key_that_arrives_just_before_the_confirmation_stops_it(run):
+    stop = run.until(RegistrationStop).stop
+    run.sign(stop, "user2")
+    reply(run.drive, stop.token.saved.path.read_bytes(), "user3")
+    with pytest.raises(RefusedError, match="Different keys"):
+        run.runner.register_key()
+
+
 def test_second_key_stops_a_registration_until_there_is_a_new_token(run):
     stop = run.until(RegistrationStop).stop
     run.sign(stop, "user3")

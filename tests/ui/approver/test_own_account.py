@@ -1,8 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for signing a registration that may be a colleague's."""
 
+from dataclasses import replace
+
 import pytest
 
+from approver_gui.flows.approving._own_account import account_warning
 from approver_gui.flows.approving.flow import TokenSaved
 from tests.builders import a_registration_token
 from tests.keys.stand_ins import PASSPHRASE
@@ -15,6 +18,13 @@ def dialog_for(approver, user):
     dialog = approver.ask_to_approve()
     dialog.passphrase.setText(PASSPHRASE)
     return dialog
+
+
+def test_role_in_a_keys_name_is_not_taken_for_its_user(approver):
+    key_info = replace(approver.store.card("user1"), name="ben-admin")
+    assert account_warning("admin", key_info, ())
+    assert not account_warning("ben", key_info, ())
+    assert not account_warning("admin", replace(key_info, name="admin"), ())
 
 
 def test_colleagues_registration_needs_a_tick_and_keeps_the_usual_user(approver):
