@@ -333,3 +333,41 @@ def user_folders(environ: Mapping[str, str]) -> tuple[Path, Path, Path]:
         folder("XDG_DATA_HOME", home / ".local/share") / "approver-gui",
         folder("XDG_STATE_HOME", home / ".local/state") / "approver-gui",
     )
+
+
+def gnome_interface_setting(key: str) -> str:
+    """Return a key of ``org.gnome.desktop.interface`` as text, without quotation marks.
+
+    Returns "" on other desktops, and if this version of GNOME lacks the key. GIO is part of
+    GLib, which Qt requires. Source: the GIO reference for GSettings and GSettingsSchema.
+    """
+    if "GNOME" not in os.environ.get("XDG_CURRENT_DESKTOP", "").split(":"):
+        return ""
+    try:
+        gio = ctypes.CDLL("libgio-2.0.so.0")
+    except OSError:
+        return ""
+    with ExitStack() as stack:
+
+        def pointer(function: str, *arguments: object, free: str = "") -> ctypes.c_void_p:
+            call = gio[function]
+            call.restype = ctypes.c_void_p
+            result = ctypes.c_void_p(call(*arguments))
+            if result and free:
+                stack.callback(gio[free], result)
+            return result
+
+        # GIO aborts the process if it is asked for an unknown schema or key.
+        source = pointer("g_settings_schema_source_get_default")
+        if not source:
+            return ""
+        name = b"org.gnome.desktop.interface"
+        schema = pointer(
+            "g_settings_schema_source_lookup", source, name, 1, free="g_settings_schema_unref"
+        )
+        if not schema or not gio.g_settings_schema_has_key(schema, key.encode()):
+            return ""
+        settings = pointer("g_settings_new", name, free="g_object_unref")
+        value = pointer("g_settings_get_value", settings, key.encode(), free="g_variant_unref")
+        text = pointer("g_variant_print", value, 0, free="g_free")
+        return ctypes.string_at(text).decode().strip("'")

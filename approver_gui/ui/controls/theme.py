@@ -31,8 +31,9 @@ from PySide6.QtGui import (
 from PySide6.QtSvg import QSvgRenderer
 from PySide6.QtWidgets import QApplication, QWidget
 
+from approver_gui.settings import TEXT_SIZES
 from approver_gui.signing.checks import Verdict
-from approver_gui.system import IS_WINDOWS, user_language
+from approver_gui.system import IS_WINDOWS, gnome_interface_setting, user_language
 from approver_gui.text import SYSTEM_WORDS, Sentence, has_variants, local_time, variant_for
 from approver_gui.translations import german, resources
 from approver_gui.ui.controls._collector import start_collector
@@ -54,6 +55,7 @@ _FUSION, _IS_FUSION = "Fusion", "approver_fusion"
 _SCHEME, _APPEARANCE, _STYLE = "approver_scheme", "approver_appearance", "approver_style"
 _IS_STYLED = "approver_wears"
 _TEXT_SIZE, _NORMAL_POINTS = "approver_text_size", "approver_normal_points"
+_CHOSEN_SIZE = "approver_chosen_size"
 _TRANSLATED: dict[str, str] = {}
 """The translations for the current language. Empty for English."""
 _QT_TRANSLATORS: list[QTranslator] = []  # findChildren() would create most of QtCore's classes
@@ -137,6 +139,18 @@ def apply_theme(app: QApplication, appearance: str) -> None:
     set_appearance(app, appearance)
     hints = QGuiApplication.styleHints()
     hints.colorSchemeChanged.connect(lambda _scheme: _colour(app))
+    if _has_linux_desktop():
+        app.focusWindowChanged.connect(lambda _window: _follow_desktop(app))
+
+
+def _has_linux_desktop() -> bool:
+    return QGuiApplication.platformName().startswith(("xcb", "wayland"))
+
+
+def _follow_desktop(app: QApplication) -> None:
+    """Apply the changes to GNOME's settings that Qt does not report."""
+    _colour(app)
+    set_text_size(app, app.property(_CHOSEN_SIZE) or 100)
 
 
 @cache
@@ -156,8 +170,21 @@ def set_appearance(app: QApplication, appearance: str) -> None:
     _colour(app)
 
 
+def shown_text_size(chosen: int) -> int:
+    """Return the percentage for a text size setting. The default follows GNOME's Large Text.
+
+    On X11, Large Text raises the screen's resolution, which Qt already applies.
+    """
+    if chosen != TEXT_SIZES[0] or not QGuiApplication.platformName().startswith("wayland"):
+        return chosen
+    factor = float(gnome_interface_setting("text-scaling-factor") or 1)
+    return max(chosen, min(round(100 * factor), TEXT_SIZES[-1]))
+
+
 def set_text_size(app: QApplication, percent: int) -> None:
     """Scale the text of all windows to a percentage of the system's font size."""
+    app.setProperty(_CHOSEN_SIZE, percent)
+    percent = shown_text_size(percent)
     current = app.property(_TEXT_SIZE) or 100
     if percent == current:
         return
@@ -176,8 +203,15 @@ def scheme_of(appearance: str, system: Qt.ColorScheme) -> Colours:
     return DARK if appearance == "dark" else LIGHT
 
 
+def _system_scheme() -> Qt.ColorScheme:
+    # Qt starts with the scheme of the GTK theme, which GNOME's dark style does not change.
+    if _has_linux_desktop() and gnome_interface_setting("color-scheme") == "prefer-dark":
+        return Qt.ColorScheme.Dark
+    return QGuiApplication.styleHints().colorScheme()
+
+
 def _colour(app: QApplication) -> None:
-    scheme = scheme_of(app.property(_APPEARANCE), QGuiApplication.styleHints().colorScheme())
+    scheme = scheme_of(app.property(_APPEARANCE), _system_scheme())
     if app.property(_SCHEME) == scheme.scheme:
         return
     app.setProperty(_SCHEME, scheme.scheme)
