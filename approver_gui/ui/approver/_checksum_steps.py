@@ -11,6 +11,7 @@ from approver_gui.flows.approving.folder_search import HashingProgress
 from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.review import ReviewView
+from approver_gui.ui.controls._speech import announce
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.worker import BackgroundSearch
 
@@ -61,5 +62,6 @@ class ChecksumSteps:
             return
         self.stop()
         self._show(update.opened)
+        announce(self._review, translate(update.message))
         if update.outcome is ChecksumOutcome.INCONCLUSIVE:
             self._review.checksum.show_notice(translate(update.message))

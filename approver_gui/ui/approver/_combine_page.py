@@ -45,6 +45,7 @@ from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
 from approver_gui.tokens.statements import as_title, meaning
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.token_facts import TokenCountdown, bare_token_words
+from approver_gui.ui.controls._speech import announce
 from approver_gui.ui.controls.blocks import (
     GAP,
     PAGE_MARGIN,
@@ -436,7 +437,10 @@ class CombinePage(FileDropPage):
         self.words.setVisible(result is not None)
         self.subject.tell(tr("Make one file for cloudhsm-cli. You need no connection."))
         self.missing.hide()
-        self.counted.tell(_describe_count(result) if result else "")
+        count = _describe_count(result) if result else ""
+        if count != self.counted.text():
+            announce(self, count)
+        self.counted.tell(count)
         self.details.setVisible(result is not None and result.sheet is None)
         self.save.setText(tr("Save combined file..."))
         self.save.setEnabled(result is not None and result.can_save(with_unverified=True))
@@ -462,6 +466,11 @@ class CombinePage(FileDropPage):
         """Show the lines. If the focus was in a row, it stays at that position."""
         before = [*reading_order(self._row_layout)]
         focus = next((at for at, widget in enumerate(before) if widget.hasFocus()), None)
+        known = {(row.line.file.name, row.line.status) for row in self.rows}
+        for line in lines:
+            if not line.is_input and (line.file.name, line.status) not in known:
+                name = line.username or PurePath(line.file.name).name
+                announce(self, f"{name}: {line.status}")
         for row in self.rows:
             row.username.blockSignals(True)  # Hiding a field would report an edit.
         clear(self._open_rows)

@@ -33,6 +33,7 @@ from approver_gui.tokens.statements import (
     requester_statements,
     statement_offsets,
 )
+from approver_gui.ui.controls._speech import announce
 from approver_gui.ui.controls.blocks import CaptionedValue, ComparisonPhrase, TimeLeft
 from approver_gui.ui.controls.layouts import TurningRow, clear, grid, hbox, vbox
 from approver_gui.ui.controls.page_stack import scaled
@@ -283,10 +284,15 @@ class TokenCountdown(TimeLeft):
     def __init__(self) -> None:
         super().__init__()
         self.time_label.setFocusPolicy(Qt.FocusPolicy.TabFocus)
+        self._running: datetime | None = None  # the issue time, until the token expires
 
     def show_age(self, issued: datetime, now: datetime) -> None:
         left = TOKEN_LIFE - (now - issued)
         self.show_left(min(left, TOKEN_LIFE))
+        is_over = left.total_seconds() <= 0
+        if is_over and self._running == issued:
+            announce(self, tr("The token has expired, by this computer's clock."))
+        self._running = None if is_over else issued
         note = tr("by this computer's clock; the cluster's clock decides")
         if is_slightly_ahead(issued, now):
             self.state.show_text(tr("or less left; this computer's clock is slow"))

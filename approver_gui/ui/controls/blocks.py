@@ -183,6 +183,7 @@ class TimeLeft(QWidget):
         super().__init__()
         self._icon = Icon("clock", lambda: colours().muted, 22 if is_large else 18)
         self.time_label = Label(role="hero" if is_large else "question")
+        self.time_label.is_ticking = True
         self.state = Label(role="muted")
         self.is_urgent = False
         self.setLayout(hbox(self._icon, self.time_label, self.state, None))

@@ -2,7 +2,7 @@
 """Window sizing, font scaling, scroll areas and page stacks."""
 
 from PySide6.QtCore import QCoreApplication, QEvent, QObject, QPoint, QSize, Qt, QTimer
-from PySide6.QtGui import QFontInfo, QResizeEvent
+from PySide6.QtGui import QFontInfo, QKeyEvent, QResizeEvent
 from PySide6.QtWidgets import (
     QApplication,
     QFrame,
@@ -12,6 +12,8 @@ from PySide6.QtWidgets import (
     QTextBrowser,
     QWidget,
 )
+
+from approver_gui.ui.controls._speech import allow_caret
 
 USUAL_LETTERS = 14
 """The default font size in pixels, for which all pixel sizes are specified.
@@ -154,6 +156,10 @@ class WrappingBrowser(QTextBrowser):
     def resizeEvent(self, event: QResizeEvent) -> None:
         self._wrap()
         super().resizeEvent(event)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        allow_caret(self)
+        super().keyPressEvent(event)
 
     def _wrap(self) -> None:
         self.setLineWrapColumnOrWidth(max(1, self.viewport().width() - scaled(self._SPARE_PX)))

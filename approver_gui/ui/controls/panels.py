@@ -21,6 +21,7 @@ from PySide6.QtWidgets import (
 from approver_gui.errors import HsmRefusedError, exception_chain
 from approver_gui.signing.messages import ApproverError, safe_text
 from approver_gui.text import MAX_SHOWN_CHARACTERS, verbatim_values
+from approver_gui.ui.controls._speech import announce
 from approver_gui.ui.controls.help_links import CheckLinks, add_help_key
 from approver_gui.ui.controls.layouts import clear, hbox, marked, vbox, widget_of
 from approver_gui.ui.controls.page_stack import PINNED, enclosing_scroll_area
@@ -32,6 +33,7 @@ from approver_gui.ui.controls.widgets import (
     copy_text,
     set_accessible,
     set_property,
+    text_view,
 )
 
 
@@ -205,6 +207,7 @@ class MessageBar(Panel):
         self._added[cause] = message, row
         self._rows.addWidget(row)
         row.show()
+        announce(row, f"{title} {text}")
         self._render()
 
     def _remove(self, cause: str) -> None:
@@ -249,8 +252,7 @@ class MessageBar(Panel):
     def _show_in_full(self, text: str) -> None:
         """Show text in a scrolling field, with a button that copies it."""
         if self.full_text is None:
-            self.full_text = QPlainTextEdit(self, readOnly=True, tabChangesFocus=True)
-            self.full_text.setAccessibleName(tr("Text to copy"))
+            self.full_text = text_view(tr("Text to copy"))
             self.full_text.setProperty("fixed", True)
             self.full_text.setFixedHeight(5 * self.fontMetrics().lineSpacing())
             self._words.addWidget(self.full_text)
@@ -281,6 +283,8 @@ class MessageBar(Panel):
         self._mark.draw(kind)
         for label, sentence in zip(self._labels, sentences, strict=True):
             label.tell(sentence)
+        if self._message != (kind, *sentences):
+            announce(self._result, " ".join(sentences))
         self._message = (kind, *sentences)
         self._render()
 

@@ -33,6 +33,7 @@ from PySide6.QtWidgets import (
 )
 
 from approver_gui.text import SHOWN_WORDS, grouped_hex, leading_iban, safe_text, to_pgp_words
+from approver_gui.ui.controls._speech import SpokenLabel, allow_caret
 from approver_gui.ui.controls.layouts import clear, grid, vbox
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.theme import colour_of, colours, icon_pixmap, tr
@@ -102,7 +103,7 @@ LEFT = Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter
 CENTRE, RIGHT = Qt.AlignmentFlag.AlignHCenter, Qt.AlignmentFlag.AlignRight
 
 
-class Label(QLabel):
+class Label(SpokenLabel):
     """A plain-text label that is safe for untrusted text.
 
     Control characters are made visible. ``role`` selects the size and colour in the style
@@ -457,9 +458,15 @@ def progress_bar(name: str, steps: int = 0) -> QProgressBar:
     return with_accessible_name(QProgressBar(maximum=steps, textVisible=False), name)
 
 
+class _TextView(QPlainTextEdit):
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        allow_caret(self)
+        super().keyPressEvent(event)
+
+
 def text_view(name: str, text: str = "") -> QPlainTextEdit:
     """Create a read-only text view in which Tab moves the focus."""
-    return with_accessible_name(QPlainTextEdit(text, readOnly=True, tabChangesFocus=True), name)
+    return with_accessible_name(_TextView(text, readOnly=True, tabChangesFocus=True), name)
 
 
 def with_accessible_name(widget: W, name: str) -> W:
@@ -469,8 +476,11 @@ def with_accessible_name(widget: W, name: str) -> W:
 
 def set_accessible(widget: QWidget, name: str, words: str) -> None:
     """Set a widget's accessible name and description for screen readers."""
-    widget.setAccessibleName(name)
-    widget.setAccessibleDescription(words)
+    if isinstance(widget, SpokenLabel):
+        widget.set_spoken(name, words)
+    else:
+        widget.setAccessibleName(name)
+        widget.setAccessibleDescription(words)
 
 
 def is_enter(event: QKeyEvent) -> bool:

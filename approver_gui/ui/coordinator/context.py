@@ -9,7 +9,6 @@ from pathlib import Path
 from typing import TYPE_CHECKING, TypeVar
 
 from PySide6.QtCore import QObject, Signal
-from PySide6.QtGui import QAccessible, QAccessibleAnnouncementEvent
 from PySide6.QtWidgets import QApplication, QWidget
 
 from approver_gui.errors import ApproverError
@@ -26,6 +25,7 @@ from approver_gui.flows.exchange.watched_folder import (
 from approver_gui.flows.files import media, write_private_file
 from approver_gui.journal import Journal
 from approver_gui.settings import AppFolders, Settings
+from approver_gui.ui.controls._speech import announce
 from approver_gui.ui.controls.theme import tr
 from approver_gui.ui.controls.worker import Failed, Timer, Worker, ignore
 from approver_gui.ui.shell.context import WindowContext
@@ -325,4 +325,4 @@ class FolderWatch(QObject):
 def alert_user(widget: QWidget, words: str) -> None:
     """Flash the window for attention and announce the message to screen readers."""
     QApplication.alert(widget.window())
-    QAccessible.updateAccessibility(QAccessibleAnnouncementEvent(widget, words))
+    announce(widget.window(), words)

@@ -197,6 +197,7 @@ class HelpBrowser(WrappingBrowser):
         """Scroll a position to the top, unless it is near the start of the section."""
         cursor, bar = QTextCursor(self.document()), self.verticalScrollBar()
         cursor.setPosition(position)
+        self.setTextCursor(cursor)  # a screen reader starts here
         self.document().size()  # completes the layout, which sets the scroll bar's range
         top = bar.value() + self.cursorRect(cursor).top()
         is_far = top > self.viewport().height() / 2

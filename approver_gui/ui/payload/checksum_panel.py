@@ -207,9 +207,8 @@ class ChecksumPanel(Surface):
         )
         is_current = self.notice.isHidden() and self._busy.isHidden()
         self.status.setVisible((is_current or is_mismatch) and not self._is_in_banner)
-        self.field.setAccessibleDescription(
-            self.notice.words.text() or self.status.words.text()
-        )
+        # The result is left out, or the previous one would be spoken just before a new one.
+        self.field.setAccessibleDescription(self.notice.words.text())
 
     def _on_edited(self) -> None:
         if self._busy.isHidden():

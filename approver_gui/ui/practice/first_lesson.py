@@ -254,6 +254,7 @@ class FirstLessonGuide(QObject):
         for window, banner in self.banners.items():
             banner.title.show_text(title)
             banner.text.show_text(step.text)
+            banner.speak_step()
             banner.step.setText(step.label)
             is_on_page = step.page_button and any(it.isVisible() for it in self._page_buttons)
             banner.step.setVisible(not is_on_page)

@@ -14,6 +14,7 @@ from approver_gui.flows.practice.samples import SAMPLES, available_samples
 from approver_gui.flows.practice.session import PracticeProgress, PracticeSession, PracticeStage
 from approver_gui.text import Sentence
 from approver_gui.ui.approver.context import ApproverContext
+from approver_gui.ui.controls._speech import announce
 from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.controls.layouts import FlowLayout, vbox
 from approver_gui.ui.controls.page_stack import scaled
@@ -87,6 +88,7 @@ class PracticeBanner(Panel):
         self.words, self.note = Label(role="strong", wrap=True), Label(role="small", wrap=True)
         self.step, self.other = button("", role="primary"), button("")
         self.skip, self.switch = button(tr("Skip"), role="link"), button("", role="link")
+        self._spoken_step = ""
         self.end = button(tr("End practice"), role="link")
         links, answers = (self.switch, self.skip, self.end), (self.other, self.step)
         controls = FlowLayout(self.title, *links, *answers, apart=len(answers))
@@ -96,6 +98,13 @@ class PracticeBanner(Panel):
         window.above.insertLayout(0, vbox(None, self, margin=(24, 6, 24, 0)))
         if marks_title:
             window.setWindowTitle(tr("Practice: {title}").format(title=window.windowTitle()))
+
+    def speak_step(self) -> None:
+        """Announce the instruction if it has changed."""
+        step = f"{self.title.text()}. {self.text.text()} {self.words.text()}".strip()
+        if self.isVisible() and step != self._spoken_step:
+            self._spoken_step = step
+            announce(self, step)
 
 
 class PracticeEndDialog(TaskDialog):
@@ -342,6 +351,7 @@ class PracticeGuide(QObject):
             banner.text.show_text(step.text)
             banner.words.tell(words if is_approver else "")
             banner.note.tell(self._left_out if is_first and self._answer is None else "")
+            banner.speak_step()
             banner.step.setText(step.action.label())
             # The approver decides with the buttons of the page.
             is_on_page = is_approver and self._approving.approve.isVisible()

@@ -7,8 +7,6 @@ from typing import TypeVar
 
 from PySide6.QtCore import QObject, QSignalBlocker, QSize, Qt, Signal
 from PySide6.QtGui import (
-    QAccessible,
-    QAccessibleAnnouncementEvent,
     QAction,
     QCloseEvent,
     QColor,
@@ -37,6 +35,7 @@ from approver_gui.settings import TEXT_SIZES
 from approver_gui.text import Sentence, safe_text, say
 from approver_gui.translations import resources
 from approver_gui.ui.controls._folder_wait import waiting_message
+from approver_gui.ui.controls._speech import announce
 from approver_gui.ui.controls.cluster_badge import ClusterBadge, ColourStripe
 from approver_gui.ui.controls.layouts import hbox, vbox
 from approver_gui.ui.controls.page_stack import (
@@ -425,7 +424,7 @@ class WindowController(QObject):
         forms, labels = (text, breakable(text)), self.window.pages.findChildren(Label)
         is_on_page = any(label.isVisible() and label.text() in forms for label in labels)
         self.window.statusBar().showMessage("" if is_on_page else text, STATUS_MS)
-        QAccessible.updateAccessibility(QAccessibleAnnouncementEvent(self.window, text))
+        announce(self.window, words)
 
     def _on_settings_changed(self) -> None:
         app = QApplication.instance()

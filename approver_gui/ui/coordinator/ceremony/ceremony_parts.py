@@ -42,6 +42,7 @@ from approver_gui.flows.exchange.watched_folder import FolderContent, FolderStat
 from approver_gui.payloads.display import CONTENT_NOT_SHOWN
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, safe_text
+from approver_gui.ui.controls._speech import announce
 from approver_gui.ui.controls.blocks import (
     GAP,
     ComparisonPhrase,
@@ -411,6 +412,10 @@ class ProblemPanels(QWidget):
         """Show the first problems and all rejections, and a link that unfolds the others."""
         if problems == self._shown:
             return
+        known = set(self._shown)
+        new = [problem for problem in problems if problem not in known]
+        for problem in new[:MAX_PROBLEMS]:
+            announce(self, translate(problem.words))
         self._shown = problems
         clear(self._layout)
         others = []
@@ -484,6 +489,7 @@ class Countdown(QWidget):
         self.left = TimeLeft()
         self.until = Label(role="small", wrap=True)
         self.time_label = self.left.time_label
+        self.time_label.setFocusPolicy(Qt.FocusPolicy.TabFocus)
         vbox(self, self.left)
 
     def show_time(self, deadline: Deadline, now: datetime) -> timedelta:
@@ -667,6 +673,9 @@ class ScrolledView(QWidget):
         has_payload = content is not None and content.file.sheet.payload is not None
         self.title.show_text(title)
         self.summary.show_text(summary_of(content) if content and has_payload else summary)
+        self.title.setAccessibleDescription(
+            self.summary.accessibleName() or self.summary.text()
+        )
         self.view_content.setVisible(has_payload)
 
     def show_execution(

@@ -8,7 +8,7 @@ from functools import partial
 from pathlib import Path
 
 from PySide6.QtCore import QMimeData, Signal
-from PySide6.QtGui import QAccessible, QAccessibleAnnouncementEvent, QGuiApplication
+from PySide6.QtGui import QAccessible, QGuiApplication
 from PySide6.QtWidgets import QApplication
 
 from approver_gui.errors import ApproverError, RefusedError
@@ -36,6 +36,7 @@ from approver_gui.flows.people._public_keys import public_keys_among
 from approver_gui.signing.checks import Verdict
 from approver_gui.system import IS_LINUX
 from approver_gui.text import Sentence
+from approver_gui.ui.controls._speech import announce
 from approver_gui.ui.controls.codes import ReadCodeDialog, not_expected
 from approver_gui.ui.controls.dialogs import ask_files
 from approver_gui.ui.controls.theme import tr, translate
@@ -103,6 +104,7 @@ class CollectingStage(PagePart):
         for ceremony in before.live:
             if ceremony.id not in live:
                 self._hand_over.end(ceremony.id)
+        self._announce_progress(before)
         state = self._state
         rejected = state.newly_rejected(before)
         if any(map(is_vetoed, rejected)):
@@ -113,11 +115,25 @@ class CollectingStage(PagePart):
         for message, is_on_page in messages.items():
             QApplication.alert(self._page.window())
             if is_on_page:
-                QAccessible.updateAccessibility(
-                    QAccessibleAnnouncementEvent(self._page, message)
-                )
+                announce(self._page, message)
             else:
                 self._model.said.emit(message)
+
+    def _announce_progress(self, before: CeremonyPageState) -> None:
+        """Announce new approvals and unusable tokens, whichever page is open."""
+        if not QAccessible.isActive():  # A batch's headline takes time to compute.
+            return
+        window = self._page.window()
+        earlier = {ceremony.id: ceremony for ceremony in before.live}
+        for ceremony in self._state.deeds:
+            if not isinstance(ceremony, Ceremony) or ceremony.id not in earlier:
+                continue
+            known = {vote.voter.name for vote in earlier[ceremony.id].tally.votes}
+            names = [it.voter.name for it in ceremony.tally.votes if it.voter.name not in known]
+            for name in names:
+                announce(window, tr("Approval received from {name}.").format(name=name))
+            if names or isinstance(ceremony.stage, TokenUnusable):
+                announce(window, translate(headline_in_list(ceremony, self._state)))
 
     def expire_tokens(self, now: datetime) -> None:
         """End the tokens that have expired, or whose session has ended."""

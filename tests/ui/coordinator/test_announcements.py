@@ -1,0 +1,27 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the announcements during a ceremony."""
+
+from tests.ui.coordinator.ceremony.test_objections import rejected
+from tests.ui.coordinator.shown_pages import CoordinatorEnv
+from tests.ui.listener import Listener
+
+
+def test_approval_rejection_and_expiry_are_announced_once(coordinator_ui, qtbot, monkeypatch):
+    env = CoordinatorEnv(coordinator_ui)
+    ceremony = env.begin()
+    listener = Listener(qtbot, monkeypatch)
+    approval = ("a.json", coordinator_ui.signed_by(ceremony, "user2"))
+    env.add(approval)
+    assert listener.heard() == [
+        "Approval received from user2.",
+        "1 more approval needed to sign payment-0042.json",
+    ]
+    env.add(approval)
+    assert listener.heard() == []
+    env.add(rejected(ceremony.token))
+    assert " ".join(listener.heard()).count("Wrong account") == 1
+    for count in (1, 0):
+        coordinator_ui.pass_time(601)
+        env.page.tick()
+        env.settle()
+        assert ["expired" in message for message in listener.heard()] == [True] * count
