@@ -19,7 +19,7 @@ def test_approval_rejection_and_expiry_are_announced_once(coordinator_ui, qtbot,
     env.add(approval)
     assert listener.heard() == []
     env.add(rejected(ceremony.token))
-    assert " ".join(listener.heard()).count("Wrong account") == 1
+    assert listener.heard() == ["Rejected by user1: Account number is wrong, do not sign"]
     for count in (1, 0):
         coordinator_ui.pass_time(601)
         env.page.tick()
