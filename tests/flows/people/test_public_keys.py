@@ -79,9 +79,9 @@ def test_review_reports_the_obstacle(env, files, obstacle, added):
     keys = review_keys(files, SignedOut(), Roster(USERS), env.journal)
     assert (str(keys.obstacle), keys.review.proposed.to_be_named) == (obstacle, added)
     assert (keys.waiting, keys.review.warnings) == (() if added else USERS[1:2], ())
-    assert [str(it).partition(" Have")[0] for it in keys.held] == [
-        "The key for ann belongs to crypto-user/cy, or did so earlier. Anyone with a copy of"
-        " it could approve as ann."
+    assert [str(it).partition(" with those")[0] for it in keys.held] == [
+        "The key for ann belongs to crypto-user/cy, or did so earlier. Have ann and cy both"
+        " compare this key's words"
     ] * ("used before" in obstacle)
 
 
