@@ -15,7 +15,7 @@ from approver_gui.settings import (
 )
 from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.controls.fields import ComboBox, NumberField
-from approver_gui.ui.controls.theme import tr
+from approver_gui.ui.controls.theme import shown_text_size, tr
 from approver_gui.ui.controls.widgets import Label, button
 from approver_gui.ui.shell.context import WindowContext
 
@@ -46,6 +46,8 @@ class SettingsDialog(TaskDialog):
         self.text_size = self.field(tr("Text size"), ComboBox())
         for percent in TEXT_SIZES:
             self.text_size.addItem(tr("{percent}%").format(percent=percent), percent)
+        if shown_text_size(TEXT_SIZES[0]) != TEXT_SIZES[0]:
+            self.text_size.setItemText(0, tr("System default"))
         self.text_size.setCurrentIndex(TEXT_SIZES.index(settings.text_size))
         languages = {"en": "English", "de": "Deutsch"}
         self.language = self.field(tr("Language"), _choice(languages, settings.language))

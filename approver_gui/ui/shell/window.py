@@ -58,6 +58,7 @@ from approver_gui.ui.controls.theme import (
     colours,
     set_appearance,
     set_text_size,
+    shown_text_size,
     tr,
 )
 from approver_gui.ui.controls.widgets import (
@@ -361,10 +362,12 @@ class WindowController(QObject):
     def step_text_size(self, step: int) -> None:
         """Select the next larger (1), the next smaller (-1) or the normal (0) text size."""
         settings = self.context.settings
-        at = TEXT_SIZES.index(settings.text_size) + step if step else 0
-        percent = TEXT_SIZES[max(0, min(at, len(TEXT_SIZES) - 1))]
+        current = shown_text_size(settings.text_size)
+        sizes = sorted(TEXT_SIZES, key=shown_text_size, reverse=step < 0)
+        further = (size for size in sizes if (shown_text_size(size) - current) * step > 0)
+        percent = next(further, settings.text_size) if step else TEXT_SIZES[0]
         self.context.change_settings(settings.changed(text_size=percent))
-        self.say(tr("Text size: {percent}%").format(percent=percent))
+        self.say(tr("Text size: {percent}%").format(percent=shown_text_size(percent)))
 
     def turn_to(self, index: int) -> None:
         """Show the page at a tab index."""
