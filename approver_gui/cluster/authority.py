@@ -589,6 +589,9 @@ class CaStore:
     ) -> tuple[Finding, ...]:
         return check_csr_origin(csr_pem, papers, trust, self._clock())
 
+    def change_passphrase(self, name: str, old: Secret, new: Secret) -> Sentence | None:
+        return self._store.change_passphrase(name, old, new)
+
     def backup(self, name: str, passphrase: Secret) -> Backup:
         self.card(name)
         return self._store.backup(name, passphrase)

@@ -215,6 +215,14 @@ class AuthorityManager:
             ca_info = self._authorities.complete(name, passphrase, subject, years)
         return self._done(Act.AUTHORITY_COMPLETED, ca_info)
 
+    def change_passphrase(self, name: str, old: Secret, new: Secret) -> Sentence | None:
+        """Change a CA's passphrase. Returns a warning if its old keyring secret remains."""
+        refuse_secret_in(new, (KEY_NAME, name))
+        with journalled_task(self._journal, Task.PASSPHRASE_CHANGE, authority=name):
+            remark = self._authorities.change_passphrase(name, old, new)
+        self._journal.record(Act.PASSPHRASE_CHANGED, authority=name)
+        return remark
+
     def cards_put_in(self, module: str) -> tuple[Card, ...]:
         return self._authorities.cards_put_in(module)
 

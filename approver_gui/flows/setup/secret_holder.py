@@ -9,6 +9,7 @@ from approver_gui.errors import HsmRefusedError, WrongPassphraseError
 from approver_gui.flows.ceremony.session import wrong_state_error
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.hsm.refusals import Refusal
+from approver_gui.keys._lost_accents import TypedSecret, add_accents_hint
 from approver_gui.signing.messages import Secret
 from approver_gui.text import say
 
@@ -79,6 +80,8 @@ class SecretHolder:
         except (WrongPassphraseError, HsmRefusedError) as error:
             if is_wrong_secret(error):
                 self.forget(holder)
+                if isinstance(error, HsmRefusedError):
+                    add_accents_hint(error, copy)
             raise
         finally:
             copy.wipe()
@@ -103,4 +106,6 @@ def is_wrong_secret(error: Exception) -> bool:
 
 
 def _copy(secret: Secret) -> Secret:
+    if isinstance(secret, TypedSecret):
+        return secret.copy()
     return Secret(secret.reveal(), had_mark=secret.with_mark() is not None)

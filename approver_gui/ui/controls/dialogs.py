@@ -10,12 +10,22 @@ from typing import Any
 
 from PySide6 import QtWidgets
 from PySide6.QtCore import QCoreApplication, QEvent, QMetaObject, QObject, QSize, Qt, Signal
-from PySide6.QtGui import QCloseEvent, QKeyEvent
+from PySide6.QtGui import (
+    QCloseEvent,
+    QFocusEvent,
+    QGuiApplication,
+    QInputMethodQueryEvent,
+    QKeyEvent,
+)
 from PySide6.QtWidgets import QCheckBox, QDialog, QFormLayout, QLayout, QLineEdit, QWidget
 
 from approver_gui.errors import ApproverError, WrongPassphraseError
 from approver_gui.flows.folder_timeout import ask_quickly, contact
+from approver_gui.keys._lost_accents import TypedSecret
 from approver_gui.signing.messages import Secret
+from approver_gui.ui.controls._accents_notice import notice_of
+from approver_gui.ui.controls._dead_keys import DeadKeyComposer, can_compose
+from approver_gui.ui.controls._unspoken import hide_edits, hide_next_keystroke
 from approver_gui.ui.controls.cluster_badge import ClusterBadgeLabel, badge_of_window
 from approver_gui.ui.controls.help_links import add_help_key
 from approver_gui.ui.controls.layouts import (
@@ -432,7 +442,10 @@ class SecretField(QLineEdit):
     """A passphrase field that returns its content only as a Secret."""
 
     def __init__(self, name: str = "") -> None:
+        hide_edits()
         super().__init__(maxLength=1024, echoMode=QLineEdit.EchoMode.Password)
+        self._composer = DeadKeyComposer()
+        self.textChanged.connect(self._on_changed)
         self.setAccessibleName(name)
         self.textEdited.connect(lambda _text: self.setAccessibleDescription(""))
         self.setInputMethodHints(
@@ -441,9 +454,36 @@ class SecretField(QLineEdit):
             | Qt.InputMethodHint.ImhSensitiveData
         )
 
+    def _on_changed(self, _text: str) -> None:
+        self._composer.follow(self)
+
+    def event(self, event: QEvent) -> bool:
+        if event.type() == QEvent.Type.ShortcutOverride:  # precedes every key press
+            hide_next_keystroke()
+        is_handled = super().event(event)
+        # Decline the input method on X11, in order to see the keystrokes themselves.
+        # On Wayland, the on-screen keyboard needs it.
+        if (
+            isinstance(event, QInputMethodQueryEvent)
+            and QGuiApplication.platformName() == "xcb"
+            and can_compose()
+        ):
+            event.setValue(Qt.InputMethodQuery.ImEnabled, False)
+        return is_handled
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        if self.isReadOnly() or not self._composer.press(self, event):
+            super().keyPressEvent(event)
+
+    def focusOutEvent(self, event: QFocusEvent) -> None:
+        self._composer.cancel()
+        super().focusOutEvent(event)
+
     def secret(self) -> Secret:
         """Return the passphrase, leaving it in the field for a retry after a failure."""
-        return Secret(self.text())
+        notice = notice_of(self)
+        report = notice.report if notice else lambda _name: None
+        return TypedSecret(self.text(), self._composer.old_readings(), report)
 
     def take(self) -> Secret:
         secret = self.secret()

@@ -45,6 +45,7 @@ from approver_gui.flows.cluster.cluster_connection import (
 from approver_gui.flows.cluster.cluster_identity import KnownCluster
 from approver_gui.flows.files import read_file, write_file
 from approver_gui.hsm.types import MAX_FILE_BYTES, Role
+from approver_gui.keys._lost_accents import lost_accents_hint
 from approver_gui.text import safe_text
 from approver_gui.ui.controls.blocks import GAP, PAGE_MARGIN, Rule, Surface, icon_button
 from approver_gui.ui.controls.dialogs import SecretField, ask_file, ask_new_file
@@ -561,6 +562,7 @@ class ConnectPage(Page):
         name, role = who
         has_mfa = self.login.second_factor.isChecked()
         password = self.login.password.take()
+        accents_hint = translate(lost_accents_hint(password))
 
         def step(flow: "CoordinateFlow") -> None:
             try:
@@ -576,9 +578,8 @@ class ConnectPage(Page):
                 self.login.second_factor.setChecked(True)
             self._fail(error)
             if is_wrong_password(error):
-                self.trouble.show_problem(
-                    tr("Wrong user or password; five wrong passwords lock the account.")
-                )
+                problem = tr("Wrong user or password; five wrong passwords lock the account.")
+                self.trouble.show_problem(f"{problem} {accents_hint}".strip())
             self.login.password.setFocus()
 
         self._do(step, failed=failed)

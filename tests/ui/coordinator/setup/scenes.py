@@ -189,3 +189,4 @@ def every_ca_dialog(stage: SetupStage, listed: AuthoritiesDialog) -> Iterator[Sc
     yield "CAs: backed up", listed
     stage.choose(stage.stick / "root.json")
     yield from dialogs_opened_by(stage, listed.restore.click)
+    yield from dialogs_opened_by(stage, lambda: listed.change_passphrase("root"))

@@ -5,7 +5,9 @@ The root CA and the subordinate CA are on separate computers.
 """
 
 import pytest
+from PySide6.QtWidgets import QPushButton
 
+from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.recovery_code import RecoveryCodeDialog
 from approver_gui.ui.coordinator.setup.authority_dialogs import (
     ImportCaCertificateDialog,
@@ -13,6 +15,7 @@ from approver_gui.ui.coordinator.setup.authority_dialogs import (
     MakeDialog,
     RestoreAuthorityDialog,
     SignCaRequestDialog,
+    _CaPassphraseDialog,
 )
 from tests.cluster.authority_harness import a_request
 from tests.flows.setup.harness import authority_pair
@@ -52,6 +55,29 @@ def below(stage):
     """Provide the CA dialog on the other computer."""
     listed = opened(stage)
     yield listed
+    listed.close()
+
+
+def test_ca_that_lost_its_accents_opens_and_gets_a_new_passphrase(stage, below):
+    accented = PASSPHRASE.replace("a", "á")
+    make_root(stage, below)
+    stage.choose(stage.stick / "first.json")
+    below.back_up.click()
+    backup = stage.dialog(RecoveryCodeDialog)
+    backup.passphrase.setText(accented)
+    stage.confirm(backup)
+    assert backup.code.text()
+    backup.leave()
+    stage.settle()
+    below.close()
+    below.parent().findChild(MessagePanel, "lost_accents").findChild(QPushButton).click()
+    change = stage.dialog(_CaPassphraseDialog)
+    listed = change.parent()
+    change.old.setText(accented)
+    type_twice(change.passphrase, accented)
+    stage.confirm(change)
+    assert "Passphrase of key root changed" in told(listed.said)
+    assert listed.care.begin_backup("root", secret(accented), stage.stick / "second.json")
     listed.close()
 
 

@@ -1,0 +1,94 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Keeps secrets off the accessibility bus, to which Qt reports both edits and keystrokes."""
+
+from functools import cache
+
+from PySide6 import QtWidgets
+from PySide6.QtCore import QCoreApplication, QEvent, QLoggingCategory, QObject, Qt
+from PySide6.QtGui import QAccessible, QGuiApplication, QKeyEvent
+from PySide6.QtWidgets import QLineEdit
+
+_READER_MODIFIERS = (Qt.Key.Key_Insert, Qt.Key.Key_CapsLock)
+
+
+def _is_secret(widget: QObject | None) -> bool:
+    return widget is not None and widget.inherits("SecretField")
+
+
+class _AccessibleSecret(QtWidgets.QAccessibleWidget):
+    """A password field without a text interface, so that Qt reports no edits."""
+
+    def state(self) -> QAccessible.State:
+        state = super().state()
+        state.passwordEdit = True
+        state.editable = True
+        return state
+
+
+def _accessible_secret(class_name: str, widget: QObject) -> _AccessibleSecret | None:
+    if class_name == "SecretField" and isinstance(widget, QLineEdit):
+        return _AccessibleSecret(widget, QAccessible.Role.EditableText)
+    return None
+
+
+@cache
+def hide_edits() -> None:
+    """Call this before a secret field is created."""
+    QAccessible.installFactory(_accessible_secret)
+    # Qt warns about each unreported edit, which would put a secret's length in the system log.
+    QLoggingCategory.setFilterRules("qt.accessibility.atspi.warning=false")
+
+
+class _KeystrokeFilter(QObject):
+    """Resends a secret's keystrokes as the program's own events, which Qt does not report.
+
+    Tab and Backspace take the same way, so that letters cannot overtake them. The screen reader
+    still gets its own commands.
+    """
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._held: set[int] = set()  # scan codes; a key may be released in another widget
+        self._is_command = False
+
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        if event.type() == QEvent.Type.FocusOut:
+            self._is_command = False
+        is_key = event.type() in (QEvent.Type.KeyPress, QEvent.Type.KeyRelease)
+        if not (is_key and isinstance(event, QKeyEvent) and event.spontaneous()):
+            return False
+        if not self._is_private(event):
+            return False
+        QCoreApplication.sendEvent(watched, event)
+        return True
+
+    def _is_private(self, event: QKeyEvent) -> bool:
+        is_press = event.type() == QEvent.Type.KeyPress
+        code = event.nativeScanCode()
+        was_held = code in self._held
+        self._held.discard(code)
+        if was_held and not is_press:
+            return True
+        if not _is_secret(QGuiApplication.focusObject()):
+            if not self._held and (app := QCoreApplication.instance()):
+                app.removeEventFilter(self)
+            return False
+        is_keypad = event.modifiers() & Qt.KeyboardModifier.KeypadModifier
+        if event.key() in _READER_MODIFIERS:
+            self._is_command = is_press
+            return False
+        is_review = is_keypad and not event.text().strip()
+        if not is_press or self._is_command or is_review or event.key() == Qt.Key.Key_Control:
+            return False
+        self._held.add(code)
+        return True
+
+
+_keystroke_filter = cache(_KeystrokeFilter)
+
+
+def hide_next_keystroke() -> None:
+    """Put the filter ahead of Qt's, which is installed whenever a screen reader starts."""
+    app = QCoreApplication.instance()
+    if app and QGuiApplication.platformName().startswith(("xcb", "wayland")):
+        app.installEventFilter(_keystroke_filter())

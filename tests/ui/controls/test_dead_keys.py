@@ -1,0 +1,168 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for dead keys in secret fields, and for passphrases that lost their accents."""
+
+import shutil
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QEvent, Qt
+from PySide6.QtGui import QAccessible, QKeyEvent
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QPushButton
+
+from approver_gui.errors import HsmRefusedError, WrongPassphraseError
+from approver_gui.flows.setup.secret_holder import SecretHolder
+from approver_gui.hsm.refusals import Refusal
+from approver_gui.keys._lost_accents import TypedSecret
+from approver_gui.keys.store import Protection
+from approver_gui.text import say
+from approver_gui.ui.approver.key_dialogs import PassphraseDialog
+from approver_gui.ui.controls._dead_keys import can_compose
+from approver_gui.ui.controls.dialogs import SecretField
+from approver_gui.ui.controls.panels import MessagePanel
+from tests.keys.stand_ins import PASSPHRASE, Clock, a_store, secret
+from tests.ui.onlooker import type_twice
+
+ACUTE = 0xFE51
+CIRCUMFLEX = 0xFE52
+COMPOSE = 0xFF20
+SHIFT = 0xFFE1
+BACKSPACE = Qt.Key.Key_Backspace
+OLD_KEY = Path(__file__).parents[2] / "data" / "lost-accents-0.6.0.key.json"
+"""Created in the window of 0.6.0 under IBus, with a German layout and ``OLD_KEYSTROKES``."""
+OLD_KEYSTROKES = ("violet tractor moon caf", ACUTE, "e", CIRCUMFLEX, " ")
+ACCENTED = PASSPHRASE.replace("a", "á")
+composing = pytest.mark.skipif(not can_compose(), reason="this system composes by itself")
+
+
+@pytest.fixture
+def field(show):
+    return show(SecretField("Passphrase"))
+
+
+def press(field, *keystrokes):
+    """Send text, X11 keysyms and editing keys as they arrive under IBus."""
+    plain = Qt.KeyboardModifier.NoModifier
+    for part in keystrokes:
+        if isinstance(part, Qt.Key):
+            QTest.keyClick(field, part)
+            continue
+        keys = [(part, "")] if isinstance(part, int) else [(ord(it), it) for it in part]
+        for keysym, text in keys:
+            event = QKeyEvent(
+                QEvent.Type.KeyPress, Qt.Key.Key_unknown, plain, 0, keysym, 0, text
+            )
+            QApplication.sendEvent(field, event)
+
+
+def old_readings(field):
+    return [reading.reveal().decode() for reading in field.secret().old_readings]
+
+
+@composing
+@pytest.mark.parametrize(
+    ("keystrokes", "text", "old"),
+    [
+        (("caf", ACUTE, "e", CIRCUMFLEX, " "), "café^", ["cafe "]),
+        (("üé", ACUTE, SHIFT, "E"), "üéÉ", ["üéE"]),
+        (("a", CIRCUMFLEX, CIRCUMFLEX, CIRCUMFLEX, " "), "a^^", ["a "]),
+        ((COMPOSE, "ss", CIRCUMFLEX, "2"), "ß²", ["ss2"]),
+        ((ACUTE, "e", Qt.Key.Key_Home, "é"), "éé", ["ée"]),
+        ((ACUTE, "e", ACUTE, "a", BACKSPACE, "b"), "éb", ["eb"]),
+        (("a", ACUTE, BACKSPACE, "e"), "ae", []),
+        ((ACUTE, "qe"), "qe", []),  # as in Qt's compose plug-in, with which keys were made
+    ],
+)
+def test_field_composes_and_knows_the_old_reading(field, keystrokes, text, old):
+    press(field, *keystrokes)
+    assert field.text() == text
+    assert old_readings(field) == old
+    field.clear()
+    assert old_readings(field) == []
+
+
+def test_old_readings_are_inferred_if_the_system_composed_the_text(field):
+    field.setText("üéê^")
+    assert old_readings(field) == ["üee ", "uée ", "uee "]
+
+
+def test_field_gives_screen_readers_no_text(field):
+    field.setText(PASSPHRASE)
+    accessible = QAccessible.queryAccessibleInterface(field)
+    assert accessible.state().passwordEdit
+    assert accessible.text(QAccessible.Text.Name) == "Passphrase"
+    assert not accessible.text(QAccessible.Text.Value)
+    assert accessible.textInterface() is None
+
+
+@composing
+@pytest.mark.long
+def test_key_from_the_old_window_opens_with_the_same_keystrokes(field, tmp_path):
+    folder = tmp_path / "keys"
+    folder.mkdir(mode=0o700)
+    Path(shutil.copy(OLD_KEY, folder / "ann.key.json")).chmod(0o600)
+    press(field, *OLD_KEYSTROKES)
+    with pytest.raises(WrongPassphraseError):
+        a_store(tmp_path).unlock("ann", secret(field.text()))
+    a_store(tmp_path).unlock("ann", field.secret()).close()
+
+
+def test_old_readings_are_not_further_attempts(tmp_path):
+    clock = Clock()
+    store = a_store(tmp_path / "keys", clock=clock)
+    wrong = {"ann": secret("é"), "bob": TypedSecret("é", ["e", "f"], pytest.fail)}
+    for name in wrong:
+        store.create(name, secret(), Protection.KEYRING)
+    for _ in range(5):
+        clock.move(hours=1)
+        for name, passphrase in wrong.items():
+            with pytest.raises(WrongPassphraseError):
+                store.unlock(name, passphrase)
+        assert store.wait_left("bob") == store.wait_left("ann")
+    assert store.wait_left("bob")
+
+
+def test_backup_and_restore_keep_the_reading_that_opened_the_key(tmp_path):
+    store = a_store(tmp_path / "keys")
+    store.create("ann", secret(), Protection.KEYRING)
+    reported = []
+    typed = TypedSecret(ACCENTED, [PASSPHRASE], reported.append)
+    backup = store.backup("ann", typed)
+    other = a_store(tmp_path / "other")
+    other.restore(backup.data, typed, backup.code, "anna", Protection.KEYRING)
+    other.unlock("anna", secret()).close()
+    assert reported == ["ann", "anna"]
+    typed.wipe()
+    assert not any(typed.old_readings)
+
+
+@pytest.mark.parametrize("text", [PASSPHRASE, ACCENTED])
+def test_refused_hsm_password_gets_a_hint_only_if_it_has_accents(field, text):
+    field.setText(text)
+    holder = SecretHolder(Clock())
+    error = HsmRefusedError(say("a"), say("b"), say("c"), code=Refusal.LOGIN_FAILED)
+    with (
+        pytest.raises(HsmRefusedError),
+        holder.trying(None, field.secret()),
+        holder.borrowed(None),
+    ):
+        raise error
+    assert ("accent keys" in str(error.hint)) == (text == ACCENTED)
+
+
+@pytest.mark.long
+def test_window_signs_with_the_old_reading_and_offers_a_change(approver):
+    approver.open()
+    dialog = approver.ask_to_approve()
+    dialog.passphrase.setText(ACCENTED)
+    approver.click(dialog.primary)
+    notice = approver.window.findChild(MessagePanel, "lost_accents")
+    assert "user1 was set without the accents" in notice.words.text()
+    approver.click(notice.findChild(QPushButton))
+    change = approver.dialog(PassphraseDialog)
+    change.old.setText(ACCENTED)
+    type_twice(change.passphrase, ACCENTED)
+    approver.click(change.primary)
+    approver.store.unlock("user1", secret(ACCENTED)).close()
+    notices = approver.window.findChildren(MessagePanel, "lost_accents")
+    assert not any(it.isVisible() for it in notices)
