@@ -24,4 +24,5 @@ def test_approval_rejection_and_expiry_are_announced_once(coordinator_ui, qtbot,
         coordinator_ui.pass_time(601)
         env.page.tick()
         env.settle()
-        assert ["expired" in message for message in listener.heard()] == [True] * count
+        heard = listener.heard()
+        assert ["expired" in message for message in heard] == [True] * count, heard

@@ -42,7 +42,6 @@ from approver_gui.flows.exchange.watched_folder import FolderContent, FolderStat
 from approver_gui.payloads.display import CONTENT_NOT_SHOWN
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, safe_text
-from approver_gui.ui.controls._speech import announce
 from approver_gui.ui.controls.blocks import (
     GAP,
     ComparisonPhrase,
@@ -412,10 +411,6 @@ class ProblemPanels(QWidget):
         """Show the first problems and all rejections, and a link that unfolds the others."""
         if problems == self._shown:
             return
-        known = set(self._shown)
-        new = [problem for problem in problems if problem not in known]
-        for problem in new[:MAX_PROBLEMS]:
-            announce(self, translate(problem.words))
         self._shown = problems
         clear(self._layout)
         others = []
