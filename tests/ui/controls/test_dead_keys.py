@@ -31,7 +31,7 @@ BACKSPACE = Qt.Key.Key_Backspace
 OLD_KEY = Path(__file__).parents[2] / "data" / "lost-accents-0.6.0.key.json"
 """Created in the window of 0.6.0 under IBus, with a German layout and ``OLD_KEYSTROKES``."""
 OLD_KEYSTROKES = ("violet tractor moon caf", ACUTE, "e", CIRCUMFLEX, " ")
-ACCENTED = PASSPHRASE.replace("a", "á")
+ACCENTED = PASSPHRASE.replace("a", "\xe1")
 composing = pytest.mark.skipif(not can_compose(), reason="this system composes by itself")
 
 
@@ -63,12 +63,12 @@ def old_readings(field):
 @pytest.mark.parametrize(
     ("keystrokes", "text", "old"),
     [
-        (("caf", ACUTE, "e", CIRCUMFLEX, " "), "café^", ["cafe "]),
-        (("üé", ACUTE, SHIFT, "E"), "üéÉ", ["üéE"]),
+        (("caf", ACUTE, "e", CIRCUMFLEX, " "), "caf\xe9^", ["cafe "]),
+        (("\xfc\xe9", ACUTE, SHIFT, "E"), "\xfc\xe9\xc9", ["\xfc\xe9E"]),
         (("a", CIRCUMFLEX, CIRCUMFLEX, CIRCUMFLEX, " "), "a^^", ["a "]),
-        ((COMPOSE, "ss", CIRCUMFLEX, "2"), "ß²", ["ss2"]),
-        ((ACUTE, "e", Qt.Key.Key_Home, "é"), "éé", ["ée"]),
-        ((ACUTE, "e", ACUTE, "a", BACKSPACE, "b"), "éb", ["eb"]),
+        ((COMPOSE, "ss", CIRCUMFLEX, "2"), "\xdf\xb2", ["ss2"]),
+        ((ACUTE, "e", Qt.Key.Key_Home, "\xe9"), "\xe9\xe9", ["\xe9e"]),
+        ((ACUTE, "e", ACUTE, "a", BACKSPACE, "b"), "\xe9b", ["eb"]),
         (("a", ACUTE, BACKSPACE, "e"), "ae", []),
         ((ACUTE, "qe"), "qe", []),  # as in Qt's compose plug-in, with which keys were made
     ],
@@ -82,8 +82,8 @@ def test_field_composes_and_knows_the_old_reading(field, keystrokes, text, old):
 
 
 def test_old_readings_are_inferred_if_the_system_composed_the_text(field):
-    field.setText("üéê^")
-    assert old_readings(field) == ["üee ", "uée ", "uee "]
+    field.setText("\xfc\xe9\xea^")
+    assert old_readings(field) == ["\xfcee ", "u\xe9e ", "uee "]
 
 
 def test_field_gives_screen_readers_no_text(field):
@@ -110,7 +110,7 @@ def test_key_from_the_old_window_opens_with_the_same_keystrokes(field, tmp_path)
 def test_old_readings_are_not_further_attempts(tmp_path):
     clock = Clock()
     store = a_store(tmp_path / "keys", clock=clock)
-    wrong = {"ann": secret("é"), "bob": TypedSecret("é", ["e", "f"], pytest.fail)}
+    wrong = {"ann": secret("\xe9"), "bob": TypedSecret("\xe9", ["e", "f"], pytest.fail)}
     for name in wrong:
         store.create(name, secret(), Protection.KEYRING)
     for _ in range(5):

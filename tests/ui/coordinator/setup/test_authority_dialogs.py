@@ -59,7 +59,7 @@ def below(stage):
 
 
 def test_ca_that_lost_its_accents_opens_and_gets_a_new_passphrase(stage, below):
-    accented = PASSPHRASE.replace("a", "á")
+    accented = PASSPHRASE.replace("a", "\xe1")
     make_root(stage, below)
     stage.choose(stage.stick / "first.json")
     below.back_up.click()
