@@ -213,11 +213,13 @@ def file_types() -> str:
     plain.write_text('{"a": 1}')
     unnamed = HOME / "token"
     unnamed.write_bytes(SAMPLE.read_bytes())
+    usual = HOME / "b055a37e-token-1.json"
+    usual.write_bytes(SAMPLE.read_bytes())
     asked = ("gio", "info", "-a", "standard::content-type")
-    paths = (HOME / "token.unsigned.json", unnamed, plain)
+    paths = (HOME / "token.unsigned.json", unnamed, usual, plain)
     types = [_run(*asked, str(path)).strip().rpartition(": ")[2] for path in paths]
     ours = "application/vnd.approver-gui.token+json"
-    _check(types == [ours, ours, "application/json"], f"the types are {types}")
+    _check(types == [ours, ours, ours, "application/json"], f"the types are {types}")
     return "tokens are recognised by name and by content; plain JSON is unaffected"
 
 

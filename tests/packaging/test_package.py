@@ -162,7 +162,9 @@ def test_desktop_entry_and_mime_types_do_not_claim_all_json_files():
     menu = (TEMPLATES / "approver-gui.desktop").read_text("utf-8")
     types = (TEMPLATES / "mime.xml").read_text("utf-8")
     assert "application/json" not in menu
-    assert re.findall(r'glob pattern="(.*?)"', types) == ["*.unsigned.json", "*.signed.json"]
+    weights = dict(re.findall(r'glob pattern="(.*?)"(?: weight="(.*?)")?', types))
+    # application/json has the weight 50.
+    assert weights == {"*.json": "10", "*.unsigned.json": "60", "*.signed.json": "60"}
 
 
 def test_package_version_and_release_date_come_from_source():
