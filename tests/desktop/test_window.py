@@ -1,0 +1,103 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The unmodified program, operated through the X server and the accessibility bus."""
+
+import sys
+from contextlib import suppress
+from datetime import UTC, datetime
+
+import pytest
+from jeepney import DBusErrorResponse
+
+from approver_gui import signing
+from approver_gui.ui.controls.theme import DARK, LIGHT
+from tests.builders import a_file, a_service_token
+from tests.desktop.screen_reader import BUTTON, LABEL, PASSWORD, TEXT
+
+
+@pytest.fixture
+def token():
+    return a_service_token(service="key-usage", issued_at=datetime.now(UTC))
+
+
+@pytest.fixture
+def token_file(token, tmp_path):
+    path = tmp_path / "token.json"
+    path.write_bytes(a_file(token))
+    return path
+
+
+@pytest.fixture
+def passphrase_field(desktop, reader, token_file):
+    """The focused field of the approval dialog, for a key from the command line."""
+    desktop.create_key("violet tractor moon caf\u00e9^")
+    desktop.open_window(token_file)
+    reader.press_button("^ *Approve")
+    field = reader.find(PASSWORD)
+    reader.focus(field)
+    return field
+
+
+@pytest.mark.usefixtures("passphrase_field")
+def test_passphrase_with_dead_keys_signs_under_ibus(desktop, qtbot, tmp_path):
+    desktop.type("violet tractor moon caf")
+    desktop.press("dead_acute", "e", "dead_circumflex", "space", "Return", "space")
+
+    qtbot.waitUntil(lambda: any(tmp_path.glob("token*.signed.json")))
+    (signed,) = tmp_path.glob("token*.signed.json")
+    (approval,) = signing.parse(signed.read_bytes()).approvals
+    assert approval.username == "user1"
+
+
+def test_no_character_of_a_passphrase_reaches_the_bus(desktop, reader, passphrase_field, qtbot):
+    secret = "\u00e4\u00f6\u00fc"
+    reader.start_recording()
+    desktop.type(secret)
+    desktop.press("dead_acute", "e", "Left", "BackSpace", "ctrl+a", "shift+Tab")
+    reader.wait_until_left(passphrase_field)
+    with suppress(DBusErrorResponse):  # The field need not have a text interface.
+        reader.call(passphrase_field, "Text.GetText", "ii", 0, -1)
+
+    # An ordinary field shows that typed characters are recorded.
+    reader.focus(reader.find(TEXT, "(?i)user"))
+    desktop.type("\u00df")
+    qtbot.waitUntil(lambda: "\u00df" in str(reader.recorded("TextChanged")))
+    assert [body for body in reader.recorded() if set(str(body)) & {*secret, "\u00e9"}] == []
+
+
+def test_expiry_is_in_the_name_of_a_tab_stop(desktop, reader, token_file):
+    """Debian 12's Orca speaks a label's name, but not its description."""
+    token_file.write_bytes(a_file(a_service_token(service="key-usage")))
+    desktop.open_window(token_file)
+
+    headline = reader.find(LABEL, "^Allow one use")
+    assert "this token has expired" in reader.name(headline)
+
+
+def test_arrow_key_moves_the_caret_in_the_help(desktop, reader, qtbot):
+    desktop.open_window()
+    reader.focus(reader.find(BUTTON))
+    desktop.press("F1")
+    reader.focus(reader.find(LABEL, "^Approver's checklist"))
+    reader.start_recording()
+    desktop.press("Down", "Down")
+
+    qtbot.waitUntil(lambda: len({body[1] for body in reader.recorded("TextCaretMoved")}) > 1)
+
+
+@pytest.mark.parametrize(("style", "colours"), [("prefer-dark", DARK), ("default", LIGHT)])
+def test_window_starts_in_gnomes_style(desktop, qtbot, style, colours):
+    desktop.run("gsettings", "set", "org.gnome.desktop.interface", "color-scheme", style)
+    desktop.open_window()
+
+    qtbot.waitUntil(lambda: desktop.shows_background(colours.window))
+
+
+def test_large_text_is_read_and_an_unknown_setting_is_empty(desktop):
+    desktop.run(
+        "gsettings", "set", "org.gnome.desktop.interface", "text-scaling-factor", "1.25"
+    )
+    script = (
+        "from approver_gui.system import gnome_interface_setting as read\n"
+        "print([read('text-scaling-factor'), read('unknown')])"
+    )
+    assert desktop.run(sys.executable, "-c", script) == "['1.25', '']\n"
