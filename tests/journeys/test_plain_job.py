@@ -131,7 +131,7 @@ def test_only_the_custodian_uses_the_program_with_public_keys(team, new_computer
     )
     keys = (team.folder / f"{name}.pub" for name in APPROVERS)
 
-    combine(cus, (token, *signatures, *keys), out, r"Save\.\.\.")
+    combine(cus, (token, *signatures, *keys), out, "Save combined file")
 
     assert {"Matches ann.pub", "Matches ben.pub"} <= set(cus.text.splitlines())
     assert cus.clicks <= 7
