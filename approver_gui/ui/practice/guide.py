@@ -88,7 +88,6 @@ class PracticeBanner(Panel):
         self.words, self.note = Label(role="strong", wrap=True), Label(role="small", wrap=True)
         self.step, self.other = button("", role="primary"), button("")
         self.skip, self.switch = button(tr("Skip"), role="link"), button("", role="link")
-        self._spoken_step = ""
         self.end = button(tr("End practice"), role="link")
         links, answers = (self.switch, self.skip, self.end), (self.other, self.step)
         controls = FlowLayout(self.title, *links, *answers, apart=len(answers))
@@ -102,8 +101,8 @@ class PracticeBanner(Panel):
     def speak_step(self) -> None:
         """Announce the instruction if it has changed."""
         step = f"{self.title.text()}. {self.text.text()} {self.words.text()}".strip()
-        if self.isVisible() and step != self._spoken_step:
-            self._spoken_step = step
+        if self.isVisible() and step != self.step.accessibleDescription():
+            self.step.setAccessibleDescription(step)
             announce(self, step)
 
 

@@ -53,7 +53,16 @@ from approver_gui.ui.controls.blocks import (
 )
 from approver_gui.ui.controls.fields import ComboBox
 from approver_gui.ui.controls.help_links import CheckLinks
-from approver_gui.ui.controls.layouts import FlowLayout, clear, direction, hbox, vbox, widget_of
+from approver_gui.ui.controls.layouts import (
+    FlowLayout,
+    clear,
+    direction,
+    hbox,
+    reading_order,
+    set_tab_order,
+    vbox,
+    widget_of,
+)
 from approver_gui.ui.controls.more_menu import MoreMenu, action_button
 from approver_gui.ui.controls.page_stack import ScrollArea, scaled
 from approver_gui.ui.controls.panels import DropArea, EdgeFrame, MessagePanel
@@ -781,6 +790,7 @@ class LiveView(ScrolledView):
             control.setVisible(is_adding and not is_sending)
         for control in self._sending:
             control.setVisible(is_sending)
+        set_tab_order([*reading_order(self._card)])  # New rows would follow the footer.
 
     def show_around(self, state: CeremonyViewState, *, lacks_replies: bool) -> None:
         """Update the widgets that are shared by all screens for collecting replies."""

@@ -239,6 +239,7 @@ class KnownClusterList(QWidget):
 
     def __init__(self) -> None:
         super().__init__()
+        self._listed: list[KnownCluster] = []
         self.choice = ComboBox(tr("Known clusters"))
         self.choice.setSizeAdjustPolicy(QComboBox.SizeAdjustPolicy.AdjustToContents)
         item_data = self.choice.itemData
@@ -251,9 +252,11 @@ class KnownClusterList(QWidget):
     def show_clusters(self, clusters: Sequence[KnownCluster], connection: str) -> None:
         """List the clusters that have a known connection, and select the current one."""
         reached = [cluster for cluster in clusters if cluster.ways]
-        self.choice.clear()
-        for cluster in reached:
-            self._add(cluster)
+        if reached != self._listed:  # Refilling the list sends many events to screen readers.
+            self._listed = reached
+            self.choice.clear()
+            for cluster in reached:
+                self._add(cluster)
         at = next((at for at, cluster in enumerate(reached) if connection in cluster.ways), -1)
         self.choice.setCurrentIndex(at)
         self.setVisible(bool(reached))
