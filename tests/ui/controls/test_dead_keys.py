@@ -10,10 +10,11 @@ from PySide6.QtGui import QAccessible, QKeyEvent
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QPushButton
 
-from approver_gui.errors import HsmRefusedError, WrongPassphraseError
+from approver_gui.errors import HsmRefusedError, RefusedError, WrongPassphraseError
 from approver_gui.flows.setup.secret_holder import SecretHolder
 from approver_gui.hsm.refusals import Refusal
 from approver_gui.keys._lost_accents import TypedSecret
+from approver_gui.keys.passphrase import REASON, refuse_secret_in
 from approver_gui.keys.store import Protection
 from approver_gui.text import say
 from approver_gui.ui.approver.key_dialogs import PassphraseDialog
@@ -166,3 +167,21 @@ def test_window_signs_with_the_old_reading_and_offers_a_change(approver):
     approver.store.unlock("user1", secret(ACCENTED)).close()
     notices = approver.window.findChildren(MessagePanel, "lost_accents")
     assert not any(it.isVisible() for it in notices)
+
+
+def test_same_keystrokes_in_an_ordinary_field_are_recognised_as_the_passphrase(tmp_path):
+    store = a_store(tmp_path / "keys")
+    store.create("ann", secret(), Protection.KEYRING)
+    assert store.is_passphrase("ann", ACCENTED)
+    assert not store.is_passphrase("ann", ACCENTED + "s")
+
+
+def test_reading_that_opened_a_key_may_not_be_stored(tmp_path):
+    store = a_store(tmp_path / "keys")
+    store.create("ann", secret(), Protection.KEYRING)
+    typed = TypedSecret(ACCENTED, ["only a guess", PASSPHRASE], lambda _name: None)
+    store.unlock("ann", typed).close()
+    refuse_secret_in(typed, (REASON, "only a guess"))
+    for text in (ACCENTED, PASSPHRASE):
+        with pytest.raises(RefusedError):
+            refuse_secret_in(typed, (REASON, f"see {text} there"))
