@@ -133,4 +133,4 @@ class SpokenLabel(QLabel):
         if self._spoken_description:
             separator = " " if name.endswith((".", "?", ":")) else ". "
             name = f"{name}{separator}{self._spoken_description}"
-        super().setAccessibleName(name)
+        super().setAccessibleName(name.replace("\u200b", ""))

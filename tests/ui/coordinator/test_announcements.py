@@ -3,7 +3,22 @@
 
 from tests.ui.coordinator.ceremony.test_objections import rejected
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
-from tests.ui.listener import Listener
+from tests.ui.listener import Listener, spoken_name
+
+
+def test_tab_reaches_each_approvers_status_before_the_footer(coordinator_ui):
+    env = CoordinatorEnv(coordinator_ui)
+    env.add(("a.json", coordinator_ui.signed_by(env.begin(), "user2")))
+    widget = env.page.view.headline
+    heard = []
+    while widget is not env.page.view.act:
+        heard.append(spoken_name(widget))
+        widget = widget.nextInFocusChain()
+    assert any(words.startswith("user2. Approved") for words in heard)
+
+
+def test_login_moves_the_focus_to_the_heading_of_the_form(seated):
+    assert spoken_name(seated.window.focusWidget()) == "New operation"
 
 
 def test_approval_rejection_and_expiry_are_announced_once(coordinator_ui, qtbot, monkeypatch):

@@ -553,6 +553,7 @@ class ResultRow(QWidget):
         self.caption.setMinimumSize(scaled(_CAPTION_PX), scaled(36))
         self.status = StatusLine(wrap=True)
         self.status.words.setFocusPolicy(Qt.FocusPolicy.TabFocus)
+        self.caption.setBuddy(self.status.words)
         words = hbox(self.caption, self.status, grows=1)
         controls = FlowLayout(*buttons, apart=len(buttons))
         self.line = hbox(words, controls, spacing=12, grows=0)
