@@ -36,9 +36,11 @@ def with_own_key(roster):
 def test_second_key_that_arrives_just_before_the_confirmation_stops_it(run):
     stop = run.until(RegistrationStop).stop
     run.sign(stop, "user2")
+    shown = run.runner.poll().stop
     reply(run.drive, stop.token.saved.path.read_bytes(), "user3")
     with pytest.raises(RefusedError, match="Different keys"):
         run.runner.register_key()
+    assert run.runner.poll().stop.key_fingerprint == shown.key_fingerprint
 
 
 def test_second_key_stops_a_registration_until_there_is_a_new_token(run):

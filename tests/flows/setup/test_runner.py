@@ -374,8 +374,6 @@ def test_key_is_registered_only_after_a_valid_reply_and_a_confirmation(run):
     assert "public key is missing" in str(run.runner.poll().stop.token.problem.detail)
     run.runner.add_files([key])
     shown = run.runner.poll().stop
-    run.sign(stop, "intruder")
-    assert run.runner.poll().stop == shown
     assert "registration_begun" not in run.changes()
     run.runner.register_key()
     (member,) = (member for member in run.runner.run().facts.roster.members if member.key)

@@ -29,7 +29,7 @@ CIRCUMFLEX = 0xFE52
 COMPOSE = 0xFF20
 SHIFT = 0xFFE1
 BACKSPACE = Qt.Key.Key_Backspace
-OLD_KEY = Path(__file__).parents[2] / "data" / "lost-accents-0.6.0.key.json"
+OLD_KEY = Path(__file__).parents[2] / "data" / "released-lost-accents-0.6.0.key.json"
 """Created in the window of 0.6.0 under IBus, with a German layout and ``OLD_KEYSTROKES``."""
 OLD_KEYSTROKES = ("violet tractor moon caf", ACUTE, "e", CIRCUMFLEX, " ")
 ACCENTED = PASSPHRASE.replace("a", "\xe1")
