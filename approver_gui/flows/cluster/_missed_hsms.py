@@ -64,7 +64,7 @@ _WARNINGS = {
         " still approve. When all HSMs are reachable, replace the key again or rerun the plan."
     ),
 }
-_COUNTED = say("{warning} HSMs that responded: {reached} of {expected}.")
+_COUNTED = say("{warning} Responding HSMs: {reached} of {expected}.")
 IF_GONE = say(
     "If the HSM no longer exists, record that on the Cluster tab or with approver-gui hsm gone."
 )
