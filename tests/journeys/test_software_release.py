@@ -69,10 +69,10 @@ def request_tokens(journey: SetupJourney, folder: Path, mechanism: str) -> None:
         user.select("User", OWNER)
         user.type("Password", journey.password(OWNER), enter=True)
     else:
-        user.click("Sign more files like these")
-    user.click_and_choose("Choose folder", folder)
+        user.choose_from_more("Sign more files like these")
+    user.choose_from_more("Choose folder", folder)
     if not user.controls(QComboBox, ".*[Mm]echanism"):
-        user.click("Signing options")
+        user.click("Options and details")
     user.select(".*[Mm]echanism", mechanism)
     user.read("not sent with a token: .* Approvers need the author's checksum")
     user.read("Not yet compared with earlier approvals")  # shown only if there is no warning

@@ -14,6 +14,7 @@ from typing import TypeVar
 
 import pytest
 from PySide6.QtCore import QCoreApplication, QEvent, Qt
+from PySide6.QtGui import QAction
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import (
     QAbstractButton,
@@ -27,6 +28,7 @@ from PySide6.QtWidgets import (
 )
 from pytestqt.exceptions import TimeoutError as WaitTimeoutError
 
+from approver_gui.ui.controls.more_menu import MoreMenu
 from approver_gui.ui.controls.worker import Timer, workers_of
 from tests.ui.onlooker import BaseDriver
 
@@ -160,6 +162,21 @@ class WindowUser:
         self.click(label, index)
         assert dialogs
         self._effort.clicks.append(paths[0].name)
+
+    def choose_from_more(self, label: str, *paths: Path) -> None:
+        """Choose an item in a *More* menu, and then any ``paths`` in its file dialog."""
+
+        def items() -> list[QAction]:
+            actions = (it for more in self.controls(MoreMenu) for it in more.menu.actions())
+            usable = (it for it in actions if it.isVisible() and it.isEnabled())
+            return [it for it in usable if re.match(label, it.text())]
+
+        (item,) = self.wait(items, label)
+        if paths:
+            self._driver.choose(*paths)
+        self._effort.clicks += ["More", item.text()]
+        item.trigger()
+        self.settle()
 
     def click_and_accept(self, label: str) -> None:
         """Click a button that opens a file dialog, and accept the proposed file name."""
