@@ -281,19 +281,22 @@ class TaskDialog(PlainDialog):
         self._set_working(working=False)
 
     def fail(self, error: ApproverError) -> None:
-        """Show the action's error until the input is corrected or the action is retried."""
+        """Show an error until the input is corrected or the action is retried."""
+        is_from_action = self._working
         self._set_working(working=False)
         self.trouble.fail(error)
         if self.passphrase_field:
             self.passphrase_field.ask_again(error)
-        self._watch_fields(error)
+        self._watch_fields(error, is_from_action=is_from_action)
 
-    def _watch_fields(self, error: ApproverError) -> None:
+    def _watch_fields(self, error: ApproverError, *, is_from_action: bool) -> None:
         """Remove an error as soon as a field that may have caused it is edited."""
         is_about_secret = isinstance(error, WrongPassphraseError)
         lines: list[QLineEdit] = list(self._area.findChildren(QLineEdit))
         if is_about_secret:
             lines = [line for line in lines if isinstance(line, SecretField)] or lines
+        elif not is_from_action:  # such as a refused file; no secret has been used yet
+            lines = [line for line in lines if not isinstance(line, SecretField)]
         edits = [line.textEdited for line in lines]
         edits += [box.activated for box in self._area.findChildren(QtWidgets.QComboBox)]
         if not is_about_secret:
