@@ -12,7 +12,8 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
 
 from approver_gui import __version__
-from approver_gui.headless.command_line import command_parser, window_parser
+from approver_gui.headless._overview import format_commands, format_exit_codes
+from approver_gui.headless.command_line import COMMANDS, command_parser, window_parser
 
 PROGRAM = "approver-gui"
 COORDINATOR = f"{PROGRAM}-coordinator"
@@ -20,6 +21,7 @@ _OR = "|\\:"
 """A roff separator for alternative values that allows a line break after it."""
 _SUMMARY = "approve AWS CloudHSM operations offline"
 _EXIT_CODES = "exit codes:\n"
+_WIDTH = 71  # what man leaves of 80 columns
 _FILES = """\
 .TP
 .I ~/.config/approver-gui/
@@ -49,7 +51,9 @@ def commands(
 def manual(day: date) -> str:
     """Return the manual page in roff format."""
     window, command = window_parser(), command_parser()
-    overview, _, codes = (window.epilog or "").partition(_EXIT_CODES)
+    summaries = {row.name: row.words for row in COMMANDS}
+    overview = format_commands(summaries, _WIDTH, is_windows=False)
+    codes = format_exit_codes(_WIDTH).removeprefix(_EXIT_CODES)
     synopsis = re.sub(r"^(usage: | +)", "", window.format_usage(), flags=re.M)
     parts = [
         f'.TH APPROVER-GUI 1 "{day:%Y-%m-%d}" "Approver GUI {__version__}"\n.ad l\n',
@@ -59,7 +63,7 @@ def manual(day: date) -> str:
         f'.B {COORDINATOR}\nis the same as\n.BR "{PROGRAM} --coordinator" .\n'
         "The guide is in the window: press F1.\n",
         f".SH OPTIONS\n{_arguments(window)}",
-        f".SH COMMANDS\n{_verbatim(overview.partition(chr(10))[2])}",
+        f".SH COMMANDS\n{_verbatim(overview)}",
         *(
             _section(names, subparser)
             for names, subparser in commands(command)
