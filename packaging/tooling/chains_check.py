@@ -37,7 +37,7 @@ _DEPLOYMENTS = "@safe-global/safe-deployments"
 def check(python: str, rest: Sequence[str]) -> list[str]:
     """Run ``tests/chains`` with pytest arguments; return the names of failed checks."""
     variables = {TOOLS_VARIABLE: str(install(ROOT / "build/chains"))}
-    command = checks.pytest(python, ["-o", "testpaths=tests/chains", *rest])
+    command = checks.pytest(python, ["--long", "-o", "testpaths=tests/chains", *rest])
     return ["pytest"] if offscreen(command, variables | checks.order_of_sets(rest)) else []
 
 

@@ -51,7 +51,7 @@ def pytest(python: str, rest: Sequence[str]) -> list[str]:
 
 def selection(rest: Sequence[str]) -> list[str]:
     """Return pytest's arguments. The long tests are omitted only if ``rest`` is empty."""
-    return [word for word in rest if word != "--long"] if rest else ["-m", "not long"]
+    return ["--long", *rest] if rest else []
 
 
 def type_checks(rest: Sequence[str]) -> list[Sequence[str]]:
@@ -89,8 +89,7 @@ def order_of_sets(rest: Sequence[str]) -> dict[str, str]:
 def check(python: str, rest: Sequence[str]) -> list[str]:
     """Run ruff, then pytest and mypy in parallel; return the names of failed checks.
 
-    ``rest`` is passed to pytest, except for ``--long``. If all checks pass, the output ends
-    with pytest's summary line.
+    ``rest`` is passed to pytest. If all checks pass, the output ends with its summary line.
     """
     failed = []
     for name, arguments in _QUICK.items():

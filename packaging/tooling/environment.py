@@ -216,7 +216,7 @@ def allowed(project: str) -> tuple[str, ...]:
     """
     read = tomllib.loads(project)
     about = read["project"]
-    groups = (*about["optional-dependencies"].values(), read["dependency-groups"]["dev"])
+    groups = (*about["optional-dependencies"].values(), read["dependency-groups"]["tools"])
     return tuple(dict.fromkeys((*about["dependencies"], *chain(*groups))))
 
 

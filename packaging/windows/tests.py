@@ -49,7 +49,7 @@ CORE = (
 """The tests for everything that an approver depends on."""
 PLACE = ROOT / "build" / "windows"
 BOTH = "tests/journeys/test_windows.py"
-_PYTEST = ("-m", "pytest", "-q", "-rfEs", "--no-header")
+_PYTEST = ("-m", "pytest", "--long", "-q", "-rfEs", "--no-header")
 _PYTEST_FAILURE_CODES = range(1, 6)  # pytest's own failure codes; any other status is from Wine
 _FAILED = 3  # this script's exit status on failure; Python uses 1 for a crash
 _SETUP = ("packaging/windows/package.py", "--windows", "--check")

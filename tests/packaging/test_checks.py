@@ -35,8 +35,9 @@ def test_python_hash_seed_is_derived_from_the_hypothesis_seed(arguments, order):
 
 
 def test_long_run_adds_the_long_tests_and_the_type_check_for_windows():
-    assert checks.selection([]) == ["-m", "not long"]
-    assert checks.selection(["--long"]) == []
+    assert checks.selection([]) == []
+    assert "--long" in checks.selection(["--long"])
+    assert checks.selection(["-x"]) == ["--long", "-x"]
     assert ["win32" in options for options in checks.type_checks([])] == [False]
     assert ["win32" in options for options in checks.type_checks(["--long"])] == [False, True]
 

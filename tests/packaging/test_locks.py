@@ -65,7 +65,7 @@ def test_lock_pins_every_package_with_hashes_and_has_no_urls_or_options(part: st
     [
         ("run", RUN_TIME),
         ("aws", EXTRAS["aws"]),
-        ("dev", PROJECT["dependency-groups"]["dev"]),
+        ("dev", PROJECT["dependency-groups"]["tools"]),
     ],
 )
 def test_locked_versions_satisfy_the_project_requirements(part, requirements):
@@ -79,6 +79,12 @@ def test_run_and_aws_lock_files_together_contain_every_optional_dependency():
     assert names(requirements) <= {*pins("run"), *pins("aws")}
 
 
+def test_dev_dependency_group_has_the_tools_and_every_optional_dependency():
+    included, *requirements = PROJECT["dependency-groups"]["dev"]
+    assert included == {"include-group": "tools"}
+    assert set(requirements) == {line for extra in EXTRAS.values() for line in extra}
+
+
 def test_package_dependency_group_equals_the_build_requirements():
     assert PROJECT["dependency-groups"]["package"] == PROJECT["build-system"]["requires"]
 
@@ -89,7 +95,8 @@ def test_lock_files_pin_shared_packages_to_the_same_version():
 
 
 def test_shipped_lock_contains_no_development_or_aws_packages():
-    assert not names([*PROJECT["dependency-groups"]["dev"], *EXTRAS["aws"]]) & set(pins("run"))
+    tools = PROJECT["dependency-groups"]["tools"]
+    assert not names([*tools, *EXTRAS["aws"]]) & set(pins("run"))
 
 
 def test_pki_tools_are_pinned_by_hash_without_urls():
