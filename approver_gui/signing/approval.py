@@ -79,29 +79,28 @@ def approve(
     findings = tuple(findings)  # an empty iterator would count as true
     if not findings:
         raise ValueError("cannot sign a token that has not been checked")
-    wanted = token_file.digests(token) if token else ()
-    if token and statement and _is_another_tokens_sheet(statement, wanted):
-        hint = say("Ask the coordinator to send the sheet again. This copy was not modified.")
-        detail = say("The sheet belongs to another token.")
-        raise RefusedError(say("Invalid operation sheet"), detail, hint)
-    repeated = checks.check_without_clock(token) if token else ()
-    if statement:  # A key-management token's code is unknown, so the caller judges its sheet.
-        repeated = tuple(it for it in repeated if it.subject != "key-management")
-    require_consent(worst_verdict((*findings, *repeated)), decision)
+    digests = token_file.digests(token) if token else ()
+    if token:
+        _require_matching_sheet(statement, digests)
+        findings += _repeat_checks(token, has_statement=bool(statement))
+    require_consent(worst_verdict(findings), decision)
+
     log(Event.DECIDED)
-    signatures = [_sign_and_verify(key, digest, decision) for digest in wanted]
-    over_statement = None
+    signatures = [_sign_and_verify(key, digest, decision) for digest in digests]
+    statement_signature = None
     if statement is not None:
-        over_statement = key.sign_sheet(statement)
-        _require(key.public.verify_sheet(statement, over_statement), decision)
+        statement_signature = _sign_and_verify_statement(key, statement, decision)
     log(Event.SIGNED)
-    return (with_ours(token, decision, signatures) if token else None), over_statement
+
+    signed_token = with_ours(token, decision, signatures) if token else None
+    return signed_token, statement_signature
 
 
 def signed_file(token: ClusterToken, decision: Decision, public: PublicKey) -> bytes:
     """Serialise a signed token, then parse the result and verify our signatures."""
     data = token_file.dump(token)
-    _require(_has_our_signatures(token_file.parse(data), decision, public), decision)
+    if not _has_our_signatures(token_file.parse(data), decision, public):
+        raise bad_signature(decision)
     return data
 
 
@@ -118,24 +117,29 @@ def require_consent(found: Verdict, decision: Decision) -> None:
         detail = say("{role} is neither crypto-user nor admin.").put(role=decision.role)
         hint = say("Choose the role of your HSM user.")
         raise RefusedError(say("Invalid approver role"), detail, hint)
-    if found is Verdict.GOOD:
-        return
-    typed = decision.overrule
-    hint = say(
-        "Request a new token. To sign anyway, type your reason for overruling the Stop verdict."
-    )
-    if found is Verdict.DOUBT:
+    if found is not Verdict.GOOD:
+        _require_reason(found, decision)
+
+
+def _require_reason(verdict: Verdict, decision: Decision) -> None:
+    """Raise RefusedError unless the approver has typed a reply to a warning or stop."""
+    if verdict is Verdict.DOUBT:
         typed = decision.acknowledgement
         hint = say("Read the warnings. To sign anyway, type an acknowledgement.")
-    if not is_reason(typed):
-        if typed.strip():
-            hint = say(
-                "{hint} Your text must consist of words and be at least 3 characters long."
-            ).put(hint=hint)
-        detail = say("Result of the checks on this token: {verdict}.").put(
-            verdict=WORDS[found.value]
+    else:
+        typed = decision.overrule
+        hint = say(
+            "Request a new token. To sign anyway, type your reason for overruling the Stop"
+            " verdict."
         )
-        raise RefusedError(say("A check advises against signing"), detail, hint)
+    if is_reason(typed):
+        return
+    if typed.strip():
+        rule = say("{hint} Your text must consist of words and be at least 3 characters long.")
+        hint = rule.put(hint=hint)
+    title = say("A check advises against signing")
+    detail = say("Result of the checks on this token: {verdict}.")
+    raise RefusedError(title, detail.put(verdict=WORDS[verdict.value]), hint)
 
 
 def name_fault(username: str) -> Sentence | None:
@@ -163,15 +167,21 @@ def with_ours(
     return token_file.with_signatures(token, signatures)
 
 
+def _require_matching_sheet(statement: bytes | None, digests: Sequence[bytes]) -> None:
+    if statement and _is_another_tokens_sheet(statement, digests):
+        raise RefusedError(
+            say("Invalid operation sheet"),
+            say("The sheet belongs to another token."),
+            say("Ask the coordinator to send the sheet again. This copy was not modified."),
+        )
+
+
 def _is_another_tokens_sheet(statement: bytes, digests: Sequence[bytes]) -> bool:
     """Return whether a statement is a sheet that does not name exactly these digests."""
-    if not (header := _IN_TOTO_HEADER.match(statement)):
+    header = _IN_TOTO_HEADER.match(statement)
+    if header is None:
         return False
-    body = statement[header.end() :]
-    # Accept all that the sheet's reader accepts: UTF-16, UTF-32 and non-ASCII white space.
-    if (encoding := json.detect_encoding(body)) == "utf-8" and 0 in body:  # undetected UTF-16
-        encoding = "utf-16-le" if body.index(0) % 2 else "utf-16-be"
-    text = re.sub(r"[^ -~]", " ", body.decode(encoding, "replace"))
+    text = _printable_ascii(statement[header.end() :])
     try:
         content = json.loads(text)
     except (ValueError, RecursionError):
@@ -179,10 +189,31 @@ def _is_another_tokens_sheet(statement: bytes, digests: Sequence[bytes]) -> bool
     if not isinstance(content, dict) or content.get("predicateType") != _SHEET_TYPE:
         return False
     try:
-        named = [it["digest"]["sha256"] for it in content["subject"] if it["name"] == "token"]
+        subjects = [subject for subject in content["subject"] if subject["name"] == "token"]
+        named_digests = [subject["digest"]["sha256"] for subject in subjects]
     except (KeyError, TypeError):
         return True
-    return named != [digest.hex() for digest in digests]
+    return named_digests != [digest.hex() for digest in digests]
+
+
+def _printable_ascii(body: bytes) -> str:
+    """Decode JSON, and replace every character outside printable ASCII with a space.
+
+    This accepts all that the sheet's reader accepts: UTF-16, UTF-32 and non-ASCII white space.
+    """
+    encoding = json.detect_encoding(body)
+    if encoding == "utf-8" and 0 in body:  # undetected UTF-16
+        encoding = "utf-16-le" if body.index(0) % 2 else "utf-16-be"
+    return re.sub(r"[^ -~]", " ", body.decode(encoding, "replace"))
+
+
+def _repeat_checks(token: ClusterToken, *, has_statement: bool) -> tuple[Finding, ...]:
+    """Run the checks that need no clock or sheet, so that no caller can omit them."""
+    findings = checks.check_without_clock(token)
+    if not has_statement:
+        return findings
+    # A key-management token's code is unknown, so the caller judges its sheet.
+    return tuple(finding for finding in findings if finding.subject != "key-management")
 
 
 def _has_our_signatures(token: ClusterToken, decision: Decision, public: PublicKey) -> bool:
@@ -201,13 +232,16 @@ def _has_our_signatures(token: ClusterToken, decision: Decision, public: PublicK
 
 def _sign_and_verify(key: Signer, digest: bytes, decision: Decision) -> bytes:
     signature = key.sign(digest)
-    _require(key.public.verify(digest, signature), decision)
+    if not key.public.verify(digest, signature):
+        raise bad_signature(decision)
     return signature
 
 
-def _require(is_verified: bool, decision: Decision) -> None:
-    if not is_verified:
+def _sign_and_verify_statement(key: Signer, statement: bytes, decision: Decision) -> bytes:
+    signature = key.sign_sheet(statement)
+    if not key.public.verify_sheet(statement, signature):
         raise bad_signature(decision)
+    return signature
 
 
 def bad_signature(decision: Decision) -> BadSignatureError:

@@ -37,8 +37,9 @@ from hypothesis.stateful import (
 )
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.approving.flow import PendingSignature, UnseenConsent
+from approver_gui.flows.approving.flow import PendingSignature
 from approver_gui.flows.approving.judging import TokenOpened
+from approver_gui.flows.approving.preconditions import UnseenConsent
 from approver_gui.flows.ceremony import receipts, sheets
 from approver_gui.flows.ceremony.ceremony import Ceremony, Executed, ReadyToExecute
 from approver_gui.flows.ceremony.objections import acknowledge

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Open, sign and save several files together, without losing a signature if one fails."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
@@ -12,7 +12,6 @@ from approver_gui.flows.approving.flow import (
     PendingSignature,
     TokenSaved,
     TokenSigned,
-    confirmable_together,
 )
 from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.flows.files import read_file
@@ -49,7 +48,7 @@ def open_confirmable(
 ) -> tuple[TokenOpened, ...]:
     """Open the other token files, and return the tokens that can be confirmed together.
 
-    ``first`` is the token that is already open. See ``flow.confirmable_together``.
+    ``first`` is the token that is already open. See :func:`confirmable_together`.
 
     A transaction is opened and returned once, however many of its tokens are given.
     """
@@ -63,6 +62,44 @@ def open_confirmable(
                 tokens.append(flow.open(path))
                 covered.update(tokens[-1].related.all_digests)
     return confirmable_together(tokens)
+
+
+def confirmable_together(tokens: Iterable[TokenOpened]) -> tuple[TokenOpened, ...]:
+    """Return the already reviewed tokens that can be confirmed with one passphrase entry.
+
+    All of them were reviewed with the same key and user name as the first one returned.
+
+    A token is left out if it repeats the payload or a payment of an earlier one. It must be
+    opened separately after the others are approved, so that the checks can warn about the
+    repetition. A token that another approver has rejected is only confirmed alone.
+    """
+    chosen: list[TokenOpened] = []
+    seen: set[object] = set()
+    for opened in tokens:
+        review = opened.review
+        attached = opened.enclosed
+        if not opened.is_confirmation or opened.unnoted or review is None or attached is None:
+            continue
+        if any(finding.check_id == "V6" for finding in opened.findings):
+            if not chosen:
+                return (opened,)
+            continue
+        first = chosen[0].review if chosen and chosen[0].review else review
+        if (review.key_name, review.username) != (first.key_name, first.username):
+            continue
+        payload = attached.file.sheet.payload
+        payments = attached.picture.traits.payments if attached.picture else ()
+        from approver_gui.payloads.history.payment_runs import compact
+
+        marks = {
+            payload.sha256 if payload else review.request,
+            *((compact(item.payee.account), item.amount, item.reference) for item in payments),
+        }
+        if opened.repeat_warning or seen.isdisjoint(marks):
+            if review.request not in seen:
+                chosen.append(opened)
+            seen |= {*marks, review.request}
+    return tuple(chosen)
 
 
 def sign_all(

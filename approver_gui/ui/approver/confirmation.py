@@ -11,9 +11,10 @@ from PySide6.QtWidgets import QWidget
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.approving.checksums import ChecksumOutcome
-from approver_gui.flows.approving.flow import PendingSignature, UnseenConsent
+from approver_gui.flows.approving.flow import PendingSignature
 from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.flows.approving.overview import overview
+from approver_gui.flows.approving.preconditions import UnseenConsent
 from approver_gui.flows.approving.record import AcceptedRequest
 from approver_gui.keys.store import Protection
 from approver_gui.signing.approval import Decision

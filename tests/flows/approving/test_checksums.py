@@ -9,7 +9,7 @@ import pytest
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.approving.checksums import ChecksumOutcome
-from approver_gui.flows.approving.flow import UnseenConsent, is_content_unseen
+from approver_gui.flows.approving.preconditions import UnseenConsent, is_content_unseen
 from approver_gui.flows.approving.sheet import preview_for
 from approver_gui.journal import Act
 from approver_gui.payloads.formats import Purpose

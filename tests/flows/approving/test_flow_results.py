@@ -6,12 +6,9 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.errors import OtherFileError, RefusedError
-from approver_gui.flows.approving.flow import (
-    ApproveFlow,
-    PendingSignature,
-    UnseenConsent,
-    confirmable_together,
-)
+from approver_gui.flows.approving.batches import confirmable_together
+from approver_gui.flows.approving.flow import ApproveFlow, PendingSignature
+from approver_gui.flows.approving.preconditions import UnseenConsent
 from approver_gui.flows.practice.isolation import PracticeApproveFlow, PracticeKeyManager
 from approver_gui.flows.receipts import receipt_file
 from approver_gui.journal import Act

@@ -7,11 +7,8 @@ from datetime import timedelta
 import pytest
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.approving.flow import (
-    PendingSignature,
-    TokenSigned,
-    confirmable_together,
-)
+from approver_gui.flows.approving.batches import confirmable_together
+from approver_gui.flows.approving.flow import PendingSignature, TokenSigned
 from approver_gui.flows.approving.overview import operation_facts
 from approver_gui.journal import Act
 from approver_gui.signing import approval

@@ -8,13 +8,10 @@ from datetime import timedelta
 import pytest
 
 from approver_gui.errors import RefusedError, TokenFileError
+from approver_gui.flows.approving.batches import confirmable_together
 from approver_gui.flows.approving.code_exchange import answer_to, content_of
-from approver_gui.flows.approving.flow import (
-    PendingSignature,
-    TokenSigned,
-    UnseenConsent,
-    confirmable_together,
-)
+from approver_gui.flows.approving.flow import PendingSignature, TokenSigned
+from approver_gui.flows.approving.preconditions import UnseenConsent
 from approver_gui.journal import Act
 from approver_gui.keys.store import Protection
 from approver_gui.signing.checks import Verdict

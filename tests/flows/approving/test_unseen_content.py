@@ -4,7 +4,7 @@
 import pytest
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.approving.flow import UnseenConsent, is_content_unseen
+from approver_gui.flows.approving.preconditions import UnseenConsent, is_content_unseen
 from approver_gui.journal import Act
 from tests.flows.approving.operation import PAYLOAD, lay, lay_payload
 from tests.flows.harness import ACKNOWLEDGED

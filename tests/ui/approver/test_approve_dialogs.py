@@ -13,11 +13,8 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QDialog, QLineEdit, QPlainTextEdit, QPushButton, QScrollArea
 
 from approver_gui.errors import WrongPassphraseError
-from approver_gui.flows.approving.flow import (
-    MAX_REASON_CHARACTERS,
-    PendingSignature,
-    UnseenConsent,
-)
+from approver_gui.flows.approving.flow import MAX_REASON_CHARACTERS, PendingSignature
+from approver_gui.flows.approving.preconditions import UnseenConsent
 from approver_gui.flows.approving.signer import expected_key
 from approver_gui.keys.passphrase import REASON, misplaced_secret_error
 from approver_gui.settings import Settings

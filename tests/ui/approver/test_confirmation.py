@@ -9,7 +9,8 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
 from approver_gui.errors import WrongPassphraseError
-from approver_gui.flows.approving.flow import TokenSigned, confirmable_together
+from approver_gui.flows.approving.batches import confirmable_together
+from approver_gui.flows.approving.flow import TokenSigned
 from approver_gui.settings import Settings
 from approver_gui.signing.checks import doubt
 from approver_gui.text import say, to_pgp_words

@@ -1,0 +1,46 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Choose the file name of an approver's reply."""
+
+import os
+import re
+from pathlib import Path
+
+from approver_gui.flows.approving.sheet import sheet_path_for
+from approver_gui.flows.files import numbered
+from approver_gui.flows.folder_timeout import (
+    SilentFolderError,
+    ask_quickly,
+    time_limited,
+)
+
+_UNSAFE_IN_NAME = re.compile(r"[^A-Za-z0-9_]")
+
+
+def unused_reply_path(
+    token_path: Path, username: str, kind: str, ending: str = ".json", *, may_wait: bool = True
+) -> Path:
+    """Return ``<token>.<user>.<kind><ending>`` next to the token, numbered if that is in use.
+
+    If the folder does not respond, the name has no number. A window's thread must pass
+    ``may_wait=False``.
+    """
+    stem = token_path.stem.removesuffix(".request")
+    if username:
+        stem += "." + _UNSAFE_IN_NAME.sub("_", username)
+    stem += f".{kind}"
+
+    def first_unused() -> Path:
+        paths = (token_path.with_name(name) for name in numbered(stem, ending))
+        return next(path for path in paths if not _is_in_use(path))
+
+    unnumbered = token_path.with_name(stem + ending)
+    if not may_wait:
+        return ask_quickly(token_path.parent, first_unused, unnumbered)
+    try:
+        return time_limited(token_path.parent, first_unused)
+    except SilentFolderError:
+        return unnumbered
+
+
+def _is_in_use(path: Path) -> bool:
+    return os.path.lexists(path) or os.path.lexists(sheet_path_for(path))

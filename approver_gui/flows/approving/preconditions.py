@@ -1,0 +1,115 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The conditions that an approver's decision must meet before a token is signed."""
+
+from enum import Enum, auto
+
+from approver_gui.errors import (
+    RefusedError,
+    TokenFileError,
+)
+from approver_gui.flows.approving.checksums import ChecksumOutcome
+from approver_gui.flows.approving.judging import TokenOpened
+from approver_gui.flows.approving.warning_identity import KnownWarnings
+from approver_gui.payloads.preview import Coverage
+from approver_gui.signing.approval import Decision, require_consent, with_ours
+from approver_gui.signing.token_file import (
+    SIGNATURE_BYTES,
+)
+from approver_gui.text import say
+from approver_gui.tokens.codec import Token, digests, dump, parse
+from approver_gui.tokens.policy_token import PolicyToken
+from approver_gui.tokens.request_file import ReviewRequest
+from approver_gui.tokens.sheet import SheetSignature
+
+
+class UnseenConsent(Enum):
+    """Whether the approver confirmed that they are signing content that was not shown."""
+
+    NOT_ASKED = auto()  # on the command line, where existing scripts must keep working
+    WITHHELD = auto()
+    GIVEN = auto()
+
+
+def require_signable(
+    shown: TokenOpened, current: TokenOpened, decision: Decision, unseen: UnseenConsent
+) -> None:
+    """Raise RefusedError unless the decision allows the token to be signed now.
+
+    ``shown`` is the token as the approver saw it, and ``current`` as it was just checked.
+    """
+    _require_review_still_applies(shown, current)
+    require_consent(current.verdict, decision)
+    _require_no_new_warning(shown, current)
+    _require_unseen_consent(current, unseen)
+    for part in current.parts:
+        require_room(part.token, decision)
+
+
+def _require_review_still_applies(shown: TokenOpened, current: TokenOpened) -> None:
+    if shown.is_confirmation and not current.is_confirmation:
+        raise RefusedError(
+            say("The token needs a full review"),
+            say("There is a new warning, or you accepted the request with a different key."),
+            say("Nothing was signed. Review the token again."),
+        )
+
+
+def _require_no_new_warning(shown: TokenOpened, current: TokenOpened) -> None:
+    """Raise RefusedError if there is a warning or stop that the approver was not shown."""
+    known = KnownWarnings.of(shown.findings)
+    for finding in current.findings:
+        if not known.includes(finding):
+            raise RefusedError(
+                say("There is a new warning"),
+                finding.words,
+                say("Nothing was signed. Review the token again."),
+            )
+
+
+def _require_unseen_consent(opened: TokenOpened, unseen: UnseenConsent) -> None:
+    if unseen is UnseenConsent.WITHHELD and is_content_unseen(opened):
+        raise RefusedError(
+            say("The content was not shown"),
+            say("The payload is missing or cannot be displayed."),
+            say(
+                "Compare its SHA-256 with that of the original file, then confirm that"
+                " you are signing without seeing the content."
+            ),
+        )
+
+
+def is_content_unseen(opened: TokenOpened) -> bool:
+    """Return whether the approver must confirm a payload that is missing or cannot be shown.
+
+    They are not asked if its checksum matches, or after accepting it in a review.
+    """
+    if opened.checksum and opened.checksum.outcome is ChecksumOutcome.MATCH:
+        return False
+    return lacks_preview(opened)
+
+
+def lacks_preview(opened: TokenOpened) -> bool:
+    """Return whether a payload can neither be shown now nor was accepted in a review."""
+    attached = opened.enclosed
+    if attached is None or attached.file.sheet.payload is None or opened.review:
+        return False
+    return attached.picture is None or attached.picture.coverage is Coverage.NONE
+
+
+def require_room(token: Token, decision: Decision) -> None:
+    """Raise RefusedError if the token file would be invalid with one more signature."""
+    placeholders = [bytes(SIGNATURE_BYTES)] * len(digests(token))
+    try:
+        if isinstance(token, PolicyToken | ReviewRequest):
+            parse(dump(token.signed(SheetSignature("", placeholders[0]))))
+        else:
+            parse(dump(with_ours(token, decision, placeholders)))
+    except TokenFileError as error:
+        detail = say(
+            "With your signature added, the file would no longer be a valid token file. {why}"
+        )
+        raise RefusedError(
+            say("Cannot add your signature to this file"),
+            detail.put(why=error.detail),
+            say("Ask the coordinator for a new token."),
+        ) from error

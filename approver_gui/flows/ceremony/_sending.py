@@ -1,0 +1,310 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Send an operation to the cluster once, and record its outcome.
+
+The operation is marked "outcome unknown" before it is sent, and is never sent again
+automatically. There are three outcomes:
+
+1. The cluster executed it. A signature is stored first, so that no later error can lose it.
+2. The cluster refused it or never received it. The mark is removed, and the coordinator can try
+   again if the token is still valid.
+3. The response was lost or not understood. The mark stays.
+"""
+
+from dataclasses import replace
+
+from approver_gui.errors import (
+    ApproverError,
+    FileAccessError,
+    HsmOutcomeUnknownError,
+    HsmRefusedError,
+    HsmSessionLostError,
+    HsmUnreachableError,
+    RefusedError,
+    UnexpectedAnswerError,
+)
+from approver_gui.flows.ceremony.ceremony import (
+    Ceremony,
+    CoordinateState,
+    DirectOperation,
+    Executed,
+    LoggedIn,
+    OutcomeUnknown,
+    SignatureUnverified,
+    VoidReason,
+)
+from approver_gui.flows.ceremony.collecting import (
+    is_dead,
+    not_done,
+)
+from approver_gui.flows.ceremony.operations import (
+    Operation,
+    SignPayload,
+    UnshareKeyFrom,
+    wipe,
+)
+from approver_gui.flows.ceremony.outcomes import (
+    in_doubt,
+    outcome,
+    outcome_facts,
+    sent_change,
+    signature_to_keep,
+    unknown,
+    with_lost_key,
+)
+from approver_gui.flows.ceremony.receipts import receipt_of
+from approver_gui.flows.ceremony.session import ENDED, CeremonySession, voided
+from approver_gui.flows.ceremony.signatures import not_kept_error
+from approver_gui.flows.ceremony.transactions import (
+    latest_parts,
+    padded_signature,
+)
+from approver_gui.flows.ceremony.via_executor import (
+    ENDS_TOKEN,
+    request_for,
+    token_end,
+)
+from approver_gui.flows.cluster._missed_hsms import SentUserChange
+from approver_gui.flows.cluster.cluster_state import (
+    ClusterState,
+    roster_with_cluster,
+)
+from approver_gui.flows.receipts.receipt_file import dump as dump_receipt
+from approver_gui.hsm.answers import KeyPair, Signature
+from approver_gui.hsm.executor_protocol import UnrecordedSignature
+from approver_gui.hsm.refusals import Refusal
+from approver_gui.journal import Act, error_facts
+from approver_gui.text import Sentence, say
+
+_Execution = Ceremony | DirectOperation
+_Outcome = Executed | SignatureUnverified
+
+
+class SendingSession(CeremonySession):
+    """A session that can send an operation, once ``CoordinateFlow`` has checked it."""
+
+    def _send_once(
+        self, execution: _Execution, operation: Operation, approval: bytes | None
+    ) -> CoordinateState:
+        """Send the operation to the cluster once and record the outcome."""
+        change = self._user_change(operation, execution.id)
+        self.missed_hsms.record_shortfall(change)  # first, in case the process is killed
+        self.put(replace(execution, stage=awaiting_response(operation)))
+        try:
+            answer = self.ask(request_for(execution, operation, approval))
+        except (HsmOutcomeUnknownError, UnexpectedAnswerError) as error:
+            self._record_unknown_outcome(execution, operation, error)
+        except HsmRefusedError as error:
+            self._roll_back(execution, error)
+            if not self._void_if_used_up(execution, operation, error):
+                raise
+        except (HsmSessionLostError, HsmUnreachableError) as error:
+            self._roll_back(execution, error)
+            if isinstance(execution, Ceremony):
+                self.record_void(execution, VoidReason.SESSION_LOST)
+            raise
+        except ValueError as error:
+            refusal = _invalid_command_error(error)
+            self._roll_back(execution, refusal)
+            raise refusal from error
+        else:
+            stage = self._store_result(execution, operation, answer, change)
+            self._check_effect(execution, operation, answer, change, stage)
+        return self.state
+
+    def _user_change(self, operation: Operation, ceremony_id: str) -> SentUserChange | None:
+        """Describe a change of users, which must reach every HSM. Returns None for others."""
+        change = sent_change(operation)
+        if change is None:
+            return None
+        expected = self.hsm_watch.count or self.missed_hsms.expected()
+        return replace(
+            change, reached=self._responding, expected=expected, ceremony=ceremony_id
+        )
+
+    # --- The cluster executed the operation ---
+
+    def _store_result(
+        self,
+        execution: _Execution,
+        operation: Operation,
+        answer: object,
+        change: SentUserChange | None,
+    ) -> _Outcome:
+        """Verify the cluster's response, store any signature and receipt, and record it.
+
+        Raises:
+            FileAccessError: If a file could not be stored. The outcome is recorded first.
+        """
+        if isinstance(answer, Signature):
+            answer = replace(answer, signature=padded_signature(operation, answer.signature))
+        save_error = self._store_signature(execution, operation, answer)
+
+        stage: _Outcome
+        if change and change.lacks_hsm:
+            stage = in_doubt(change, self.clock())
+        else:
+            stage = outcome(operation, execution.public_pem, answer, self.clock())
+        finished = replace(execution, stage=stage)
+        self.put(finished)
+        self._note_executed(operation, answer)
+
+        if save_error is None:
+            save_error = self._store_receipt(finished)
+        wipe(operation)
+        self._record_outcome(execution.id, stage, answer)
+        if save_error is not None:
+            raise save_error
+        return stage
+
+    def _store_signature(
+        self, execution: _Execution, operation: Operation, answer: object
+    ) -> FileAccessError | None:
+        """Store a signature as soon as it arrives. Return the error if that fails."""
+        pem = execution.public_pem
+        if self.made is None or pem is None or not isinstance(operation, SignPayload):
+            return None
+        signature = answer.signature if isinstance(answer, Signature) else b""
+        cluster = str(execution.face.words()) if execution.face else ""
+        kept = signature_to_keep(
+            execution.id,
+            cluster,
+            operation,
+            public_pem=pem,
+            signature=signature,
+            at=self.clock(),
+        )
+        try:
+            self.made.keep(kept)
+        except FileAccessError as error:
+            return not_kept_error(kept, error)
+        return None
+
+    def _store_receipt(self, finished: _Execution) -> FileAccessError | None:
+        """Store the receipt that proves who approved. Return the error if that fails."""
+        receipt = receipt_of(finished)
+        if receipt and self.made:
+            try:
+                self.made.keep_receipt(finished.id, dump_receipt(receipt))
+            except FileAccessError as error:
+                return error
+        return None
+
+    def _record_outcome(self, ceremony_id: str, stage: _Outcome, answer: object) -> None:
+        facts = outcome_facts(stage)
+        if isinstance(answer, UnrecordedSignature):
+            facts["warning"] = str(answer.warning)
+            self._update_notices(answer.warning)
+        event = Act.EXECUTION_DONE if isinstance(stage, Executed) else Act.EXECUTION_UNPROVEN
+        self.journal.record(event, ceremony=ceremony_id, **facts)
+
+    def _check_effect(
+        self,
+        execution: _Execution,
+        operation: Operation,
+        answer: object,
+        change: SentUserChange | None,
+        stage: _Outcome,
+    ) -> None:
+        """Query the cluster again, to detect a lost approval key or an HSM that was missed."""
+        before = self.state.survey if isinstance(self.state, LoggedIn) else None
+        after = self._refresh_after(operation, answer)
+        stage = with_lost_key(stage, operation, before, after)
+        self.put(replace(execution, stage=stage))
+        if change and not change.lacks_hsm:
+            self.missed_hsms.record(change, after)
+
+    def _refresh_after(self, operation: Operation, answer: object) -> ClusterState | None:
+        """Refresh and return the cluster state that an operation changed, if possible."""
+        state = self.state
+        if isinstance(operation, SignPayload) or not isinstance(state, LoggedIn):
+            return None
+        if isinstance(answer, KeyPair):
+            keys = (*state.survey.keys, answer.public, answer.private)
+            cluster_state = replace(state.survey, keys=keys)
+        else:
+            try:
+                cluster_state = self._refreshed(state.survey, operation)
+            except ApproverError:
+                return None
+        roster = roster_with_cluster(state.roster, cluster_state)
+        self.state = replace(self.require_login(), survey=cluster_state, roster=roster)
+        return cluster_state
+
+    # --- The cluster refused the operation or did not respond ---
+
+    def _record_unknown_outcome(
+        self, execution: _Execution, operation: Operation, error: ApproverError
+    ) -> None:
+        self.put(replace(execution, stage=unknown(operation, error.detail)))
+        wipe(operation)
+        if isinstance(operation, UnshareKeyFrom):  # Assume the worse outcome.
+            self._note_executed(operation, None)
+        self.journal.record(Act.EXECUTION_UNKNOWN, ceremony=execution.id, **error_facts(error))
+
+    def _roll_back(self, execution: _Execution, error: ApproverError) -> None:
+        """Restore the previous state after an attempt that executed nothing.
+
+        If the session has ended, the ceremony's token is voided instead.
+        """
+        if isinstance(execution, Ceremony):
+            execution = replace(execution, override_reason=None)
+        if isinstance(execution, DirectOperation):
+            runs = tuple(run for run in self.state.runs if run.id != execution.id)
+            self.state = replace(self.state, runs=runs)
+        elif isinstance(self.state, LoggedIn):
+            self.put(execution)
+        else:
+            reason = VoidReason.SESSION_LOST
+            self.put(voided(execution, reason, ENDED[reason]))
+        self.journal.record(Act.EXECUTION_REFUSED, ceremony=execution.id, **error_facts(error))
+        self.missed_hsms.withdraw(execution.id)
+
+    def _void_if_used_up(
+        self, execution: _Execution, operation: Operation, error: HsmRefusedError
+    ) -> bool:
+        """Void the token if a refusal has used it up, and return whether it has."""
+        if isinstance(execution, DirectOperation):
+            return False
+        if not self._is_used_up(execution, operation, error):
+            return False
+        reason, message = token_end(error)
+        self.void(replace(execution, override_reason=None), reason, message)
+        return True
+
+    def _is_used_up(
+        self, ceremony: Ceremony, operation: Operation, error: HsmRefusedError
+    ) -> bool:
+        live_services = [live.operation.service for live in self.require_login().live()]
+        if error.code in ENDS_TOKEN:
+            return True
+        if error.code not in tuple(Refusal):
+            return False
+        # Any refusal by the cluster may use up the token, so its list of tokens decides.
+        return is_dead(
+            self.ask, operation, ceremony.who, live_services.count(operation.service)
+        )
+
+    def void(self, ceremony: Ceremony, reason: VoidReason, words: Sentence) -> None:
+        """Mark a ceremony's token as unusable, then record that in the journal.
+
+        A transaction needs all of its tokens, so the others end too.
+        """
+        parts = latest_parts(ceremony.operation, self.state.ceremonies).values()
+        ended = [ceremony, *(part for part in parts if part.is_live and part.id != ceremony.id)]
+        for item in ended:
+            self.put(voided(item, reason, words))
+        for item in ended:
+            self.record_void(item, reason)
+
+
+def awaiting_response(operation: Operation) -> OutcomeUnknown:
+    """Return the stage of an operation from the start of its execution until the response."""
+    message = say("Execution has started, but the cluster has not responded yet.")
+    return unknown(operation, message)
+
+
+def _invalid_command_error(error: ValueError) -> RefusedError:
+    return not_done(
+        say("The command cannot be passed to cloudhsm-cli: {problem}.").put(problem=error),
+        say("Nothing was sent. Cancel this ceremony and choose different values."),
+    )
