@@ -19,7 +19,7 @@ MODULES = {
         *("errors", "files", "launcher", "no_network", "old_names", "system", "text"),
         *("translations", "windows_messages", "wordlist"),
     ),
-    "flows": ("_combining", "files", "folder_timeout", "manual"),
+    "flows": ("_combining", "_input_files", "files", "folder_timeout", "manual"),
     "flows.cluster": ("_roster_errors", "roster_keeper"),
     "flows.evidence": ("journal_terms",),
     "flows.practice": ("process",),

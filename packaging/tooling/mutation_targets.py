@@ -95,6 +95,7 @@ TARGETS: Mapping[str, tuple[str, ...]] = {
     "flows/practice/isolation": ("ui/practice/test_practice", f"{_APPROVING}flow_results"),
     "tokens/_persons": _PEOPLE,
     "flows/_combining": _MERGING,
+    "flows/_input_files": _MERGING,
     "flows/ceremony/_loose_signatures": ("**/ceremony/test_loose_signatures",),
     "keys/_loose_files": _MERGING,
     "keys/_rejection_signers": _REJECTIONS,

@@ -11,12 +11,11 @@ from pathlib import Path
 import pytest
 
 from approver_gui.errors import ApproverError, FileAccessError
-from approver_gui.flows._combining import (
-    Combiner,
+from approver_gui.flows._combining import Combiner, has_recorded_policy
+from approver_gui.flows._input_files import (
     InputFile,
     InputKind,
     arrange,
-    has_recorded_policy,
     problem_of,
     read_input,
     require_one_roster,

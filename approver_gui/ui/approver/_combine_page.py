@@ -15,16 +15,18 @@ from PySide6.QtWidgets import QApplication, QLineEdit, QPushButton, QWidget
 from approver_gui.errors import ApproverError
 from approver_gui.flows._combining import (
     BLOCKED,
-    MAX_FILES,
     SESSION_RULE,
     Combination,
     Combiner,
-    InputFile,
-    InputKind,
     RosterRequiredError,
     UnclearKeyError,
-    arrange,
     has_recorded_policy,
+)
+from approver_gui.flows._input_files import (
+    MAX_FILES,
+    InputFile,
+    InputKind,
+    arrange,
     problem_of,
     read_input,
     require_one_roster,

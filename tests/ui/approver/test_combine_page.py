@@ -10,7 +10,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLineEdit, QMessageBox
 
-from approver_gui.flows._combining import MAX_FILES
+from approver_gui.flows._input_files import MAX_FILES
 from approver_gui.journal import Act, Journal
 from approver_gui.keys.roster import Roster, RosterUser, dump
 from approver_gui.system import IS_WINDOWS
