@@ -34,6 +34,7 @@ from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.final_check import is_named_like_rejection
 from approver_gui.flows.ceremony.rejection_store import RejectionOutcome, RejectionStore
 from approver_gui.flows.ceremony.request_replies import (
+    Reply,
     ReviewerStatus,
     parse_reply,
     replied_digest,
@@ -115,16 +116,9 @@ def add_returned(
     router = _FileRouter(flow, reviews)
     for file in files:
         router.route(file)
-    # A returned drive still has the unsigned files. They are reported if there is no reply.
-    for ceremony_id, added in {**router.unsigned, **router.signed}.items():
-        flow.tick()
-        before = flow.require_login().ceremony(ceremony_id)
-        if before.is_live or not all(file.is_found for file in added):
-            after = flow.add(ceremony_id, (file[:2] for file in added)).ceremony(ceremony_id)
-            names = tuple(file.name for file in added)
-            router.delivery.counted[ceremony_id] = CountedFiles(
-                names, before.tally, after.tally
-            )
+    for ceremony_id, ceremony_files in router.files_by_ceremony().items():
+        if counted := _add_to_ceremony(flow, ceremony_id, ceremony_files):
+            router.delivery.counted[ceremony_id] = counted
     flow.refresh_rejections()
     return router.delivery
 
@@ -133,121 +127,215 @@ class _FileRouter:
     """Stores replies and rejections at once, and groups the other files by ceremony ID."""
 
     def __init__(self, flow: CoordinateFlow, reviews: ReviewRequests | None) -> None:
-        self._rejections, self._reviews = flow.rejections, reviews
-        self._state, self._signatures = flow.require_login(), flow.recent_signatures
+        self._rejections = flow.rejections
+        self._reviews = reviews
+        self._state = flow.require_login()
+        self._recent_signatures = flow.recent_signatures
+        self._roster = self._state.roster
         self._live = self._state.live()
         self._ceremonies = {ceremony.id: ceremony for ceremony in self._state.ceremonies}
-        self._reviewed = {c.review.request.digest: c for c in self._live if c.review}
+        self._live_by_request = {
+            ceremony.review.request.digest: ceremony
+            for ceremony in self._live
+            if ceremony.review
+        }
+        self._signed: dict[str, list[ReturnedFile]] = defaultdict(list)
+        self._unsigned: dict[str, list[ReturnedFile]] = defaultdict(list)
         self.delivery = Delivery()
-        self.signed: dict[str, list[ReturnedFile]] = defaultdict(list)
-        self.unsigned: dict[str, list[ReturnedFile]] = defaultdict(list)
-
-    @cached_property
-    def _requests(self) -> dict[bytes, StoredRequest]:
-        listed = self._reviews.open_requests(self._state.face).requests if self._reviews else ()
-        return {stored.request.digest: stored for stored in listed}
 
     def route(self, file: ReturnedFile) -> None:
-        delivery, roster = self.delivery, self._state.roster
-        reply, target = parse_reply(file.data), self._ceremonies.get(file.target)
+        """Assign a file to a request or a ceremony, or else report or ignore it."""
+        target = self._ceremonies.get(file.target)
         if read_signatures(file.data) and not is_named_like_rejection(file.name):
             self._route_signature(file, target)
-            return
-        if self._takes_damaged_signature(file):
-            return
-        if reply and self._reviews and (stored := self._requests.get(replied_digest(reply))):
-            delivery.replies.append(_add_reply(self._reviews, stored, file, roster))
-            return
-        outcome = RejectionOutcome.UNRELATED
-        if isinstance(reply, RejectionFile):
-            outcome = self._rejections.add_returned(reply, roster)
-        ceremony = self._reviewed.get(replied_digest(reply)) if reply else None
-        ceremony = ceremony or _ceremony_of(file, self._live, target)
-        if reply is None and is_named_like_rejection(file.name):
-            delivery.notices.append(FileNotice(file, Verdict.DOUBT, DAMAGED_REPLY))
-        elif (
-            target is None and (ceremony or not file.is_found) and (why := _parse_problem(file))
-        ):
-            # The files of a batch have no single ceremony that could report a damaged one.
-            delivery.notices.append(FileNotice(file, Verdict.DOUBT, why))
-        elif ceremony:
-            is_own = file.is_found and _is_handed_out(ceremony, file.data)
-            (self.unsigned if is_own else self.signed)[ceremony.id].append(file)
-        elif isinstance(reply, RejectionFile) and outcome is not RejectionOutcome.UNRELATED:
-            if outcome is not RejectionOutcome.KNOWN or not file.is_found:
-                delivery.notices.append(_rejection_notice(file, reply, outcome, roster))
-        elif target and not file.is_found:
-            self.signed[target.id].append(file)
-        elif is_damaged_reply(file.name, file.data):
-            delivery.notices.append(FileNotice(file, Verdict.DOUBT, DAMAGED_REPLY))
-        elif not (file.is_found and isinstance(reply, ReviewRequest)):
-            delivery.unrelated.append(file)
+        elif damage := _signature_problem(file):
+            self._route_damaged_signature(file, target, damage)
+        else:
+            self._route_document(file, target)
+
+    def files_by_ceremony(self) -> dict[str, list[ReturnedFile]]:
+        """Return the files to add to each ceremony, by its ID.
+
+        A returned drive still contains the unsigned files. They are added, and thus reported,
+        only if the ceremony received nothing else.
+        """
+        return self._unsigned | self._signed
+
+    # --- Bare signatures and JSON entries ---
 
     def _route_signature(self, file: ReturnedFile, target: Ceremony | None) -> None:
-        roster, live = self._state.roster, self._live
-        if ceremonies := ceremonies_signed(file.data, live, roster):
-            if covers_token_file(file.data, ceremonies[0], roster):
-                self.delivery.notices.append(FileNotice(file, Verdict.DOUBT, _WHOLE_FILE))
-                return
-            self._signatures.keep(file[:2])
+        ceremonies = ceremonies_signed(file.data, self._live, self._roster)
+        if not ceremonies:
+            self._route_unmatched_signature(file, target)
+        elif covers_token_file(file.data, ceremonies[0], self._roster):
+            self._warn(file, _WHOLE_FILE)
+        else:
+            self._recent_signatures.keep((file.name, file.data))
             for ceremony in ceremonies:
-                self.signed[ceremony.id].append(file)
-            return
-        is_known = bool(live) and has_known_key(file.data, live[0].token, roster)
-        is_named = names_user(file[:2], roster)
-        if not is_known:
-            self._signatures.keep(file[:2])
-        if target and not file.is_found and (is_known or is_named):
-            self.signed[target.id].append(file)  # The count explains the problem.
-        elif live and not is_known and (is_named or self._is_meant(file)):
-            self.delivery.notices.append(FileNotice(file, Verdict.DOUBT, KEY_NOT_IN_ROSTER))
-        elif is_known or not file.is_found or is_token_like(file.name, file.data):
+                self._signed[ceremony.id].append(file)
+
+    def _route_unmatched_signature(self, file: ReturnedFile, target: Ceremony | None) -> None:
+        """Route a signature that no roster key made for an active token."""
+        live = self._live
+        is_key_known = bool(live) and has_known_key(file.data, live[0].token, self._roster)
+        is_user_named = names_user((file.name, file.data), self._roster)
+        if not is_key_known:
+            self._recent_signatures.keep((file.name, file.data))
+        if target and not file.is_found and (is_key_known or is_user_named):
+            self._signed[target.id].append(file)  # The count explains the problem.
+        elif live and not is_key_known and (is_user_named or self._is_meant_as_approval(file)):
+            self._warn(file, KEY_NOT_IN_ROSTER)
+        elif is_key_known or not file.is_found or is_token_like(file.name, file.data):
             # Any other file may be a signature that the cluster made, or random data.
             self.delivery.unrelated.append(file)
 
-    def _takes_damaged_signature(self, file: ReturnedFile) -> bool:
-        """Report or ignore a file that resembles a signature. Returns False for other files."""
-        damage = signature_damage(file.data)
-        if not damage or file.name.lower().endswith((*_REPLY_ENDINGS, ".sheet.json")):
-            return False
-        if not self._is_meant(file):
-            return not is_token_like(file.name, file.data)
-        self.delivery.notices.append(FileNotice(file, Verdict.DOUBT, damage))
-        return True
+    def _route_damaged_signature(
+        self, file: ReturnedFile, target: Ceremony | None, damage: Sentence
+    ) -> None:
+        """Report a damaged approval. Any other file is ignored, unless it may be a token."""
+        if self._is_meant_as_approval(file):
+            self._warn(file, damage)
+        elif is_token_like(file.name, file.data):
+            self._route_document(file, target)
 
-    def _is_meant(self, file: ReturnedFile) -> bool:
-        return not file.is_found or (
-            bool(self._live) and is_meant_as_approval(file[:2], self._live, self._state.roster)
-        )
+    def _is_meant_as_approval(self, file: ReturnedFile) -> bool:
+        if not file.is_found:
+            return True
+        if not self._live:
+            return False
+        return is_meant_as_approval((file.name, file.data), self._live, self._roster)
+
+    # --- Replies, tokens and sheets ---
+
+    def _route_document(self, file: ReturnedFile, target: Ceremony | None) -> None:
+        """Route a file that is not a bare signature. A rejection is recorded first."""
+        reply = parse_reply(file.data)
+        request = self._open_requests.get(replied_digest(reply)) if reply else None
+        if request and self._reviews:
+            added = _add_reply(self._reviews, request, file, self._roster)
+            self.delivery.replies.append(added)
+            return
+        outcome = RejectionOutcome.UNRELATED
+        if isinstance(reply, RejectionFile):
+            outcome = self._rejections.add_returned(reply, self._roster)
+        ceremony = self._ceremony_of(file, reply, target)
+        if problem := _document_problem(file, reply, ceremony, target):
+            self._warn(file, problem)
+        elif ceremony:
+            self._assign(file, ceremony)
+        elif isinstance(reply, RejectionFile) and outcome is not RejectionOutcome.UNRELATED:
+            self._report_earlier_rejection(file, reply, outcome)
+        else:
+            self._route_unmatched_document(file, reply, target)
+
+    @cached_property
+    def _open_requests(self) -> dict[bytes, StoredRequest]:
+        """The cluster's open review requests, by digest."""
+        if self._reviews is None:
+            return {}
+        requests = self._reviews.open_requests(self._state.face).requests
+        return {stored.request.digest: stored for stored in requests}
+
+    def _ceremony_of(
+        self, file: ReturnedFile, reply: Reply | None, target: Ceremony | None
+    ) -> Ceremony | None:
+        """Return the active ceremony whose request or token a file refers to, if any."""
+        if reply and (ceremony := self._live_by_request.get(replied_digest(reply))):
+            return ceremony
+        return _ceremony_by_token(file, self._live, target)
+
+    def _assign(self, file: ReturnedFile, ceremony: Ceremony) -> None:
+        if file.is_found and _is_handed_out(ceremony, file.data):
+            self._unsigned[ceremony.id].append(file)
+        else:
+            self._signed[ceremony.id].append(file)
+
+    def _report_earlier_rejection(
+        self, file: ReturnedFile, rejection: RejectionFile, outcome: RejectionOutcome
+    ) -> None:
+        """Report a rejection that has no active ceremony, unless it is merely found again."""
+        members = self._roster.members
+        if outcome is RejectionOutcome.UNVERIFIED:
+            self._warn(file, unverified_words(rejection, unverified_cause(members)))
+        elif outcome is not RejectionOutcome.KNOWN or not file.is_found:
+            facts = (attributed(rejection, members) or rejection).rejection
+            message = say("{name} rejected an earlier token or request: {reason}")
+            self._warn(file, message.put(name=facts.username, reason=facts.reason))
+
+    def _route_unmatched_document(
+        self, file: ReturnedFile, reply: Reply | None, target: Ceremony | None
+    ) -> None:
+        """Route a file that was not matched to an open request or an active ceremony."""
+        is_leftover_request = file.is_found and isinstance(reply, ReviewRequest)
+        if target and not file.is_found:
+            self._signed[target.id].append(file)  # The count explains any problem.
+        elif is_damaged_reply(file.name, file.data):
+            self._warn(file, DAMAGED_REPLY)
+        elif not is_leftover_request:
+            self.delivery.unrelated.append(file)
+
+    def _warn(self, file: ReturnedFile, message: Sentence) -> None:
+        self.delivery.notices.append(FileNotice(file, Verdict.DOUBT, message))
+
+
+def _add_to_ceremony(
+    flow: CoordinateFlow, ceremony_id: str, files: Sequence[ReturnedFile]
+) -> CountedFiles | None:
+    """Add files to a ceremony, and return its approvals before and after.
+
+    Returns None if the ceremony has ended and the user selected none of the files.
+    """
+    flow.tick()
+    before = flow.require_login().ceremony(ceremony_id)
+    if not before.is_live and all(file.is_found for file in files):
+        return None
+    state = flow.add(ceremony_id, [(file.name, file.data) for file in files])
+    after = state.ceremony(ceremony_id)
+    names = tuple(file.name for file in files)
+    return CountedFiles(names, before.tally, after.tally)
+
+
+def _signature_problem(file: ReturnedFile) -> Sentence | None:
+    """Return the damage to a file that resembles a signature, or None for any other file."""
+    if file.name.lower().endswith((*_REPLY_ENDINGS, ".sheet.json")):
+        return None
+    return signature_damage(file.data)
 
 
 def _add_reply(
     reviews: ReviewRequests, stored: StoredRequest, file: ReturnedFile, roster: Roster
 ) -> AddedReply:
+    """Store a reply to an open request, and list the approvers whose status it changed."""
     before = review_status(reviews.store.find(stored.request), roster).reviewers
-    added = reviews.add_replies([stored], [file[:2]], roster)
+    added = reviews.add_replies([stored], [(file.name, file.data)], roster)
     after = review_status(added.requests[0], roster).reviewers
     known = {(row.voter.name, row.state) for row in before}
     changed = tuple(row for row in after if (row.voter.name, row.state) not in known)
     return AddedReply(file, stored, changed, added.warning)
 
 
-def _ceremony_of(
+def _ceremony_by_token(
     file: ReturnedFile, live: Sequence[Ceremony], target: Ceremony | None
 ) -> Ceremony | None:
     """Return the active ceremony whose token a file refers to, or None if there is none."""
     if target and not file.is_found and not is_sheet(file.data):
         digest = service_digest(file.data) if len(live) > 1 else None
         return next((ceremony for ceremony in live if ceremony.token.digest == digest), None)
-    ordered = sorted(live, key=lambda ceremony: ceremony is not target)
-    token = token_of([ceremony.token for ceremony in ordered], file.name, file.data)
-    return next((ceremony for ceremony in ordered if ceremony.token is token), None)
+    target_first = sorted(live, key=lambda ceremony: ceremony is not target)
+    token = token_of([ceremony.token for ceremony in target_first], file.name, file.data)
+    return next((ceremony for ceremony in target_first if ceremony.token is token), None)
 
 
-def _is_handed_out(ceremony: Ceremony, data: bytes) -> bool:
-    """Return whether a file is the ceremony's own unsigned token or sheet."""
-    sheet = ceremony.sheet and dump(replace(ceremony.sheet, signatures=()))
-    return data in (ceremony.original, sheet)
+def _document_problem(
+    file: ReturnedFile, reply: Reply | None, ceremony: Ceremony | None, target: Ceremony | None
+) -> Sentence | None:
+    """Return the damage to a file if no ceremony's count would report it, or else None."""
+    if reply is None and is_named_like_rejection(file.name):
+        return DAMAGED_REPLY
+    # The files of a batch have no single ceremony that could report a damaged one.
+    if target is None and (ceremony or not file.is_found):
+        return _parse_problem(file)
+    return None
 
 
 def _parse_problem(file: ReturnedFile) -> Sentence | None:
@@ -257,10 +345,23 @@ def _parse_problem(file: ReturnedFile) -> Sentence | None:
         if is_rejection(data):
             parse_rejection(data)
         elif is_token_like(file.name, data) and not is_request(data):
-            parse_operation(data) if is_sheet(data) and not is_policy(data) else parse(data)
+            if is_sheet(data) and not is_policy(data):
+                parse_operation(data)
+            else:
+                parse(data)
     except TokenFileError as error:
         return Sentence("{detail} {hint}").put(detail=error.detail, hint=error.hint)
     return None
+
+
+def _is_handed_out(ceremony: Ceremony, data: bytes) -> bool:
+    """Return whether a file is the ceremony's own unsigned token or sheet."""
+    if data == ceremony.original:
+        return True
+    if ceremony.sheet is None:
+        return False
+    unsigned_sheet = replace(ceremony.sheet, signatures=())
+    return data == dump(unsigned_sheet)
 
 
 def is_damaged_reply(name: str, untrusted: bytes) -> bool:
@@ -268,19 +369,6 @@ def is_damaged_reply(name: str, untrusted: bytes) -> bool:
     is_named = name.lower().endswith(_REPLY_ENDINGS)
     is_reply = is_named or is_rejection(untrusted) or is_request(untrusted)
     return is_reply and parse_reply(untrusted) is None
-
-
-def _rejection_notice(
-    file: ReturnedFile, rejection: RejectionFile, outcome: RejectionOutcome, roster: Roster
-) -> FileNotice:
-    message = say("{name} rejected an earlier token or request: {reason}")
-    if outcome is RejectionOutcome.UNVERIFIED:
-        words = unverified_words(rejection, unverified_cause(roster.members))
-        return FileNotice(file, Verdict.DOUBT, words)
-    facts = (attributed(rejection, roster.members) or rejection).rejection
-    return FileNotice(
-        file, Verdict.DOUBT, message.put(name=facts.username, reason=facts.reason)
-    )
 
 
 DAMAGED_REPLY = say("The reply is damaged and was ignored. It may be a rejection.")
