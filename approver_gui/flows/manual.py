@@ -10,7 +10,7 @@ import math
 import re
 import unicodedata
 from collections import Counter, defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cache, cached_property, lru_cache
 from pathlib import Path
@@ -45,6 +45,11 @@ _HEADING = re.compile(r"(#{1,6}) +(.+)")
 _CHECK_DEFINITION = re.compile(rf"(?:#+ |\| *\**)({_CHECK_ID})\**(?::| *\|)")
 _LINK = re.compile(r"(?:(?P<guide>[a-z-]+)(?P<german>\.de)?\.md)?(?:#(?P<slug>.+))?")
 _MESSAGE = re.compile(r"`([A-Z]\w+ [\w -]+)`")
+_NAME = re.compile(r"\b\w[^\WA-Z_]*[A-Z_-][\w-]*")
+_NAME_BREAK = re.compile(r"[_-]+|(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})")
+"""The breaks inside names such as ``SafeTx``, ``JSONEncoder``, ``not_after``, ``ml-dsa``."""
+_LONG_NAME = range(3, 8)
+"""The numbers of typed words that are unlikely to spell a name by chance."""
 _PICTURE = re.compile(r"pictures/(?:en|de)/[a-z0-9-]+\.png")
 _STEMS = {
     "en": re.compile(
@@ -231,12 +236,15 @@ class Manual:
         results: dict[HelpLocation, HelpResult] = {}
         for passage, term in _index(self._language).rank(query, terms):
             if (section := passage.section).location not in results:
-                excerpt = _excerpt(passage.text, term)
+                names = name_spans(passage.text, query, self._language)
+                excerpt = _excerpt(passage.text, names or _spans(passage.text, [term]))
                 results[section.location] = HelpResult(section, passage.location, excerpt)
         if len(terms) == 1 and (check := self.locate(terms[0].word.upper())):
             section = self.section(check)
             results.pop(section.location, None)
-            first = HelpResult(section, check, _excerpt(section.text, terms[0]))
+            first = HelpResult(
+                section, check, _excerpt(section.text, _spans(section.text, terms))
+            )
             return [first, *results.values()]
         return list(results.values())
 
@@ -246,8 +254,40 @@ class Manual:
 
 def match_spans(text: str, query: str, language: str = "en") -> Iterator[tuple[int, int]]:
     """Yield the start and end of each match of the query's words or synonyms, in order."""
-    if terms := _terms(query, language):
-        yield from _spans(text, terms)
+    names = name_spans(text, query, language)
+    words = [
+        span
+        for span in _spans(text, _terms(query, language))
+        if not any(span[0] < end and start < span[1] for start, end in names)
+    ]
+    yield from sorted([*names, *words])
+
+
+def name_spans(text: str, query: str, language: str) -> list[tuple[int, int]]:
+    """Return the start and end of each occurrence of the name that a query spells.
+
+    For example, "invalid quorum signature" spells ``InvalidQuorumSignature``.
+    """
+    words = _typed_name(query, language)
+    if not words:
+        return []
+    pattern = rf"(?<![^\W_]){'[ _-]?'.join(words)}(?![^\W_])"
+    return [match.span() for match in re.finditer(pattern, _fold(text))]
+
+
+@lru_cache(maxsize=8)
+def _typed_name(query: str, language: str) -> Sequence[str]:
+    """Return the words of a query that spell a name in the guides, if there are any.
+
+    A short name must be the whole query.
+    """
+    words = re.findall(r"[^\W_]+", _fold(unicodedata.normalize("NFC", query)))
+    for length in (len(words), *reversed(_LONG_NAME)):
+        for start in range(len(words) - length + 1):
+            run = words[start : start + length]
+            if "".join(run) in _index(language).names:
+                return run
+    return ()
 
 
 def _spans(text: str, terms: Sequence["_Term"]) -> Iterator[tuple[int, int]]:
@@ -356,6 +396,7 @@ class _Index:
         self._language = language
         self._passages: list[_Passage] = []
         self._counts: dict[str, dict[int, int]] = defaultdict(dict)
+        self.names: dict[str, set[int]] = defaultdict(set)  # folded, without separators
         manual = Manual(language)
         terms = {manual.locate(topic): words for topic, words in _index_terms(language).items()}
         for section in manual.sections:
@@ -367,6 +408,7 @@ class _Index:
                 folded, words = f"{label} {_fold(text)}", frozenset(re.findall(r"\w+", label))
                 for word, count in Counter(re.findall(r"\w+", folded)).items():
                     self._counts[word][len(self._passages)] = count
+                self._add_names(f"{location.anchor or section.title} {text}")
                 messages = [_fold(message) for message in _MESSAGE.findall(markdown)]
                 self._passages.append(
                     _Passage(section, location, heading, text, folded, words, messages)
@@ -376,9 +418,21 @@ class _Index:
         self._stems.update(_word_lists(language)[1])
         self._scores = lru_cache(maxsize=256)(self._score_word)
 
+    def _add_names(self, text: str) -> None:
+        """Index the names in the next passage, and each of their parts as a word."""
+        at = len(self._passages)
+        for name in dict.fromkeys(_NAME.findall(text)):
+            parts = _fold(_NAME_BREAK.sub(" ", name)).split()
+            if len(parts) > 1:
+                self.names["".join(parts)].add(at)
+            for part in parts:
+                self._counts[part].setdefault(at, 1)
+
     def split(self, word: str) -> Sequence[str]:
-        """Split a compound that the guides do not use into two known words, if possible."""
+        """Split a compound that the guides do not use at underscores or into known words."""
         if not (self._is_known(word) or self._scores(word)):
+            if "_" in word:
+                return word.replace("_", " ").split()
             for at in range(len(word) - 3, 2, -1):
                 if self._is_known(word[:at]) and self._is_known(word[at:]):
                     return word[:at], word[at:]
@@ -416,18 +470,25 @@ class _Index:
         for term in terms:
             for at, score in self._scores(term.word).items():
                 matches[at][term] = score
+        name = _typed_name(query, self._language)
+        with_name = self.names["".join(name)] if len(name) > 1 else set()
         totals = {}
         for at, scores in matches.items():
             passage = self._passages[at]
             totals[at] = sum(scores.values()) * math.sqrt(len(scores))
+            if at in with_name and len(name) in _LONG_NAME:
+                totals[at] *= _EXACT
             if not phrase.isalnum() and phrase in passage.folded:
                 totals[at] *= _EXACT if "--" in phrase else _PHRASE
+            elif at in with_name:
+                totals[at] *= _PHRASE
             totals[at] *= _EXACT if phrase == passage.heading else 1
             totals[at] *= _EXACT if any(it in phrase for it in passage.messages) else 1
             totals[at] *= _GUIDE_FACTORS.get(passage.location.guide, 1)
             totals[at] *= _CHECK_FACTOR if re.match(r"[a-z]\d+:", passage.heading) else 1
         least = max(totals.values(), default=0) / 4
-        for at in sorted(totals, key=lambda at: (-totals[at], at)):
+        ranked = sorted(totals, key=lambda at: (-totals[at], at))
+        for at in _promote_first(ranked, with_name):
             if totals[at] >= least or len(matches[at]) == len(terms):
                 yield self._passages[at], max(matches[at], key=matches[at].__getitem__)
 
@@ -435,8 +496,20 @@ class _Index:
 _index = cache(_Index)
 
 
-def _excerpt(text: str, term: _Term) -> str:
-    first, _end = next(_spans(text, [term]), (0, 0))
+def _promote_first(ranked: list[int], with_name: set[int]) -> list[int]:
+    """Move the best passage with a typed name up to third place.
+
+    It is not put first, because "lost key" is more often a question than ``lost_key``.
+    """
+    rest = ranked[2:]
+    if with_name.isdisjoint(ranked[:2]):
+        best = next((at for at in rest if at in with_name), None)
+        rest.sort(key=lambda at: at != best)
+    return [*ranked[:2], *rest]
+
+
+def _excerpt(text: str, matches: Iterable[tuple[int, int]]) -> str:
+    first, _end = next(iter(matches), (0, 0))
     start = text.rfind(" ", 0, max(first - EXCERPT_BEFORE, 0)) + 1
     end = text.find(" ", max(start + EXCERPT_LENGTH, first))
     before = "\u2026 " if start else ""

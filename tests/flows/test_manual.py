@@ -160,6 +160,30 @@ def test_search_for_a_cluster_error_puts_a_section_that_quotes_it_first(manual, 
     assert message[:24] in manual.search(message)[0].section.text
 
 
+@pytest.mark.parametrize(
+    ("query", "name", "places"),
+    [
+        ("invalid quorum signature", "InvalidQuorumSignature", 1),
+        ("Error: Invalid Quorum Signature", "InvalidQuorumSignature", 1),
+        ("INVALID_QUORUM_SIGNATURE", "InvalidQuorumSignature", 1),
+        ("invalid-quorum-signature", "InvalidQuorumSignature", 1),
+        ("invalidquorumsignature", "InvalidQuorumSignature", 1),
+        ("HSM outcome unknown error", "HsmOutcomeUnknownError", 1),
+        ("remove from CRL", "removeFromCRL", 1),
+        ("xdg data home", "XDG_DATA_HOME", 1),
+        ("new password fd", "--new-password-fd", 1),
+        ("not after", "not_after", 3),
+        ("approve hash", "approveHash", 3),
+    ],
+)
+def test_search_finds_a_name_that_is_typed_as_words(manual, query, name, places):
+    assert any(name in result.excerpt for result in manual.search(query)[:places])
+
+
+def test_question_that_spells_a_short_name_still_finds_its_task_first():
+    assert Manual("en").search("lost key")[0].location.guide == "tasks"
+
+
 @pytest.mark.long
 def test_search_for_a_command_or_option_puts_its_text_first(manual):
     sections = manual.guides["commands"].sections

@@ -21,6 +21,7 @@ from PySide6.QtGui import (
     QResizeEvent,
     QShortcut,
     QShowEvent,
+    QTextBlock,
     QTextCursor,
     QTextDocument,
 )
@@ -50,6 +51,7 @@ from approver_gui.flows.manual import (
     Manual,
     heading_slug,
     match_spans,
+    name_spans,
 )
 from approver_gui.ui.controls.blocks import Rule, Surface, icon_button
 from approver_gui.ui.controls.dialogs import PlainDialog, ask_new_file
@@ -77,6 +79,7 @@ WIDTH, HEIGHT = 1120, 700
 CONTENTS_PX, RESULTS_PX, THREE_COLUMNS_PX = 244, 264, 980
 """The widths of the side columns, and of a window that has space for both of them."""
 TEXT_SCALE, LONGEST_LINE_PX = 1.08, 800
+_SUBHEADING_LEVELS = (3, 4, 5)  # 6 is the caption with the title of the guide
 MAX_RESULTS = 50
 _PADDING = 8
 _LOCATION, _HTML = Qt.ItemDataRole.UserRole, Qt.ItemDataRole.UserRole + 1
@@ -180,6 +183,7 @@ class HelpBrowser(WrappingBrowser):
             for block in blocks
             if anchor and block.text() == anchor
         ][:1]
+        name_at = _name_position(blocks, anchor, query, language) if query else None
         for block in blocks if query else ():
             at = block.position()
             matches = match_spans(block.text(), query, language)
@@ -191,6 +195,8 @@ class HelpBrowser(WrappingBrowser):
             selection.format.setBackground(QColor(colours().doubt_back))
             selections.append(selection)
         self.setExtraSelections(selections)
+        if name_at is not None:
+            return name_at
         return spans[0][0] if spans else None
 
     def scroll_to(self, position: int) -> None:
@@ -534,6 +540,20 @@ class HelpWindow(PlainDialog):
             self._remember_position()
             self._render_results(self._manual.search(self.search.text()))
             self._render()
+
+
+def _name_position(
+    blocks: Sequence[QTextBlock], anchor: str, query: str, language: str
+) -> int | None:
+    """Return the position of the name that a query spells, if it is under the anchor."""
+    subheading = ""
+    for block in blocks:
+        if block.blockFormat().headingLevel() in _SUBHEADING_LEVELS:
+            subheading = block.text()
+        if subheading == anchor and (names := name_spans(block.text(), query, language)):
+            start, _end = names[0]
+            return block.position() + start
+    return None
 
 
 def _markup(

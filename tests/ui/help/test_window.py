@@ -115,6 +115,23 @@ def test_search_highlights_the_synonyms_that_it_found(window):
     assert marked == {"laptop", "stolen", "computer"}
 
 
+@pytest.mark.parametrize(
+    ("query", "name"),
+    [
+        ("invalid quorum signature", "InvalidQuorumSignature"),
+        ("estimated fee rate", "estimated_fee_rate"),
+    ],
+)
+def test_search_scrolls_to_a_name_that_is_typed_as_words(window, query, name):
+    window.search.setText(query)
+    QTest.keyClick(window.search, Qt.Key.Key_Return)
+    browser = window.browser
+    selections = browser.extraSelections()
+    starts = [s.cursor.selectionStart() for s in selections if s.cursor.selectedText() == name]
+    assert browser.textCursor().position() in starts
+    assert browser.viewport().rect().contains(browser.cursorRect())
+
+
 def test_links_outside_the_guides_are_reported_and_not_followed(window):
     for link in ("https://example.com/", "file:///elsewhere/checks.md", "../x.md"):
         window.browser.anchorClicked.emit(QUrl(link))
