@@ -15,6 +15,8 @@ from typing import TYPE_CHECKING, NoReturn
 if TYPE_CHECKING:
     from PySide6.QtWidgets import QWidget
 
+    from approver_gui.ui.shell.window import BaseWindow
+
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
 
@@ -36,14 +38,17 @@ def window(home: Path, *, of_coordinator: bool) -> None:
     from approver_gui import dependencies, launcher
     from approver_gui.settings import AppFolders
 
-    def shown(top: "QWidget") -> None:
+    def shown(top: "BaseWindow") -> None:
         from approver_gui.ui.controls.worker import workers_of
 
-        _end_when_usable(top, lambda: any(worker.is_busy for worker in workers_of(top)))
+        if top.controller is None:
+            sys.exit("The window has no controller")
+        owners = (top, top.controller.context)
+        _end_when_usable(top, lambda: any(worker.is_busy for worker in workers_of(*owners)))
 
     places, ports = AppFolders.under(home), dependencies.real_ports()
     if of_coordinator:
-        launcher.open_coordinator(None, places, ports, None, opened=shown)
+        launcher.open_coordinator(None, places, ports, None, shown)
     else:
         launcher.open_approver((), places, ports, None, shown)
     sys.exit("The window never became usable")
@@ -436,6 +441,7 @@ def stall(home: Path) -> None:
         driver,
         home / "office",
         open_hsm=lambda _connection: cluster.connect(),
+        has_backups=True,
         clock=lambda: datetime.now(UTC),
     )
     keys = cluster.keys
@@ -493,6 +499,7 @@ def crowd(home: Path) -> None:
         driver,
         home,
         open_hsm=lambda connection: CloudhsmCli(cluster_connection.tool(connection)),
+        has_backups=True,
         clock=lambda: datetime.now(UTC),
         setup_ports=lambda: dependencies.setup_ports(
             AppFolders.under(home), dependencies.real_ports()

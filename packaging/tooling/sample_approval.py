@@ -57,6 +57,7 @@ class Rehearsal:
             journal=self.journal,
             clock=clock,
         )
+        context.has_backups = True
         self.controller = ApproverController(
             self.window, context, self.journal, lambda: Airgap(())
         )

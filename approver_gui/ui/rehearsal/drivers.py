@@ -171,6 +171,7 @@ class CoordinatorDriver:
         open_hsm: Callable[[Connection], HsmSession],
         clock: Callable[[], datetime],
         setup_ports: "Callable[[], SetupPorts] | None" = None,
+        has_backups: bool = False,
     ) -> None:
         self._driver = hand
         places = AppFolders.under(home)
@@ -186,6 +187,7 @@ class CoordinatorDriver:
             open_hsm=open_hsm,
             office=setup_ports,
         )
+        self.context.has_backups = has_backups
         self.controller = CoordinatorController(self.window, self.context)
         self.context.worker.crashed.connect(hand.bugs.append)
         hand.watch(self.window)
