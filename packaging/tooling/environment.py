@@ -196,6 +196,8 @@ class Environment:
         return "" if done.returncode == 0 else "\n".join(done.stderr.splitlines()[-2:]) or "?"
 
     def _stamp(self) -> Stamp | None:
+        if any(self.place.glob("lib/*/site-packages/approver_gui-*.dist-info")):
+            return None  # uv or pip installed the project, and may have changed other packages
         try:
             return read_stamp(self._stamp_file().read_text("utf-8"))
         except (OSError, ValueError):
