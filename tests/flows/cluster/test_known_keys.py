@@ -272,3 +272,23 @@ def test_record_is_rebuilt_from_executed_operations_only(store, tmp_path):
     execute(request(operation="sign", key="0x1", attribute="label", value="payload"))
     execute(sharing, key="0x1")
     assert store.load() == KnownKeys((record(shared="bob cy dan", at=clock()),))
+
+
+@pytest.mark.parametrize(
+    ("act", "facts", "expected"),
+    [
+        (Act.SESSION_OPENED, {}, 0),
+        (Act.SESSION_OPENED, {"admin_quorum": 3}, 3),
+        (Act.SESSION_OPENED, {"cluster": "another", "admin_quorum": 5}, 4),
+        (Act.SESSION_CLOSED, {}, 4),
+        (Act.SESSION_CLOSED, {"admin_quorum": 3}, 3),
+        (Act.LOGGED_OUT, {}, 4),
+        (Act.LOGGED_OUT, {"admin_quorum": 5}, 5),
+    ],
+)
+def test_admin_quorum_is_the_last_value_of_the_last_session(
+    store, journal, act, facts, expected
+):
+    journal.record(Act.SESSION_OPENED, cluster="ours", admin_quorum=4)
+    journal.record(act, **{"cluster": "ours", **facts})
+    assert store.highest_quorum() == expected

@@ -8,7 +8,7 @@ import pytest
 from approver_gui.flows.ceremony.ceremony import SignedOut
 from approver_gui.flows.cluster.known_keys import KeyListing, KeyRecord, KnownKeys
 from approver_gui.flows.people.overview import PeopleOverview, people_overview
-from approver_gui.keys.roster import RosterUser
+from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.signing.checks import Verdict
 from tests.builders import ISSUED_AT
 from tests.flows.cluster_harness import CoordinatorHarness, a_roster
@@ -113,3 +113,24 @@ def test_user_without_a_key_approves_nothing_and_listed_keys_are_not_unknown():
     overview = people_overview(SignedOut(), roster, known)
     assert overview.approvable == {"crypto-user/user1": ["key"], "crypto-user/user2": ["key"]}
     assert rows(overview)[1:] == [unknown("Admin services")]
+
+
+@pytest.mark.parametrize(
+    ("persons", "keys", "expected"),
+    [
+        ("Ann Bob Cy Dan", "user1 user2 user3 admin", []),
+        ("Ann Ann Cy Dan", "user1 user2 user3 admin", ["Ann (a, b)"]),
+        ("Ann Ann Cy Cy", "user1 user2 user3 admin", ["Ann (a, b)", "Cy (c, d)"]),
+        # b has the person of a and the key of c.
+        ("Ann Ann A. Dan", "user1 user2 user2 admin", ["Ann (a, b, c)"]),
+    ],
+)
+def test_person_who_can_sign_alone_gets_one_warning_with_all_accounts(persons, keys, expected):
+    members = tuple(
+        replace(USER, username=name, person=person, key=key_of(key).public)
+        for name, person, key in zip("abcd", persons.split(), keys.split(), strict=True)
+    )
+    record = KeyRecord("0x1", "pay", frozenset("a"), frozenset("bcd"), 2, 2, ISSUED_AT)
+    overview = people_overview(SignedOut(), Roster(members), KnownKeys((record,)))
+    warnings = [text for text in map(str, overview.warnings) if "sign alone" in text]
+    assert [text.partition(" holds")[0] for text in warnings] == expected

@@ -107,3 +107,19 @@ def test_idle_polls_scan_rarely_but_notice_a_file_in_an_old_folder(tmp_path):
     (folders[0] / "token.json").write_text("{}")
     assert scans()
     assert scanner.files.problems
+
+
+def test_polls_scan_until_no_folder_has_an_unread_file(tmp_path):
+    folder = tmp_path / "key-usage-pay-00000001"
+    folder.mkdir()
+    token = folder / "token.json"
+    token.write_text("{")
+    scanner = InboxScanner()
+
+    def scans() -> bool:
+        return bool(list(scanner.poll([tmp_path], tmp_path / "received")))
+
+    assert [scans() for _poll in range(3)] == [True, True, True]
+    token.write_text("{}")
+    assert scans()
+    assert not scans()

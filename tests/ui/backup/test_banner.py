@@ -27,6 +27,7 @@ from approver_gui.keys.smart_cards import SmartCardKey
 from approver_gui.keys.store import Protection
 from approver_gui.settings import AppFolders
 from approver_gui.signing.messages import Secret
+from approver_gui.ui.approver.key_dialogs import RestoreDialog
 from approver_gui.ui.backup.banner import repeat_restore
 from approver_gui.ui.backup.dialogs import RecordsBackupDialog, RestoreRecordsDialog
 from tests.flows.backup.homes import NOW
@@ -582,3 +583,22 @@ def test_reminder_is_hidden_only_while_a_review_is_shown(stage):
         assert banner.isVisible() == is_shown
     stage.page.show_list()
     assert banner.isVisible()
+
+
+@pytest.mark.parametrize(
+    ("stored", "chosen", "restored"),
+    [("a", "", "a"), ("ab", "b", "b"), ("ab", "ab", "a"), ("ab", "", "")],
+    ids=["only key", "one chosen", "two chosen", "cancelled"],
+)
+def test_folder_without_records_restores_at_most_one_key(stage, stored, chosen, restored):
+    backup = stage.store.backup("user1", secret())
+    paths = {name: stage.stick / f"{name}.key-backup.json" for name in stored}
+    for path in paths.values():
+        path.write_bytes(backup.data)
+    user = user_of(with_backups(stage))
+    stage.choose(*(paths[name] for name in chosen))
+    stage.context.restore_asked.emit(stage.stick)
+    stage.settle()
+    assert len(stage.window.findChildren(RestoreDialog)) == len(restored)
+    if restored:
+        assert paths[restored].name in user.text
