@@ -133,7 +133,7 @@ def every_payment_scene(stage: Stage, size: tuple[int, int]) -> Iterator[Scene]:
     yield from dialogs_opened_by(
         stage,
         stage.page.read_code,
-        lambda: stage.page._show_operation(stage.page.finder.inbox.rows[0]),
+        lambda: stage.page._inbox.show_operation(stage.page.finder.inbox.rows[0]),
         lambda: UnlistedFilesDialog([say("This file is damaged.")] * 40, window).open(),
         lambda: PracticeEndDialog("", window).open(),
         stage.controller.keys.use_card,
