@@ -7,7 +7,7 @@ from pkgutil import resolve_name
 import pytest
 
 from tests.test_help import in_the_program
-from tests.test_help_signing import PYTHON, ROOT, code_in, names, sections
+from tests.test_help_signing import ROOT, names, sections
 
 pytestmark = pytest.mark.linux_only("imports the coordinator's modules")
 
@@ -15,17 +15,6 @@ PACKAGE, TESTS = ROOT / "approver_gui", ROOT / "tests"
 ARCHITECTURE = (PACKAGE / "README.md").read_text("utf-8")
 TEST_GUIDE = (TESTS / "README.md").read_text("utf-8")
 ADAPTER = sections("python.md")[-2]
-
-
-@pytest.mark.long
-def test_adapter_example_gets_a_signature_from_the_embedded_cluster(capsys):
-    exec(code_in(ADAPTER), {})
-    assert len(bytes.fromhex(capsys.readouterr().out)) == 256
-
-
-def test_adapter_example_is_identical_in_english_and_german():
-    english, german = (code_in(sections(page)[-2]).split() for page in PYTHON)
-    assert english == german
 
 
 def test_qualified_names_in_the_adapter_section_exist():

@@ -39,8 +39,8 @@ def test_guide_shows_the_real_signatures(guide):
         assert text == str(inspect.Signature(plain))
 
 
-def test_example_verifies_the_sample_without_loading_qt_or_the_hsm_driver():
-    run = python("-c", f"{EXAMPLE}\nprint(*sys.modules)", cwd=SAMPLES)
+def test_example_verifies_the_sample_without_loading_qt_or_the_hsm_driver(tmp_path):
+    run = python("-c", f"{EXAMPLE}\nprint(*sys.modules)", cwd=tmp_path)
     output, modules = run.stdout.splitlines()
     assert output == "Approved by user2, user3"
     unwanted = ("approver_gui.hsm", "approver_gui.flows.ceremony", "PySide6", "socket")

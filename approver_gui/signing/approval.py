@@ -14,7 +14,7 @@ import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from enum import Enum
-from typing import Protocol
+from typing import Protocol, TypeVar, cast
 
 from approver_gui.signing import checks, token_file
 from approver_gui.signing.checks import WORDS, Finding, Verdict, is_hsm_name, worst_verdict
@@ -26,6 +26,8 @@ ROLES = ("crypto-user", "admin")
 MIN_REASON_CHARACTERS = 3
 _IN_TOTO_HEADER = re.compile(rb"DSSEv1 28 application/vnd\.in-toto\+json \d+ ")
 _SHEET_TYPE = "urn:approver-gui:operation:1"
+_Token = TypeVar("_Token", bound=ClusterToken | None)
+_Bytes = TypeVar("_Bytes", bound=bytes | None)
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,14 +60,14 @@ class Event(Enum):
 
 
 def approve(
-    token: ClusterToken | None,
-    statement: bytes | None,
+    token: _Token,
+    statement: _Bytes,
     *,
     findings: Sequence[Finding],
     decision: Decision,
     key: Signer,
     log: Callable[[Event], None],
-) -> tuple[ClusterToken | None, bytes | None]:
+) -> tuple[_Token, _Bytes]:
     """Return the token with our signatures added, and the statement's signature.
 
     Args:
@@ -79,8 +81,8 @@ def approve(
     findings = tuple(findings)  # an empty iterator would count as true
     if not findings:
         raise ValueError("cannot sign a token that has not been checked")
-    digests = token_file.digests(token) if token else ()
-    if token:
+    digests = token_file.digests(token) if token is not None else ()
+    if token is not None:
         _require_matching_sheet(statement, digests)
         findings += _repeat_checks(token, has_statement=bool(statement))
     require_consent(worst_verdict(findings), decision)
@@ -92,8 +94,8 @@ def approve(
         statement_signature = _sign_and_verify_statement(key, statement, decision)
     log(Event.SIGNED)
 
-    signed_token = with_ours(token, decision, signatures) if token else None
-    return signed_token, statement_signature
+    signed_token = with_ours(token, decision, signatures) if token is not None else None
+    return cast("_Token", signed_token), cast("_Bytes", statement_signature)
 
 
 def signed_file(token: ClusterToken, decision: Decision, public: PublicKey) -> bytes:
