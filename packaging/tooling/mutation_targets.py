@@ -21,6 +21,10 @@ _PLANS = ("headless/test_setup_observed", "headless/test_setup_people", *_SET_UP
 _REJECTIONS = (f"{_CEREMONY}final_check*", f"{_CEREMONY}*rejections", *_PEOPLE)
 _EXPORTS = ("flows/evidence/test_*export*",)
 _ACCOUNTS = (f"{_APPROVING}account_notations", f"{_APPROVING}payee_lists", *_BASELINES)
+_CHECKSUMS = (f"{_APPROVING}checksums", "headless/test_sign_checksum")
+_SIGNING = (f"{_APPROVING}*", "headless/test_sign*")
+_PAGE = "ui/coordinator/ceremony/test_"
+_OPEN_PROBLEMS = (f"{_PAGE}page_status", f"{_PAGE}earlier_tokens", f"{_PAGE}objections")
 TARGETS: Mapping[str, tuple[str, ...]] = {
     "signing/*": ("signing/test_*",),
     "tokens/approval_count": ("tokens/test_*", f"{_CEREMONY}sheets", *_RECEIPTS),
@@ -86,7 +90,7 @@ TARGETS: Mapping[str, tuple[str, ...]] = {
     "flows/exchange/places": ("flows/exchange/test_*", f"{_CEREMONY}final_check*"),
     "flows/executor/installation": ("flows/executor/test_installation*",),
     "flows/executor/rejections": ("flows/executor/test_*rejections*",),
-    "flows/approving/flow": (f"{_APPROVING}*", "headless/test_sign*"),
+    "flows/approving/flow": _SIGNING,
     "flows/people/[a-z]*": _PEOPLE,
     "flows/people/_[a-z]*": (*_PEOPLE, *_CHANGES),
     "flows/setup/runner": (*_PLANS, *_FIRST_RUNS),
@@ -112,5 +116,18 @@ TARGETS: Mapping[str, tuple[str, ...]] = {
     "payloads/history/_currency_scale": _PAYMENT_RULES,
     "payloads/history/_dated_runs": _PAYMENT_RULES,
     "payloads/history/_unverified": _PAYMENT_RULES,
+    "flows/approving/preconditions": _SIGNING,
+    "flows/approving/_decision_facts": _SIGNING,
+    "flows/approving/checksum*": _CHECKSUMS,
+    "incoming/checksum_lists": _CHECKSUMS,
+    "flows/approving/_own_account": ("ui/approver/test_own_account", "headless/test_sign*"),
+    "flows/ceremony/_sending": (f"{_CEREMONY}*",),
+    "flows/ceremony/_open_findings": _OPEN_PROBLEMS,
+    "flows/ceremony/_reply_notes": _OPEN_PROBLEMS,
+    "flows/ceremony/recipient_files": (f"{_CEREMONY}recipient_files",),
+    "flows/cluster/_missed_hsms": ("flows/cluster/test_joining*", "journeys/test_missed_hsms"),
+    "flows/setup/_key_doubts": ("flows/setup/test_key_doubts",),
+    "flows/setup/_late_replies": ("flows/setup/test_key_doubts",),
+    "keys/_lost_accents": ("ui/controls/test_dead_keys",),
 }
 """The modules in ``approver_gui`` to mutate and their nearest files in ``tests``, as globs."""

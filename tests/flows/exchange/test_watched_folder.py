@@ -285,3 +285,22 @@ def test_reply_file_is_returned_immediately_and_again_when_changed(tmp_path):
     path.with_name("bare.sig").write_bytes(bytes(256))
     path.with_name("my key").write_bytes(b"-----BEGIN PUBLIC KEY-----")
     assert [name for name, _ in folder.look()] == ["bare.sig", "my key"]
+
+
+@pytest.mark.parametrize(
+    ("data", "is_partial"),
+    [
+        (SIGNED, False),
+        (an_approval().signature, False),
+        (SIGNED[:50], True),
+        (b"", True),
+        (bytes(256), True),
+    ],
+    ids=["token", "signature", "truncated", "empty", "preallocated"],
+)
+def test_file_that_awaits_its_turn_is_partial_only_if_it_is_incomplete(stick, data, is_partial):
+    for number in range(MAX_FILES_A_LOOK + 1):
+        stick.put(f"user{number}.signed.json", data)
+    watched = WatchedFolder(stick.folder)
+    watched.look()
+    assert watched.has_partial_file() == is_partial

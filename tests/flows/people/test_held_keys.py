@@ -12,6 +12,7 @@ from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
 from approver_gui.flows.people._held_keys import held_key_error
 from approver_gui.flows.people._public_keys import KeyFile, review_keys
 from approver_gui.hsm.types import Role
+from approver_gui.journal import Act
 from approver_gui.keys.roster import Roster, RosterUser, dump
 from approver_gui.tokens.sheet import SheetCluster
 from approver_gui.tokens.voters import Policy
@@ -99,3 +100,12 @@ def test_key_that_was_held_on_another_cluster_is_accepted(env, tmp_path):
     assert "admin/ann" in str(error_for(env, USER3, journal))
     journal.cluster_id = "production"
     assert error_for(env, USER3, journal) is None
+
+
+def test_disowned_key_is_refused_for_that_user_until_they_confirm_it(env):
+    fingerprint = KEY.fingerprint().hex()
+    env.journal.record(Act.REGISTRATION_DISOWNED, user=USER3, fingerprint=fingerprint)
+    env.journal.record(Act.REGISTRATION_CONFIRMED, user=USER2, fingerprint=fingerprint)
+    assert "not theirs" in str(error_for(env, USER3))
+    env.journal.record(Act.REGISTRATION_CONFIRMED, user=USER3, fingerprint=fingerprint)
+    assert error_for(env, USER3) is None

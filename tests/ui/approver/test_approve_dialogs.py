@@ -408,6 +408,13 @@ def test_output_path_is_relative_to_original_folder_and_can_be_chosen(open_dialo
 # --- Rejecting ---
 
 
+def test_offer_to_reject_without_signing_says_who_tells_the_coordinator(show, stage):
+    keys = OwnKeys(stage.store.cards(), Settings())
+    dialog = show(RejectDialog(opened(), pytest.fail, None, keys=keys))
+    dialog.no_key.link.click()
+    assert "you must tell them yourself" in told(dialog)
+
+
 def test_rejection_requires_meaningful_reason(show, open_dialog):
     reasons: list[str] = []
     dialog = show(RejectDialog(opened(), lambda _dialog, why: reasons.append(why), None))

@@ -18,6 +18,7 @@ from approver_gui.ui.payload.content_view import ContentView
 from approver_gui.ui.payload.dialogs import RawContentDialog
 from tests.flows.approving.operation import PAYLOAD, WITH_RSA, Request, a_sheet, key_token, lay
 from tests.flows.approving.test_reviews import described, new_folder, send_request
+from tests.ui.listener import spoken_name
 from tests.ui.stage import Stage
 
 NAME = "app-1.0.bin"
@@ -217,3 +218,10 @@ def test_confirmation_shows_the_match_from_the_review(approver):
     summary = approver.page.confirmation.findChild(ChecksumSummary)
     assert grouped_hex(DIGEST, 8) in visible_text(summary)
     assert summary.status.mark == "good"
+    assert spoken_name(summary.digest).endswith(str(approver.page.state.checksum.message))
+
+
+def test_dialog_without_a_checksum_card_names_the_file_of_a_request(approver):
+    approver.take(send_request(approver, b"Notes\n", arguments=WITH_RSA))
+    name = approver.page.state.enclosed.file.sheet.payload.name
+    assert visible_text(approver.ask_to_approve()).count(name) == 1

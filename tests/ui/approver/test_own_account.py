@@ -4,6 +4,8 @@
 from dataclasses import replace
 
 import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtGui import QKeyEvent
 
 from approver_gui.flows.approving._own_account import account_warning
 from approver_gui.flows.approving.flow import TokenSaved
@@ -37,6 +39,11 @@ def test_colleagues_registration_needs_a_tick_and_keeps_the_usual_user(approver)
         assert not dialog.primary.isEnabled()
     assert "this registration is for ann" in told(dialog)
     assert "still signed as user1" in told(dialog)
+    enter = QKeyEvent(
+        QKeyEvent.Type.KeyPress, Qt.Key.Key_Return, Qt.KeyboardModifier.NoModifier
+    )
+    dialog.keyPressEvent(enter)
+    assert dialog.focusWidget() is dialog.signer.own_account
     dialog.signer.own_account.click()
     approver.click(dialog.primary)
     assert isinstance(approver.page.state, TokenSaved)

@@ -185,3 +185,13 @@ def test_reading_that_opened_a_key_may_not_be_stored(tmp_path):
     for text in (ACCENTED, PASSPHRASE):
         with pytest.raises(RefusedError):
             refuse_secret_in(typed, (REASON, f"see {text} there"))
+
+
+@composing
+def test_shortcut_cancels_a_dead_key_instead_of_taking_its_accent(field):
+    press(field, "x", ACUTE)
+    control = Qt.KeyboardModifier.ControlModifier
+    select_all = QKeyEvent(QEvent.Type.KeyPress, Qt.Key.Key_A, control, 0, ord("a"), 0)
+    QApplication.sendEvent(field, select_all)
+    press(field, "e")
+    assert field.text() == "e"

@@ -78,3 +78,10 @@ def test_each_checksum_result_is_announced_once(approver, listener):
     for checksum in (OTHER, DIGEST.hex()):
         paste(approver, checksum)
         assert listener.heard() == [translate(approver.page.state.checksum.message)]
+
+
+@pytest.mark.parametrize("name", ["Saved.", "Approve?", "Status:"])
+def test_description_follows_punctuation_without_another_full_stop(show, name):
+    label = show(Label(name))
+    label.setAccessibleDescription("Waiting")
+    assert spoken_name(label) == f"{name} Waiting"

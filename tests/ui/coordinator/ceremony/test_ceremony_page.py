@@ -69,6 +69,7 @@ def test_new_ceremony_page_shows_the_approvals_needed_and_the_time_left(at):
     )
     assert not view.act.isEnabled()
     assert view.act.accessibleDescription() == "2 approvals missing"
+    assert not view.missing.isVisible()
     assert view.title.text() == "payment-0042.json"
     assert not view.steps.isVisible()
     assert view.phrase.words == to_pgp_words(sha256(ceremony.sheet.body).digest())[:8]

@@ -125,3 +125,14 @@ def test_approver_cards_escape_names_and_are_limited_in_number(seats, lines_of, 
     seats.show_lines(lines_of(ceremony, LOG))
     assert len(seats.cards) == len(ceremony.seats)
     assert "more" not in told(seats)
+
+
+def test_reasons_why_users_cannot_approve_are_omitted_once_approvals_suffice(
+    lines_of, coordinator_ui, ceremony
+):
+    ceremony = coordinator_ui.hand_in(ceremony, "user2", "user3")
+    policy = Policy(needed=2, excludes_requester=True)
+    voters = (keyless("aaa"), *ceremony.tally.voters)
+    tally = count(ceremony.token, ceremony.files, voters, policy, lambda *_any: None)
+    lines = lines_of(ceremony.with_tally(tally, ceremony.files), LOG)
+    assert [line.detail for line in lines if line.status == "Cannot approve"] == ["", ""]

@@ -138,6 +138,7 @@ def test_unreadable_rejection_outlasts_a_new_token_and_approvals_until_it_is_rea
     assert "It may be a rejection" in problem
     table.add((name, data))
     assert (row(table, "user1"), problems(table)) == ("Rejected", [])
+    assert status(table).people[0].check_id == "M28"
     assert told(table.page.view).count(REASON) == 1
     assert status(table).next_action is NextAction.NONE
 
@@ -155,8 +156,10 @@ def test_unverified_rejection_outlasts_approvals_and_a_new_token(table):
     approve(table)
     (problem,) = problems(table)
     assert "cannot be verified" in problem
+    assert status(table).problems[0].may_be_rejection
     renew(table)
     assert problems(table) == [problem]
+    assert status(table).problems[0].may_be_rejection
 
 
 def test_batch_names_a_late_signer_until_they_sign_again(coordinator_ui):
@@ -181,3 +184,11 @@ def test_request_keeps_a_damaged_reply_until_that_file_is_read(coordinator_ui):
     assert (len(problems(window)), status(window).next_action) == (1, NextAction.ADD_REPLIES)
     window.add((name, data))
     assert (problems(window), status(window).next_action) == ([], NextAction.REQUEST_TOKEN)
+
+
+def test_missing_file_outlasts_a_new_token_as_a_possible_rejection(table):
+    table.add(table.stage.stick / "missing.json")
+    renew(table)
+    (problem,) = status(table).problems
+    assert str(problem.words).startswith("missing.json")
+    assert problem.may_be_rejection
