@@ -40,7 +40,7 @@ def format_commands(summaries: Mapping[str, str], width: int, *, is_windows: boo
             blocks.append("\n".join([f"{title}:", *rows]))
     blocks.insert(1, _example(width, is_windows=is_windows))
     if unavailable:
-        listed = ", ".join(["--coordinator", *unavailable])
+        listed = ", ".join(["--coordinator", "--connect", *unavailable])
         blocks.append(f"only on Linux:\n{_row('  ', listed, width)}")
     return "\n\n".join(blocks)
 

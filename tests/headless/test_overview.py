@@ -51,5 +51,5 @@ def test_help_fits_the_terminal_and_has_the_example_of_the_readme(help_text, col
 def test_help_on_windows_describes_only_the_commands_that_run_there(help_text):
     text = help_text(is_windows=True)
     assert {*listed_commands(text)} == {*_FOR_APPROVERS, "receipt", "report"} - {None}
-    assert "only on Linux:\n  --coordinator, execute," in text
+    assert "only on Linux:\n  --coordinator, --connect, execute," in text
     assert re.findall(r"(?m)^  (approver-gui .+)", text) == readme_example()
