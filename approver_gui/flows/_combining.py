@@ -111,6 +111,7 @@ class Combination:
                 say("Approvals are missing, or a file does not belong to this token."),
                 say("Nothing was written. Check the list of files."),
             )
+        # The count may be partial: ``can_save`` found enough unverified signatures to fill it.
         token = approval_count.merged(
             self.tally, at_most_needed=at_most_needed, is_partial=True
         )
@@ -606,14 +607,17 @@ def _describe_rejections(
         rejected_sheets = [request.sheet for request in requests if request.digest == digest]
         # Approving this sheet ends the rejection of another token.
         if inputs.own_sheet and finding.username not in tally.sheet.names:
-            nearby = sheets_in(related_files(Path(name), most_bytes=MAX_FILE_BYTES))
-            rejected_sheets += [
-                other.sheet for _path, other in nearby if other.sheet.token == digest
-            ]
+            rejected_sheets += _sheets_near(Path(name), digest)
         if _rejection_applies(inputs, digest, rejected_sheets):
             messages.append(finding.words)
     messages += _damaged_rejections(inputs)
     return tuple(dict.fromkeys(messages))
+
+
+def _sheets_near(path: Path, token_digest: bytes) -> list[OperationRequest]:
+    """Return a token's sheets in the same folder as a file."""
+    nearby = sheets_in(related_files(path, most_bytes=MAX_FILE_BYTES))
+    return [file.sheet for _path, file in nearby if file.sheet.token == token_digest]
 
 
 def _rejection_applies(

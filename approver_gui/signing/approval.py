@@ -26,6 +26,7 @@ ROLES = ("crypto-user", "admin")
 MIN_REASON_CHARACTERS = 3
 _IN_TOTO_HEADER = re.compile(rb"DSSEv1 28 application/vnd\.in-toto\+json \d+ ")
 _SHEET_TYPE = "urn:approver-gui:operation:1"
+# Each result of ``approve`` is None only if the corresponding argument is.
 _Token = TypeVar("_Token", bound=ClusterToken | None)
 _Bytes = TypeVar("_Bytes", bound=bytes | None)
 
@@ -81,8 +82,9 @@ def approve(
     findings = tuple(findings)  # an empty iterator would count as true
     if not findings:
         raise ValueError("cannot sign a token that has not been checked")
-    digests = token_file.digests(token) if token is not None else ()
+    digests: Sequence[bytes] = ()
     if token is not None:
+        digests = token_file.digests(token)
         _require_matching_sheet(statement, digests)
         findings += _repeat_checks(token, has_statement=bool(statement))
     require_consent(worst_verdict(findings), decision)

@@ -179,11 +179,13 @@ class _FileRouter:
         live = self._live
         is_key_known = bool(live) and has_known_key(file.data, live[0].token, self._roster)
         is_user_named = names_user((file.name, file.data), self._roster)
+        has_known_signer = is_key_known or is_user_named
+        may_lack_roster_key = bool(live) and not is_key_known
         if not is_key_known:
             self._recent_signatures.keep((file.name, file.data))
-        if target and not file.is_found and (is_key_known or is_user_named):
+        if target and not file.is_found and has_known_signer:
             self._signed[target.id].append(file)  # The count explains the problem.
-        elif live and not is_key_known and (is_user_named or self._is_meant_as_approval(file)):
+        elif may_lack_roster_key and (is_user_named or self._is_meant_as_approval(file)):
             self._warn(file, KEY_NOT_IN_ROSTER)
         elif is_key_known or not file.is_found or is_token_like(file.name, file.data):
             # Any other file may be a signature that the cluster made, or random data.
