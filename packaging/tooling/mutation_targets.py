@@ -118,6 +118,7 @@ TARGETS: Mapping[str, tuple[str, ...]] = {
     "payloads/history/_unverified": _PAYMENT_RULES,
     "flows/approving/preconditions": _SIGNING,
     "flows/approving/_decision_facts": _SIGNING,
+    "flows/approving/batches": _SIGNING,
     "flows/approving/checksum*": _CHECKSUMS,
     "incoming/checksum_lists": _CHECKSUMS,
     "flows/approving/_own_account": ("ui/approver/test_own_account", "headless/test_sign*"),
