@@ -10,6 +10,7 @@ import pytest
 
 from approver_gui.app import main
 from approver_gui.headless.exit_codes import ExitCode
+from approver_gui.system import pip_command
 from tests.headless.console import ROOT, SAMPLE, Console, bare_environment
 from tests.hsm.embedded.owned import owned_cluster
 from tests.keys.stand_ins import PASSPHRASE
@@ -122,7 +123,7 @@ def test_qt_and_coordinator_modules_are_imported_lazily(tmp_path):
 def test_missing_optional_dependency_is_reported_only_by_commands_that_need_it(tmp_path):
     ended = python(_LOADED, "pexpect", "hsm", "check", home=tmp_path)
     assert ended.returncode == ExitCode.CLUSTER
-    assert b"-m pip install pexpect" in ended.stderr
+    assert pip_command("pexpect").encode() in ended.stderr
     new = ("cluster", "new", "--state", tmp_path / "c")
     assert python(_LOADED, "pexpect", *new, home=tmp_path).returncode == ExitCode.DONE
 

@@ -22,6 +22,7 @@ from approver_gui.headless.missing_packages import (
     pip_line,
 )
 from approver_gui.headless.terminal import Terminal
+from approver_gui.system import pip_command
 from tests.headless.console import ROOT, fail_on_prompt
 
 LACKING = ("libxcb-cursor.so.0", "libEGL.so.1")
@@ -48,7 +49,7 @@ def test_only_import_errors_of_known_dependencies_are_reported_as_missing_packag
         assert extra_missing(bug) is bug
     assert named_missing(str(bug)) == ""
     error = ModuleNotFoundError(name="boto3")
-    assert "pip install boto3" in str(extra_missing(error, is_packaged=False))
+    assert pip_command("boto3") in str(extra_missing(error, is_packaged=False))
     assert "pip" not in str(extra_missing(error, is_packaged=True))
 
 
