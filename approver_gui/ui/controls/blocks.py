@@ -91,7 +91,7 @@ class ComparisonPhrase(Panel):
         self._follows_request = False
         self._title = Label(self._heading, role="small", wrap=True)
         self._label = Label(role="strong", wrap=True)
-        self.token_start = Label(role="question", fixed=True, wrap=True)
+        self.token_start = Label(role="strong", fixed=True, wrap=True)
         self.note = Label(role="small", wrap=True)
         self.other = button("", role="check")
         self.other.setCheckable(True)

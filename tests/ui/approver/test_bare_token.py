@@ -80,6 +80,14 @@ def test_phrase_keeps_the_chosen_value_until_the_token_changes(show):
     assert phrase.words[0] in visible(phrase)
 
 
+def test_side_card_shows_token_start_on_one_line_and_its_links_in_full(bare):
+    bare.open_window(size=(1100, 630)).open(a_token())
+    card = bare.page.review.card
+    start = card.words.token_start
+    assert start.fontMetrics().horizontalAdvance(start.text()) <= start.width()
+    assert card.contentsRect().contains(card.details.geometry())
+
+
 def test_token_start_that_has_only_letters_fits_a_small_window(bare, qapp):
     tokens = (a_token(requester=f"user{number}") for number in range(10_000))
     token = next(token for token in tokens if token_start(token).isalpha())
