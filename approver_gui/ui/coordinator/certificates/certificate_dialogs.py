@@ -50,7 +50,7 @@ class OrderDialog(TaskDialog):
         super().__init__(question, tr("Continue to preview"), parent)
         self._context, self._ca = context, ca
         self.key = self.field(
-            tr("Cluster key"), KeyChoice(lambda key: not is_secp256k1(key), has_default=False)
+            tr("HSM key"), KeyChoice(lambda key: not is_secp256k1(key), has_default=False)
         )
         if isinstance(state := context.state, LoggedIn):
             self.key.offer_signing_keys(state)
