@@ -46,6 +46,7 @@ class _ReceivedReplies:
 
     def __init__(self, ceremony: Ceremony, notes: Sequence[ReplyNote]) -> None:
         self._ceremony = ceremony
+        self._is_complete = ceremony.tally.is_complete
         self._signers = token_signers(ceremony)
         self._counted = {vote.voter.name for vote in ceremony.tally.votes}
         self._late = {it.file for it in notes if it.cause is NoteCause.EARLIER_TOKEN}
@@ -69,7 +70,7 @@ class _ReceivedReplies:
         ceremony = self._ceremony
         file = finding.file or ""
         name = (finding.username or "").lower()
-        is_complete = ceremony.tally.is_complete
+        is_complete = self._is_complete
         match finding.check_id:
             case "M3":
                 is_settled = is_complete or file not in self._unanswered
@@ -109,7 +110,7 @@ class _ReceivedReplies:
         if any(matches):
             return all(matches)
         if not token.approvals:
-            return self._ceremony.tally.is_complete
+            return self._is_complete
         names = {approval.username.lower() for approval in token.approvals}
         return file in self._late or names <= self._signers
 

@@ -5,6 +5,7 @@ The status is computed from the present state, never from earlier messages. Each
 once: in an approver's row if it concerns one person, otherwise as a problem.
 """
 
+from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
@@ -110,6 +111,7 @@ class PageFacts:
     open_requests: RequestGroup | None = None  # those of the selected tokens, once these ended
 
 
+_MAX_FINDINGS_PER_CHECK = 100
 _TEXT = Sentence("{text}")
 _MARKS = ("stop", "doubt", "waiting", "clock", "good", "")  # most important first
 _NOT_COPIED = say(
@@ -181,6 +183,20 @@ def _findings_of(ceremony: Ceremony, facts: PageFacts) -> list[FileFinding]:
 
 def _ceremonies(executions: Iterable[Execution]) -> list[Ceremony]:
     return [execution for execution in executions if isinstance(execution, Ceremony)]
+
+
+def _finding_problems(findings: Sequence[FileFinding]) -> Iterator[OpenProblem]:
+    """Yield each check's first findings, and count its others. The activity log lists all."""
+    totals = Counter(finding.check_id for finding in findings)
+    seen: Counter[str] = Counter()
+    for finding in findings:
+        seen[finding.check_id] += 1
+        if seen[finding.check_id] <= _MAX_FINDINGS_PER_CHECK:
+            yield _problem(finding)
+        elif seen[finding.check_id] == _MAX_FINDINGS_PER_CHECK + 1:
+            count = totals[finding.check_id] - _MAX_FINDINGS_PER_CHECK
+            message = say("More findings like these: {count}.").put(count=count)
+            yield replace(_problem(finding), words=message)
 
 
 def _problem(cause: FileFinding | ReplyNote) -> OpenProblem:
@@ -255,7 +271,7 @@ def _live_status(
                 or _waiting(seat, part, facts, is_sent=status.is_sent)
             )
             rows.setdefault(name, []).append(row)
-        problems += map(_problem, findings)
+        problems += _finding_problems(findings)
     problems += (_problem(note) for note in notes if note.signer not in rows)
     people = [_whole_row(name, own, parts) for name, own in rows.items()]
     return replace(
@@ -399,9 +415,10 @@ def _ended_status(
     else:
         action = NextAction.NEW_TOKEN if can_repeat else NextAction.NEW_OPERATION
     ceremonies = _ceremonies(executions)
+    findings = [finding for it in ceremonies for finding in _findings_of(it, facts)]
     problems = (
         *_objections(ceremonies),
-        *(_problem(finding) for it in ceremonies for finding in _findings_of(it, facts)),
+        *_finding_problems(findings),
         *map(_problem, _notes_on(ceremonies, state, facts)),
     )
     return PageStatus(title, action, problems=problems)
@@ -487,6 +504,7 @@ def _live_files_status(title: Sentence, batch: BatchStatus, facts: PageFacts) ->
 
 def _file_problems(batch: BatchStatus, facts: PageFacts) -> Iterator[OpenProblem]:
     """Yield the problems of a batch's files, except those that a file's own row states."""
+    findings: list[FileFinding] = []
     for file in batch.places:
         if not isinstance(ceremony := file.deed, Ceremony):
             continue
@@ -495,8 +513,8 @@ def _file_problems(batch: BatchStatus, facts: PageFacts) -> Iterator[OpenProblem
             if words not in in_row:
                 name = file.item.wish.payload.name
                 yield OpenProblem(Verdict.STOP, about_file(name, words), "M28")
-        findings = _findings_of(ceremony, facts)
-        yield from (_problem(finding) for finding in findings if finding.words not in in_row)
+        findings += (it for it in _findings_of(ceremony, facts) if it.words not in in_row)
+    yield from _finding_problems(findings)
     if names := sorted({name for ceremony in batch.live for name in ceremony.excused}):
         yield OpenProblem(None, excused_words(names), "M24")
 

@@ -40,7 +40,7 @@ from approver_gui.flows.ceremony.objections import (
 )
 from approver_gui.flows.exchange.watched_folder import FolderContent, FolderState
 from approver_gui.payloads.display import CONTENT_NOT_SHOWN
-from approver_gui.signing.checks import Verdict
+from approver_gui.signing.checks import Finding, Verdict
 from approver_gui.text import Sentence, safe_text
 from approver_gui.ui.controls.blocks import (
     GAP,
@@ -66,6 +66,7 @@ from approver_gui.ui.controls.layouts import (
 from approver_gui.ui.controls.more_menu import MoreMenu, action_button
 from approver_gui.ui.controls.page_stack import ScrollArea, scaled
 from approver_gui.ui.controls.panels import DropArea, EdgeFrame, MessagePanel
+from approver_gui.ui.controls.tables import FindingsTable
 from approver_gui.ui.controls.theme import colours, tr, translate
 from approver_gui.ui.controls.widgets import (
     ElidedLabel,
@@ -404,39 +405,67 @@ class ApproverCards(QWidget):
 # --- Problems ---
 
 MAX_PROBLEMS = 3
+_MAX_POSSIBLE_REJECTIONS = 10
+_FOLDED_ROWS = 6  # The table scrolls if it has more.
 _REJECTION = "M28"
 
 
 class ProblemPanels(QWidget):
-    """The problems that still hold; hidden if there are none."""
+    """The problems that still hold; hidden if there are none.
+
+    A folder can contain thousands of unusable files, so only a few problems get a panel. The
+    others are rows of a folded table.
+    """
 
     def __init__(self) -> None:
         super().__init__()
-        self._layout = vbox(self)
+        self._panels = vbox(None)
+        self._table = FindingsTable(most=_FOLDED_ROWS)
+        self._folded = Disclosure("", self._table)
+        vbox(self, self._panels, self._folded)
         self._shown: Sequence[OpenProblem] = ()
         self.hide()
 
     def show_problems(self, problems: Sequence[OpenProblem]) -> None:
-        """Show the first problems and all rejections, and a link that unfolds the others."""
+        """Show the first problems and the rejections, and a link that unfolds the others."""
         if problems == self._shown:
             return
         self._shown = problems
-        clear(self._layout)
-        others = []
-        for at, problem in enumerate(problems):
-            if at < MAX_PROBLEMS or problem.check_id == _REJECTION or problem.may_be_rejection:
-                self._layout.addWidget(_problem_panel(problem))
-            else:
-                others.append(_problem_panel(problem))
-        if others:
-            title = tr("and {count} more").format(count=len(others))
-            self._layout.addWidget(Disclosure(title, vbox(None, *others)))
+        prominent, others = _split_problems(problems)
+        clear(self._panels)
+        for problem in prominent:
+            self._panels.addWidget(_problem_panel(problem))
+        self._table.show_rows([_problem_row(problem) for problem in others])
+        self._folded.link.setText(tr("and {count} more").format(count=len(others)))
+        self._folded.setVisible(bool(others))
         self.setVisible(bool(problems))
+
+
+def _split_problems(
+    problems: Sequence[OpenProblem],
+) -> tuple[list[OpenProblem], list[OpenProblem]]:
+    """Return the problems to show as panels, and the rest. No verified rejection is folded."""
+    possible_rejections = [at for at, it in enumerate(problems) if it.may_be_rejection]
+    places = {*range(MAX_PROBLEMS), *possible_rejections[:_MAX_POSSIBLE_REJECTIONS]}
+    prominent = []
+    others = []
+    for at, problem in enumerate(problems):
+        if at in places or problem.check_id == _REJECTION:
+            prominent.append(problem)
+        else:
+            others.append(problem)
+    return prominent, others
 
 
 def _problem_panel(problem: OpenProblem) -> MessagePanel:
     mark = problem.verdict.value if problem.verdict else "note"
     return MessagePanel(mark, "", translate(problem.words)).link_checks([problem.check_id])
+
+
+def _problem_row(problem: OpenProblem) -> Finding:
+    if problem.verdict is None:
+        return Finding(problem.check_id, Verdict.GOOD, problem.words, is_note=True)
+    return Finding(problem.check_id, problem.verdict, problem.words)
 
 
 class ObjectionPanels(QWidget):

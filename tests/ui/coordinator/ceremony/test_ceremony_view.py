@@ -1,21 +1,30 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for the rows that show each approver's status by icon, text and colour."""
 
+import re
+from collections import Counter
 from dataclasses import replace
 from datetime import timedelta
 
 import pytest
 
 from approver_gui.flows.ceremony.ceremony import Ceremony, TokenUnusable, VoidReason
-from approver_gui.flows.ceremony.ceremony_status import PageFacts, page_status
+from approver_gui.flows.ceremony.ceremony_status import OpenProblem, PageFacts, page_status
 from approver_gui.flows.ceremony.event_log import CeremonyEventLog
 from approver_gui.flows.ceremony.page_state import CeremonyPageState
 from approver_gui.journal import Act
+from approver_gui.signing.checks import Verdict
 from approver_gui.text import say
 from approver_gui.tokens.approval_count import Approver, Policy, count
+from approver_gui.ui.controls.blocks import Disclosure
+from approver_gui.ui.controls.layouts import vbox
+from approver_gui.ui.controls.page_stack import ScrollArea
+from approver_gui.ui.controls.panels import MessagePanel
+from approver_gui.ui.controls.tables import FindingsTable
 from approver_gui.ui.coordinator.ceremony.ceremony_parts import (
     MAX_SEATS,
     ApproverCards,
+    ProblemPanels,
     approver_lines,
 )
 from tests.ui.findings import HOSTILE_NAME, MARKUP, SHOWN_NAME, told
@@ -136,3 +145,49 @@ def test_reasons_why_users_cannot_approve_are_omitted_once_approvals_suffice(
     tally = count(ceremony.token, ceremony.files, voters, policy, lambda *_any: None)
     lines = lines_of(ceremony.with_tally(tally, ceremony.files), LOG)
     assert [line.detail for line in lines if line.status == "Cannot approve"] == ["", ""]
+
+
+@pytest.fixture
+def panels(show):
+    panels = ProblemPanels()
+    show(ScrollArea(vbox(None, panels)))
+    return panels
+
+
+def numbered_problems(count, check_id="M8", **fields):
+    message = say("Problem {check} {number}")
+    return [
+        OpenProblem(Verdict.DOUBT, message.put(check=check_id, number=at), check_id, **fields)
+        for at in range(count)
+    ]
+
+
+def test_thousands_of_problems_get_few_panels_and_the_others_are_table_rows(panels):
+    panels.show_problems(
+        [
+            *numbered_problems(2000),
+            *numbered_problems(2000, "M29", may_be_rejection=True),
+            *numbered_problems(12, "M28"),
+            OpenProblem(None, say("A note")),
+        ]
+    )
+    shown = re.findall(r"Problem (M\d+)", told(panels))
+    assert Counter(shown) == {"M8": 3, "M29": 10, "M28": 12}
+    assert len(panels.findChildren(MessagePanel)) == len(shown)
+    assert panels.findChild(Disclosure).link.text() == "and 3988 more"
+    model = panels.findChild(FindingsTable).rows
+    assert model.texts([model.rows[0], model.rows[-1]]) == [
+        ("Warning", "M8", "Problem M8 3"),
+        ("Note", "", "A note"),
+    ]
+
+
+def test_unfolded_problems_stay_open_until_all_have_a_panel(panels):
+    folded = panels.findChild(Disclosure)
+    panels.show_problems(numbered_problems(5))
+    assert not folded.content.isVisible()
+    folded.link.click()
+    panels.show_problems(numbered_problems(4))
+    assert folded.content.isVisible()
+    panels.show_problems(numbered_problems(3))
+    assert not folded.isVisible()

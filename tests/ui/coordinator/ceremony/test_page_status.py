@@ -7,6 +7,8 @@ import pytest
 
 from approver_gui.flows.ceremony.ceremony_status import NextAction
 from approver_gui.flows.ceremony.operation_folders import send_tokens
+from approver_gui.signing.token_file import Approval
+from approver_gui.tokens.codec import dump
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ShowCodeDialog
 from tests.hsm.approvers import approved, approved_sheet, key_of
 from tests.journeys.coordinator.table import Table
@@ -192,3 +194,19 @@ def test_missing_file_outlasts_a_new_token_as_a_possible_rejection(table):
     (problem,) = status(table).problems
     assert str(problem.words).startswith("missing.json")
     assert problem.may_be_rejection
+
+
+@pytest.mark.parametrize(
+    ("count", "summary"), [(100, []), (102, ["More findings like these: 2."])]
+)
+def test_only_the_first_hundred_findings_of_a_check_are_problems(table, count, summary):
+    token = table.ceremony.token
+    stranger = Approval("guest", "crypto-user", bytes(256))
+    signed = dump(token.with_approval(stranger))
+    table.add(*((f"{at:03}.json", signed) for at in range(count)), ("z.json", dump(token)))
+    listed = problems(table)
+    assert [text[:8] for text in listed[:100]] == [f"{at:03}.json" for at in range(100)]
+    assert listed[100:-1] == summary
+    assert listed[-1].startswith("z.json: This file is not signed")
+    log = table.page.board.event_log(table.ceremony.id)
+    assert sum(event.check_id == "M8" for event in log.entries) == count
