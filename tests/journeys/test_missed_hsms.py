@@ -15,7 +15,9 @@ from approver_gui.flows.ceremony.operations import (
 )
 from approver_gui.flows.cluster._missed_hsms import SentUserChange, UserChangeKind
 from approver_gui.flows.evidence.history import CeremonyIndex
+from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.flow import open_setup
+from approver_gui.flows.setup.login import Login
 from approver_gui.flows.setup.plan_writer import open_plan
 from approver_gui.headless._missed_hsms import record_gone
 from approver_gui.hsm.embedded.cluster import Cluster
@@ -169,6 +171,44 @@ def test_doubt_survives_a_kill_before_the_result_is_recorded(tmp_path):
     journal = site.places.journal_file
     journal.write_bytes(journal.read_bytes().rpartition(b'{"act":"execution_done"')[0])
     assert doubts_after(site) == 1
+
+
+def test_doubt_about_a_replaced_key_survives_a_kill_of_the_plan(tmp_path):
+    site = with_lost_key(tmp_path)
+    hide_an_hsm(site)
+    site.run()
+    journal = site.places.journal_file
+    before, act, rest = journal.read_bytes().rpartition(b'{"act":"registration_done"')
+    journal.write_bytes(before + act + rest.splitlines(keepends=True)[0])
+    (warning,) = flow_of(site).missed_hsms.warnings()
+    assert "the old key could still approve" in str(warning)
+
+
+def create_in_setup(site, admin_password=WORD):
+    admin = Login("admin", Role.ADMIN, Secret(admin_password))
+    flow_of(site).create_user(admin, UserConfig("Temp", Role.CRYPTO_USER), Secret(WORD))
+
+
+def test_setup_records_the_doubt_before_it_creates_a_user(tmp_path):
+    site = finished(tmp_path)
+    hide_an_hsm(site)
+    create_in_setup(site)
+    assert len(flow_of(site).missed_hsms.warnings()) == 1
+    journal = site.places.journal_file
+    journal.write_bytes(journal.read_bytes().rpartition(b'{"act":"user_creation_done"')[0])
+    (warning,) = flow_of(site).missed_hsms.warnings()
+    assert "The creation of temp" in str(warning)
+
+
+def test_unsent_change_in_the_setup_neither_adds_nor_ends_a_doubt(tmp_path):
+    site = finished(tmp_path)
+    hide_an_hsm(site)
+    with pytest.raises(HsmRefusedError):
+        create_in_setup(site, "a wrong password")
+    assert flow_of(site).missed_hsms.warnings() == ()
+    create_in_setup(site)
+    create_in_setup(site)  # sends nothing, because the user exists
+    assert len(flow_of(site).missed_hsms.warnings()) == 1
 
 
 def test_refused_change_leaves_no_doubt(tmp_path):

@@ -6,7 +6,7 @@ their passwords nor their keys. A doubt therefore lasts until the change is repe
 HSMs, their user list proves it, or a person records that the other HSMs are gone.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
@@ -183,6 +183,18 @@ class MissedHsms:
         """Record a doubt if too few HSMs responded. The change's outcome may be unknown."""
         if change and change.lacks_hsm:
             self._doubt(change)
+
+    def record_new_shortfalls(self, changes: Iterable[SentUserChange]) -> list[SentUserChange]:
+        """Record doubts before changes are sent, and return those that did not exist yet."""
+        recorded = self._recorded()
+        new = [change for change in changes if change.lacks_hsm and change not in recorded]
+        for change in new:
+            self._doubt(change)
+        return new
+
+    def withdraw_unsent(self, changes: list[SentUserChange]) -> None:
+        """End doubts from ``record_new_shortfalls`` about changes that were not executed."""
+        self._settle(changes, "refused")
 
     def withdraw(self, ceremony_id: str) -> None:
         """End the doubt about an attempt that executed nothing."""
