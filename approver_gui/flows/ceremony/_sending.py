@@ -95,8 +95,11 @@ class SendingSession(CeremonySession):
             self._record_unknown_outcome(execution, operation, error)
         except HsmRefusedError as error:
             self._roll_back(execution, error)
-            if not self._void_if_used_up(execution, operation, error):
+            if isinstance(execution, DirectOperation):
                 raise
+            if not self._is_used_up(execution, operation, error):
+                raise
+            self._void_used_token(execution, error)
         except (HsmSessionLostError, HsmUnreachableError) as error:
             self._roll_back(execution, error)
             if isinstance(execution, Ceremony):
@@ -139,11 +142,7 @@ class SendingSession(CeremonySession):
             answer = replace(answer, signature=padded_signature(operation, answer.signature))
         save_error = self._store_signature(execution, operation, answer)
 
-        stage: _Outcome
-        if change and change.lacks_hsm:
-            stage = in_doubt(change, self.clock())
-        else:
-            stage = outcome(operation, execution.public_pem, answer, self.clock())
+        stage = self._verify_response(execution, operation, answer, change)
         finished = replace(execution, stage=stage)
         self.put(finished)
         self._note_executed(operation, answer)
@@ -155,6 +154,18 @@ class SendingSession(CeremonySession):
         if save_error is not None:
             raise save_error
         return stage
+
+    def _verify_response(
+        self,
+        execution: _Execution,
+        operation: Operation,
+        answer: object,
+        change: SentUserChange | None,
+    ) -> _Outcome:
+        """Return the outcome, which is in doubt if a change of users lacked an HSM."""
+        if change and change.lacks_hsm:
+            return in_doubt(change, self.clock())
+        return outcome(operation, execution.public_pem, answer, self.clock())
 
     def _store_signature(
         self, execution: _Execution, operation: Operation, answer: object
@@ -259,17 +270,9 @@ class SendingSession(CeremonySession):
         self.journal.record(Act.EXECUTION_REFUSED, ceremony=execution.id, **error_facts(error))
         self.missed_hsms.withdraw(execution.id)
 
-    def _void_if_used_up(
-        self, execution: _Execution, operation: Operation, error: HsmRefusedError
-    ) -> bool:
-        """Void the token if a refusal has used it up, and return whether it has."""
-        if isinstance(execution, DirectOperation):
-            return False
-        if not self._is_used_up(execution, operation, error):
-            return False
+    def _void_used_token(self, ceremony: Ceremony, error: HsmRefusedError) -> None:
         reason, message = token_end(error)
-        self.void(replace(execution, override_reason=None), reason, message)
-        return True
+        self.void(replace(ceremony, override_reason=None), reason, message)
 
     def _is_used_up(
         self, ceremony: Ceremony, operation: Operation, error: HsmRefusedError

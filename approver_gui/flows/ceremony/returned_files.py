@@ -117,7 +117,8 @@ def add_returned(
     for file in files:
         router.route(file)
     for ceremony_id, ceremony_files in router.files_by_ceremony().items():
-        if counted := _add_to_ceremony(flow, ceremony_id, ceremony_files):
+        counted = _add_to_ceremony(flow, ceremony_id, ceremony_files)
+        if counted:
             router.delivery.counted[ceremony_id] = counted
     flow.refresh_rejections()
     return router.delivery
