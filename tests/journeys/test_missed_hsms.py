@@ -22,7 +22,7 @@ from approver_gui.flows.setup.plan_writer import open_plan
 from approver_gui.headless._missed_hsms import record_gone
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.state import Fault, FaultKind
-from approver_gui.hsm.requests import ChangePassword
+from approver_gui.hsm.requests import ChangePassword, CreateUser
 from approver_gui.hsm.types import Role
 from approver_gui.journal import Act
 from approver_gui.signing.checks import Verdict
@@ -208,6 +208,15 @@ def test_unsent_change_in_the_setup_neither_adds_nor_ends_a_doubt(tmp_path):
     assert flow_of(site).missed_hsms.warnings() == ()
     create_in_setup(site)
     create_in_setup(site)  # sends nothing, because the user exists
+    assert len(flow_of(site).missed_hsms.warnings()) == 1
+
+
+def test_setup_keeps_the_doubt_if_it_is_interrupted_after_sending(tmp_path):
+    site = finished(tmp_path)
+    hide_an_hsm(site)
+    site.troubles[CreateUser] = after(KeyboardInterrupt())
+    with pytest.raises(KeyboardInterrupt):
+        create_in_setup(site)
     assert len(flow_of(site).missed_hsms.warnings()) == 1
 
 

@@ -194,7 +194,7 @@ class MissedHsms:
 
     def withdraw_unsent(self, changes: list[SentUserChange]) -> None:
         """End doubts from ``record_new_shortfalls`` about changes that were not executed."""
-        self._settle(changes, "refused")
+        self._settle(changes, "not executed")
 
     def withdraw(self, ceremony_id: str) -> None:
         """End the doubt about an attempt that executed nothing."""
