@@ -422,7 +422,7 @@ class ProblemPanels(QWidget):
         self._panels = vbox(None)
         self._table = FindingsTable(most=_FOLDED_ROWS)
         self._folded = Disclosure("", self._table)
-        vbox(self, self._panels, self._folded)
+        self._layout = vbox(self, self._panels, self._folded)
         self._shown: Sequence[OpenProblem] = ()
         self.hide()
 
@@ -438,6 +438,7 @@ class ProblemPanels(QWidget):
         self._table.show_rows([_problem_row(problem) for problem in others])
         self._folded.link.setText(tr("and {count} more").format(count=len(others)))
         self._folded.setVisible(bool(others))
+        set_tab_order([*reading_order(self._layout)])
         self.setVisible(bool(problems))
 
 

@@ -7,6 +7,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 import pytest
+from PySide6.QtWidgets import QPushButton
 
 from approver_gui.flows.ceremony.ceremony import Ceremony, TokenUnusable, VoidReason
 from approver_gui.flows.ceremony.ceremony_status import OpenProblem, PageFacts, page_status
@@ -150,7 +151,7 @@ def test_reasons_why_users_cannot_approve_are_omitted_once_approvals_suffice(
 @pytest.fixture
 def panels(show):
     panels = ProblemPanels()
-    show(ScrollArea(vbox(None, panels)))
+    show(ScrollArea(vbox(None, QPushButton(), panels, QPushButton())))
     return panels
 
 
@@ -191,3 +192,12 @@ def test_unfolded_problems_stay_open_until_all_have_a_panel(panels):
     assert folded.content.isVisible()
     panels.show_problems(numbered_problems(3))
     assert not folded.isVisible()
+
+
+def test_tab_reaches_the_folded_problems_after_the_panels(panels):
+    panels.show_problems(numbered_problems(4))
+    link = panels.findChild(Disclosure).link
+    last_panel = panels.findChildren(MessagePanel)[-1]
+    link.setFocus()
+    panels.focusPreviousChild()
+    assert last_panel.isAncestorOf(panels.focusWidget())
