@@ -509,7 +509,10 @@ def advice(data):
     return str(finding.words)
 
 
-@pytest.mark.parametrize("console", ["cp437", "cp850", "cp1252", "utf-8"])
+@pytest.mark.parametrize(
+    "console",
+    ["cp850", *(pytest.param(n, marks=pytest.mark.long) for n in ("cp437", "cp1252", "utf-8"))],
+)
 @pytest.mark.parametrize("encoding", ["utf-16", "utf-8", "utf-8-sig", "ascii"])
 def test_signature_redirected_in_powershell_is_answered_with_out_option(console, encoding):
     for first in range(256):

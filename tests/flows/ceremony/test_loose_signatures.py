@@ -156,6 +156,7 @@ def test_roster_name_that_ends_in_a_usual_word_is_recognised(live):
     assert token.approvals[0].username == "john_key"
 
 
+@pytest.mark.long
 @pytest.mark.parametrize("size", [16, 32, 71, 255, 256, 512, 3000])
 def test_stray_binary_file_changes_nothing_whatever_its_first_bytes(tmp_path, size):
     coordinator = CoordinatorHarness(tmp_path)

@@ -21,6 +21,8 @@ from tests.flows.approving.test_reviews import described, new_folder, send_reque
 from tests.ui.listener import spoken_name
 from tests.ui.stage import Stage
 
+pytestmark = pytest.mark.long
+
 NAME = "app-1.0.bin"
 BINARY = bytes(range(256)) * 40
 DIGEST = sha256(BINARY).digest()
