@@ -25,6 +25,7 @@ _FOCUSABLE = 11
 _FOCUSED = 12
 _SHOWING = 25
 _REGISTRY = "org.a11y.atspi.Registry"
+_EVENT_REGISTRY = (_REGISTRY, "/org/a11y/atspi/registry")
 
 
 class ScreenReader:
@@ -38,10 +39,15 @@ class ScreenReader:
             launcher = DBusAddress("/org/a11y/bus", "org.a11y.Bus", "org.a11y.Bus")
             address = _send(session, new_method_call(launcher, "GetAddress"))
         self._bus = stack.enter_context(_connect(address))
-        registry = (_REGISTRY, "/org/a11y/atspi/registry")
         for events in ("object:", "window:", "focus:"):
-            self.call(registry, "Registry.RegisterEvent", "sass", events, [], "")
+            self.subscribe(events)
         self._monitor = stack.enter_context(_connect(address))
+
+    def subscribe(self, events: str) -> None:
+        self.call(_EVENT_REGISTRY, "Registry.RegisterEvent", "sass", events, [], "")
+
+    def unsubscribe(self, events: str) -> None:
+        self.call(_EVENT_REGISTRY, "Registry.DeregisterEvent", "s", events)
 
     def call(self, node: Node, method: str, signature: str | None = None, *arguments):
         interface, member = method.split(".")

@@ -6,7 +6,8 @@ import re
 import signal
 import subprocess
 import sys
-from contextlib import ExitStack, suppress
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 
 from tests.headless.console import bare_environment
@@ -96,6 +97,12 @@ class DesktopSession:
 
     def press(self, *keys: str) -> None:
         self.run("xdotool", "key", *keys)
+
+    @contextmanager
+    def holding(self, key: str) -> Iterator[None]:
+        self.run("xdotool", "keydown", key)
+        yield
+        self.run("xdotool", "keyup", key)
 
     def type(self, text: str) -> None:
         self.run("xdotool", "type", "--file", "-", stdin=text)

@@ -11,7 +11,7 @@ from jeepney import DBusErrorResponse
 from approver_gui import signing
 from approver_gui.ui.controls.theme import DARK, LIGHT
 from tests.builders import a_file, a_service_token
-from tests.desktop.screen_reader import BUTTON, LABEL, PASSWORD, TEXT
+from tests.desktop.screen_reader import BUTTON, LABEL, PASSWORD, TEXT, ScreenReader
 
 
 @pytest.fixture
@@ -37,6 +37,16 @@ def passphrase_field(desktop, reader, token_file):
     return field
 
 
+def messages_with(characters, desktop, reader, qtbot):
+    """Return the recorded messages that contain any of the characters."""
+    # An ordinary field shows that edits and keystrokes are recorded.
+    reader.focus(reader.find(TEXT, "(?i)user"))
+    desktop.type("\u00df")
+    qtbot.waitUntil(lambda: "\u00df" in str(reader.recorded("TextChanged")))
+    qtbot.waitUntil(lambda: "\u00df" in str(reader.recorded("NotifyListenersSync")))
+    return [body for body in reader.recorded() if set(str(body)) & set(characters)]
+
+
 @pytest.mark.usefixtures("passphrase_field")
 def test_passphrase_with_dead_keys_signs_under_ibus(desktop, qtbot, tmp_path):
     desktop.type("violet tractor moon caf")
@@ -57,11 +67,21 @@ def test_no_character_of_a_passphrase_reaches_the_bus(desktop, reader, passphras
     with suppress(DBusErrorResponse):  # The field need not have a text interface.
         reader.call(passphrase_field, "Text.GetText", "ii", 0, -1)
 
-    # An ordinary field shows that typed characters are recorded.
-    reader.focus(reader.find(TEXT, "(?i)user"))
-    desktop.type("\u00df")
-    qtbot.waitUntil(lambda: "\u00df" in str(reader.recorded("TextChanged")))
-    assert [body for body in reader.recorded() if set(str(body)) & {*secret, "\u00e9"}] == []
+    assert messages_with(secret + "\u00e9", desktop, reader, qtbot) == []
+
+
+@pytest.mark.parametrize("change", [ScreenReader.subscribe, ScreenReader.unsubscribe])
+def test_key_release_stays_off_the_bus_if_listeners_change_while_the_key_is_held(
+    desktop, reader, passphrase_field, qtbot, change
+):
+    reader.start_recording()
+    with desktop.holding("adiaeresis"):
+        desktop.press("shift+Tab")
+        reader.wait_until_left(passphrase_field)
+        change(reader, "window:")
+        reader.name(passphrase_field)  # The program answers after it has handled the change.
+
+    assert messages_with("\u00e4", desktop, reader, qtbot) == []
 
 
 def test_expiry_is_in_the_name_of_a_tab_stop(desktop, reader, token_file):

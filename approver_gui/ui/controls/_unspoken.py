@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Keeps secrets off the accessibility bus, to which Qt reports both edits and keystrokes."""
 
+import re
 from functools import cache
 
 from PySide6 import QtWidgets
@@ -9,6 +10,8 @@ from PySide6.QtGui import QAccessible, QGuiApplication, QKeyEvent
 from PySide6.QtWidgets import QLineEdit
 
 _READER_MODIFIERS = (Qt.Key.Key_Insert, Qt.Key.Key_CapsLock)
+_BUS_CLASSES = re.compile("AtSpi|QSpiAccessibleBridge|DBus")
+"""Matches the names of the classes that connect Qt to the accessibility bus."""
 
 
 def _is_secret(widget: QObject | None) -> bool:
@@ -39,11 +42,21 @@ def hide_edits() -> None:
     QLoggingCategory.setFilterRules("qt.accessibility.atspi.warning=false")
 
 
+def _is_bus_message(receiver: QObject, event: QEvent) -> bool:
+    if event.type() != QEvent.Type.MetaCall:
+        return False
+    return bool(_BUS_CLASSES.search(str(receiver.metaObject().className())))
+
+
 class _KeystrokeFilter(QObject):
     """Resends a secret's keystrokes as the program's own events, which Qt does not report.
 
     Tab and Backspace take the same way, so that letters cannot overtake them. The screen reader
     still gets its own commands.
+
+    This filter must run before Qt's, which moves to the front whenever a program subscribes to
+    the bus or leaves it. A secret field restores the order before each key press. No event
+    precedes a release, so while a key is held, the order is restored after each bus message.
     """
 
     def __init__(self) -> None:
@@ -52,6 +65,10 @@ class _KeystrokeFilter(QObject):
         self._is_command = False
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        if self._held and _is_bus_message(watched, event):
+            watched.event(event)
+            hide_next_keystroke()
+            return True
         if event.type() == QEvent.Type.FocusOut:
             self._is_command = False
         is_key = event.type() in (QEvent.Type.KeyPress, QEvent.Type.KeyRelease)
@@ -88,7 +105,7 @@ _keystroke_filter = cache(_KeystrokeFilter)
 
 
 def hide_next_keystroke() -> None:
-    """Put the filter ahead of Qt's, which is installed whenever a screen reader starts."""
+    """Put the keystroke filter ahead of Qt's."""
     app = QCoreApplication.instance()
     if app and QGuiApplication.platformName().startswith(("xcb", "wayland")):
         app.installEventFilter(_keystroke_filter())
