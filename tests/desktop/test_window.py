@@ -38,8 +38,10 @@ def passphrase_field(desktop, reader, token_file):
 
 
 def messages_with(characters, desktop, reader, qtbot):
-    """Return the recorded messages that contain any of the characters."""
-    # An ordinary field shows that edits and keystrokes are recorded.
+    """Return the recorded messages that contain any of the characters.
+
+    This first types into an ordinary field, to show that the recording works and is complete.
+    """
     reader.focus(reader.find(TEXT, "(?i)user"))
     desktop.type("\u00df")
     qtbot.waitUntil(lambda: "\u00df" in str(reader.recorded("TextChanged")))
@@ -80,6 +82,34 @@ def test_key_release_stays_off_the_bus_if_listeners_change_while_the_key_is_held
         reader.wait_until_left(passphrase_field)
         change(reader, "window:")
         reader.name(passphrase_field)  # The program answers after it has handled the change.
+
+    assert messages_with("\u00e4", desktop, reader, qtbot) == []
+
+
+def test_reader_command_ends_if_listeners_change_while_its_modifier_is_held(
+    desktop, reader, passphrase_field, qtbot
+):
+    reader.start_recording()
+    with desktop.holding("Insert"):
+        desktop.type("\u00f6")
+        qtbot.waitUntil(lambda: "\u00f6" in str(reader.recorded("NotifyListenersSync")))
+        reader.unsubscribe("window:")
+        reader.name(passphrase_field)
+    desktop.press("adiaeresis", "shift+Tab")
+    reader.wait_until_left(passphrase_field)
+
+    assert messages_with("\u00e4", desktop, reader, qtbot) == []
+
+
+def test_reader_command_ends_if_its_modifier_is_released_as_another_key(
+    desktop, reader, passphrase_field, qtbot
+):
+    keypad_0 = "90"  # X11 key code; the key is Insert without Num Lock
+    reader.start_recording()
+    with desktop.holding(keypad_0):
+        desktop.press("Num_Lock")
+    desktop.press("adiaeresis", "shift+Tab")
+    reader.wait_until_left(passphrase_field)
 
     assert messages_with("\u00e4", desktop, reader, qtbot) == []
 

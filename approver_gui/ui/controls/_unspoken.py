@@ -51,7 +51,7 @@ def _is_bus_message(receiver: QObject, event: QEvent) -> bool:
 class _KeystrokeFilter(QObject):
     """Resends a secret's keystrokes as the program's own events, which Qt does not report.
 
-    Tab and Backspace take the same way, so that letters cannot overtake them. The screen reader
+    Tab and Backspace are also resent, so that letters cannot overtake them. The screen reader
     still gets its own commands.
 
     This filter must run before Qt's, which moves to the front whenever a program subscribes to
@@ -61,16 +61,18 @@ class _KeystrokeFilter(QObject):
 
     def __init__(self) -> None:
         super().__init__()
-        self._held: set[int] = set()  # scan codes; a key may be released in another widget
-        self._is_command = False
+        # Scan codes, because a key may be released in another widget or with another meaning.
+        self._held_keys: set[int] = set()
+        self._held_reader_modifiers: set[int] = set()
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        if self._held and _is_bus_message(watched, event):
+        awaits_release = self._held_keys or self._held_reader_modifiers
+        if awaits_release and _is_bus_message(watched, event):
             watched.event(event)
             hide_next_keystroke()
             return True
         if event.type() == QEvent.Type.FocusOut:
-            self._is_command = False
+            self._held_reader_modifiers.clear()
         is_key = event.type() in (QEvent.Type.KeyPress, QEvent.Type.KeyRelease)
         if not (is_key and isinstance(event, QKeyEvent) and event.spontaneous()):
             return False
@@ -82,22 +84,24 @@ class _KeystrokeFilter(QObject):
     def _is_private(self, event: QKeyEvent) -> bool:
         is_press = event.type() == QEvent.Type.KeyPress
         code = event.nativeScanCode()
-        was_held = code in self._held
-        self._held.discard(code)
+        was_held = code in self._held_keys
+        self._held_keys.discard(code)
+        self._held_reader_modifiers.discard(code)
         if was_held and not is_press:
             return True
         if not _is_secret(QGuiApplication.focusObject()):
-            if not self._held and (app := QCoreApplication.instance()):
+            if not self._held_keys and (app := QCoreApplication.instance()):
                 app.removeEventFilter(self)
             return False
-        is_keypad = event.modifiers() & Qt.KeyboardModifier.KeypadModifier
+        if not is_press:
+            return False
         if event.key() in _READER_MODIFIERS:
-            self._is_command = is_press
-            return False
+            self._held_reader_modifiers.add(code)
+        is_keypad = event.modifiers() & Qt.KeyboardModifier.KeypadModifier
         is_review = is_keypad and not event.text().strip()
-        if not is_press or self._is_command or is_review or event.key() == Qt.Key.Key_Control:
+        if self._held_reader_modifiers or is_review or event.key() == Qt.Key.Key_Control:
             return False
-        self._held.add(code)
+        self._held_keys.add(code)
         return True
 
 
