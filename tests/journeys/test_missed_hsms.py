@@ -1,13 +1,20 @@
 # SPDX-License-Identifier: Apache-2.0
 """How the doubt about a change that may have missed an HSM begins, lasts and ends."""
 
+import errno
 import json
+import os
 from contextlib import closing
 from functools import partial
 
 import pytest
 
-from approver_gui.errors import HsmOutcomeUnknownError, HsmRefusedError, RefusedError
+from approver_gui.errors import (
+    HsmOutcomeUnknownError,
+    HsmRefusedError,
+    JournalError,
+    RefusedError,
+)
 from approver_gui.flows.ceremony.operations import (
     ChangePasswordOperation,
     CreateUserOperation,
@@ -22,7 +29,7 @@ from approver_gui.flows.setup.plan_writer import open_plan
 from approver_gui.headless._missed_hsms import record_gone
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.state import Fault, FaultKind
-from approver_gui.hsm.requests import ChangePassword, CreateUser
+from approver_gui.hsm.requests import ChangePassword, CreateUser, LogIn
 from approver_gui.hsm.types import Role
 from approver_gui.journal import Act
 from approver_gui.signing.checks import Verdict
@@ -218,6 +225,33 @@ def test_setup_keeps_the_doubt_if_it_is_interrupted_after_sending(tmp_path):
     with pytest.raises(KeyboardInterrupt):
         create_in_setup(site)
     assert len(flow_of(site).missed_hsms.warnings()) == 1
+
+
+def test_setup_keeps_the_doubt_if_the_outcome_cannot_be_journalled(tmp_path, monkeypatch):
+    site = finished(tmp_path)
+    hide_an_hsm(site)
+    write = os.write
+
+    def fail_for_outcome(descriptor, data):
+        if b'"act":"user_creation_done"' in bytes(data):
+            raise OSError(errno.ENOSPC, "No space left on device")
+        return write(descriptor, data)
+
+    monkeypatch.setattr(os, "write", fail_for_outcome)
+    with pytest.raises(JournalError):
+        create_in_setup(site)
+    assert len(flow_of(site).missed_hsms.warnings()) == 1
+
+
+def test_setup_withdraws_the_doubt_if_it_is_interrupted_before_sending(tmp_path):
+    site = finished(tmp_path)
+    hide_an_hsm(site)
+    flow = flow_of(site)
+    site.troubles[LogIn] = after(KeyboardInterrupt())
+    with pytest.raises(KeyboardInterrupt):
+        create_in_setup(site)
+    assert b'"act":"hsm_missed"' in site.places.journal_file.read_bytes()
+    assert flow.missed_hsms.warnings() == ()
 
 
 def test_refused_change_leaves_no_doubt(tmp_path):
