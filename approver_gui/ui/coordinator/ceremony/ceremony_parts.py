@@ -422,7 +422,7 @@ class ProblemPanels(QWidget):
         self._panels = vbox(None)
         self._table = FindingsTable(most=_FOLDED_ROWS)
         self._folded = Disclosure("", self._table)
-        self._layout = vbox(self, self._panels, self._folded)
+        vbox(self, self._panels, self._folded)
         self._shown: Sequence[OpenProblem] = ()
         self.hide()
 
@@ -438,7 +438,6 @@ class ProblemPanels(QWidget):
         self._table.show_rows([_problem_row(problem) for problem in others])
         self._folded.link.setText(tr("and {count} more").format(count=len(others)))
         self._folded.setVisible(bool(others))
-        set_tab_order([*reading_order(self._layout)])
         self.setVisible(bool(problems))
 
 
@@ -726,6 +725,7 @@ class ScrolledView(QWidget):
         self.headline.show_text(translate(status.headline))
         self.problems.show_problems(status.problems)
         self._highlight(status.next_action)
+        set_tab_order([*reading_order(self._card)])  # New rows would follow the footer.
 
     def _highlight(self, next_action: NextAction) -> None:
         for control, action in self._next_actions.items():
@@ -810,7 +810,6 @@ class LiveView(ScrolledView):
         self.hand_out.setText(text.format(drive=name))
 
     def show_status(self, status: PageStatus) -> None:
-        super().show_status(status)
         self.detail.tell(translate(status.detail))
         self.segments.setVisible(status.is_sent)
         self.seats.show_lines(approver_lines(status.people))
@@ -821,7 +820,7 @@ class LiveView(ScrolledView):
             control.setVisible(is_adding and not is_sending)
         for control in self._sending:
             control.setVisible(is_sending)
-        set_tab_order([*reading_order(self._card)])  # New rows would follow the footer.
+        super().show_status(status)  # This also puts the new seats in the Tab order.
 
     def show_around(self, state: CeremonyViewState, *, lacks_replies: bool) -> None:
         """Update the widgets that are shared by all screens for collecting replies."""

@@ -7,10 +7,15 @@ from dataclasses import replace
 from datetime import timedelta
 
 import pytest
-from PySide6.QtWidgets import QPushButton
 
 from approver_gui.flows.ceremony.ceremony import Ceremony, TokenUnusable, VoidReason
-from approver_gui.flows.ceremony.ceremony_status import OpenProblem, PageFacts, page_status
+from approver_gui.flows.ceremony.ceremony_status import (
+    NextAction,
+    OpenProblem,
+    PageFacts,
+    PageStatus,
+    page_status,
+)
 from approver_gui.flows.ceremony.event_log import CeremonyEventLog
 from approver_gui.flows.ceremony.page_state import CeremonyPageState
 from approver_gui.journal import Act
@@ -22,6 +27,7 @@ from approver_gui.ui.controls.layouts import vbox
 from approver_gui.ui.controls.page_stack import ScrollArea
 from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.tables import FindingsTable
+from approver_gui.ui.coordinator.ceremony.ceremony_outcome import OutcomeView
 from approver_gui.ui.coordinator.ceremony.ceremony_parts import (
     MAX_SEATS,
     ApproverCards,
@@ -151,7 +157,7 @@ def test_reasons_why_users_cannot_approve_are_omitted_once_approvals_suffice(
 @pytest.fixture
 def panels(show):
     panels = ProblemPanels()
-    show(ScrollArea(vbox(None, QPushButton(), panels, QPushButton())))
+    show(ScrollArea(vbox(None, panels)))
     return panels
 
 
@@ -194,10 +200,13 @@ def test_unfolded_problems_stay_open_until_all_have_a_panel(panels):
     assert not folded.isVisible()
 
 
-def test_tab_reaches_the_folded_problems_after_the_panels(panels):
-    panels.show_problems(numbered_problems(4))
-    link = panels.findChild(Disclosure).link
-    last_panel = panels.findChildren(MessagePanel)[-1]
-    link.setFocus()
-    panels.focusPreviousChild()
-    assert last_panel.isAncestorOf(panels.focusWidget())
+def test_tab_reaches_the_panels_then_the_folded_problems_then_the_footer(show):
+    view = show(OutcomeView())
+    view.show_status(PageStatus(say("Signed"), NextAction.NONE, problems=numbered_problems(4)))
+    tab_stops = [view.headline]
+    while tab_stops[-1] is not view.more:
+        tab_stops.append(tab_stops[-1].nextInFocusChain())
+    link = view.problems.findChild(Disclosure).link
+    assert link in tab_stops
+    last_panel = view.problems.findChildren(MessagePanel)[-1]
+    assert any(last_panel.isAncestorOf(stop) for stop in tab_stops[: tab_stops.index(link)])
