@@ -20,6 +20,7 @@ from PySide6.QtGui import (
 from PySide6.QtWidgets import QCheckBox, QDialog, QFormLayout, QLayout, QLineEdit, QWidget
 
 from approver_gui.errors import ApproverError, WrongPassphraseError
+from approver_gui.flows.files import unused_path
 from approver_gui.flows.folder_timeout import ask_quickly, contact
 from approver_gui.keys._lost_accents import TypedSecret
 from approver_gui.signing.messages import Secret
@@ -547,10 +548,21 @@ def ask_folder(parent: QWidget, title: str, folder: Path | None = None) -> Path 
     return Path(chosen) if chosen else None
 
 
-def ask_new_file(parent: QWidget, title: str, name: str) -> Path | None:
-    """Ask where to save a new file. A relative ``name`` starts in the home folder."""
+def ask_new_file(
+    parent: QWidget,
+    title: str,
+    name: str,
+    *,
+    ending: str | None = None,
+    companions: Sequence[Callable[[Path], Path]] = (),
+) -> Path | None:
+    """Ask where to save a new file. A relative ``name`` starts in the home folder.
+
+    A name that is in use is numbered by :func:`unused_path`, which takes the other arguments.
+    """
     ask, keep = QtWidgets.QFileDialog, QtWidgets.QFileDialog.Option.DontConfirmOverwrite
     path = Path.home() / name
-    start = str(_start_folder(path.parent) / path.name)
+    path = _start_folder(path.parent) / path.name
+    start = str(ask_quickly(path.parent, lambda: unused_path(path, ending, companions), path))
     chosen, _kind = ask.getSaveFileName(parent, title, start, options=keep)
     return _remember(chosen) if chosen else None
