@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The operation that a command runs, built from its options or from a stored request."""
 
+import re
 from argparse import Namespace
 from collections.abc import Callable, Iterable
 from contextlib import suppress
@@ -332,7 +333,9 @@ def request_files(path: Path) -> tuple[ReviewRequest, ...]:
     if path.is_dir():
         files = list_folder(path).paths(with_links=True)
         files = [
-            f for f in files if f.name.endswith(REQUEST_ENDING) and ".signed." not in f.name
+            f
+            for f in files
+            if f.name.endswith(REQUEST_ENDING) and not re.search(r"\.signed(-\d+)?\.", f.name)
         ]
     requests = (parse_request(read_file(file, MAX_FILE_BYTES)) for file in files)
     return tuple({request.digest: request for request in requests}.values())

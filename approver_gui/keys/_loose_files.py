@@ -46,7 +46,7 @@ _USUAL_WORDS = (
 )
 _ADDITIONS = re.compile(rf"(?:(?:^|[ _-]+)(?:{_USUAL_WORDS})| ?\(\d+\))+$")
 _GIVEN_NAMES = ("bin", "dat")  # usual words that also end names, as in li_bin
-_SIGNER = re.compile(r"\.(\w+)\.sig(?:ned)?(?:\.|$)")  # as in request.ann.sig.b64
+_SIGNER = re.compile(r"\.(\w+)\.sig(?:ned)?(?:-\d+)?(?:\.|$)")  # as in request.ann.sig.b64
 _COMMA_AT_END = re.compile(r",(?=\s*(?:[]}]|\Z))")
 # certutil -encode, which Windows offers instead of base64, labels any data as a certificate.
 _ARMOUR = re.compile(r"-----(?:BEGIN|END) [A-Z ]+-----")

@@ -3,6 +3,8 @@
 
 import os
 import re
+from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 
 from approver_gui.flows.approving.sheet import sheet_path_for
@@ -31,7 +33,7 @@ def unused_reply_path(
 
     def first_unused() -> Path:
         paths = (token_path.with_name(name) for name in numbered(stem, ending))
-        return next(path for path in paths if not _is_in_use(path))
+        return next(path for path in paths if not _is_in_use(path, username))
 
     unnumbered = token_path.with_name(stem + ending)
     if not may_wait:
@@ -42,5 +44,17 @@ def unused_reply_path(
         return unnumbered
 
 
-def _is_in_use(path: Path) -> bool:
-    return os.path.lexists(path) or os.path.lexists(sheet_path_for(path))
+def public_key_path_for(reply: Path, username: str) -> Path:
+    """Return the path of the public key that is saved with a signed registration."""
+    stem = reply.name.removesuffix(".json").removesuffix(".signed").removesuffix(f".{username}")
+    return reply.with_name(f"{stem}.{_UNSAFE_IN_NAME.sub('_', username)}.public.pem")
+
+
+def reply_companions(username: str) -> tuple[Callable[[Path], Path], ...]:
+    """Return functions that give the paths of the files that may be saved with a reply."""
+    return sheet_path_for, partial(public_key_path_for, username=username)
+
+
+def _is_in_use(path: Path, username: str) -> bool:
+    companions = (path_for(path) for path_for in reply_companions(username))
+    return any(map(os.path.lexists, (path, *companions)))

@@ -14,6 +14,7 @@
    if it is evidently meant as an approval.
 """
 
+import re
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
@@ -54,9 +55,9 @@ from approver_gui.tokens.file_matching import is_token_like, token_of
 from approver_gui.tokens.operation_file import dump, is_sheet, parse_operation
 from approver_gui.tokens.policy import is_policy
 from approver_gui.tokens.rejection import RejectionFile, is_rejection, parse_rejection
-from approver_gui.tokens.request_file import REQUEST_ENDING, ReviewRequest, is_request
+from approver_gui.tokens.request_file import ReviewRequest, is_request
 
-_REPLY_ENDINGS = (REQUEST_ENDING, ".rejected.json")
+_REPLY_NAME = re.compile(r"\.(request|rejected(-\d+)?)\.json$", re.IGNORECASE)
 
 
 class ReturnedFile(NamedTuple):
@@ -300,7 +301,7 @@ def _add_to_ceremony(
 
 def _signature_problem(file: ReturnedFile) -> Sentence | None:
     """Return the damage to a file that resembles a signature, or None for any other file."""
-    if file.name.lower().endswith((*_REPLY_ENDINGS, ".sheet.json")):
+    if _REPLY_NAME.search(file.name) or file.name.lower().endswith(".sheet.json"):
         return None
     return signature_damage(file.data)
 
@@ -369,7 +370,7 @@ def _is_handed_out(ceremony: Ceremony, data: bytes) -> bool:
 
 def is_damaged_reply(name: str, untrusted: bytes) -> bool:
     """Return whether a file looks like an acceptance or a rejection but cannot be parsed."""
-    is_named = name.lower().endswith(_REPLY_ENDINGS)
+    is_named = _REPLY_NAME.search(name) is not None
     is_reply = is_named or is_rejection(untrusted) or is_request(untrusted)
     return is_reply and parse_reply(untrusted) is None
 

@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QWidget
 from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.approving._bare_signature import signature_file
 from approver_gui.flows.approving._own_account import past_users, user_after_registration
+from approver_gui.flows.approving._reply_names import reply_companions
 from approver_gui.flows.approving.batches import BatchResult, both_errors, save_all, sign_all
 from approver_gui.flows.approving.flow import (
     ApproveState,
@@ -364,7 +365,9 @@ class DecisionSteps:
             self._save([signed], path)
 
     def save_copy(self, saved: TokenSaved) -> None:
-        if path := ask_new_file(self._parent, tr("Save the signed file"), saved.path.name):
+        title = tr("Save the signed file")
+        companions = reply_companions(saved.signed.decision.username)
+        if path := ask_new_file(self._parent, title, saved.path.name, companions=companions):
             self._export(path, lambda: self._flow.save(saved.signed, path))
 
     def save_signature(self, saved: TokenSaved) -> None:

@@ -643,7 +643,8 @@ class TableToolBar(QWidget, Generic[R]):
 
     def report_to(self, status_signal: SignalInstance, error_bar: MessageBar) -> None:
         self.said.connect(status_signal)
-        self.failed.connect(error_bar.show_trouble)
+        self.said.connect(lambda _message: error_bar.add_trouble(None, self._name))
+        self.failed.connect(lambda error: error_bar.add_trouble(error, self._name))
 
     def reselect(self, ident_of: Callable[[R], str], chosen: str) -> str:
         """Select the row with the given ID, or the first row if it is not visible.

@@ -23,7 +23,7 @@ from approver_gui.flows.ceremony.transactions import finished_transaction
 from approver_gui.flows.exchange.places import is_available
 from approver_gui.flows.files import free_name, portable_file_name
 from approver_gui.flows.folder_timeout import require_response
-from approver_gui.text import say
+from approver_gui.text import Sentence, say
 from approver_gui.ui.controls.dialogs import ask_new_file
 from approver_gui.ui.controls.theme import tr
 from approver_gui.ui.coordinator.ceremony._recipient_dialog import RecipientDialog
@@ -102,10 +102,23 @@ class ResultSaver(PagePart):
     def __init__(self, model: CeremonyModel, watch: DriveWatch) -> None:
         super().__init__(model)
         self._watch = watch
+        self._error: ApproverError | None = None
 
-    def _ask_path(self, title: str, name: str) -> Path | None:
+    def _fail(self, error: ApproverError) -> None:
+        self._error = error
+        self._model.fail(error)
+
+    def _report_saved(self, item_id: str, message: Sentence) -> None:
+        """Log a success and remove the error of an earlier attempt. Other errors stay."""
+        if self._error and self._state.trouble is self._error:
+            self._model.clear_error()
+        self._model.log_success(item_id, message)
+
+    def _ask_path(self, title: str, name: str, ending: str | None = None) -> Path | None:
         folder = self._watch.folder
-        return ask_new_file(self._page, title, str(folder / name) if folder else name)
+        return ask_new_file(
+            self._page, title, str(folder / name) if folder else name, ending=ending
+        )
 
     def save_result(self, view: OutcomeView, folder: Path | None = None) -> None:
         """Save a signature or a finished artefact, and the receipt next to it.
@@ -121,7 +134,8 @@ class ResultSaver(PagePart):
         payload_name = execution.operation.payload.name
         name = propose_name(payload_name, form, artefact=forms.artefact)
         title = artefact_title if form.is_finished else tr("Save signature")
-        target = folder or self._ask_path(title, name)
+        ending = Path(name).suffix if form.is_finished else name[name.rindex(".sig") :]
+        target = folder or self._ask_path(title, name, ending)
         if target is None:
             return
         journal, signatures = self._context.journal, self._context.made
@@ -140,10 +154,13 @@ class ResultSaver(PagePart):
             path, receipt_path = paths
             if receipt_path:
                 message = say("The receipt was saved next to the signature: {name}")
-                self._model.log_success(execution.id, message.put(name=receipt_path.name))
+                self._report_saved(execution.id, message.put(name=receipt_path.name))
             self.mark_saved(execution.id, path)
+            if path.suffix == ".crl" and path.name != name:
+                advice = say("Publish the CRL under its old name, which is the one in its URL.")
+                self._model.log_success(execution.id, advice)
 
-        self._context.worker.run(step, done, self._model.fail)
+        self._context.worker.run(step, done, self._fail)
 
     def mark_saved(self, execution_id: str, path: Path) -> None:
         """Record that an execution's signature or artefact has been saved."""
@@ -152,7 +169,7 @@ class ResultSaver(PagePart):
         if path.suffix in (".pem", ".csr", ".crl"):
             message = say("The result was saved to {path}, read back and compared.")
             self._check_crl_numbers([path])
-        self._model.log_success(execution_id, message.put(path=str(path)))
+        self._report_saved(execution_id, message.put(path=str(path)))
 
     def _check_crl_numbers(self, paths: Sequence[Path | None]) -> None:
         def show(errors: Sequence[ApproverError]) -> None:
@@ -216,18 +233,18 @@ class ResultSaver(PagePart):
                 context.worker.run(
                     partial(job, journal=context.journal, made=context.made),
                     done,
-                    self._model.fail,
+                    self._fail,
                 )
 
         def done(after: Batch) -> None:
             if path := after.items[0].saved:
                 self._on_batch_saved(after)
                 message = say("The result was saved to {path}, read back and compared.")
-                self._model.log_success(batch.id, message.put(path=str(path)))
+                self._report_saved(batch.id, message.put(path=str(path)))
             if error := after.items[0].trouble:
-                self._model.fail(error)
+                self._fail(error)
 
-        context.worker.run(propose, ask, self._model.fail)
+        context.worker.run(propose, ask, self._fail)
 
     def save_receipt(self) -> None:
         if (execution := self._state.deed) is None:
@@ -237,8 +254,6 @@ class ResultSaver(PagePart):
             message = say("The receipt was saved to {path}, read back and compared.")
             self._context.worker.run(
                 lambda: receipts.save(execution, path, journal),
-                lambda _none: self._model.log_success(
-                    execution.id, message.put(path=str(path))
-                ),
-                self._model.fail,
+                lambda _none: self._report_saved(execution.id, message.put(path=str(path))),
+                self._fail,
             )

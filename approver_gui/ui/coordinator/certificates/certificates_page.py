@@ -324,13 +324,17 @@ class CertificatesPage(Page):
     def _export_crl(self, ca: CaFolder) -> None:
         """Save the newest CRL as DER, which RFC 5280 4.2.1.13 requires at its URL."""
         if ca.crl and (path := ask_new_file(self, tr("Export the CRL as DER"), "root.crl")):
-            self._save(path, partial(write_file, path, ca.crl.der))
+            advice = tr(
+                "Publish this file under the name in your certificates' CRL URL, such as"
+                " root.crl. It must replace any earlier CRL there."
+            )
+            self._save(path, partial(write_file, path, ca.crl.der), advice)
 
-    def _save(self, path: Path, write: Callable[[], object]) -> None:
+    def _save(self, path: Path, write: Callable[[], object], advice: str = "") -> None:
         self._clear_news()
         self._context.worker.run(
             write,
-            lambda _none: self.news.show_done(tr("Saved to {path}").format(path=path)),
+            lambda _none: self.news.show_done(tr("Saved to {path}").format(path=path), advice),
             self.trouble.fail,
         )
 

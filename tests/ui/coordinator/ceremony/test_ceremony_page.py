@@ -383,6 +383,14 @@ def test_files_are_not_added_and_an_error_is_shown_if_the_journal_cannot_be_writ
     at.stage.journal.fails_at = ()
 
 
+def test_save_error_goes_when_the_signature_is_saved(signed, tmp_path):
+    (tmp_path / "used").touch()
+    for name in ("used", "unused"):
+        signed.stage.choose(tmp_path / name)
+        signed.press(signed.page.outcome.save)
+        assert signed.page.trouble.isVisible() is (name == "used")
+
+
 def test_showing_the_receipt_as_qr_codes_completes_the_last_step(signed):
     outcome = signed.page.outcome
     assert outcome.steps.marks[-1] == "clock"

@@ -498,6 +498,7 @@ def test_newest_crl_is_exported_as_der(qtbot, tmp_path):
     operator.press(page.export_crl)
 
     assert (ca.folder / "root.crl").read_bytes() == newest.public_bytes(Encoding.DER)
+    assert "under the name in your certificates" in told(page.news)
     operator.press(page.refresh)  # the copy is not a second CRL with the same number
     assert "CRL 2 is current" in told(page.crl)
     assert page.trouble.isHidden()
