@@ -150,7 +150,7 @@ def _operations(
                     yield path, request_file.parse_request(untrusted).as_sheet
 
 
-# --- Detecting text that an editor saved again ---
+# --- Detecting changed line endings and encodings ---
 
 MAX_SAVED_BYTES = 4 * 1024 * 1024
 
@@ -164,6 +164,9 @@ def is_saved_again(untrusted: bytes, wanted: bytes) -> bool:
     """
     if len(untrusted) > MAX_SAVED_BYTES:
         return False
+    lines = untrusted.replace(b"\r\n", b"\n").split(b"\n")  # in any 8-bit encoding
+    if any(hashlib.sha256(end.join(lines)).digest() == wanted for end in (b"\n", b"\r\n")):
+        return True
     try:
         text = decode_text(untrusted)
     except ParseError:
@@ -507,6 +510,12 @@ def with_payload(
     size = _size(path) if path.is_file() else None
     if size is not None and size != expected.size:
         detail = say("{name} has {size} bytes, but the sheet names a payload of {count} bytes.")
+        with suppress(FileAccessError):
+            if is_saved_again(read_file(path, MAX_SAVED_BYTES), expected.sha256):
+                detail = say(
+                    "{name} has the same text as the payload, but different line endings or"
+                    " another encoding."
+                )
         raise _wrong_payload(detail.put(name=path.name, size=size, count=expected.size))
     preview = yield from _checked_preview(path, attached.file.sheet, expected, hashed)
     if preview is None:
