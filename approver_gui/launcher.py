@@ -6,8 +6,11 @@ Modules are imported lazily, as in ``app``.
 
 import gc
 import os
+import sys
+from contextlib import suppress
 from dataclasses import replace
 from functools import partial
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 from approver_gui import dependencies
@@ -28,7 +31,6 @@ from approver_gui.text import say
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
-    from pathlib import Path
 
     from approver_gui.flows.cluster.cluster_connection import Connection
     from approver_gui.hsm.port import HsmSession
@@ -60,6 +62,8 @@ def open_approver(
     is_given_up = ports.give_up_network()
     gc.set_threshold(*GC_THRESHOLDS)
     _require_platform(ports)
+    files = [direct_path(file) for file in files]
+    _leave_drive()
     from approver_gui.flows.files import media
     from approver_gui.ui.approver.context import ApproverContext
     from approver_gui.ui.approver.window import ApproverController, MainWindow
@@ -113,6 +117,9 @@ def open_coordinator(
         return ExitCode.USAGE
     gc.set_threshold(*GC_THRESHOLDS)
     _require_platform(ports)
+    if connection and _is_started_on_drive():
+        connection = _with_direct_paths(connection)
+    _leave_drive()
     from approver_gui.ui.coordinator.window import CoordinatorWindow, DeferredStart
     from approver_gui.ui.shell.app import run
 
@@ -200,6 +207,7 @@ def open_practice(
     is_given_up = ports.give_up_network()
     gc.set_threshold(*GC_THRESHOLDS)
     _require_platform(ports)
+    _leave_drive()
     from approver_gui.flows.practice.process import display_settings
     from approver_gui.ui.practice.app import run_practice
 
@@ -207,6 +215,50 @@ def open_practice(
     display = display_settings(load(places.settings_file).settings, ports.environ)
     network_state = partial(detect_airgap, is_given_up=is_given_up)
     return run_practice(display, ports.clock, network_state, shown, is_windows=ports.is_windows)
+
+
+def direct_path(path: Path) -> Path:
+    """Return an absolute path without ``..``, which could lead through an ejected drive."""
+    direct = Path()
+    for part in path.absolute().parts:
+        direct = Path(os.path.realpath(direct)).parent if part == ".." else direct / part
+    return direct
+
+
+def _with_direct_paths(connection: "Connection") -> "Connection":
+    from approver_gui.flows.cluster.cluster_connection import Embedded, Local, ViaExecutor
+
+    match connection:
+        case Embedded():
+            return Embedded(direct_path(connection.state_file))
+        case ViaExecutor(home=Path() as home):
+            return ViaExecutor(home=direct_path(home))
+        case Local() if os.sep in connection.tool:  # A bare name is looked up in PATH.
+            return replace(connection, tool=str(direct_path(Path(connection.tool))))
+        case _:
+            return connection
+
+
+def _fixed_folders() -> list[Path]:
+    """Return the user's home folder, if it exists, and the root folder above it."""
+    home = Path.home()
+    return list(filter(os.path.isdir, (home, Path(home.anchor))))
+
+
+def _is_started_on_drive() -> bool:
+    """Return whether the working folder is on neither the user's nor the system's volume."""
+    with suppress(OSError, RuntimeError):  # The account may have no home folder.
+        devices = {folder.stat().st_dev for folder in _fixed_folders()}
+        return bool(devices) and Path().stat().st_dev not in devices
+    return False
+
+
+def _leave_drive() -> None:
+    """Leave a working folder that would prevent its drive from being ejected."""
+    if _is_started_on_drive():
+        with suppress(OSError):
+            sys.path[:] = [str(direct_path(Path(entry))) for entry in sys.path]
+            os.chdir(_fixed_folders()[0])
 
 
 def _require_platform(ports: Ports) -> None:

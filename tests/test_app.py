@@ -5,6 +5,7 @@ import json
 import os
 import subprocess
 import sys
+from pathlib import Path
 
 import pytest
 
@@ -222,3 +223,65 @@ def test_coordinator_commands_on_windows_report_that_they_require_linux(console)
         assert ended.code == ExitCode.USAGE
         assert "The coordinator's window and commands require Linux." in ended.err
     assert console.run("inspect", SAMPLE).code != ExitCode.USAGE
+
+
+# --- The environment at start-up ---
+
+_ONLY_FIPS = "openssl_conf = a\n[a]\nalg_section = b\n[b]\ndefault_properties = fips=yes\n"
+_UNLOCK = """
+import pathlib, sys
+from datetime import UTC, datetime
+from approver_gui.errors import KeyStoreError
+from approver_gui.keys.store import KeyStore, Protection, no_keyring
+from approver_gui.signing.key_file import Argon2Parameters
+from approver_gui.signing.messages import Secret
+cost = Argon2Parameters(8, 1, 1)
+store = KeyStore(pathlib.Path(sys.argv[1]), no_keyring, lambda: datetime.now(UTC), cost)
+for act, more in ((store.create, [Protection.PASSPHRASE_ONLY]), (store.unlock, [])):
+    try:
+        act("mine", Secret("tulip engine forty marmalade"), *more)
+    except KeyStoreError as error:
+        print(error)
+"""
+_WORKING_FOLDER = """
+import os, sys
+from PySide6.QtWidgets import QApplication
+from approver_gui.app import main
+QApplication.exec = lambda *_: (print(os.getcwd(), flush=True), os._exit(0))
+main(sys.argv[1:])
+"""
+
+
+def output_of(script, *arguments, cwd=ROOT, **variables):
+    command = [sys.executable, "-c", script, *arguments]
+    environ = {**os.environ, "PYTHONPATH": str(ROOT), **variables}
+    return subprocess.check_output(command, cwd=cwd, env=environ, text=True, timeout=60)
+
+
+@pytest.mark.linux_only("other builds of OpenSSL may ignore OPENSSL_CONF")
+def test_fips_configuration_is_named_and_counts_no_attempt(tmp_path):
+    keys = tmp_path / "keys"
+    config = tmp_path / "fips.cnf"
+    config.write_text(_ONLY_FIPS)
+    assert output_of(_UNLOCK, keys) == ""
+    before = {path: path.read_bytes() for path in keys.iterdir()}
+    assert output_of(_UNLOCK, keys, OPENSSL_CONF=str(config)).count("FIPS") == 2
+    assert {path: path.read_bytes() for path in keys.iterdir()} == before
+
+
+@pytest.mark.long
+@pytest.mark.linux_only("/proc serves as another volume")
+@pytest.mark.parametrize("role", [(), ("--coordinator",), ("--practice",)])
+def test_window_leaves_a_working_folder_on_another_volume(tmp_path, role):
+    home = () if "--practice" in role else ("--home", f"..{tmp_path}/records")
+    folders = dict.fromkeys(("HOME", "TMPDIR", "XDG_RUNTIME_DIR"), str(tmp_path))
+    output = output_of(_WORKING_FOLDER, *home, *role, cwd="/proc", **folders)
+    assert Path(output.strip()) == tmp_path
+    assert (tmp_path / "records").exists() == bool(home)
+
+
+@pytest.mark.long
+def test_window_keeps_an_ordinary_working_folder(tmp_path):
+    folder = tmp_path / "work"
+    folder.mkdir()
+    assert Path(output_of(_WORKING_FOLDER, cwd=folder, HOME=str(tmp_path)).strip()) == folder
