@@ -39,7 +39,7 @@ from approver_gui.journal import Act, Entry, Journal
 from approver_gui.keys.store import KeyInfo
 from approver_gui.signing.checks import TOKEN_LIFE, Verdict
 from approver_gui.text import Sentence, say, utc
-from approver_gui.tokens.statements import as_title
+from approver_gui.tokens.statements import as_title, service_question
 
 if TYPE_CHECKING:
     from approver_gui.flows.approving._inbox_files import InboxFiles, ReceiptOnDrive
@@ -685,7 +685,21 @@ def _base_row(key: tuple[str, str], operation: _ListedOperation) -> InboxRow:
         name = say("approval policy change")
     elif operation.receipts and not entries:
         name = operation.receipts[-1].payload_name or operation.receipts[-1].path.name
-    return replace(row, name=name or say("Token without a sheet"), sender=fact("requester"))
+    elif entries and not (fact("operation") or fact("content")):
+        name = _plain_title(entries[0]) or name
+    return replace(row, name=name or say("Token"), sender=fact("requester"))
+
+
+def _plain_title(decision: Entry) -> Sentence | None:
+    """Return the question that a plain token asked, or None if the journal lacks its facts."""
+    signed = ("service", "hsm_key", "requester", "issued_at")
+    if any(len(values_of(decision.facts.get(name))) > 1 for name in signed):
+        return say("Approve a request that contradicts itself?")
+    if service := decision.text("service"):
+        return service_question(service, decision.text("hsm_key"))
+    if decision.text("kind") == "registration":
+        return say("Register your key for quorum approvals?")
+    return None
 
 
 # --- Writing to the journal ---

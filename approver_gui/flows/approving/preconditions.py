@@ -4,6 +4,7 @@
 from enum import Enum, auto
 
 from approver_gui.errors import (
+    OtherFileError,
     RefusedError,
     TokenFileError,
 )
@@ -12,11 +13,13 @@ from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.flows.approving.warning_identity import KnownWarnings
 from approver_gui.payloads.preview import Coverage
 from approver_gui.signing.approval import Decision, require_consent, with_ours
+from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import (
     SIGNATURE_BYTES,
 )
-from approver_gui.text import say
+from approver_gui.text import Sentence, say
 from approver_gui.tokens.codec import Token, digests, dump, parse
+from approver_gui.tokens.findings import with_verdict
 from approver_gui.tokens.policy_token import PolicyToken
 from approver_gui.tokens.request_file import ReviewRequest
 from approver_gui.tokens.sheet import SheetSignature
@@ -28,6 +31,25 @@ class UnseenConsent(Enum):
     NOT_ASKED = auto()  # on the command line, where existing scripts must keep working
     WITHHELD = auto()
     GIVEN = auto()
+
+
+def expiry_advice(opened: TokenOpened) -> Sentence | None:
+    """Return the next step if there is a warning about the token's age, and no stop."""
+    warnings = with_verdict(opened.findings, Verdict.DOUBT)
+    if opened.verdict is Verdict.DOUBT and any(it.check_id == "T6" for it in warnings):
+        return say("Check this computer's clock. If it is right, ask for a new token.")
+    return None
+
+
+def require_listed(found: tuple[str, ...], listed: str) -> None:
+    """Raise OtherFileError if a file was listed with a digest that it no longer contains."""
+    if listed and listed not in found:
+        raise OtherFileError(
+            say("The file has been replaced"),
+            say("It no longer contains the token or request that you chose."),
+            say("Review the new file separately."),
+            kind="replaced",
+        )
 
 
 def require_signable(

@@ -154,6 +154,18 @@ def page_status(state: CeremonyPageState, facts: PageFacts) -> PageStatus:
     )
 
 
+def without_sheet_notes(status: PageStatus) -> PageStatus:
+    """Remove the notes, but no warning, about approvals that have no signed sheet."""
+    people = (
+        replace(it, detail=None, check_id="")
+        if (it.check_id, it.mark) == ("M24", "good")
+        else it
+        for it in status.people
+    )
+    problems = (it for it in status.problems if it.check_id != "M24" or it.verdict)
+    return replace(status, people=tuple(people), problems=tuple(problems))
+
+
 def _notes_on(
     ceremonies: Sequence[Ceremony], state: CeremonyPageState, facts: PageFacts
 ) -> list[ReplyNote]:

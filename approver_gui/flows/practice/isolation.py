@@ -42,7 +42,7 @@ class PracticeApproveFlow(ApproveFlow):
         self._is_own = is_own
 
     def opening(
-        self, path: Path, key_name: str = ""
+        self, path: Path, key_name: str = "", *, digest: str = ""
     ) -> Iterator[HashingProgress | TokenOpened]:
         try:
             related = yield from find_related_files(path)
@@ -55,7 +55,7 @@ class PracticeApproveFlow(ApproveFlow):
                 )
             raise
         self._require_own(related.token)
-        yield from super().opening(path, key_name)
+        yield from super().opening(path, key_name, digest=digest)
 
     def _require_own(self, token: Token) -> None:
         if not self._is_own(token):

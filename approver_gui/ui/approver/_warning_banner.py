@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import Qt
 
 from approver_gui.flows.approving.judging import TokenOpened
+from approver_gui.flows.approving.preconditions import expiry_advice
 from approver_gui.flows.approving.profile_checks import PURPOSE_SUBJECT
 from approver_gui.flows.approving.reviews import MATCH
 from approver_gui.payloads.preview import urgent_headlines
@@ -38,6 +39,7 @@ if TYPE_CHECKING:
 
 _MOST_LINES = 2  # after these further warnings, only those of other checks get a line
 CHECKSUM_CHECK = "S15"
+_TIME_CHECKS = frozenset(("T6", "S4"))
 _CONTENT_CHECKS = frozenset((CHECKSUM_CHECK, *(f"X{number}" for number in range(2, 15))))
 """The checks of what is to be signed, which a new token would fail again."""
 
@@ -152,6 +154,15 @@ def within_limit(opened: TokenOpened) -> Sentence | None:
 
 
 def _advice(opened: TokenOpened, *, is_about_rows: bool) -> str:
+    advice = _verdict_advice(opened, is_about_rows=is_about_rows)
+    renewal = expiry_advice(opened)
+    if renewal is None:
+        return advice
+    warnings = {f.check_id for f in with_verdict(opened.findings, Verdict.DOUBT)}
+    return translate(renewal) if warnings <= _TIME_CHECKS else f"{translate(renewal)} {advice}"
+
+
+def _verdict_advice(opened: TokenOpened, *, is_about_rows: bool) -> str:
     match opened.verdict:
         case Verdict.GOOD:
             return ""

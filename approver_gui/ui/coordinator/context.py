@@ -66,6 +66,8 @@ class CoordinatorContext(WindowContext):
     keys_dropped = Signal(list)  # public key files, as paths or as (name, content)
     waiting_changed = Signal(bool)  # waiting for the cluster; emitted in the background thread
 
+    is_first_lesson = False  # Its approvers are given no sheet.
+
     def __init__(
         self,
         *,

@@ -61,15 +61,16 @@ class ClusterLessonGuide(FirstLessonGuide):
         self._attempts = _AttemptsPage()
         guide.coordinator.place.addWidget(self._attempts)
         self._add_banner(guide.coordinator)
-        self._prefer_token_start(is_preferred=True)
+        self._show_plain_token(is_plain=True)
 
-    def _prefer_token_start(self, *, is_preferred: bool) -> None:
-        """Show the coordinator the same value as the lesson's approver, who has no sheet."""
+    def _show_plain_token(self, *, is_plain: bool) -> None:
+        """Show the coordinator the value that the approver saw, and no notes about sheets."""
+        self.guide.controller.context.is_first_lesson = is_plain
         for phrase in self.guide.controller.ceremony.view.findChildren(ComparisonPhrase):
-            phrase.prefers_token_start = is_preferred
+            phrase.prefers_token_start = is_plain
 
     def _leave(self, sample_index: int) -> None:
-        self._prefer_token_start(is_preferred=False)
+        self._show_plain_token(is_plain=False)
         super()._leave(sample_index)
 
     def _step(self) -> FirstLessonStep:

@@ -680,8 +680,17 @@ def test_id_is_from_the_path_or_else_the_review_or_else_the_digest(folder, revie
     [
         ({"payload_name": "CRL 3.der", "operation": "Sign?"}, "CRL 3 (unverified)"),
         ({"operation": "Delete user7?", "file": "/a/b.json"}, "Delete user7"),
-        ({"file": "/a/b.json", "username": "ann"}, "b.json"),
-        ({"kind": "service"}, "Token without a sheet"),
+        ({"file": "/a/b.json", "username": "ann"}, "Allow one change to the HSM users?"),
+        ({"service": "quorum"}, "Allow one change to a quorum value?"),
+        ({"service": "key-usage", "hsm_key": "0x6"}, "Allow one use of private key 0x6?"),
+        ({"service": "code 7"}, "Allow one operation with service code 7?"),
+        (
+            {"service": "code 6", "hsm_key": "0x6"},
+            "Allow one operation with service code 6 on key 0x6?",
+        ),
+        ({"hsm_key": ("0x6", "0x7")}, "Approve a request that contradicts itself?"),
+        ({"kind": "registration", "service": None}, "Register your key for quorum approvals?"),
+        ({"kind": "service", "service": None}, "Token"),
         (
             {"kind": "registration", "username": "ann", "service": None},
             "Register your key for quorum approvals as ann?",

@@ -260,3 +260,35 @@ def test_result_names_no_file_if_saving_failed(approver):
     done = approver.page.done
     assert done.headline.text() == "Signed, but not saved yet"
     assert (done.files.isVisible(), done.show_code.isVisible()) == (False, False)
+
+
+# --- Later days ---
+
+
+@pytest.mark.parametrize(("requester", "has_other_warning"), [("cus", False), ("c-s", True)])
+def test_expired_token_advises_a_new_one(approver, requester, has_other_warning):
+    approver.clock.move(minutes=15)
+    approver.open(a_token(requester=requester))
+    text = told(approver.page.review.warning)
+    assert "ask for a new token" in text
+    assert ("contact details" in text) == has_other_warning
+
+
+@pytest.mark.parametrize("is_signed", [False, True])
+def test_row_does_not_open_a_newer_file_of_the_same_name(approver, is_signed):
+    page = approver.page
+    approver.open(a_token())
+    if is_signed:
+        approver.approve()
+    page.show_list()
+    approver.settle()
+    (row,) = page.finder.inbox.rows
+    newer = a_token(requester="eve")
+    path = approver.lay(newer)
+    page.blank.requests.chosen.emit(row)
+    approver.settle()
+    assert "The file has been replaced" in visible(page)
+    assert approver.acts().count("token_opened") == 1
+    assert [str(it.name) for it in page.finder.inbox.rows] == [str(row.name)] * is_signed
+    approver.take(path)
+    assert page.state.token.digest == newer.digest

@@ -93,8 +93,10 @@ def test_both_roles_see_the_same_value_without_a_click(learner):
         (phrase,) = learner.visible(ComparisonPhrase)
         assert phrase.token_start.isVisible()
         assert phrase.token_start.text() == start
+        assert "only the token" not in learner.text()
         learner.follow(label)
     learner.expect(CHEAT[0])
+    assert "only the token" not in learner.text()
     learner.click(learner.guide.banners[learner.window].skip)
     wait_for_sample(learner, 0)
     assert not phrase.prefers_token_start

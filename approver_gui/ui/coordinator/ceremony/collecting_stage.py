@@ -15,7 +15,12 @@ from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.approving.code_exchange import CodeContent
 from approver_gui.flows.ceremony._reply_notes import NoteUpdate, unread_note
 from approver_gui.flows.ceremony.ceremony import Ceremony, LoggedIn, TokenUnusable
-from approver_gui.flows.ceremony.ceremony_status import PageFacts, PageStatus, page_status
+from approver_gui.flows.ceremony.ceremony_status import (
+    PageFacts,
+    PageStatus,
+    page_status,
+    without_sheet_notes,
+)
 from approver_gui.flows.ceremony.event_log import NewEvents, error_event
 from approver_gui.flows.ceremony.execution_steps import is_vetoed, send_rejections
 from approver_gui.flows.ceremony.final_check import FinalReader
@@ -81,7 +86,8 @@ class CollectingStage(PagePart):
             is_request_open=self._requests.is_selection_open(),
             open_requests=self._requests.of_ended_tokens(),
         )
-        return page_status(self._state, facts)
+        status = page_status(self._state, facts)
+        return without_sheet_notes(status) if self._context.is_first_lesson else status
 
     def view_state(self) -> CeremonyViewState:
         state = self._state
