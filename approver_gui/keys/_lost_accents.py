@@ -2,12 +2,14 @@
 """Passphrases that lost their accents when they were set.
 
 Under IBus, secret fields in version 0.6.0 and earlier ignored dead keys and the Compose key.
-The text that they made of the same keystrokes is a passphrase's *old reading*. It is tried only
-on key files and their backups, because an HSM and a smart card count every attempt.
+Otherwise, up to version 0.7.0, they dropped an accent that did not combine with the next key.
+The texts that they made of the same keystrokes are a passphrase's *old readings*. These are
+tried only on key files and their backups, because an HSM and a smart card count every attempt.
 """
 
 import unicodedata
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from itertools import chain, islice, product, zip_longest
 
 from approver_gui.errors import ApproverError
 from approver_gui.signing.messages import Secret
@@ -18,7 +20,10 @@ _DEAD_KEYS = (
     ("\u0302\u0308", '^"\u00a8'),  # French
     ("".join(map(chr, range(0x300, 0x370))), "`'\u00b4^\"\u00a8~"),  # US international
 )
-"""The accents on common layouts' dead keys, and what those keys produce before a space."""
+"""The accents on common layouts' dead keys, and what those keys produce on their own."""
+_ON_ORDINARY_KEYS = "'\""  # on most layouts
+_SUPERSCRIPTS = "\u2070\u00b9\u00b2\u00b3\u2074\u2075\u2076\u2077\u2078\u2079"  # ^ and a digit
+_MAX_READINGS = 24  # each takes a key derivation
 
 
 class TypedSecret(Secret):
@@ -49,15 +54,33 @@ class TypedSecret(Secret):
             reading.wipe()
 
 
-def likely_old_readings(text: str) -> list[str]:
-    """Return the old readings on common layouts, for text whose keystrokes are unknown."""
-    readings = []
-    for accents, alone in _DEAD_KEYS:
-        table = str.maketrans(alone, " " * len(alone), accents)
-        plain = unicodedata.normalize("NFD", text).translate(table)
-        readings.append(unicodedata.normalize("NFC", plain))
+def likely_old_readings(text: str, *, mixed: bool = False) -> list[str]:
+    """Return the old readings on common layouts, for text whose keystrokes are unknown.
+
+    A lone accent may have been typed before a space, twice, or before a character that it does
+    not combine with. Unless ``mixed`` is set, all are assumed to have been typed in one way.
+    """
     composed = unicodedata.normalize("NFC", text)
-    return [reading for reading in dict.fromkeys(readings) if reading != composed]
+    readings = []
+    mixtures = []
+    for accents, alone in _DEAD_KEYS:
+        plain = unicodedata.normalize("NFD", text).translate(str.maketrans("", "", accents))
+        plain = unicodedata.normalize("NFC", plain)
+        for base, replacement in ((composed, ""), (plain, " "), (plain, "")):
+            readings.append(base.translate(dict.fromkeys(map(ord, alone), replacement)))
+        dropped = {it: [it, ""] for it in alone}
+        ignored = {it: [it, " ", ""] if it in _ON_ORDINARY_KEYS else [" ", ""] for it in alone}
+        ignored |= {it: [str(digit), it] for digit, it in enumerate(_SUPERSCRIPTS)}
+        mixtures += [_mixtures(composed, dropped), _mixtures(plain, ignored)]
+    if mixed:
+        readings += chain.from_iterable(zip_longest(*mixtures, fillvalue=composed))
+    return [it for it in dict.fromkeys(readings) if it != composed][:_MAX_READINGS]
+
+
+def _mixtures(text: str, choices: Mapping[str, Sequence[str]]) -> Iterator[str]:
+    """Return the first texts that result from replacing each character with one choice."""
+    combinations = product(*(choices.get(it, [it]) for it in text))
+    return map("".join, islice(combinations, _MAX_READINGS))
 
 
 def accepted_reading(passphrase: Secret) -> Secret:
@@ -83,6 +106,7 @@ def lost_accents_hint(secret: Secret) -> Sentence | None:
     if not (isinstance(secret, TypedSecret) and secret.old_readings):
         return None
     return say(
-        "On Linux, version 0.6.0 and earlier could ignore accent keys such as ^ in this field."
-        " If the same keystrokes worked there, leave out the accent keys."
+        "On Linux, earlier versions could ignore accent keys in this field. If the same"
+        " keystrokes worked there, leave out the accent keys that do not combine, such as ^"
+        " before t. For version 0.6.0 and earlier, you may have to leave out all of them."
     )

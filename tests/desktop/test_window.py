@@ -29,7 +29,7 @@ def token_file(token, tmp_path):
 @pytest.fixture
 def passphrase_field(desktop, reader, token_file):
     """The focused field of the approval dialog, for a key from the command line."""
-    desktop.create_key("violet tractor moon caf\u00e9^")
+    desktop.create_key("violet^tractor moon caf\u00e9^^")
     desktop.open_window(token_file)
     reader.press_button("^ *Approve")
     field = reader.find(PASSWORD)
@@ -51,8 +51,11 @@ def messages_with(characters, desktop, reader, qtbot):
 
 @pytest.mark.usefixtures("passphrase_field")
 def test_passphrase_with_dead_keys_signs_under_ibus(desktop, qtbot, tmp_path):
-    desktop.type("violet tractor moon caf")
-    desktop.press("dead_acute", "e", "dead_circumflex", "space", "Return", "space")
+    desktop.type("violet")
+    desktop.press("dead_circumflex")
+    desktop.type("tractor moon caf")
+    desktop.press("dead_acute", "e", "dead_circumflex", "space", "dead_circumflex")
+    desktop.press("Return", "space")
 
     qtbot.waitUntil(lambda: any(tmp_path.glob("token*.signed.json")))
     (signed,) = tmp_path.glob("token*.signed.json")

@@ -43,7 +43,7 @@ class LostAccentsNotice(QObject):
         if name in self._rows:
             return
         message = tr(
-            "The passphrase of {name} was set without the accents that you typed. Version 0.6.0"
+            "The passphrase of {name} was set without the accents that you typed. Version 0.7.0"
             " and earlier could ignore accent keys. Change it, so that it also works in a"
             " terminal."
         ).format(name=name)

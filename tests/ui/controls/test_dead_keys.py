@@ -24,6 +24,7 @@ from approver_gui.ui.controls.panels import MessagePanel
 from tests.keys.stand_ins import PASSPHRASE, Clock, a_store, secret
 from tests.ui.onlooker import type_twice
 
+GRAVE = 0xFE50
 ACUTE = 0xFE51
 CIRCUMFLEX = 0xFE52
 COMPOSE = 0xFF20
@@ -71,7 +72,17 @@ def old_readings(field):
         ((ACUTE, "e", Qt.Key.Key_Home, "\xe9"), "\xe9\xe9", ["\xe9e"]),
         ((ACUTE, "e", ACUTE, "a", BACKSPACE, "b"), "\xe9b", ["eb"]),
         (("a", ACUTE, BACKSPACE, "e"), "ae", []),
-        ((ACUTE, "qe"), "qe", []),  # as in Qt's compose plug-in, with which keys were made
+        ((ACUTE, "qe"), "\xb4qe", ["qe"]),
+        ((CIRCUMFLEX, SHIFT, "T"), "^T", ["T"]),
+        ((ACUTE, "e", CIRCUMFLEX, "t", CIRCUMFLEX, " "), "\xe9^t^", ["\xe9t^", "et "]),
+        (("a", CIRCUMFLEX), "a^", ["a"]),
+        (("a", CIRCUMFLEX, Qt.Key.Key_Return), "a^", ["a"]),
+        (("a", CIRCUMFLEX, Qt.Key.Key_Escape), "a", []),
+        (("a", CIRCUMFLEX, Qt.Key.Key_Home, "e"), "ea^", ["ea"]),
+        ((CIRCUMFLEX, CIRCUMFLEX, CIRCUMFLEX, "t"), "^^t", ["^t", "t"]),
+        ((CIRCUMFLEX, ACUTE, "t"), "^\xb4t", ["t"]),
+        ((ACUTE, GRAVE, "a"), "\xb4\xe0", ["a"]),
+        ((ACUTE, GRAVE, GRAVE, "a"), "\xb4`a", ["\xe0", "a"]),
     ],
 )
 def test_field_composes_and_knows_the_old_reading(field, keystrokes, text, old):
@@ -82,9 +93,29 @@ def test_field_composes_and_knows_the_old_reading(field, keystrokes, text, old):
     assert old_readings(field) == []
 
 
-def test_old_readings_are_inferred_if_the_system_composed_the_text(field):
-    field.setText("\xfc\xe9\xea^")
-    assert old_readings(field) == ["\xfcee ", "u\xe9e ", "uee "]
+@pytest.mark.parametrize(
+    ("text", "stored"),
+    [
+        ("\xfc\xe9\xea^", {"\xfcee ", "u\xe9e ", "uee ", "\xfc\xe9\xea", "\xfcee"}),
+        ("\xe9^t^a", {"\xe9t^a", "et a", "eta"}),
+        ("it's \xe9^t", {"it's \xe9t", "it's et"}),
+        ("x\xb2^t", {"x\xb2t", "x2t"}),
+    ],
+)
+def test_old_readings_are_inferred_if_the_system_composed_the_text(field, text, stored):
+    field.setText(text)
+    assert stored <= set(old_readings(field))
+
+
+def test_number_of_inferred_readings_is_limited(field):
+    field.setText("^t" * 500)
+    assert len(old_readings(field)) == 24
+
+
+@composing
+def test_quotes_from_ordinary_keys_add_few_readings(field):
+    press(field, "a'b'c'd")
+    assert old_readings(field) == ["abcd", "a b c d"]
 
 
 def test_field_gives_screen_readers_no_text(field):
