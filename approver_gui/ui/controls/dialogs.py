@@ -16,6 +16,7 @@ from PySide6.QtGui import (
     QGuiApplication,
     QInputMethodQueryEvent,
     QKeyEvent,
+    QShowEvent,
 )
 from PySide6.QtWidgets import QCheckBox, QDialog, QFormLayout, QLayout, QLineEdit, QWidget
 
@@ -26,6 +27,7 @@ from approver_gui.keys._lost_accents import TypedSecret
 from approver_gui.signing.messages import Secret
 from approver_gui.ui.controls._accents_notice import notice_of
 from approver_gui.ui.controls._dead_keys import DeadKeyComposer, can_compose
+from approver_gui.ui.controls._input_watch import watch_input
 from approver_gui.ui.controls._unspoken import hide_edits, hide_next_keystroke
 from approver_gui.ui.controls.cluster_badge import ClusterBadgeLabel, badge_of_window
 from approver_gui.ui.controls.help_links import add_help_key
@@ -69,6 +71,10 @@ class PlainDialog(QDialog):
             add_help_key(self)
         if size:
             self.resize(opening_size(self, *size))
+
+    def showEvent(self, event: QShowEvent) -> None:
+        watch_input(self)
+        super().showEvent(event)
 
 
 class TaskDialog(PlainDialog):

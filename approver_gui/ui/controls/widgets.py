@@ -4,15 +4,17 @@
 import html
 import re
 from collections.abc import Callable, Sequence
+from functools import partial
 from typing import TypeVar
 
-from PySide6.QtCore import QEvent, QRect, QSize, Qt
+from PySide6.QtCore import QEvent, QRect, QSignalBlocker, QSize, Qt
 from PySide6.QtGui import (
     QClipboard,
     QColor,
     QEnterEvent,
     QFocusEvent,
     QKeyEvent,
+    QMouseEvent,
     QPainter,
     QPaintEvent,
     QPen,
@@ -33,10 +35,12 @@ from PySide6.QtWidgets import (
 )
 
 from approver_gui.text import SHOWN_WORDS, grouped_hex, leading_iban, safe_text, to_pgp_words
+from approver_gui.ui.controls._input_watch import dialogs_opened, is_keyboard_focus
 from approver_gui.ui.controls._speech import SpokenLabel, allow_caret
 from approver_gui.ui.controls.layouts import clear, grid, vbox
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.theme import colour_of, colours, icon_pixmap, tr
+from approver_gui.ui.controls.worker import pending_jobs
 
 # --- Line breaks in long names and paths ---
 
@@ -122,7 +126,8 @@ class Label(SpokenLabel):
         align: Qt.AlignmentFlag = LEFT,
     ) -> None:
         super().__init__(alignment=align)
-        self.is_quiet = self._has_breaks = False  # a quiet label does not draw the focus line
+        self.is_quiet = True  # a quiet label does not draw the focus line
+        self._has_breaks = False
         self.setTextFormat(Qt.TextFormat.PlainText)
         self.setWordWrap(wrap)
         self.setProperty("role", role)
@@ -174,14 +179,14 @@ class Label(SpokenLabel):
             clipboard.setText(copied.replace("\u200b", ""), mode)
 
     def focusInEvent(self, event: QFocusEvent) -> None:
-        """Show the focus indicator when the label receives the focus.
+        """Show the focus indicator if the keyboard moved the focus to the label.
 
         The indicator is left unchanged if the focus is returning from another window or a
         popup.
         """
         reasons = Qt.FocusReason
         if event.reason() not in (reasons.ActiveWindowFocusReason, reasons.PopupFocusReason):
-            self.is_quiet = False
+            self.is_quiet = not is_keyboard_focus(self, event.reason())
         super().focusInEvent(event)
 
     def paintEvent(self, event: QPaintEvent) -> None:
@@ -421,7 +426,33 @@ class _Button(QPushButton):
     """A push button that responds to Enter.
 
     A primary button draws its own focus ring, which is visible against the accent colour.
+    A button whose text ends in "..." does nothing while a job is preparing its dialog.
     """
+
+    _preparing: frozenset[object] = frozenset()
+
+    def click(self) -> None:
+        self._activate(super().click)
+
+    def mouseReleaseEvent(self, event: QMouseEvent) -> None:
+        self._activate(partial(super().mouseReleaseEvent, event))
+
+    def keyReleaseEvent(self, event: QKeyEvent) -> None:
+        self._activate(partial(super().keyReleaseEvent, event))
+
+    def _activate(self, handle: Callable[[], None]) -> None:
+        if not self.text().endswith("..."):
+            handle()
+            return
+        jobs = pending_jobs()
+        if jobs & self._preparing:
+            with QSignalBlocker(self):
+                handle()
+            return
+        dialogs = dialogs_opened()
+        handle()
+        if dialogs_opened() == dialogs:
+            self._preparing = frozenset(pending_jobs() - jobs)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         if not is_enter(event):

@@ -78,6 +78,11 @@ def workers_of(*tops: QObject) -> "list[Worker]":
     ]
 
 
+def pending_jobs() -> set[object]:
+    """Return the tickets of all workers' undelivered jobs."""
+    return {ticket for worker in tuple(_WORKERS) for ticket in worker.tickets}
+
+
 def _is_descendant(part: QObject | None, top: QObject) -> bool:
     with suppress(RuntimeError):  # Qt deleted the worker
         while part is not None:
@@ -101,13 +106,13 @@ class Worker(QObject):
         self._pool = QThreadPool(self)
         self._pool.setMaxThreadCount(threads)
         self._pool.setExpiryTimeout(-1)
-        self._waiting = 0
+        self.tickets: set[object] = set()  # one for each undelivered job
         self._open = True
         self._answer.connect(self._take, Qt.ConnectionType.QueuedConnection)
 
     @property
     def is_busy(self) -> bool:
-        return self._waiting > 0
+        return bool(self.tickets)
 
     def run(
         self,
@@ -122,8 +127,9 @@ class Worker(QObject):
         """
         if not self._open:
             return
-        self._waiting += 1
-        if self._waiting == 1:
+        ticket = object()
+        self.tickets.add(ticket)
+        if len(self.tickets) == 1:
             self.busy_changed.emit(True)
 
         caller = copy_context()  # has the time limit for folders
@@ -139,20 +145,20 @@ class Worker(QObject):
 
         while _UNDELIVERED:
             _UNDELIVERED.pop().clear()
-        self._pool.start(_Job(partial(self._perform, [work])))
+        self._pool.start(_Job(partial(self._perform, [work], ticket)))
 
-    def _perform(self, call: _Call) -> None:
+    def _perform(self, call: _Call, ticket: object) -> None:
         call.append(call[0]())
         try:
-            self._answer.emit(partial(self._deliver, call))
+            self._answer.emit(partial(self._deliver, call, ticket))
         except RuntimeError:  # the worker has been deleted with its window
             _UNDELIVERED.append(call)
 
-    def _deliver(self, call: _Call) -> None:
+    def _deliver(self, call: _Call, ticket: object) -> None:
         _work, answer = call
         call.clear()
-        self._waiting -= 1
-        if not self._waiting:
+        self.tickets.remove(ticket)
+        if not self.tickets:
             self.busy_changed.emit(False)
         if self._open:
             answer()

@@ -18,6 +18,7 @@ from PySide6.QtGui import (
     QPaintEvent,
     QPen,
     QResizeEvent,
+    QShowEvent,
 )
 from PySide6.QtWidgets import (
     QApplication,
@@ -35,6 +36,7 @@ from approver_gui.settings import TEXT_SIZES
 from approver_gui.text import Sentence, safe_text, say
 from approver_gui.translations import resources
 from approver_gui.ui.controls._folder_wait import waiting_message
+from approver_gui.ui.controls._input_watch import watch_input
 from approver_gui.ui.controls._speech import announce
 from approver_gui.ui.controls.cluster_badge import ClusterBadge, ColourStripe
 from approver_gui.ui.controls.layouts import hbox, vbox
@@ -232,6 +234,10 @@ class BaseWindow(QMainWindow):
         app = QApplication.instance()
         if isinstance(app, QApplication):
             app.focusChanged.connect(self._on_focus_changed)
+
+    def showEvent(self, event: QShowEvent) -> None:
+        watch_input(self)
+        super().showEvent(event)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Move the status buttons to the menu row if the tabs need their space."""

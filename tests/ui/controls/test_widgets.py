@@ -138,6 +138,7 @@ def test_focus_is_visible_except_on_initially_focused_headline(active):
     buttons = [button("Approve...", role=role) for role in ("", "primary", "stop", "pill")]
     vbox(holder, headline, *buttons, margin=8)
     active(holder)
+    headline.clearFocus()
     for part in (headline, *buttons):
         part.setFocus(Qt.FocusReason.TabFocusReason)
         with_focus = _screenshot(holder)
