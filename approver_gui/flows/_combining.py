@@ -27,7 +27,12 @@ from approver_gui.errors import (
     RefusedError,
     UsageError,
 )
-from approver_gui.flows._input_files import InputFile, InputKind
+from approver_gui.flows._input_files import (
+    FileSelection,
+    InputFile,
+    InputKind,
+    require_one_roster,
+)
 from approver_gui.flows.approving.folder_search import related_files
 from approver_gui.flows.approving.folder_search import sheets as sheets_in
 from approver_gui.flows.approving.record import POLICY, records_of
@@ -46,7 +51,7 @@ from approver_gui.journal import Act, Journal
 from approver_gui.keys import _loose_files
 from approver_gui.keys.pem import parse_public_pem
 from approver_gui.keys.roster import Roster, plain_roster
-from approver_gui.settings import AppFolders
+from approver_gui.settings import AppFolders, LastUser
 from approver_gui.signing.checks import Verdict, is_hsm_name, service_of, worst_verdict
 from approver_gui.signing.rsa_key import PublicKey
 from approver_gui.signing.token_file import MAX_FILE_BYTES, Approval, ServiceToken
@@ -66,6 +71,7 @@ SESSION_RULE = say(
     "The file works only in the cloudhsm-cli session that requested the token. Stay logged in."
 )
 BLOCKED = say("The policy blocks execution after a rejection, unless a reason is given.")
+USUAL_QUORUM = 2
 _SUPERSEDED_CHECKS = ("T9", "T11")
 """Checks of approvals that run without public keys. The count supersedes them."""
 
@@ -84,6 +90,7 @@ class Combination:
     rejections: tuple[Sentence, ...] = ()  # including unverified and damaged ones
     # the owners of keys and likely signers of bare signatures, by ``InputFile.name``
     usernames: Mapping[str, str] = field(default_factory=dict)
+    own_users: frozenset[str] = frozenset()  # verified with this computer's keys
 
     @property
     def is_blocked(self) -> bool:
@@ -111,12 +118,15 @@ class Combination:
                 say("Approvals are missing, or a file does not belong to this token."),
                 say("Nothing was written. Check the list of files."),
             )
-        # The count may be partial: ``can_save`` found enough unverified signatures to fill it.
+        write_file(path, dump(self.merged(at_most_needed=at_most_needed)))
+
+    def merged(self, *, at_most_needed: bool = False) -> ServiceToken:
+        """Return the token with its approvals, and unverified signatures for missing ones."""
         token = approval_count.merged(
             self.tally, at_most_needed=at_most_needed, is_partial=True
         )
         approvals = (*token.approvals, *self.needed_unverified)
-        write_file(path, dump(replace(token, approvals=approvals)))
+        return replace(token, approvals=approvals)
 
     def record_override(self, journal: Journal, reason: str, path: Path) -> None:
         """Record any rejections, and the reason for saving ``path`` despite them."""
@@ -132,11 +142,21 @@ class Combination:
 
 
 @dataclass(frozen=True, slots=True)
+class OwnPublicKey:
+    """The public half of an approval key on this computer."""
+
+    label: str  # shown in place of a key file's name
+    public: PublicKey
+    users: Sequence[LastUser]  # who has signed with it, newest first
+
+
+@dataclass(frozen=True, slots=True)
 class Combiner:
     """The combining of signatures with this computer's records. Use it from one thread."""
 
     memory: PolicyMemory | None
     has_policy: Callable[[], bool]
+    own_keys: Sequence[OwnPublicKey] = ()
 
     def combine(
         self,
@@ -146,46 +166,80 @@ class Combiner:
         now: datetime,
         *,
         need: int | None,
-        default_need: int | None = None,
     ) -> Combination:
         """Count the approvals of ``original`` in the files.
 
-        ``default_need`` applies if neither ``need`` nor the roster gives the quorum value.
         Raises RosterRequiredError, UnclearKeyError, and the errors of ``read_roster``.
         """
         inputs = _sort_inputs(original, files)
         keys = self._load_keys(inputs, roster_file)
-        loose = _identify_signers(inputs, keys.roster)
-        requests = _review_requests(inputs)
-        needed = _quorum_value(keys, need, default_need)
-        tally = _count(inputs, loose, keys.roster, requests, needed)
-        unverified: tuple[Approval, ...] = ()
-        if not keys.has_roster:
-            tally, unverified = _judged_by_key_files(tally, keys)
-        file_findings = _file_findings(inputs, keys, loose, tally, unverified)
-        rejections = _describe_rejections(inputs, keys.roster, requests, tally)
-        return Combination(
-            tally,
-            findings=(*_check_original(inputs.token, now), *file_findings),
-            sheet=inputs.own_sheet,
-            has_roster=keys.has_roster,
-            key_files=keys.files,
-            unverified=unverified,
-            rejections=rejections,
-            usernames=keys.owners | loose.usernames,
-        )
+        return _combination(inputs, keys, _quorum_value(keys, need), now)
+
+    def combine_selection(
+        self,
+        selection: FileSelection,
+        now: datetime,
+        *,
+        need: int | None,
+        remembered_need: int | None = None,
+        removed: Sequence[InputFile] = (),
+    ) -> Combination | None:
+        """Count the approvals of the current token. Returns None if there is no token.
+
+        Without ``need``, the higher of the roster's and the remembered quorum value applies.
+        A rejection of the operation applies even if it was set aside or ``removed``.
+        """
+        require_one_roster(selection.listed)
+        if selection.original is None:
+            return None
+        inputs = _sort_inputs(selection.original, selection.others)
+        keys = self._load_keys(inputs, selection.roster.path if selection.roster else None)
+        needed = keys.roster.needed(need) or 0
+        if need is None:
+            needed = max(needed, remembered_need or 0) or USUAL_QUORUM
+        return _combination(inputs, keys, needed, now, (*selection.set_aside, *removed))
 
     def _load_keys(self, inputs: "_SortedInputs", roster_file: Path | None) -> "_VerifyingKeys":
         """Read the roster or, if there is none and no policy needs one, the key files."""
         if roster_file is None:
             _require_no_policy(inputs.all_files, inputs.token, self.has_policy)
-            return _read_key_files(inputs.key_files, inputs.names)
+            keys = _read_key_files(inputs.key_files, inputs.names)
+            return _with_own_keys(keys, self.own_keys, inputs)
         cluster = inputs.own_sheet.sheet.cluster if inputs.own_sheet else None
         roster = read_roster(roster_file, self.memory, cluster)
         ignored = [
             FileFinding("M4", Verdict.DOUBT, _IGNORED, file.name) for file in inputs.key_files
         ]
         return _VerifyingKeys(roster, has_roster=True, findings=ignored)
+
+
+def _combination(
+    inputs: "_SortedInputs",
+    keys: "_VerifyingKeys",
+    needed: int,
+    now: datetime,
+    unlisted: Sequence[InputFile] = (),
+) -> Combination:
+    """Count the approvals. The ``unlisted`` files are searched only for rejections."""
+    loose = _identify_signers(inputs, keys.roster)
+    evidence = _with_rejections(inputs, unlisted)
+    requests = _review_requests(evidence)
+    tally = _count(inputs, loose, keys.roster, requests, needed)
+    unverified: tuple[Approval, ...] = ()
+    if not keys.has_roster:
+        tally, unverified = _judged_by_key_files(tally, keys)
+    file_findings = _file_findings(inputs, keys, loose, tally, unverified)
+    return Combination(
+        tally,
+        findings=(*_check_original(inputs.token, now), *file_findings),
+        sheet=inputs.own_sheet,
+        has_roster=keys.has_roster,
+        key_files=keys.files,
+        unverified=unverified,
+        rejections=_describe_rejections(evidence, keys.roster, requests, tally),
+        usernames=keys.owners | loose.usernames,
+        own_users=frozenset(keys.files.keys() - keys.owners.values()),
+    )
 
 
 _IGNORED = say("This public key is ignored, because only the roster's keys are used.")
@@ -412,7 +466,25 @@ class _SignerNames:
                 message = _SHORTENED.put(name=name, whole=file.possible_names[0])
                 yield FileFinding("M32", Verdict.GOOD, message, file.name, name, is_note=True)
 
+    def disputed(
+        self, key_files: Sequence[InputFile], owners: Mapping[str, str]
+    ) -> Iterator[FileFinding]:
+        """Yield a note for each key whose signature is in a file named after another user."""
+        for file in key_files:
+            name = owners.get(file.name)
+            if not name or file.given_username or name in self.in_entries:
+                continue
+            key = parse_public_pem(file.data)
+            signed = [it for it, signature in self._bare if key.verify(self._digest, signature)]
+            if signed and all(name not in it.possible_names for it in signed):
+                message = _DISPUTED.put(name=name, other=min(it.username for it in signed))
+                yield FileFinding("M32", Verdict.GOOD, message, file.name, name, is_note=True)
 
+
+_DISPUTED = say(
+    "The user name {name} was taken from this file's name, but the signature's file suggests"
+    " {other}. Correct it if the HSM user is not {name}."
+)
 _SHORTENED = say(
     "The user name {name} was shortened from {whole}. Correct it if the HSM user is not {name}."
 )
@@ -451,6 +523,42 @@ def _read_key_files(files: Iterable[InputFile], names: _SignerNames) -> _Verifyi
     return _VerifyingKeys(
         roster, has_roster=False, findings=unusable, files=key_files, owners=owners
     )
+
+
+def _with_own_keys(
+    keys: _VerifyingKeys, own_keys: Iterable[OwnPublicKey], inputs: _SortedInputs
+) -> _VerifyingKeys:
+    """Add this computer's keys that have signed, unless a file gives the key or its user's."""
+    public = {user.username: user.key for user in keys.roster.members if user.key}
+    files = dict(keys.files)
+    for key in own_keys:
+        name = _user_of_own_key(key, inputs)
+        if name and name not in public and key.public not in public.values():
+            public[name] = key.public
+            files[name] = key.label
+    return replace(keys, roster=plain_roster(public), files=files)
+
+
+def _user_of_own_key(key: OwnPublicKey, inputs: _SortedInputs) -> str:
+    """Return the user as whom a key has signed the token, or "" if it is unknown.
+
+    A key's name is not used, because it need not be that of an HSM user.
+    """
+    signed = [
+        (file, entry)
+        for file in inputs.all_files
+        for entry in file.entries
+        if key.public.verify(inputs.token.digest, entry.signature)
+    ]
+    if not signed:
+        return ""
+    role = role_for(service_of(inputs.token))
+    known = [user.username.lower() for user in key.users if role in (None, user.role)]
+    stated = [(entry.username or file.given_username or "").lower() for file, entry in signed]
+    guessed = [file.username for file, _entry in signed]
+    stated.sort(key=lambda name: name not in known)
+    known.sort(key=lambda name: name not in guessed)
+    return next(filter(is_hsm_name, (*stated, *known, *guessed)), "")
 
 
 _UNCLEAR_OWNER = say(
@@ -525,9 +633,9 @@ def _review_requests(inputs: _SortedInputs) -> list[ReviewRequest]:
     return requests
 
 
-def _quorum_value(keys: _VerifyingKeys, need: int | None, default_need: int | None) -> int:
+def _quorum_value(keys: _VerifyingKeys, need: int | None) -> int:
     """Return the number of approvals required. Raises UsageError if it is unknown."""
-    needed = keys.roster.needed(need) or default_need
+    needed = keys.roster.needed(need)
     if needed is not None:
         return needed
     if keys.has_roster:
@@ -576,6 +684,7 @@ def _file_findings(
         files = [*inputs.key_files, *inputs.signature_files]
         signers = [approval.username for approval in tally.approvals + unverified]
         findings += inputs.names.shortened(files, keys.owners | loose.usernames, signers)
+        findings += inputs.names.disputed(inputs.key_files, keys.owners)
     return list(approval_count.in_order(findings))
 
 
@@ -590,6 +699,16 @@ def _check_original(original: ServiceToken, judged_at: datetime) -> Iterator[Fil
 
 
 # --- Rejections ---
+
+
+def _with_rejections(inputs: _SortedInputs, files: Iterable[InputFile]) -> _SortedInputs:
+    """Return the inputs with the rejections and sheets among further files."""
+    kinds = (InputKind.REJECTION, InputKind.SHEET)
+    documents = [(file.name, file.data) for file in files if file.kind in kinds]
+    _damaged, sheets, rejections = sort_returned(documents)
+    return replace(
+        inputs, sheets=[*inputs.sheets, *sheets], rejections=[*inputs.rejections, *rejections]
+    )
 
 
 def _describe_rejections(
@@ -608,6 +727,7 @@ def _describe_rejections(
         # Approving this sheet ends the rejection of another token.
         if inputs.own_sheet and finding.username not in tally.sheet.names:
             rejected_sheets += _sheets_near(Path(name), digest)
+            rejected_sheets += (it.sheet for _, it in inputs.sheets if it.sheet.token == digest)
         if _rejection_applies(inputs, digest, rejected_sheets):
             messages.append(finding.words)
     messages += _damaged_rejections(inputs)
@@ -635,11 +755,10 @@ def _rejection_applies(
 def _damaged_rejections(inputs: _SortedInputs) -> Iterator[Sentence]:
     """Yield a message for each file that looks like a rejection but cannot be parsed."""
     message = say("{files} may be a rejection, but the file is damaged or incomplete.")
-    parsed = {name for name, _rejection in inputs.rejections}
     for file in inputs.documents:
         name = PurePath(file.name).name
         is_named = file.kind is InputKind.OTHER and REJECTION_NAME.search(name)
-        if (is_named or file.kind is InputKind.REJECTION) and file.name not in parsed:
+        if (is_named or file.kind is InputKind.REJECTION) and not file.rejection:
             yield message.put(files=name)
 
 

@@ -1,36 +1,51 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Read and classify the files that a user wants to combine, and check changes to their list."""
+"""Read and classify the files that a user wants to combine, and select the current token.
+
+The selection depends on the files and the time, and not on the order in which they were added.
+"""
 
 import os
-from collections.abc import Container, Sequence
+from collections import Counter
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from datetime import UTC, datetime
 from enum import Enum, auto
 from functools import cached_property
+from itertools import count
 from pathlib import Path, PurePath
 
 from approver_gui.errors import (
     ApproverError,
     FileAccessError,
+    KeyStoreError,
     RefusedError,
     TokenFileError,
 )
+from approver_gui.flows.cluster.roster_keeper import read_roster
 from approver_gui.flows.exchange._returned import (
     sort_returned,
 )
+from approver_gui.flows.exchange.listing import list_folder
 from approver_gui.flows.files import read_file
 from approver_gui.incoming.file_types import FileKind, identify_file
 from approver_gui.keys import _loose_files
+from approver_gui.keys.pem import parse_public_pem
 from approver_gui.keys.roster import Roster
 from approver_gui.keys.roster import parse as parse_roster
-from approver_gui.signing.checks import is_hsm_name
-from approver_gui.signing.token_file import MAX_FILE_BYTES, Approval, ServiceToken
+from approver_gui.keys.signatures import diagnose
+from approver_gui.signing.checks import FAR_FUTURE, TOKEN_LIFE, is_hsm_name, service_of
+from approver_gui.signing.rsa_key import PublicKey
+from approver_gui.signing.token_file import DIGEST_BYTES, MAX_FILE_BYTES, Approval, ServiceToken
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.codec import parse
-from approver_gui.tokens.operation_file import is_sheet
-from approver_gui.tokens.rejection import is_rejection
+from approver_gui.tokens.operation_file import is_sheet, parse_operation
+from approver_gui.tokens.rejection import Rejection, is_rejection, parse_rejection
+from approver_gui.tokens.statements import meaning, records
 
-MAX_FILES = 100  # in the window
+MAX_FILES = 100  # in the window's list
+MAX_READ_FILES = 2000  # at once, including those of earlier tokens
+_UNKNOWN_TIME = datetime.min.replace(tzinfo=UTC)
 
 
 class InputKind(Enum):
@@ -53,6 +68,8 @@ class InputFile:
     untrusted: bytes | FileAccessError
     path: Path | None = None
     given_username: str | None = None  # replaces the user name in the file name
+    modified_s: float | None = None  # when it was written or pasted, as a POSIX timestamp
+    is_earlier_version: bool = False  # whether the path has since been added with other content
 
     @property
     def username(self) -> str:
@@ -77,6 +94,34 @@ class InputFile:
             token = parse(self.data)
             return token if isinstance(token, ServiceToken) else None
         return None
+
+    @property
+    def is_unsigned_token(self) -> bool:
+        return self.token is not None and not self.token.approvals
+
+    @cached_property
+    def issued_at(self) -> datetime | None:
+        """A token's issue time, or None if it is unknown or impossible."""
+        time = meaning(self.token).issued_at if self.token else None
+        return time if time and time < FAR_FUTURE else None
+
+    @cached_property
+    def rejection(self) -> Rejection | None:
+        """The content of an undamaged rejection, which is not verified."""
+        if self.kind is InputKind.REJECTION:
+            with suppress(TokenFileError):
+                return parse_rejection(self.data).rejection
+        return None
+
+    @cached_property
+    def token_digest(self) -> bytes | None:
+        """The digest that a token, sheet or rejection names. None for any other file."""
+        if self.token:
+            return self.token.digest
+        if self.kind is InputKind.SHEET:
+            with suppress(TokenFileError):
+                return parse_operation(self.data).sheet.token
+        return self.rejection.token if self.rejection else None
 
     @cached_property
     def signatures(self) -> tuple[_loose_files.LooseSignature, ...]:
@@ -127,26 +172,29 @@ def read_input(path: Path, username: str | None = None) -> InputFile:
         return InputFile(str(path), error, path, username)
 
 
+def read_inputs(paths: Sequence[Path]) -> list[InputFile]:
+    """Read files, and the files directly in folders. Raises RefusedError if too many."""
+    file_paths: list[Path] = []
+    for path in paths:
+        listing = list_folder(path)
+        file_paths += [path] if listing.error else listing.paths(with_links=True)
+    if len(file_paths) > MAX_READ_FILES:
+        raise too_many_files()
+    return [replace(read_input(path), modified_s=_modified_s(path)) for path in file_paths]
+
+
+def _modified_s(path: Path) -> float | None:
+    with suppress(OSError, ValueError):
+        return path.stat().st_mtime
+    return None
+
+
 def too_many_files() -> RefusedError:
     return RefusedError(
         say("Too many files"),
         say("The list can contain at most {most} files.").put(most=MAX_FILES),
         say("Add only the token, its signatures and the public keys."),
     )
-
-
-def arrange(
-    files: Sequence[InputFile],
-) -> tuple[InputFile | None, Path | None, list[InputFile]]:
-    """Return the original token, the roster's path and the other files, from a mixed list.
-
-    The original is the first unsigned token, or else the first signed one.
-    """
-    tokens = [file for file in files if file.token]
-    original = min(tokens, key=lambda it: bool(it.token and it.token.approvals), default=None)
-    roster = next((file for file in files if file.kind is InputKind.ROSTER and file.path), None)
-    others = [file for file in files if file is not original and file is not roster]
-    return original, roster.path if roster else None, others
 
 
 def require_one_roster(files: Sequence[InputFile]) -> None:
@@ -160,22 +208,37 @@ def require_one_roster(files: Sequence[InputFile]) -> None:
         )
 
 
-def starts_over(
-    listed: Sequence[InputFile], new: Sequence[InputFile], *, is_saved: bool
-) -> bool:
-    """Return whether new files are for the next token, so that the listed ones are outdated.
+def with_files(
+    listed: Iterable[InputFile], new: Iterable[InputFile], version_label: str
+) -> tuple[InputFile, ...]:
+    """Add files to a list, keeping a path's earlier content if it may still matter.
 
-    A signed file of another token is more likely a mistake, unless the work is finished.
+    ``version_label`` names that content, and has the fields ``file`` and ``number``.
     """
-    current = arrange(listed)[0]
-    following = arrange(new)[0]
-    if not (current and current.token and following and following.token):
-        return False
-    is_other = following.token.digest != current.token.digest
-    return is_other and (is_saved or not following.token.approvals)
+    files = {file.name: file for file in listed}
+    for file in new:
+        earlier = files.setdefault(file.name, file)
+        if earlier.untrusted == file.untrusted:
+            continue  # An unchanged file keeps its corrected user name.
+        files[file.name] = file
+        is_other_token = earlier.token_digest not in (None, file.token_digest)
+        if is_other_token or earlier.rejection or _would_lose_approval(earlier, file):
+            labels = (
+                version_label.format(file=file.name, number=number) for number in count(1)
+            )
+            label = next(label for label in labels if label not in files)
+            files[label] = replace(
+                earlier, name=label, given_username=earlier.username, is_earlier_version=True
+            )
+    live = {(file.path, file.data) for file in files.values() if not file.is_earlier_version}
+    return tuple(
+        file
+        for file in files.values()
+        if not (file.is_earlier_version and (file.path, file.data) in live)
+    )
 
 
-def would_lose_approval(earlier: InputFile, later: InputFile) -> bool:
+def _would_lose_approval(earlier: InputFile, later: InputFile) -> bool:
     """Return whether a file has a signature that its later version neither has nor corrects."""
 
     def signers(file: InputFile) -> dict[bytes, str]:
@@ -198,3 +261,153 @@ def problem_of(file: InputFile) -> Sentence | None:
         return file.untrusted.detail
     errors = (content for _name, content in sort_returned([(file.name, file.untrusted)])[0])
     return next((error.detail for error in errors if isinstance(error, ApproverError)), None)
+
+
+# --- Selecting the current token ---
+
+
+@dataclass(frozen=True, slots=True)
+class FileSelection:
+    """A list of files, divided into those to combine and those of earlier tokens."""
+
+    original: InputFile | None = None  # the current token
+    roster: InputFile | None = None
+    others: tuple[InputFile, ...] = ()
+    set_aside: tuple[InputFile, ...] = ()
+
+    @property
+    def listed(self) -> tuple[InputFile, ...]:
+        return tuple(file for file in (self.original, *self.others, self.roster) if file)
+
+    @property
+    def quorum_scope(self) -> str:
+        """The current token's service and key, which share a quorum value; "" without one."""
+        if not (self.original and (token := self.original.token)):
+            return ""
+        decoded = records(token)
+        key = f"0x{decoded[0].key_handle:x}" if decoded else token.key_reference
+        return f"{service_of(token)} {key}"
+
+
+def select_files(
+    files: Iterable[InputFile],
+    now: datetime,
+    own_keys: Iterable[PublicKey] = (),
+    saved: Iterable[ServiceToken] = (),
+) -> FileSelection:
+    """Choose the current token, and set aside the files of earlier ones.
+
+    ``saved`` are the tokens that were combined before, which identify their signatures.
+    """
+    ordered = sorted(files, key=lambda file: (file.is_earlier_version, file.name))
+    roster = next((it for it in ordered if it.kind is InputKind.ROSTER and it.path), None)
+    rest = [file for file in ordered if file is not roster]
+    signed = _signed_digests(rest, [*own_keys, *_public_keys(rest, roster)])
+    original = _current_token(rest, signed, now)
+    if original is None:
+        return FileSelection(None, roster, tuple(rest))
+    rest.remove(original)
+    earlier = _EarlierTokens(original, rest, signed, saved)
+    others = tuple(file for file in rest if not earlier.include(file))
+    return FileSelection(original, roster, others, tuple(filter(earlier.include, rest)))
+
+
+def _public_keys(files: Iterable[InputFile], roster: InputFile | None) -> Iterator[PublicKey]:
+    """Yield the usable keys. The count reports the others."""
+    for file in files:
+        if file.kind is InputKind.PUBLIC_KEY:
+            with suppress(KeyStoreError):
+                yield parse_public_pem(file.data)
+    if roster and roster.path:
+        with suppress(ApproverError):
+            yield from (user.key for user in read_roster(roster.path).members if user.key)
+
+
+def _signed_digests(
+    files: Iterable[InputFile], keys: Sequence[PublicKey]
+) -> dict[bytes, bytes]:
+    """Recover the digest in each signature outside a token file, if one of the keys made it."""
+    digests = {}
+    for signature in {entry.signature for file in files for entry in file.signatures}:
+        for key in keys:
+            mistake = diagnose(key, bytes(DIGEST_BYTES), signature)
+            if mistake and mistake.signed_digest:
+                digests[signature] = mistake.signed_digest
+                break
+    return digests
+
+
+def _current_token(
+    files: Sequence[InputFile], signed: Mapping[bytes, bytes], now: datetime
+) -> InputFile | None:
+    """Return the newest token, preferring one that is unsigned and has not expired.
+
+    A token that has overwritten another counts as newer. Of two from the same second, the one
+    with more replies is chosen.
+    """
+    replies = Counter(file.token_digest for file in files if not file.is_unsigned_token)
+    replies.update(signed.values())
+    reused = {it.path for it in files if it.is_unsigned_token and not it.is_earlier_version}
+
+    def rank(file: InputFile) -> tuple[bool, bool, datetime, bool, int]:
+        has_expired = file.issued_at is not None and now - file.issued_at >= TOKEN_LIFE
+        is_overwritten = file.is_earlier_version and file.path in reused
+        return (
+            file.is_unsigned_token and not has_expired,
+            not is_overwritten,
+            file.issued_at or _UNKNOWN_TIME,
+            file.is_unsigned_token,
+            replies[file.token_digest],
+        )
+
+    return max((file for file in files if file.token), key=rank, default=None)
+
+
+class _EarlierTokens:
+    """The tokens before the current one, and the evidence that a file belongs to them."""
+
+    def __init__(
+        self,
+        current: InputFile,
+        files: Sequence[InputFile],
+        signed: Mapping[bytes, bytes],
+        saved: Iterable[ServiceToken],
+    ) -> None:
+        self._current = current
+        self._signed = signed
+        tokens = [file.token for file in files if file.token and self._is_superseded(file)]
+        tokens = [token for token in (*tokens, *saved) if token.digest != current.token_digest]
+        self._data = {token.digest: token.approval_data for token in tokens}
+        self._signatures = {entry.signature for token in tokens for entry in token.approvals}
+
+    def include(self, file: InputFile) -> bool:
+        if file.token:
+            return self._data.get(file.token.digest) == file.token.approval_data
+        if file.signatures:
+            return all(self._include_signature(file, it.signature) for it in file.signatures)
+        if file.token_digest in (None, self._current.token_digest):
+            return False
+        if file.token_digest in self._data:
+            return True
+        return self._is_before(file.rejection.at) if file.rejection else self._is_older(file)
+
+    def _include_signature(self, file: InputFile, signature: bytes) -> bool:
+        digest = self._signed.get(signature)
+        if digest is None:
+            return signature in self._signatures or (bool(self._data) and self._is_older(file))
+        is_other = digest != self._current.token_digest
+        return is_other and (digest in self._data or self._is_older(file))
+
+    def _is_superseded(self, file: InputFile) -> bool:
+        return file.is_earlier_version or self._is_before(file.issued_at)
+
+    def _is_before(self, time: datetime | None) -> bool:
+        issued_at = self._current.issued_at
+        return time is not None and issued_at is not None and time < issued_at
+
+    def _is_older(self, file: InputFile) -> bool:
+        """Return whether a file predates both the token and its file, as clocks may differ."""
+        current = self._current
+        if not (file.modified_s and current.modified_s and current.issued_at):
+            return False
+        return file.modified_s < min(current.modified_s, current.issued_at.timestamp())

@@ -15,11 +15,10 @@ from approver_gui.flows._combining import Combiner, has_recorded_policy
 from approver_gui.flows._input_files import (
     InputFile,
     InputKind,
-    arrange,
     problem_of,
     read_input,
     require_one_roster,
-    starts_over,
+    select_files,
     too_many_files,
 )
 from approver_gui.journal import Journal
@@ -71,8 +70,9 @@ def stored(name, data):
 
 ORIGINAL = given("a.token.json", a_file(TOKEN))
 SIGNED = given("signed.json", a_file(TOKEN.with_approval(an_approval())))
-NEXT = given("next.json", a_file(OTHER))
-NEXT_SIGNED = given("next.signed.json", a_file(OTHER.with_approval(an_approval())))
+LATER = a_service_token(issued_at=NOW)
+NEXT = given("next.json", a_file(LATER))
+NEXT_SIGNED = given("next.signed.json", a_file(LATER.with_approval(an_approval())))
 
 
 @pytest.fixture(autouse=True)
@@ -145,27 +145,43 @@ def test_problem_is_reported_only_for_unusable_files():
     assert [it.file for it in combine(missing, damaged).findings] == ["damaged", "missing"]
 
 
-def test_arrange_prefers_the_unsigned_token_and_a_roster_with_a_path():
-    team, ann = roster("ann"), bare("ann")
-    pasted = InputFile("pasted", team.data)
-    files = [ann, SIGNED, pasted, ORIGINAL, team, NEXT]
-    assert arrange(files) == (ORIGINAL, team.path, [ann, SIGNED, pasted, NEXT])
-    assert arrange([SIGNED, NEXT_SIGNED]) == (SIGNED, None, [NEXT_SIGNED])
-    assert arrange([ann]) == (None, None, [ann])
+@pytest.mark.parametrize(
+    ("files", "minutes", "current", "set_aside"),
+    [
+        ([SIGNED, ORIGINAL], 0, ORIGINAL, ()),
+        ([SIGNED, ORIGINAL], 20, ORIGINAL, ()),
+        ([ORIGINAL, SIGNED, NEXT], 0, NEXT, (ORIGINAL, SIGNED)),
+        ([ORIGINAL, NEXT_SIGNED], 8, ORIGINAL, ()),
+        ([ORIGINAL, NEXT_SIGNED], 9, NEXT_SIGNED, (ORIGINAL,)),
+        ([given("0.json", a_file(OTHER)), ORIGINAL, SIGNED], 0, ORIGINAL, ()),
+    ],
+)
+def test_newest_token_is_current_unless_only_a_reply_is_newer(
+    files, minutes, current, set_aside
+):
+    for order in (files, files[::-1]):
+        selection = select_files(order, NOW + timedelta(minutes=minutes))
+        assert (selection.original, selection.set_aside) == (current, set_aside)
 
 
 @pytest.mark.parametrize(
-    ("listed", "new", "unsaved", "saved"),
-    [
-        ([ORIGINAL], [NEXT], True, True),
-        ([ORIGINAL], [NEXT_SIGNED], False, True),
-        ([SIGNED], [ORIGINAL], False, False),
-        ([], [NEXT], False, False),
-        ([ORIGINAL], [], False, False),
-    ],
+    ("signed_s", "copied_s", "count"), [(-9, 0, 2), (9, 20, 1), (-9, -20, 1)]
 )
-def test_list_starts_over_only_for_another_token(listed, new, unsaved, saved):
-    assert [starts_over(listed, new, is_saved=it) for it in (False, True)] == [unsaved, saved]
+def test_unverified_signature_is_set_aside_if_older_than_token_and_file(
+    signed_s, copied_s, count
+):
+    ann = replace(bare("ann"), modified_s=NOW.timestamp() + signed_s)
+    token = replace(NEXT, modified_s=NOW.timestamp() + copied_s)
+    assert len(select_files([ORIGINAL, ann, token], NOW).set_aside) == count
+
+
+def test_key_and_signature_with_different_names_get_a_note_until_corrected():
+    laptop = key("laptop", "ann")
+    assert "suggests ann." in findings(combine(bare("ann"), laptop))[-1][3]
+    assert names_and_checks(bare("ann"), replace(laptop, given_username="ann")) == (
+        ["ann"],
+        ["M1"],
+    )
 
 
 def test_different_rosters_and_too_many_files_are_refused():
@@ -238,8 +254,6 @@ def test_quorum_value_is_required(has_roster, source):
         f"{source} does not specify how many approvals are required.",
         "Specify --need M, using the cluster's quorum value.",
     )
-    needed = [combine(team=team, need=it, default_need=3).tally.needed for it in (None, 4)]
-    assert needed == [3, 4]
 
 
 def test_roster_replaces_key_files():

@@ -3,6 +3,7 @@
 
 import base64
 import hashlib
+import io
 import json
 import os
 from pathlib import Path
@@ -352,3 +353,14 @@ def test_open_files_are_not_taken_as_neighbours_of_piped_token(custodian):
     with piped(a_file(TOKEN).decode()) as token, Path(put("notes", b"other")).open("rb"):
         ended = custodian.run("inspect", f"/dev/fd/{token}")
     assert (ended.code, "same folder" in ended.out) == (DONE, False)
+
+
+def test_start_of_token_is_shown_only_at_a_terminal(custodian):
+    class Screen(io.StringIO):
+        def isatty(self):
+            return True
+
+    start = base64.b64encode(TOKEN.digest).decode()[:16]
+    line = ("merge", "token.json", "ann.sig.bin", "--need", 2, "--out", "out.json")
+    assert start in custodian.run(*line, out=Screen()).out
+    assert start not in custodian.run(*line).out

@@ -18,12 +18,16 @@ _PROMPT = "aws-cloudhsm > "
 
 
 class ManualTeam:
-    """A cluster whose key needs the approvals of ann and ben. Its owner is cus.
+    """A cluster whose key needs ``quorum`` of the ``approvers``. Its owner is cus.
 
     The files that people exchange are in ``folder``, and their private keys in ``private``.
     """
 
-    def __init__(self, folder: Path) -> None:
+    def __init__(
+        self, folder: Path, approvers: tuple[str, ...] = APPROVERS, quorum: int = 2
+    ) -> None:
+        self._approvers = approvers
+        self._quorum = quorum
         self.cluster, self.folder = folder / "team.cluster", folder / "exchange"
         self.private = folder / "private"
         self.folder.mkdir()
@@ -42,17 +46,18 @@ class ManualTeam:
     def _set_up(self) -> None:
         self.run("cluster activate")
         self.run("login --username admin --role admin")
-        for name in ("cus", *APPROVERS):
+        for name in ("cus", *self._approvers):
             self.run(f"user create --username {name} --role crypto-user")
-        for name in APPROVERS:
+        for name in self._approvers:
             self._register(name)
         self._log_in("cus")
         self.run(
             "key generate-asymmetric-pair rsa --public-exponent 65537 --modulus-size-bits 2048"
             " --public-label release-public --private-label release"
             " --public-attributes verify=true --private-attributes sign=true"
-            " --share-crypto-users ann ben"
-            " --manage-private-key-quorum-value 2 --use-private-key-quorum-value 2"
+            f" --share-crypto-users {' '.join(self._approvers)}"
+            " --manage-private-key-quorum-value 2"
+            f" --use-private-key-quorum-value {self._quorum}"
         )
         self.run(
             f"key generate-file --encoding pem --path {self.private}/release.pem"

@@ -16,33 +16,36 @@ from approver_gui.errors import ApproverError
 from approver_gui.flows._combining import (
     BLOCKED,
     SESSION_RULE,
+    USUAL_QUORUM,
     Combination,
     Combiner,
+    OwnPublicKey,
     RosterRequiredError,
     UnclearKeyError,
     has_recorded_policy,
 )
 from approver_gui.flows._input_files import (
     MAX_FILES,
+    FileSelection,
     InputFile,
     InputKind,
-    arrange,
     problem_of,
-    read_input,
-    require_one_roster,
-    starts_over,
+    read_inputs,
+    select_files,
     too_many_files,
-    would_lose_approval,
+    with_files,
 )
 from approver_gui.flows.cluster.roster_keeper import PolicyMemory
 from approver_gui.flows.files import free_name
 from approver_gui.flows.folder_timeout import ask_quickly
 from approver_gui.journal import Journal
 from approver_gui.signing.checks import Verdict
+from approver_gui.signing.token_file import ServiceToken
 from approver_gui.system import IS_WINDOWS
-from approver_gui.text import Sentence
+from approver_gui.text import Sentence, safe_text, say
 from approver_gui.tokens.approval_count import FileFinding
 from approver_gui.tokens.codec import comparison_digest, token_start
+from approver_gui.tokens.rejection import Rejection
 from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
 from approver_gui.tokens.statements import as_title, meaning
 from approver_gui.ui.approver.context import ApproverContext
@@ -79,13 +82,18 @@ from approver_gui.ui.controls.widgets import (
     Label,
     button,
     copy_text,
+    plain_tip,
     set_accessible,
 )
 from approver_gui.ui.controls.worker import Timer
 from approver_gui.ui.shell.welcome import centred
 from approver_gui.ui.shell.window import FileDropPage
 
-_USUAL_QUORUM, _HIGHEST_QUORUM = 2, 8  # AWS CloudHSM User Guide, "Quorum authentication"
+_KEY_KINDS = (InputKind.PUBLIC_KEY, InputKind.ROSTER)
+_MOST_QUOTED = 3  # rejections of earlier tokens
+_MOST_NAMED = 20  # files that were set aside
+_NO_FILES = FileSelection()
+_HIGHEST_QUORUM = 8  # AWS CloudHSM User Guide, "Quorum authentication"
 _WIDTH, _NAME_WIDTH, _TICK_MS = 900, 120, 1000
 
 
@@ -94,10 +102,13 @@ class _PageState:
     """The files on the page and their count."""
 
     files: tuple[InputFile, ...] = ()
-    need: int | None = None  # None until the user sets the quorum value
+    selection: FileSelection = _NO_FILES
+    need: int | None = (
+        None  # None until the user sets the quorum value for this key and service
+    )
     result: Combination | ApproverError | None = None  # None while there is no token
     saved: Path | None = None
-    is_next_token: bool = False  # whether the last change removed an earlier token's files
+    failure: ApproverError | None = None  # of the last attempt to add files or to save
 
     def username_of(self, file: InputFile) -> str:
         usernames = self.result.usernames if isinstance(self.result, Combination) else {}
@@ -123,21 +134,23 @@ class _Line:
 
 def _lines(state: _PageState) -> Iterator[_Line]:
     result = state.result if isinstance(state.result, Combination) else None
-    original, roster_file, _others = arrange(state.files)
+    selection = state.selection
     descriptions = {
         InputKind.PUBLIC_KEY: tr("Public key"),
         InputKind.SIGNATURES: tr("Signature"),
         InputKind.TOKEN: tr("Token"),
         InputKind.ROSTER: tr("Roster"),
     }
-    for file in state.files:
-        name = None if file is original else file.name
+    for file in selection.listed:
+        name = None if file is selection.original else file.name
         findings = [it for it in result.findings if it.file == name] if result else []
         is_key = file.kind is InputKind.PUBLIC_KEY
         if result and findings:
             yield from (_finding_line(file, finding, result) for finding in findings)
-        elif is_key and not roster_file:
+        elif is_key and not selection.roster:
             yield _Line(file, state.username_of(file), "key", tr("Public key"), may_rename=True)
+        elif file.rejection:
+            yield _Line(file, "", "doubt", _describe_rejection(file.rejection))
         elif problem := problem_of(file):
             yield _Line(file, "", "doubt", translate(problem))
         else:
@@ -154,9 +167,14 @@ def _finding_line(file: InputFile, finding: FileFinding, result: Combination) ->
         mark, status = "waiting", tr("Not verified: no public key")
         if all(username.lower() != it.username for it in result.needed_unverified):
             status = tr("Not verified, and will not be saved")
-    # The signer of a bare signature is only a guess if no known key has made it.
+    # The signer of a bare signature is only a guess if no key file or roster names them.
     is_bare = any(signature.username is None for signature in file.signatures)
-    is_guess = is_bare and finding.check_id in ("M8", "M14", "M15") and not result.has_roster
+    is_own = username.lower() in result.own_users
+    is_guess = (
+        is_bare
+        and (is_own or finding.check_id in ("M8", "M14", "M15"))
+        and not result.has_roster
+    )
     return _Line(file, username, mark, status, may_rename=is_guess or finding.check_id == "M32")
 
 
@@ -215,7 +233,10 @@ class CombinePage(FileDropPage):
     def __init__(self, context: ApproverContext, journal: Journal) -> None:
         super().__init__()
         self._context, self._journal, self._state = context, journal, _PageState()
-        self._is_counted = True  # whether the result belongs to the current files
+        self._pending: object = None  # the last change, until it has been counted
+        self._latest = self._state  # only for the worker, which applies the changes in turn
+        self._saved_tokens = list[ServiceToken]()
+        self._removed_files: list[InputFile] = []  # only rejections
         self._removed_rejections = dict[bytes, tuple[Sentence, ...]]()  # by token digest
         has_policy = partial(has_recorded_policy, journal, context.places)
         self._combiner = Combiner(PolicyMemory(journal), has_policy)
@@ -229,7 +250,7 @@ class CombinePage(FileDropPage):
         self.bare_words = bare_token_words()
         self.details = Disclosure(tr("Technical details"), self.bare_words)
         prompt = tr("Drop or paste the token, signatures and public keys here.")
-        self.add = button(tr("Add files..."), self._choose_files)
+        self.add = button(tr("Add files..."), self.choose_files)
         area = DropArea(prompt)
         area.dropped.connect(self.add_files)
         hint = Label(prompt, role="muted", wrap=True)
@@ -237,8 +258,8 @@ class CombinePage(FileDropPage):
         self.bar, self.note = MessageBar(), MessagePanel("note")
         self.copy = button(tr("Copy"), lambda: copy_text(self.argument, self.copy))
         self.saved = MessagePanel("good", acts=(self.copy,))
-        self.restarted = MessagePanel("note")
-        messages = (self.bar, self.saved, self.restarted, self.note)
+        self.set_aside = MessagePanel("note")
+        messages = (self.bar, self.saved, self.set_aside, self.note)
         parts = (TurningRow(title, self.words), *messages, self._list, area, self.details)
         self._content = vbox(None, hbox(self.back, None), *parts, None, spacing=12)
         page = vbox(None, centred(widget_of(self._content), _WIDTH), margin=PAGE_MARGIN)
@@ -260,12 +281,12 @@ class CombinePage(FileDropPage):
 
     def _build_footer(self) -> EdgeFrame:
         self.countdown, self.missing = TokenCountdown(), Label(role="muted")
-        self.need = NumberField(1, _HIGHEST_QUORUM, _USUAL_QUORUM)
+        self.need = NumberField(1, _HIGHEST_QUORUM, USUAL_QUORUM)
         caption = Label(tr("Approvals needed"))
         caption.setBuddy(self.need)
         self.need.setAccessibleName(caption.text())
         self.need.valueChanged.connect(
-            lambda need: self._count(_PageState(self._state.files, need))
+            lambda need: self._change(lambda state: replace(state, need=need))
         )
         self.save: QPushButton = button("", self._save, role="primary")
         quorum = widget_of(hbox(self.missing, caption, self.need, spacing=12))
@@ -280,12 +301,8 @@ class CombinePage(FileDropPage):
     # --- Changing the files ---
 
     def add_files(self, paths: Sequence[Path]) -> None:
-        if len(paths) > MAX_FILES:
-            self.bar.fail(too_many_files())
-        elif paths:
-            self._context.worker.run(
-                lambda: [*map(read_input, paths)], self._add, self.bar.fail
-            )
+        if paths:
+            self._add(lambda _listed: read_inputs(paths))
 
     def take_files(self, paths: Sequence[Path]) -> None:
         self.add_files(paths)
@@ -297,90 +314,133 @@ class CombinePage(FileDropPage):
         if urls:
             self.add_files([Path(url.toLocalFile()) for url in urls])
         elif text := QApplication.clipboard().text():
-            taken = {file.name for file in self._state.files}
-            labels = (tr("Pasted text {number}").format(number=number) for number in count(1))
-            label = next(label for label in labels if label not in taken)
-            self._add([InputFile(label, text.encode(errors="replace"))])
+            template = tr("Pasted text {number}")
+            data = text.encode(errors="replace")
+            pasted_s = self._context.clock().timestamp()
 
-    def _choose_files(self) -> None:
+            def pasted(listed: Sequence[InputFile]) -> list[InputFile]:
+                taken = {file.name for file in listed}
+                labels = (template.format(number=number) for number in count(1))
+                label = next(label for label in labels if label not in taken)
+                return [InputFile(label, data, modified_s=pasted_s)]
+
+            self._add(pasted)
+
+    def choose_files(self) -> None:
         folders = [file.path.parent for file in self._state.files if file.path]
         start = next(iter([*folders[-1:], *self._context.drives()]), None)
         self.add_files(ask_files(self, tr("Add files"), start))
 
-    def _add(self, new: Sequence[InputFile]) -> None:
-        listed = self._state.files
-        if is_next_token := starts_over(listed, new, is_saved=bool(self._state.saved)):
-            lasting = (InputKind.PUBLIC_KEY, InputKind.ROSTER)
-            listed = tuple(file for file in listed if file.kind in lasting)
-        files = {file.name: file for file in listed}
-        for file in new:
-            earlier = files.setdefault(file.name, file)
-            if earlier.untrusted == file.untrusted:
-                continue  # An unchanged file keeps its corrected user name.
-            files[file.name] = file
-            if would_lose_approval(earlier, file):
-                template = tr("{file} (earlier version {number})")
-                labels = (template.format(file=file.name, number=number) for number in count(1))
-                label = next(label for label in labels if label not in files)
-                files[label] = replace(earlier, name=label, given_username=earlier.username)
-        if len(files) > MAX_FILES:
-            self.bar.fail(too_many_files())
-            return
-        has_roster = any(file.kind is InputKind.ROSTER for file in new)
-        need = None if has_roster else self._state.need
-        self._count(_PageState(tuple(files.values()), need, is_next_token=is_next_token))
+    def _add(self, read: Callable[[Sequence[InputFile]], Sequence[InputFile]]) -> None:
+        version_label = tr("{file} (earlier version {number})")
+
+        def add(state: _PageState) -> _PageState:
+            new = read(state.files)
+            has_roster = any(file.kind is InputKind.ROSTER for file in new)
+            files = with_files(state.files, new, version_label)
+            return replace(state, files=files, need=None if has_roster else state.need)
+
+        self._change(add)
 
     def _remove(self, name: str) -> None:
         self.add.setFocus()
-        result, kinds = self._state.result, {it.name: it.kind for it in self._state.files}
-        if isinstance(result, Combination) and kinds.get(name) is InputKind.REJECTION:
-            self._removed_rejections[result.tally.original.digest] = result.rejections
-        files = tuple(file for file in self._state.files if file.name != name)
-        self._count(_PageState(files, self._state.need))
+        self._keep_only(lambda file: file.name != name)
 
-    def _rename(self, name: str, username: str) -> None:
-        files = tuple(
-            replace(file, given_username=username)
-            if file.name == name and self._state.username_of(file) != username.lower()
-            else file
-            for file in self._state.files
-        )
-        if files != self._state.files:
-            self._count(_PageState(files, self._state.need))
+    def _keep_only(self, is_kept: Callable[[InputFile], bool]) -> None:
+        """Remove files from the list. This does not end the rejections among them."""
 
-    def _count(self, state: _PageState) -> None:
-        """Change the files or the quorum value, and count again in the worker."""
-        self._state, self._is_counted = state, False
+        def remove(state: _PageState) -> _PageState:
+            rejections = (file for file in state.files if file.kind is InputKind.REJECTION)
+            removed = [file for file in rejections if not is_kept(file)]
+            self._removed_files += removed
+            if removed and isinstance(result := state.result, Combination):
+                self._removed_rejections[result.tally.original.digest] = result.rejections
+            return replace(state, files=tuple(filter(is_kept, state.files)))
+
+        self._change(remove)
+
+    def _rename(self, line: _Line, username: str) -> None:
+        def rename(state: _PageState) -> _PageState:
+            files = (
+                replace(file, given_username=username) if file.name == line.file.name else file
+                for file in state.files
+            )
+            return replace(state, files=tuple(files))
+
+        if username.lower() != line.username.lower():
+            self._change(rename)
+
+    def _change(self, edit: Callable[[_PageState], _PageState]) -> None:
+        """Change the files or the quorum value, and count again, both in the worker."""
+        self._pending = edit
         self.save.setEnabled(False)
+        combiner = replace(self._combiner, own_keys=[*self._own_keys()])
 
-        def take(result: Combination | ApproverError | None) -> None:
-            if self._state is state:
-                self._state, self._is_counted = replace(state, result=result), True
+        def change() -> _PageState:
+            try:
+                self._latest = self._counted(
+                    self._selected(edit(self._latest), combiner), combiner
+                )
+            except ApproverError as error:
+                return replace(self._latest, failure=error)
+            return self._latest
+
+        def take(state: _PageState) -> None:
+            self._state = state
+            if state.need and (scope := state.selection.quorum_scope):
+                settings = self._context.settings.with_quorum_value(scope, state.need)
+                self._context.change_settings(settings)
+            if self._pending is edit:
+                self._pending = None
                 self._render()
 
-        self._context.worker.run(partial(self._combine, state), take, take)
-
-    def _combine(self, state: _PageState) -> Combination | None:
-        require_one_roster(state.files)
-        original, roster_file, others = arrange(state.files)
-        if original is None:
-            return None
-        result = self._combiner.combine(
-            original,
-            others,
-            roster_file,
-            self._context.clock(),
-            need=state.need,
-            default_need=_USUAL_QUORUM,
+        self._context.worker.run(
+            change, take, lambda error: take(replace(self._state, failure=error))
         )
+
+    def _own_keys(self) -> Iterator[OwnPublicKey]:
+        remembered = self._context.settings.remembered
+        for key_info in self._context.inventory.cards:
+            users = [it for it in remembered if it.fingerprint == key_info.fingerprint.hex()]
+            label = tr("{key} (this computer)").format(key=key_info.name)
+            yield OwnPublicKey(label, key_info.public, users)
+
+    def _selected(self, state: _PageState, combiner: Combiner) -> _PageState:
+        """Select the current token. Raises RefusedError if the list would become too long."""
+        own_keys = [key.public for key in combiner.own_keys]
+        selection = select_files(
+            state.files, self._context.clock(), own_keys, self._saved_tokens
+        )
+        if len(selection.listed) > MAX_FILES and len(state.files) > len(self._latest.files):
+            raise too_many_files()
+        is_same_scope = state.selection.quorum_scope in ("", selection.quorum_scope)
+        return _PageState(state.files, selection, state.need if is_same_scope else None)
+
+    def _counted(self, state: _PageState, combiner: Combiner) -> _PageState:
+        try:
+            result = combiner.combine_selection(
+                state.selection,
+                self._context.clock(),
+                need=state.need,
+                remembered_need=self._remembered_need(state),
+                removed=self._removed_files,
+            )
+        except ApproverError as error:
+            return replace(state, result=error)
+        if result is None:
+            return state
         removed = self._removed_rejections.get(result.tally.original.digest, ())
-        return replace(result, rejections=tuple(dict.fromkeys(removed + result.rejections)))
+        rejections = tuple(dict.fromkeys(removed + result.rejections))
+        return replace(state, result=replace(result, rejections=rejections))
+
+    def _remembered_need(self, state: _PageState) -> int | None:
+        return dict(self._context.settings.quorum_values).get(state.selection.quorum_scope)
 
     # --- Saving and leaving ---
 
     def _save(self) -> None:
         state = self._state
-        if not (self._is_counted and isinstance(state.result, Combination)):
+        if self._pending or not isinstance(state.result, Combination):
             return
         save = partial(self._save_as, state, state.result)
         if state.result.rejections:
@@ -389,7 +449,8 @@ class CombinePage(FileDropPage):
             save("")
 
     def _save_as(self, state: _PageState, result: Combination, reason: str) -> None:
-        original, name = arrange(state.files)[0], "token.approved.json"
+        original = state.selection.original
+        name = "token.approved.json"
         if original and original.path:
             propose = partial(
                 free_name, original.path.parent, original.path.stem, ".approved.json"
@@ -399,16 +460,21 @@ class CombinePage(FileDropPage):
             return
 
         def take(_none: None) -> None:
-            if self._state is state:
-                self._state = replace(state, saved=path)
+            if self._state.result is result:
+                self._state = replace(state, saved=path, failure=None)
                 self._render()
                 self.saved.setFocus()
 
         def save() -> None:
             result.record_override(self._journal, reason, path)
             result.save(path, with_unverified=True)  # The button says how many.
+            self._saved_tokens.append(result.merged())
 
-        self._context.worker.run(save, take, self.bar.fail)
+        def fail(error: ApproverError) -> None:
+            self._state = replace(self._state, failure=error)
+            self._render()
+
+        self._context.worker.run(save, take, fail)
 
     @property
     def argument(self) -> str:
@@ -418,15 +484,17 @@ class CombinePage(FileDropPage):
 
     def may_leave(self) -> bool:
         """Return whether the window may close, asking first if pasted text would be lost."""
-        if self._state.saved or all(file.path for file in self._state.files):
+        pasted = [file for file in self._state.selection.listed if not file.path]
+        if self._state.saved or all(
+            self._saved_tokens and it.kind in _KEY_KINDS for it in pasted
+        ):
             return True
         question = tr("The text that you pasted has not been saved in a combined file.")
         return ask_to_discard(self, tr("Combine signatures"), question)
 
     def _leave(self) -> None:
         if self._state.saved:  # The next visit is for another token.
-            self._state = _PageState()
-            self._render()
+            self._keep_only(lambda file: file.kind in _KEY_KINDS)
         self.closed.emit()
 
     # --- Rendering ---
@@ -447,7 +515,8 @@ class CombinePage(FileDropPage):
         self.save.setText(tr("Save combined file..."))
         self.save.setEnabled(result is not None and result.can_save(with_unverified=True))
         self.need.blockSignals(True)
-        self.need.setValue(result.tally.needed if result else state.need or _USUAL_QUORUM)
+        need = state.need or self._remembered_need(state) or USUAL_QUORUM
+        self.need.setValue(result.tally.needed if result else need)
         self.need.blockSignals(False)
         self._show_time()
         if result is None:
@@ -480,7 +549,7 @@ class CombinePage(FileDropPage):
         self.rows = [
             _FileRow(
                 line,
-                partial(self._rename, line.file.name),
+                partial(self._rename, line),
                 partial(self._remove, line.file.name),
             )
             for line in lines
@@ -505,7 +574,7 @@ class CombinePage(FileDropPage):
 
     def _render_messages(self, result: Combination | None) -> None:
         state, error = self._state, self._state.result
-        self.bar.show_trouble(None)
+        self.bar.show_trouble(state.failure)
         mark, caption, note = "note", "", ""
         if isinstance(error, RosterRequiredError | UnclearKeyError):
             step = tr("Correct the user name in the list, or remove the file.")
@@ -517,13 +586,15 @@ class CombinePage(FileDropPage):
             mark, caption = "doubt", translate(error.title)
             note = f"{translate(error.detail)} {step}"
         elif isinstance(error, ApproverError):
-            self.bar.show_trouble(error)
+            self.bar.show_trouble(state.failure or error)
         elif result is None:
+            has_replies = any(file.kind not in _KEY_KINDS for file in state.files)
             note = (
-                tr("Add the token file that these signatures are for.") if state.files else ""
+                tr("Add the token file that these signatures are for.") if has_replies else ""
             )
         elif result.verdict is Verdict.STOP:
             mark, note = "stop", tr("Nothing can be saved while a file in the list has a stop.")
+            note = "\n".join((note, *map(translate, result.rejections)))
         elif result.rejections:
             mark, note = "doubt", "\n".join(map(translate, result.rejections))
             caption = translate(BLOCKED) if result.is_blocked and not state.saved else ""
@@ -537,13 +608,23 @@ class CombinePage(FileDropPage):
                 "Only the cluster can check these user names, their keys and the quorum value."
             )
         self.note.tell(note, mark, caption)
-        restarted = tr(
-            "This is a new token, so the earlier token and its signatures were removed."
-        )
-        self.restarted.tell(restarted if state.is_next_token else "")
+        self._render_set_aside(state.selection.set_aside)
         saved = tr("Saved. Add this to the cloudhsm-cli command:")
         usage = f"{self.argument}\n{translate(SESSION_RULE)}"
         self.saved.tell(usage if state.saved else "", caption=saved)
+
+    def _render_set_aside(self, files: Sequence[InputFile]) -> None:
+        distinct = dict.fromkeys(file.rejection for file in files if file.rejection)
+        rejections = sorted(distinct, key=lambda rejection: rejection.at, reverse=True)
+        template = tr("Files of earlier tokens set aside: {count}.")
+        if rejections:
+            template += " " + tr("Number of rejections among them: {rejections}.")
+        summary = template.format(count=len(files), rejections=len(rejections))
+        lines = (summary, *map(_describe_rejection, rejections[:_MOST_QUOTED]))
+        self.set_aside.tell("\n".join(lines) if files else "")
+        newest = sorted(files, key=lambda file: file.modified_s or 0, reverse=True)
+        names = (PurePath(file.name).name for file in newest[:_MOST_NAMED])
+        self.set_aside.setToolTip(plain_tip(", ".join(map(safe_text, names))))
 
     def _show_time(self) -> None:
         result = self._state.result
@@ -553,6 +634,13 @@ class CombinePage(FileDropPage):
         self._ticking.turn(on=issued is not None)
         if issued:
             self.countdown.show_age(issued, self._context.clock())
+
+
+def _describe_rejection(rejection: Rejection) -> str:
+    message = say("A file says that {name} rejected a token at {time}: {reason}")
+    return translate(
+        message.put(name=rejection.username, time=rejection.at, reason=rejection.reason)
+    )
 
 
 def _describe_count(result: Combination) -> str:

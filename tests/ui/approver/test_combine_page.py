@@ -4,13 +4,14 @@
 import base64
 import json
 import shlex
+from datetime import timedelta
 
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLineEdit, QMessageBox
 
-from approver_gui.flows._input_files import MAX_FILES
+from approver_gui.flows._input_files import MAX_FILES, MAX_READ_FILES
 from approver_gui.journal import Act, Journal
 from approver_gui.keys.roster import Roster, RosterUser, dump
 from approver_gui.system import IS_WINDOWS
@@ -18,14 +19,15 @@ from approver_gui.text import to_pgp_words
 from approver_gui.tokens.codec import parse
 from approver_gui.tokens.rejection import REJECTION_TYPE
 from approver_gui.tokens.voters import Policy
-from approver_gui.ui.approver._combine_page import SaveRejectedDialog
-from tests.builders import a_file, a_service_token, an_approval
+from approver_gui.ui.approver._combine_page import CombinePage, SaveRejectedDialog
+from tests.builders import NOW, a_file, a_service_token, an_approval
 from tests.flows.evidence.test_receipt_rejections import a_rejection
 from tests.hsm.approvers import key_of
 from tests.journeys.window_user import plain
 from tests.ui.onlooker import drop_on
 
 TOKEN = a_service_token(service="key-usage", requester="cus")
+NEXT = a_service_token(service="key-usage", requester="dan", issued_at=NOW)
 
 
 def signature(name):
@@ -253,15 +255,91 @@ def test_saving_despite_rejection_needs_a_reason_and_records_both(custodian, blo
     assert "Wrong account" in entry.texts("rejections")[0]
 
 
-def test_next_token_removes_earlier_signatures_but_not_keys(custodian):
-    custodian.add("token.json", "ann.sig", "ben.sig", "cat.pub")
-    custodian.stage.lay(a_service_token(service="key-usage", requester="dan"), "token.json")
+def test_next_token_sets_earlier_signatures_aside_until_it_is_removed(custodian):
+    page = custodian.page
+    custodian.add("token.json", "ann.sig", "ben.sig", "ann.pub")
+    custodian.save()
+    custodian.stage.lay(NEXT, "token.json")
 
     custodian.add("token.json")
 
-    names = [row.line.file.path.name for row in custodian.page.rows]
-    assert (names, custodian.page.save.isEnabled()) == (["cat.pub", "token.json"], False)
-    assert custodian.page.restarted.isVisible()
+    assert [row.line.file.path.name for row in page.rows] == ["token.json", "ann.pub"]
+    assert (page.set_aside.isVisible(), page.save.isEnabled()) == (True, False)
+    custodian.stage.click(custodian.row("token.json").remove)
+    assert (page.set_aside.isVisible(), page.save.isEnabled()) == (False, True)
+
+
+@pytest.mark.parametrize("rejected", [TOKEN, NEXT], ids=["earlier", "current"])
+def test_result_does_not_depend_on_the_order_of_the_files(custodian, dice, cases, rejected):
+    stage = custodian.stage
+    approval = an_approval("ben", signature=key_of("ben").sign(NEXT.digest))
+    files = {
+        "token.json": TOKEN,
+        "ann.sig": signature("ann"),
+        "ben.json": TOKEN.with_approval(an_approval("ben", signature=signature("ben"))),
+        "token (1).json": NEXT,
+        "ann (1).sig": key_of("ann").sign(NEXT.digest),
+        "ben (1).json": NEXT.with_approval(approval),
+        "no.json": a_rejection(rejected.digest).data,
+        "keys.json": b'{"ann": "ann.pub", "ben": "ben.pub"}',
+    }
+    paths = [stage.lay(content, name) for name, content in files.items()]
+    results = set()
+    for _ in range(cases(200, 12)):
+        page = CombinePage(stage.context, stage.book)
+        page.setParent(stage.window)
+        for path in dice.sample(paths, len(paths)):
+            page.add_files([path])
+        stage.settle()
+        assert (page.counted.text(), page.save.isEnabled()) == ("2 of 2 approvals", True)
+        assert plain(page.subject.text()).endswith("dan")
+        panel = page.note if rejected is NEXT else page.set_aside
+        assert "Wrong account" in plain(panel.words.text())
+        results.add((page.set_aside.words.text(), *(row.line for row in page.rows)))
+    assert len(results) == 1
+
+
+def test_folder_with_a_hundred_earlier_days_can_be_dropped(custodian):
+    stage = custodian.stage
+    for day in range(1, 101):
+        token = a_service_token(issued_at=NOW - timedelta(days=day))
+        stage.lay(token.with_approval(an_approval()), f"token-{day}.approved.json")
+        stage.lay(key_of("ann").sign(token.digest), f"token-{day}.ann.sig")
+    stage.lay(a_rejection(token.digest).data, "no.json")
+
+    assert drop_on(custodian.page, stage.stick)
+    stage.settle()
+
+    assert "set aside: 201." in plain(custodian.page.set_aside.words.text())
+    assert len(custodian.save()) == 3
+
+
+def test_rejection_that_was_removed_without_a_roster_still_applies(custodian):
+    custodian.stage.lay(a_rejection(TOKEN.digest).data, "no.json")
+    custodian.add("token.json", "ann.sig", "ben.sig", "no.json")
+    assert "Wrong account" in custodian.status("no.json")[1]
+    custodian.stage.click(custodian.row("no.json").remove)
+    assert "Wrong account" in custodian.note
+
+
+def test_quorum_value_is_remembered_for_each_service(custodian):
+    custodian.page.need.setValue(3)
+    for token, need in ((TOKEN, 3), (a_service_token(), 2), (NEXT, 3)):
+        custodian.stage.lay(token, "token.json")
+        custodian.add("token.json")
+        assert custodian.page.need.value() == need
+
+
+def test_ctrl_o_adds_files_and_keys_stay_for_the_next_visit(custodian):
+    stage = custodian.stage
+    custodian.add("token.json", "ann.sig", "ben.sig")
+    stage.activate()
+    stage.choose(stage.stick / "ann.pub")
+    QTest.keyClick(custodian.page.add, Qt.Key.Key_O, Qt.KeyboardModifier.ControlModifier)
+    stage.settle()
+    custodian.save()
+    stage.click(custodian.page.back)
+    assert [row.line.username for row in stage.controller.at_combine().rows] == ["ann"]
 
 
 @pytest.mark.long
@@ -324,6 +402,8 @@ def test_existing_file_is_not_overwritten(custodian):
 
     assert (custodian.page.bar.isVisible(), custodian.page.saved.isVisible()) == (True, False)
     assert parse((custodian.stage.stick / "token.json").read_bytes()) == TOKEN
+    custodian.save()
+    assert (custodian.page.bar.isVisible(), custodian.page.saved.isVisible()) == (False, True)
 
 
 def test_page_is_empty_for_next_token_only_after_saving(custodian):
@@ -337,7 +417,8 @@ def test_page_is_empty_for_next_token_only_after_saving(custodian):
     assert not custodian.stage.controller.at_combine().rows
 
 
-def test_too_many_files_are_refused_without_reading_them(custodian):
-    custodian.page.add_files([custodian.out] * (MAX_FILES + 1))
+@pytest.mark.parametrize("limit", [MAX_FILES, MAX_READ_FILES])
+def test_too_many_files_are_refused(custodian, limit):
+    custodian.stage.take(*(custodian.stage.stick / str(number) for number in range(limit + 1)))
 
     assert (custodian.page.bar.isVisible(), custodian.page.rows) == (True, [])
