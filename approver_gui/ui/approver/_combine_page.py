@@ -555,8 +555,10 @@ class CombinePage(FileDropPage):
             for line in lines
         ]
         all_match = {line.mark for line in lines if not line.is_input} == {"good"}
+        selection = self._state.selection
+        chosen_token = selection.original if selection.set_aside else None
         for row in self.rows:
-            is_folded = all_match and row.line.is_input
+            is_folded = all_match and row.line.is_input and row.line.file is not chosen_token
             (self._folded_rows if is_folded else self._open_rows).addWidget(row)
         self.inputs.setVisible(self._folded_rows.count() > 0)
         self._list.setVisible(bool(lines))

@@ -311,6 +311,7 @@ def test_folder_with_a_hundred_earlier_days_can_be_dropped(custodian):
     stage.settle()
 
     assert "set aside: 201." in plain(custodian.page.set_aside.words.text())
+    assert custodian.row("token.json").isVisible()
     assert len(custodian.save()) == 3
 
 
