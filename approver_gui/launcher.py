@@ -17,7 +17,7 @@ from approver_gui import dependencies
 from approver_gui._home_lock import mark_if_used
 from approver_gui.airgap import detect_airgap
 from approver_gui.dependencies import Ports
-from approver_gui.errors import UsageError
+from approver_gui.errors import FileAccessError, UsageError
 from approver_gui.headless.exit_codes import ExitCode
 from approver_gui.headless.missing_packages import (
     cannot_load,
@@ -219,8 +219,16 @@ def open_practice(
 
 def direct_path(path: Path) -> Path:
     """Return an absolute path without ``..``, which could lead through an ejected drive."""
+    try:
+        parts = path.absolute().parts
+    except FileNotFoundError as error:
+        raise FileAccessError(
+            say("The working folder no longer exists"),
+            say("The relative path {path} cannot be found.").put(path=str(path)),
+            say("Change to an existing folder, or give the full path."),
+        ) from error
     direct = Path()
-    for part in path.absolute().parts:
+    for part in parts:
         direct = Path(os.path.realpath(direct)).parent if part == ".." else direct / part
     return direct
 

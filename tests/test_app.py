@@ -228,6 +228,7 @@ def test_coordinator_commands_on_windows_report_that_they_require_linux(console)
 # --- The environment at start-up ---
 
 _ONLY_FIPS = "openssl_conf = a\n[a]\nalg_section = b\n[b]\ndefault_properties = fips=yes\n"
+_MAIN = "import sys, approver_gui.app as app; sys.stderr = sys.stdout; app.main()"
 _UNLOCK = """
 import pathlib, sys
 from datetime import UTC, datetime
@@ -285,3 +286,19 @@ def test_window_keeps_an_ordinary_working_folder(tmp_path):
     folder = tmp_path / "work"
     folder.mkdir()
     assert Path(output_of(_WORKING_FOLDER, cwd=folder, HOME=str(tmp_path)).strip()) == folder
+
+
+@pytest.mark.linux_only("other builds of OpenSSL may ignore OPENSSL_CONF")
+def test_fips_configuration_without_a_provider_is_no_internal_error(tmp_path):
+    config = tmp_path / "fips.cnf"
+    config.write_text(_ONLY_FIPS)
+    output = output_of(_MAIN, "--home", tmp_path, "inspect", SAMPLE, OPENSSL_CONF=str(config))
+    assert "internal error" not in output
+
+
+@pytest.mark.linux_only("Windows cannot delete a working folder")
+def test_deleted_working_folder_is_named(tmp_path):
+    folder = tmp_path / "gone"
+    folder.mkdir()
+    script = f"import os; os.rmdir('../gone'); {_MAIN}"
+    assert "no longer exists" in output_of(script, "--home", "records", cwd=folder)

@@ -5,12 +5,15 @@ The filter is installed on each QWindow, which receives input before any of its 
 A filter on the application would run for every event of every object.
 """
 
+from collections.abc import Callable
 from dataclasses import dataclass
 from functools import cache
 
 from PySide6.QtCore import QEvent, QObject, QPoint, Qt, QTimer
 from PySide6.QtGui import QGuiApplication, QKeyEvent, QMouseEvent, QWindow
 from PySide6.QtWidgets import QAbstractButton, QApplication, QWidget
+
+from approver_gui.ui.controls.worker import pending_jobs
 
 _IS_NAVIGATING = "approver_is_navigating"
 _CLICK_MARK = "approver_click_mark"
@@ -33,13 +36,16 @@ class _MousePress:
         return distance <= 2 * hints.mouseDoubleClickDistance()
 
 
+def takes_one_click(button: QAbstractButton) -> bool:
+    # A main button stays in place when its page shows the next token or step.
+    return button.property("role") in ("primary", "stop") or button.text().endswith("...")
+
+
 def _click_mark(widget: QWidget, series: int) -> str:
     """Identify a series of clicks and a widget's meaning. Return "" if it takes one click."""
     if not isinstance(widget, QAbstractButton):
         return str(series)
-    # A main button stays in place when its page shows the next token or step.
-    is_main = widget.property("role") in ("primary", "stop")
-    if is_main or widget.text().endswith("...") or not widget.isEnabled():
+    if takes_one_click(widget) or not widget.isEnabled():
         return ""
     return f"{series} {widget.text()} {widget.accessibleName()}"
 
@@ -117,9 +123,25 @@ def watch_input(window: QWidget) -> None:
     _input_filter().watch(window.windowHandle())
 
 
-def dialogs_opened() -> int:
-    """Return a number that increases whenever a modal dialog opens over a watched window."""
-    return _input_filter().dialogs_opened
+class DialogGuard:
+    """Stops a control whose text ends in "..." while a job is preparing its dialog."""
+
+    def __init__(self) -> None:
+        self._preparing: set[object] = set()
+
+    def run(self, text: str, handle: Callable[[], object]) -> bool:
+        """Call the handler unless the control must wait, and return whether it was called."""
+        if not text.endswith("..."):
+            handle()
+            return True
+        jobs = pending_jobs()
+        if jobs & self._preparing:
+            return False
+        dialogs = _input_filter().dialogs_opened
+        handle()
+        if _input_filter().dialogs_opened == dialogs:
+            self._preparing = pending_jobs() - jobs
+        return True
 
 
 def is_keyboard_focus(widget: QWidget, reason: Qt.FocusReason) -> bool:

@@ -7,6 +7,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QMenu, QPushButton, QWidget
 
+from approver_gui.ui.controls._input_watch import DialogGuard
 from approver_gui.ui.controls.blocks import icon_button
 from approver_gui.ui.controls.layouts import vbox
 from approver_gui.ui.controls.theme import tr
@@ -27,7 +28,8 @@ class MoreMenu(QWidget):
     def add(self, text: str, act: Callable[[], object]) -> QAction:
         """Append an action, which the caller can hide, disable or rename."""
         action = self.menu.addAction(text)
-        action.triggered.connect(lambda _checked=False: act())
+        guard = DialogGuard()
+        action.triggered.connect(lambda _checked=False: guard.run(text, act))
         action.visibleChanged.connect(self._update_link)
         self._update_link()
         return action

@@ -35,12 +35,15 @@ from PySide6.QtWidgets import (
 )
 
 from approver_gui.text import SHOWN_WORDS, grouped_hex, leading_iban, safe_text, to_pgp_words
-from approver_gui.ui.controls._input_watch import dialogs_opened, is_keyboard_focus
+from approver_gui.ui.controls._input_watch import (
+    DialogGuard,
+    is_keyboard_focus,
+    takes_one_click,
+)
 from approver_gui.ui.controls._speech import SpokenLabel, allow_caret
 from approver_gui.ui.controls.layouts import clear, grid, vbox
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.theme import colour_of, colours, icon_pixmap, tr
-from approver_gui.ui.controls.worker import pending_jobs
 
 # --- Line breaks in long names and paths ---
 
@@ -429,7 +432,20 @@ class _Button(QPushButton):
     A button whose text ends in "..." does nothing while a job is preparing its dialog.
     """
 
-    _preparing: frozenset[object] = frozenset()
+    _last_pressed: DialogGuard | None = None  # identifies a button without keeping it alive
+
+    def __init__(self, text: str) -> None:
+        super().__init__(text)
+        self._guard = DialogGuard()
+
+    def mousePressEvent(self, event: QMouseEvent) -> None:
+        _Button._last_pressed = self._guard
+        super().mousePressEvent(event)
+
+    def mouseDoubleClickEvent(self, event: QMouseEvent) -> None:
+        """Ignore a stray second click that did not pass through the window's filter."""
+        if _Button._last_pressed is self._guard and not takes_one_click(self):
+            super().mouseDoubleClickEvent(event)
 
     def click(self) -> None:
         self._activate(super().click)
@@ -441,18 +457,9 @@ class _Button(QPushButton):
         self._activate(partial(super().keyReleaseEvent, event))
 
     def _activate(self, handle: Callable[[], None]) -> None:
-        if not self.text().endswith("..."):
-            handle()
-            return
-        jobs = pending_jobs()
-        if jobs & self._preparing:
+        if not self._guard.run(self.text(), handle):
             with QSignalBlocker(self):
                 handle()
-            return
-        dialogs = dialogs_opened()
-        handle()
-        if dialogs_opened() == dialogs:
-            self._preparing = frozenset(pending_jobs() - jobs)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         if not is_enter(event):

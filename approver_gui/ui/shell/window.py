@@ -36,7 +36,7 @@ from approver_gui.settings import TEXT_SIZES
 from approver_gui.text import Sentence, safe_text, say
 from approver_gui.translations import resources
 from approver_gui.ui.controls._folder_wait import waiting_message
-from approver_gui.ui.controls._input_watch import watch_input
+from approver_gui.ui.controls._input_watch import DialogGuard, watch_input
 from approver_gui.ui.controls._speech import announce
 from approver_gui.ui.controls.cluster_badge import ClusterBadge, ColourStripe
 from approver_gui.ui.controls.layouts import hbox, vbox
@@ -410,7 +410,8 @@ class WindowController(QObject):
         self, menu: QMenu, label: str, callback: Callable[[], object], keys: str = ""
     ) -> QAction:
         action = QAction(label, self.window)
-        action.triggered.connect(lambda _checked=False: callback())
+        guard = DialogGuard()
+        action.triggered.connect(lambda _checked=False: guard.run(label, callback))
         action.setShortcut(QKeySequence(keys))
         menu.addAction(action)
         return action

@@ -292,3 +292,25 @@ def test_row_does_not_open_a_newer_file_of_the_same_name(approver, is_signed):
     assert [str(it.name) for it in page.finder.inbox.rows] == [str(row.name)] * is_signed
     approver.take(path)
     assert page.state.token.digest == newer.digest
+
+
+@pytest.mark.parametrize("is_signed", [False, True])
+@pytest.mark.parametrize("way", ["file", "folder", "row"])
+def test_todays_token_opens_under_yesterdays_name(approver, way, is_signed):
+    page = approver.page
+    approver.open(a_token())
+    if is_signed:
+        approver.approve()
+    newer = a_token(requester="eve")
+    path = approver.lay(newer)
+    if way == "row":
+        page.use_folder(path.parent)
+        page.show_list()
+        approver.settle()
+        rows = {it.file.digest: it for it in page.finder.inbox.rows if it.file}
+        page.blank.requests.chosen.emit(rows[newer.digest.hex()])
+        approver.settle()
+    else:
+        approver.take(path if way == "file" else path.parent)
+    assert "replaced" not in visible(page)
+    assert page.state.token.digest == newer.digest

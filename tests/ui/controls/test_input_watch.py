@@ -5,7 +5,9 @@ import gc
 from threading import Event
 
 import pytest
-from PySide6.QtCore import QPoint, Qt
+import shiboken6
+from PySide6.QtCore import QEvent, QPoint, Qt
+from PySide6.QtGui import QMouseEvent
 from PySide6.QtTest import QSignalSpy, QTest
 from PySide6.QtWidgets import (
     QCheckBox,
@@ -19,6 +21,7 @@ from PySide6.QtWidgets import (
 
 from approver_gui.ui.controls.dialogs import PlainDialog
 from approver_gui.ui.controls.layouts import vbox
+from approver_gui.ui.controls.more_menu import MoreMenu
 from approver_gui.ui.controls.widgets import Label, button
 from approver_gui.ui.controls.worker import Worker, ignore
 
@@ -168,3 +171,33 @@ def test_label_shows_its_focus_line_only_after_tab(window):
         move_focus()
         assert label.hasFocus()
         assert label.grab().toImage() == plain
+
+
+@pytest.mark.parametrize(("text", "is_same"), [("Reject", False), ("Save...", True)])
+def test_second_click_sent_straight_to_a_button_is_ignored(window, qapp, text, is_same):
+    left = Qt.MouseButton.LeftButton
+    target = place(window, button(text))
+    QTest.mouseClick(target if is_same else place(window, button("Confirm")), left)
+    clicks = QSignalSpy(target.clicked)
+    for kind in (QEvent.Type.MouseButtonDblClick, QEvent.Type.MouseButtonRelease):
+        event = QMouseEvent(kind, POINT, POINT, left, left, Qt.KeyboardModifier.NoModifier)
+        qapp.sendEvent(target, event)
+    assert clicks.count() == 0
+
+
+def test_menu_item_waits_for_the_job_that_prepares_its_dialog(window, qtbot):
+    worker = Worker(window)
+    opened = []
+    menu = place(window, MoreMenu())
+    action = menu.add("Open...", lambda: worker.run(list, opened.append, ignore))
+    for count in (1, 2):
+        action.trigger()
+        action.trigger()
+        qtbot.waitUntil(lambda: not worker.is_busy)
+        assert len(opened) == count
+
+
+def test_handler_may_delete_its_button(window):
+    target = place(window, button("Remove...", lambda: shiboken6.delete(target)))
+    target.click()
+    assert not shiboken6.isValid(target)
