@@ -6,7 +6,8 @@ from PySide6.QtWidgets import QFileDialog
 
 from approver_gui.flows.approving._reply_names import unused_reply_path
 from approver_gui.flows.ceremony.returned_files import is_damaged_reply
-from approver_gui.flows.files import MAX_NAMES, free_name
+from approver_gui.flows.ceremony.sheets import place_for
+from approver_gui.flows.files import free_name
 from approver_gui.flows.setup.authority_management import backup_certificate_path
 from approver_gui.headless.operation_options import request_files
 from approver_gui.keys._loose_files import name_in
@@ -59,8 +60,10 @@ def test_name_is_numbered_if_only_its_companion_exists(propose, tmp_path):
 
 
 def test_names_do_not_run_out(tmp_path):
-    for _day in range(MAX_NAMES + 1):
+    for _day in range(101):
         free_name(tmp_path, "token", ".approved.json").touch(exist_ok=False)
+    path, _exists = place_for(tmp_path, "token.approved.json", b"new", ".approved.json")
+    assert path.name == "token-102.approved.json"
 
 
 def test_numbered_replies_are_recognised(tmp_path):

@@ -31,7 +31,7 @@ from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.page_state import template_of
 from approver_gui.flows.ceremony.receipts import receipt_of
 from approver_gui.flows.ceremony.recipient_files import recipient_files
-from approver_gui.flows.ceremony.signatures import OutputForm, artefact_name
+from approver_gui.flows.ceremony.signatures import OutputForm, artefact_name, propose_name
 from approver_gui.text import grouped_hex, safe_text
 from approver_gui.ui.controls.layouts import FlowLayout, clear, marked, vbox, widget_of
 from approver_gui.ui.controls.more_menu import action_button
@@ -242,6 +242,17 @@ class OutcomeView(EndedView):
         self._show_result(has_result=has_result, is_unsaved=is_unsaved, path=saved_path)
         self.show_log(event_log)
         self._draw_footer(execution, is_logged_in=is_logged_in, is_request_open=is_request_open)
+        if saved_path and self._is_numbered_crl(execution, saved_path):
+            advice = tr("Publish the CRL under its old name, which is the one in its URL.")
+            self.advice.tell(advice)
+
+    def _is_numbered_crl(self, execution: Execution, path: Path) -> bool:
+        forms = self._receipt.forms if self._receipt else None
+        operation = execution.operation
+        if not (forms and path.suffix == ".crl" and isinstance(operation, SignPayload)):
+            return False
+        usual = propose_name(operation.payload.name, OutputForm.PEM, artefact=forms.artefact)
+        return path.stem.startswith(f"{Path(usual).stem}-")
 
     def _draw_steps(self, execution: Execution, *, is_reviewed: bool) -> None:
         step, verdict = CeremonyStep.SIGN, status_of(execution.stage).verdict

@@ -156,9 +156,6 @@ class ResultSaver(PagePart):
                 message = say("The receipt was saved next to the signature: {name}")
                 self._report_saved(execution.id, message.put(name=receipt_path.name))
             self.mark_saved(execution.id, path)
-            if path.suffix == ".crl" and path.name != name:
-                advice = say("Publish the CRL under its old name, which is the one in its URL.")
-                self._model.log_success(execution.id, advice)
 
         self._context.worker.run(step, done, self._fail)
 

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from cryptography import x509
 from cryptography.hazmat.primitives.serialization import Encoding
-from PySide6.QtWidgets import QApplication, QTableView
+from PySide6.QtWidgets import QApplication, QFileDialog, QTableView
 
 from approver_gui import settings
 from approver_gui.flows.ceremony.signatures import OutputForm
@@ -269,6 +269,24 @@ def test_crl_whose_number_is_used_meanwhile_is_saved_with_an_error(operator, tmp
     problem = "crl-1.crl and theirs.crl are different CRLs with the same number, 1."
     assert problem in told(operator.page.trouble)
     assert (folder / "crl-1.crl.receipt.json").exists()
+
+
+@pytest.mark.long
+def test_crl_saved_under_a_numbered_name_gets_advice(operator, tmp_path, monkeypatch):
+    stage = operator.stage
+    (tmp_path / "ca").mkdir()
+    create_root(operator, tmp_path / "ca")
+    operator.press(operator.certificates().publish)
+    operator.submit(stage.dialog(PublishCrlDialog))
+    operator.approve_and_execute()
+    outcome = operator.page.outcome
+    assert not outcome.advice.isVisible()
+    monkeypatch.setattr(QFileDialog, "getSaveFileName", lambda *args, **_: (args[2], ""))
+    for is_numbered in (False, True):
+        outcome.save.trigger()
+        stage.settle()
+        assert outcome.advice.isVisible() is is_numbered
+    assert "under its old name" in outcome.advice.text()
 
 
 @pytest.mark.long
