@@ -159,7 +159,7 @@ def _advice(opened: TokenOpened, *, is_about_rows: bool) -> str:
     if renewal is None:
         return advice
     warnings = {f.check_id for f in with_verdict(opened.findings, Verdict.DOUBT)}
-    return translate(renewal) if warnings <= _TIME_CHECKS else f"{translate(renewal)} {advice}"
+    return translate(renewal) if warnings <= _TIME_CHECKS else f"{advice} {translate(renewal)}"
 
 
 def _verdict_advice(opened: TokenOpened, *, is_about_rows: bool) -> str:
