@@ -6,12 +6,15 @@ Two of ann, ben and cat sign in their windows, dan signs with OpenSSL, and ann c
 
 import shutil
 from contextlib import ExitStack, closing
+from datetime import timedelta
 from pathlib import Path
 from tempfile import mkdtemp
 
 import pytest
 from PySide6.QtWidgets import QAbstractButton, QSpinBox
 
+from approver_gui.hsm.embedded.cluster import Cluster
+from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.settings import AppFolders, load
 from approver_gui.ui.controls.panels import MessageBar, MessagePanel
 from tests.journeys.manual_team import ManualTeam
@@ -37,11 +40,17 @@ class TeamMember:
         self._folder = folder
         self._team = team
         self._effort = effort
+        self.days_passed = timedelta()
         self._start()
 
     def _start(self, keyring=None):
         home = AppFolders.under(self._folder / "home")
-        self.stage = Stage(self._qtbot, Path(mkdtemp(dir=self._folder)), clock=now, home=home)
+        self.stage = Stage(
+            self._qtbot,
+            Path(mkdtemp(dir=self._folder)),
+            clock=lambda: now() + self.days_passed,
+            home=home,
+        )
         if keyring is not None:
             self.stage.box = keyring
             self.stage.context.settings = load(home.settings_file).settings
@@ -99,6 +108,13 @@ class TeamMember:
         return saved
 
 
+def set_clocks(team, members, days_passed):
+    with closing(Cluster.open(team.cluster)) as cluster:
+        cluster.set_fault(Fault(FaultKind.CLOCK_SKEW, days_passed.total_seconds()))
+    for member in members:
+        member.days_passed = days_passed
+
+
 @pytest.mark.parametrize("restarts", [False, True], ids=["left open", "restarted"])
 def test_third_day_is_as_easy_as_the_first(qtbot, tmp_path, restarts):
     effort = Effort()
@@ -115,7 +131,6 @@ def test_third_day_is_as_easy_as_the_first(qtbot, tmp_path, restarts):
         for day, colleague in enumerate((ben, cat, ben), 1):
             effort.clicks.clear()
             token = team.request_token()
-            requested_at = now().replace(microsecond=0)
             ann.sign(token, day)
             colleague.sign(token, day)
             team.sign_with_openssl("dan", token)
@@ -124,6 +139,5 @@ def test_third_day_is_as_easy_as_the_first(qtbot, tmp_path, restarts):
             if restarts:
                 ann.restart()
                 colleague.restart()
-            # The console uses the system clock, and a token's time is in whole seconds.
-            qtbot.waitUntil(lambda since=requested_at: (now() - since).seconds > 0)
+            set_clocks(team, (ann, ben, cat), timedelta(days=day))
     assert clicks[2] <= min(clicks[0], 13)
