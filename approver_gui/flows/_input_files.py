@@ -292,7 +292,7 @@ class FileSelection:
 def select_files(
     files: Iterable[InputFile],
     now: datetime,
-    own_keys: Iterable[PublicKey] = (),
+    own_keys: Sequence[PublicKey] = (),
     saved: Iterable[ServiceToken] = (),
 ) -> FileSelection:
     """Choose the current token, and set aside the files of earlier ones.
@@ -303,7 +303,7 @@ def select_files(
     roster = next((it for it in ordered if it.kind is InputKind.ROSTER and it.path), None)
     rest = [file for file in ordered if file is not roster]
     signed = _signed_digests(rest, [*own_keys, *_public_keys(rest, roster)])
-    original = _current_token(rest, signed, now)
+    original = _current_token(rest, signed, own_keys, now)
     if original is None:
         return FileSelection(None, roster, tuple(rest))
     rest.remove(original)
@@ -338,9 +338,12 @@ def _signed_digests(
 
 
 def _current_token(
-    files: Sequence[InputFile], signed: Mapping[bytes, bytes], now: datetime
+    files: Sequence[InputFile],
+    signed: Mapping[bytes, bytes],
+    own_keys: Sequence[PublicKey],
+    now: datetime,
 ) -> InputFile | None:
-    """Return the newest token, preferring one that is unsigned and has not expired.
+    """Return the newest token, preferring a valid one that is unsigned or was signed here.
 
     A token that has overwritten another counts as newer. Of two from the same second, the one
     with more replies is chosen.
@@ -349,11 +352,12 @@ def _current_token(
     replies.update(signed.values())
     reused = {it.path for it in files if it.is_unsigned_token and not it.is_earlier_version}
 
-    def rank(file: InputFile) -> tuple[bool, bool, datetime, bool, int]:
+    def rank(file: InputFile) -> tuple[bool, bool, bool, datetime, bool, int]:
         has_expired = file.issued_at is not None and now - file.issued_at >= TOKEN_LIFE
         is_overwritten = file.is_earlier_version and file.path in reused
         return (
             file.is_unsigned_token and not has_expired,
+            not has_expired and _is_signed_by(file, own_keys),
             not is_overwritten,
             file.issued_at or _UNKNOWN_TIME,
             file.is_unsigned_token,
@@ -361,6 +365,13 @@ def _current_token(
         )
 
     return max((file for file in files if file.token), key=rank, default=None)
+
+
+def _is_signed_by(file: InputFile, keys: Sequence[PublicKey]) -> bool:
+    token = file.token
+    return token is not None and any(
+        key.verify(token.digest, entry.signature) for entry in token.approvals for key in keys
+    )
 
 
 class _EarlierTokens:

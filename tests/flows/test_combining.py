@@ -164,6 +164,12 @@ def test_newest_token_is_current_unless_only_a_reply_is_newer(
         assert (selection.original, selection.set_aside) == (current, set_aside)
 
 
+def test_colleagues_reply_does_not_replace_a_valid_token_that_was_signed_here():
+    approval = an_approval("ann", signature=signature("ann"))
+    own = given("own.json", a_file(TOKEN.with_approval(approval)))
+    assert select_files([NEXT_SIGNED, own], NOW, [key_of("ann").public]).original == own
+
+
 @pytest.mark.parametrize(
     ("signed_s", "copied_s", "count"), [(-9, 0, 2), (9, 20, 1), (-9, -20, 1)]
 )
