@@ -7,6 +7,7 @@ import sys
 import threading
 
 import pytest
+from botocore import compat, credentials
 
 from approver_gui.cluster.control_plane import AwsControlPlane
 from approver_gui.errors import ApproverError
@@ -85,6 +86,20 @@ def test_expired_variables_are_reported(plane_with, monkeypatch, action):
     monkeypatch.setenv("AWS_CREDENTIAL_EXPIRATION", PAST)
     with pytest.raises(ApproverError, match="credential provider chain failed"):
         action(plane_with(""))
+
+
+@pytest.mark.skipif(
+    compat.HAS_CRT or not hasattr(credentials, "LoginProvider"),
+    reason="needs a botocore that supports aws login, without awscrt",
+)
+@pytest.mark.parametrize("prefix", ["", VIA_SOURCE])
+@pytest.mark.parametrize(
+    "action",
+    [lambda it: it.describe_briefly(CLUSTER), ACTS["DescribeClusters"], ACTS["DeleteHsm"]],
+)
+def test_profile_from_aws_login_names_the_missing_package(plane_with, action, prefix):
+    with pytest.raises(ApproverError, match="awscrt"):
+        action(plane_with(f"{prefix}login_session = arn:aws:iam::111122223333:user/me\n"))
 
 
 def test_mfa_code_is_not_requested(plane_with):
