@@ -8,9 +8,9 @@ from pathlib import Path
 
 from approver_gui.errors import TokenFileError
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.session import require_signed_challenge
 from approver_gui.flows.ceremony.sheets import HandedOutToken, write_token_files
 from approver_gui.flows.setup.config import UserConfig
-from approver_gui.signing.token_file import LoginToken
 from approver_gui.tokens.codec import digests, parse
 
 _LIFE = timedelta(minutes=10)  # the cluster does not report a challenge's lifetime
@@ -33,14 +33,15 @@ class MfaLogin:
         return write_token_files(self._challenge, folder, journal, name, about=name)
 
     def take(self, files: Iterable[tuple[str, bytes]]) -> None:
-        """Keep a signed copy of the challenge. Only the cluster has the key to verify it."""
+        """Keep a signed copy of the challenge, and ignore all other files."""
         for _name, data in files:
             with suppress(TokenFileError):
-                token = parse(data)
-                is_own = digests(token) == digests(self.token)
-                if is_own and isinstance(token, LoginToken):
-                    is_signed = all(entry.signature for entry in token.entries)
-                    self.signed = data if is_signed else self.signed
+                self.check(data)
+                self.signed = data
+
+    def check(self, untrusted: bytes) -> None:
+        """Raise TokenFileError unless a file is a signed copy of the challenge."""
+        require_signed_challenge(self.token, parse(untrusted))
 
     def tick(self, now: datetime) -> bool:
         return now < self.ends_at

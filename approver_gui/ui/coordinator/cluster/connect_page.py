@@ -47,7 +47,14 @@ from approver_gui.flows.files import read_file, write_file
 from approver_gui.hsm.types import MAX_FILE_BYTES, Role
 from approver_gui.keys._lost_accents import lost_accents_hint
 from approver_gui.text import safe_text
-from approver_gui.ui.controls.blocks import GAP, PAGE_MARGIN, Rule, Surface, icon_button
+from approver_gui.ui.controls.blocks import (
+    GAP,
+    PAGE_MARGIN,
+    ComparisonPhrase,
+    Rule,
+    Surface,
+    icon_button,
+)
 from approver_gui.ui.controls.dialogs import SecretField, ask_file, ask_new_file
 from approver_gui.ui.controls.fields import ROOM, ComboBox, RadioButton
 from approver_gui.ui.controls.layouts import (
@@ -432,6 +439,7 @@ class ConnectPage(Page):
         self.words = Label(role="muted", wrap=True)
         self.known, self.way, self.login = KnownClusterList(), ConnectionForm(), LoginForm()
         self._clusters: Sequence[KnownCluster] = ()
+        self.phrase = ComparisonPhrase()
         self.trouble = MessageBar()
         self.missing = Label(role="small", wrap=True)
         self._progress = progress_bar(tr("Querying the cluster"))
@@ -454,7 +462,7 @@ class ConnectPage(Page):
         card, hint = Surface(), widget_of(vbox(None, self.missing))
         vbox(
             card,
-            *(self.known, self.way, self.login, self._progress, Rule()),
+            *(self.known, self.way, self.login, self.phrase, self._progress, Rule()),
             hbox(self.disconnect_button, hint, *buttons, spacing=12, grows=1),
             spacing=GAP,
             margin=20,
@@ -668,6 +676,9 @@ class ConnectPage(Page):
                     " the signed file here."
                 ).format(user=state.username)
                 shown = (self.save, self.open, self.disconnect_button)
+                if state.digest:
+                    self.phrase.show_digest(state.digest)
+                    shown = (*shown, self.phrase)
             case LoggedIn(who):
                 headline = tr("Logged in as {user}, {role}").format(
                     user=who.username, role=who.role
@@ -678,7 +689,7 @@ class ConnectPage(Page):
                 assert_never(state)
         self.headline.show_text(headline)
         self.words.show_text(text)
-        for part in (self.way, self.login, *self._buttons):
+        for part in (self.way, self.login, self.phrase, *self._buttons):
             part.setVisible(part in shown)
         self._show_known()
         self._enable()

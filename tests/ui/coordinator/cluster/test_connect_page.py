@@ -12,10 +12,13 @@ from approver_gui.flows.ceremony.ceremony import Challenged, Connected, SignedOu
 from approver_gui.flows.cluster.cluster_connection import Embedded, Local, OverSsh
 from approver_gui.hsm.answers import Challenge, User, UserRef
 from approver_gui.hsm.requests import AnswerLogIn, ListUsers, LogIn, LogInWithMfa
-from approver_gui.text import say
+from approver_gui.signing.token_file import with_signatures
+from approver_gui.text import say, to_pgp_words
+from approver_gui.tokens.codec import comparison_digest, dump, parse
 from approver_gui.ui.coordinator.cluster.connect_page import LOCAL, SSH, ConnectPage, LoginForm
 from tests.builders import sample
 from tests.flows.cluster_harness import answering, before
+from tests.hsm.approvers import signed
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.findings import texts, told
 
@@ -254,6 +257,37 @@ def test_mfa_is_selected_if_login_requires_it(coordinator_ui, page):
     assert page.trouble.isVisible()
 
 
+def test_mfa_login_shows_words_and_sends_only_the_signed_challenge(coordinator_ui, page):
+    token = parse(sample("mfa-login.json"))
+    entries = [
+        replace(token.entries[0], digest=bytes([n]) * 32, signature=None) for n in (1, 2)
+    ]
+    challenge = replace(token, entries=tuple(entries))
+    troubles = coordinator_ui.backstage.troubles
+    troubles[LogInWithMfa] = lambda _hsm, _request: Challenge(dump(challenge))
+    troubles[AnswerLogIn] = lambda _hsm, _request: UserRef("user1", "crypto-user")
+    connected(coordinator_ui, page)
+    page.login.choose("user1")
+    page.login.second_factor.setChecked(True)
+    log_in(coordinator_ui, page, "word of user1")
+    assert page.phrase.isVisible()
+    assert page.phrase.words == to_pgp_words(comparison_digest(challenge))[:8]
+    for name, data in {
+        "unsigned.json": dump(challenge),
+        "partial.json": dump(with_signatures(challenge, [bytes(256), None])),
+        "earlier.json": signed(dump(token), "user1"),
+    }.items():
+        page.answer(coordinator_ui.lay(data, name))
+        coordinator_ui.settle()
+        assert page.trouble.isVisible()
+        assert isinstance(coordinator_ui.context.state, Challenged)
+    page.answer(coordinator_ui.lay(signed(dump(challenge), "user1"), "signed.json"))
+    coordinator_ui.settle()
+    assert coordinator_ui.state.who.username == "user1"
+    assert not page.phrase.isVisible()
+    assert not page.trouble.isVisible()
+
+
 def test_mfa_challenge_remains_until_cancelled_or_answered(coordinator_ui, page):
     coordinator_ui.backstage.troubles[LogInWithMfa] = lambda _hsm, _request: Challenge(
         b"a challenge"
@@ -263,6 +297,7 @@ def test_mfa_challenge_remains_until_cancelled_or_answered(coordinator_ui, page)
     page.login.second_factor.setChecked(True)
     log_in(coordinator_ui, page, "word of user1")
     assert "user1" in page.headline.text()
+    assert not page.phrase.isVisible()
     coordinator_ui.choose(coordinator_ui.lay(b"taken", "taken.json"))
     coordinator_ui.press(page.save)
     assert page.trouble.isVisible()
