@@ -2,14 +2,23 @@
 """Tests for the plan's CA in ``cluster setup``, and for its advice at a stop."""
 
 from dataclasses import replace
+from functools import partial
 
 import pytest
 
+from approver_gui.cluster.issuing import inspect_csr
+from approver_gui.errors import RefusedError
 from approver_gui.flows.cluster.embedded_cluster import EmbeddedPlane
 from approver_gui.flows.setup import stops
-from tests.flows.setup.runs import CLUSTER, SUBNETS, Run
+from approver_gui.flows.setup.flow import Subject, authority_manager
+from approver_gui.headless import authority_command
+from approver_gui.keys.store import Protection
+from tests.cluster.foundry import papers
+from tests.flows.setup.runs import CLUSTER, SUBNETS, Run, move_to_aws
+from tests.headless.console import piped, run_alone
 from tests.headless.setup_site import NearSite, now
 from tests.hsm.embedded import owned
+from tests.keys.stand_ins import PASSPHRASE, secret
 
 pytestmark = [pytest.mark.linux_only, pytest.mark.long]
 
@@ -58,3 +67,84 @@ def test_command_names_the_issuing_certificate_to_configure_cli(tmp_path):
     run.site.run()
     arguments = program.with_suffix(".log").read_text()
     assert f"--hsm-ca-cert {tmp_path}/etc/customerCA.crt" in arguments
+
+
+# --- A rehearsal's CA ---
+
+REHEARSED = "The CA issuing was created for a rehearsal"
+
+
+def rehearse(site: NearSite) -> NearSite:
+    """Set up another, embedded cluster in the site's home, as far as its activation."""
+    (folder := site.folder / "rehearsal").mkdir()
+    rehearsal = NearSite(folder)
+    rehearsal.places = site.places
+    rehearsal.write_plan()
+    assert REHEARSED not in run_script(rehearsal).err
+    return rehearsal
+
+
+def run_script(site: NearSite, name: str = "issuing"):
+    with piped(f'[passphrases]\n{name} = "{PASSPHRASE}"') as descriptor:
+        return site.run_bare("--secrets-fd", descriptor)
+
+
+@pytest.fixture
+def real(tmp_path) -> NearSite:
+    site = NearSite(tmp_path)
+    site.write_plan(more="[host]\nskip = true\n")
+    move_to_aws(site, f'id = "{CLUSTER}"\n').zones = ["zone-a", "zone-b"]
+    return site
+
+
+def is_initialised(site: NearSite) -> bool:
+    return EmbeddedPlane(site.state, now).clusters()[0].is_initialised
+
+
+@pytest.mark.parametrize("name", ["issuing-2", "issuing"])
+def test_script_refuses_an_unplanned_rehearsal_ca_until_it_is_replaced(real, name):
+    rehearse(real)
+    real.edit_plan(("Rehearsal issuing CA", "Real CA"))
+    assert 'set authority.name to "issuing-2"' in run_script(real).err
+    assert real.acts().count("csr_signed") == 1
+    manager = authority_manager(real.context().ports)
+    if name == "issuing":
+        manager.delete(name, name)
+    real.edit_plan(('"issuing"', f'"{name}"'))
+    assert REHEARSED not in run_script(real, name).err
+    assert is_initialised(real)
+    issuer = real.places.clusters_folder / CLUSTER / "customerCA.crt"
+    assert issuer.read_bytes() == manager.card(name).certificate
+
+
+@pytest.mark.parametrize("is_own", [False, True])
+def test_script_warns_once_unless_the_rehearsal_only_used_the_ca(real, is_own):
+    if is_own:
+        manager = authority_manager(real.context().ports)
+        manager.make("issuing", secret(), Protection.PASSPHRASE_ONLY, Subject("Own"), bits=2048)
+    rehearse(real)
+    assert run_script(real).err.count(REHEARSED) == (0 if is_own else 1)
+    assert is_initialised(real)
+
+
+def test_terminal_asks_before_a_rehearsal_ca_signs(real):
+    rehearse(real)
+    assert "A new CA is needed" in real.run_bare(typed=lambda _prompt: "").err
+    assert real.acts().count("csr_signed") == 1
+    answers = iter(("y", PASSPHRASE))
+    real.run_bare(typed=lambda _prompt: next(answers))
+    assert is_initialised(real)
+
+
+def test_sign_csr_asks_a_person_and_warns_a_script_about_a_rehearsal_ca(real):
+    rehearsal = rehearse(real)
+    manager = authority_manager(real.context().ports)
+    assert not manager.rehearsal_warnings(rehearsal.ownership().csr)
+    (file := real.folder / "real.csr").write_bytes(papers().csr)
+    key = inspect_csr(file.read_bytes()).key_fingerprint.hex()
+    argv = ("cluster", "sign-csr", file, "--authority", "issuing", "--key-words", key)
+    run = partial(run_alone, partial(authority_command.run, care=manager), *argv)
+    with pytest.raises(RefusedError, match="rehearsal"):
+        run(typed=lambda _prompt: "")
+    with piped(PASSPHRASE) as descriptor:
+        assert REHEARSED in run("--passphrase-fd", descriptor).err

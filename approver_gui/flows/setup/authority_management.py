@@ -5,7 +5,7 @@ The methods mirror those of ``cluster.authority.CaStore``, but take files instea
 """
 
 import os
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
@@ -162,6 +162,8 @@ _NEW_CA = (
     Act.AUTHORITY_DELETED,
 )
 """The events after which earlier backups with the same name belong to another CA."""
+_EMBEDDED_TARGET = "embedded cluster"
+"""The start of a rehearsal's ``target`` in the journals of all versions."""
 
 
 class AuthorityManager:
@@ -290,6 +292,43 @@ class AuthorityManager:
     def was_handed_out(self, request: issuing.CaRequest) -> bool:
         """Return whether an embedded cluster on this computer created this exact CSR."""
         return is_from_here(self._journal, request.fingerprint)
+
+    def rehearsal_warnings(self, csr_pem: bytes | None = None) -> Mapping[bytes, Sentence]:
+        """Return a warning for each CA that a rehearsal here created, by its fingerprint.
+
+        There are no warnings if ``csr_pem`` is the CSR of an embedded cluster on this computer.
+        """
+        rehearsals = {
+            entry.text("cluster")
+            for entry in self._journal.find(Act.SETUP_BEGUN)
+            if entry.text("target").startswith(_EMBEDDED_TARGET)
+        }
+        if not rehearsals or (csr_pem and self._is_embedded(fingerprint(csr_pem), rehearsals)):
+            return {}
+        message = say(
+            "The CA {name} was created for a rehearsal. A cluster trusts its CA permanently, so"
+            " a real cluster should have a new one."
+        )
+        return {ca: message.put(name=name) for ca, name in self._created_for(rehearsals)}
+
+    def _is_embedded(self, request: bytes, rehearsals: set[str]) -> bool:
+        return is_from_here(self._journal, request) or any(
+            entry.text("cluster") in rehearsals and request.hex() in entry.texts("fingerprints")
+            for entry in self._journal.find(Act.PAPERS_TAKEN)
+        )
+
+    def _created_for(self, clusters: set[str]) -> Iterator[tuple[bytes, str]]:
+        """Yield the fingerprint and name of each CA that these clusters' set-ups created."""
+        requested: set[str] = set()
+        events = (*_NEW_CA, Act.AUTHORITY_RESTORED, Act.AUTHORITY_ASKED, Act.AUTHORITY_CHOSEN)
+        for entry in self._journal.find(*events):
+            name = entry.text("authority")
+            if entry.act == Act.AUTHORITY_CHOSEN and name in requested:
+                yield bytes.fromhex(entry.text("issuer")), name
+            requested.discard(name)
+            is_creation = entry.act == Act.AUTHORITY_ASKED and not entry.text("file")
+            if is_creation and entry.text("cluster") in clusters:
+                requested.add(name)
 
     def proven_before(self, request: issuing.CaRequest) -> Entry | None:
         """Return the journal entry that proves the origin of this CSR's key.

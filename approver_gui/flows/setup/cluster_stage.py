@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterable
 from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
+from itertools import count
 from pathlib import Path
 
 from approver_gui.cluster import reading
@@ -434,7 +435,51 @@ class ClusterStage(RunState):
             InitialisationAttempt.REFUSED,
         )
         chosen = facts.issuer.name if facts.issuer else ""
-        return is_open and not self.options.is_scripted and "" != chosen != name != ""
+        if not (is_open and name) or (self.options.is_scripted and facts.signed):
+            return False
+        if not chosen:  # a rehearsal's CA may have been deleted since it was chosen
+            return facts.signed is None and self.rehearsal_warning() is not None
+        return chosen != name
+
+    def rehearsal_warning(self) -> Sentence | None:
+        """Return a warning if a rehearsal's CA is chosen for a real cluster, otherwise None."""
+        issuer = self.facts.issuer
+        if issuer is None or self.plan.target.is_rehearsal:
+            return None
+        return self._authorities.rehearsal_warnings().get(issuer.paper.fingerprint)
+
+    def new_authority_advice(self) -> Sentence:
+        """Return the change to a plan file that replaces the chosen CA with a new one."""
+        if not self.plan.authority.name:
+            return say("Have another CA sign the CSR, and name its files in the plan.")
+        advice = say('For a new CA, set authority.name to "{name}" in the plan.')
+        if self.facts.signed:
+            advice = say(
+                'For a new CA, set authority.name to "{name}" in the plan, and delete {signed}.'
+            ).put(signed=str(self.flow.files.signed_place))
+        return advice.put(name=self._unused_authority_name())
+
+    def require_intended_authority(self) -> None:
+        """Refuse a rehearsal's CA with an unplanned common name, if no one can be asked."""
+        if (warning := self.rehearsal_warning()) and (difference := self._other_common_name()):
+            detail = say("{told} {warning}").put(told=warning, warning=difference)
+            raise wrong_state_error(detail, self.new_authority_advice())
+
+    def use_new_authority(self) -> None:
+        """Change and save the plan, so that a new CA is created instead of the chosen one."""
+        with self._answering(PassphraseStop):
+            wanted = self.plan.authority
+            if wanted.common_name == wanted.name or not self._other_common_name():
+                wanted = replace(wanted, common_name=DEFAULT_COMMON_NAME)
+            wanted = replace(wanted, name=self._unused_authority_name())
+            plan = replace(self.plan, authority=wanted)
+            self._save_plan(plan)
+            self.plan = plan
+
+    def _unused_authority_name(self) -> str:
+        taken = {ca_info.name for ca_info in self.flow.authorities()}
+        names = (f"issuing-{number}" for number in count(2))
+        return next(it for it in names if it not in taken and not self.flow.is_begun(it))
 
     def _require_planned_issuer(self) -> None:
         """Refuse the initialisation with a CA that the plan does not name."""
@@ -465,20 +510,28 @@ class ClusterStage(RunState):
                 hint.put(issuer=str(files.issuer_place), signed=str(files.signed_place)),
             )
 
+    def _other_common_name(self) -> Sentence | None:
+        """Return a message if the chosen CA lacks the plan's common name, otherwise None."""
+        wanted = self.plan.authority
+        pem = self.flow.held.issuer
+        actual = reading.read_chain(pem, wanted.name)[0].common_name.strip() if pem else ""
+        if not wanted.name or wanted.common_name.strip() == actual:
+            return None
+        message = say(
+            'The CA {name} has the common name "{actual}", not "{planned}" as planned.'
+        )
+        return message.put(name=wanted.name, actual=actual, planned=wanted.common_name)
+
     def _check_common_name(self) -> Sentence | None:
         """Return a warning if the plan's CA exists with another common name.
 
         Raises RefusedError if this set-up created the CA and no person confirms the next step.
         """
-        wanted, pem = self.plan.authority, self.flow.held.issuer
-        actual = reading.read_chain(pem, wanted.name)[0].common_name.strip() if pem else ""
-        # The window writes one of the last two if it only selects an existing CA.
-        if wanted.common_name.strip() in (actual, wanted.name, DEFAULT_COMMON_NAME):
+        wanted = self.plan.authority
+        message = self._other_common_name()
+        # The window writes one of these names if it only selects an existing CA.
+        if not message or wanted.common_name.strip() in (wanted.name, DEFAULT_COMMON_NAME):
             return None
-        message = say(
-            'The CA {name} has the common name "{actual}", not "{planned}" as planned.'
-        )
-        message = message.put(name=wanted.name, actual=actual, planned=wanted.common_name)
         if self.options.is_scripted and any(
             it.act == Act.AUTHORITY_ASKED and it.text("authority") == wanted.name
             for it in self.flow.entries()
@@ -521,8 +574,13 @@ class ClusterStage(RunState):
         elif not (wanted.name and issuer and issuer.name):
             return self._sign_elsewhere()
         elif ISSUING_CA not in self._secrets:
-            subject = issuer.paper.subject
-            return PassphraseStop(issuer.name, subject, is_new=False, warning=issuer.warning)
+            return PassphraseStop(
+                issuer.name,
+                issuer.paper.subject,
+                is_new=False,
+                warning=issuer.warning,
+                rehearsal_warning=self.rehearsal_warning(),
+            )
         else:
             with self._secrets.borrowed(ISSUING_CA) as passphrase:
                 self.flow.sign_csr(passphrase)
@@ -675,7 +733,9 @@ class ClusterStage(RunState):
         self._require_planned_issuer()
         if self._confirms:
             remark = None if is_first else view.missing
-            if warning := self._check_common_name():
+            # The command reports a rehearsal's CA itself, once in each run.
+            rehearsal = None if self.options.is_scripted else self.rehearsal_warning()
+            for warning in filter(None, (rehearsal, self._check_common_name())):
                 both = say("{told} {warning}")
                 remark = both.put(told=remark, warning=warning) if remark else warning
             issuer = facts.issuer.paper

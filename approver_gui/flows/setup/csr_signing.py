@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Signing a cluster CSR on the CA's computer, which has no plan or cluster."""
 
-from dataclasses import dataclass
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from approver_gui.cluster import chains, issuing, reading
@@ -37,6 +38,8 @@ class ReviewedCsr:
     summary: Sentence
     proof: chains.Proof | None = None  # None if the key's comparison words must be typed
     findings: tuple[Finding, ...] = ()  # warnings and stops only
+    # by CA fingerprint
+    rehearsal_warnings: Mapping[bytes, Sentence] = field(default_factory=dict, hash=False)
 
 
 def review_csr(manager: AuthorityManager, path: Path) -> ReviewedCsr:
@@ -46,6 +49,11 @@ def review_csr(manager: AuthorityManager, path: Path) -> ReviewedCsr:
     on the computer that verifies the cluster. Raises RefusedError if the CSR is unsound or the
     certificates contradict it.
     """
+    csr = _review_origin(manager, path)
+    return replace(csr, rehearsal_warnings=manager.rehearsal_warnings(csr.pem))
+
+
+def _review_origin(manager: AuthorityManager, path: Path) -> ReviewedCsr:
     pem = read_file(path, reading.MAX_FILE_BYTES)
     request = issuing.inspect_csr(pem, path.name)
     issuing.require_sound(request)

@@ -139,6 +139,8 @@ class PassphraseStop:
     subject: str  # untrusted text
     is_new: bool  # True if the CA is about to be created
     warning: Sentence | None = None  # set if the CA's certificate expires soon
+    # Set if a rehearsal's CA would sign for a real cluster: ``use_new_authority`` avoids that.
+    rehearsal_warning: Sentence | None = None
 
 
 @dataclass(frozen=True, slots=True)

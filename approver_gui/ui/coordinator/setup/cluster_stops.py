@@ -25,7 +25,7 @@ from approver_gui.ui.controls.dialogs import (
     ask_files,
     ask_folder,
 )
-from approver_gui.ui.controls.fields import ComboBox
+from approver_gui.ui.controls.fields import CheckBox, ComboBox
 from approver_gui.ui.controls.layouts import FlowLayout
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.panels import MessagePanel
@@ -441,9 +441,46 @@ class UnlockCaView(StopView[stops.PassphraseStop]):
         self.answer(lambda runner: runner.give_passphrase(secret), secret)
 
 
+class _RehearsalCaView(StopView[stops.PassphraseStop]):
+    """The choice between a new CA and one that was created for a rehearsal."""
+
+    def __init__(self, controller: SetupController, stop: stops.PassphraseStop) -> None:
+        super().__init__(controller, stop, tr("Create a new CA for this cluster?"))
+        warnings = f"{translate(stop.rehearsal_warning)} {translate(stop.warning)}".strip()
+        self.anyway = CheckBox(tr("Use the rehearsal's CA anyway"))
+        self.passphrase = SecretField()
+        _input(self, self.passphrase).setMaximumWidth(scaled(FIELD_PX))
+        self.first = None
+        unlock = QWidget()
+        unlock.setLayout(captioned(tr("CA passphrase"), self.passphrase))
+        self.fill(MessagePanel("doubt", words=warnings), self.anyway, unlock)
+        unlock.hide()
+        self.anyway.toggled.connect(unlock.setVisible)
+        self.anyway.toggled.connect(self.changed)
+
+    def act_words(self) -> str:
+        if self.anyway.isChecked():
+            return tr("Sign the CSR with {name}").format(name=button_words(self.stop.name))
+        return tr("Create a new CA")
+
+    def lacks(self) -> str:
+        is_locked = self.anyway.isChecked() and not self.passphrase.text()
+        return tr("Enter the CA passphrase.") if is_locked else ""
+
+    def act(self) -> None:
+        if self.anyway.isChecked():
+            secret = self.passphrase.secret()
+            self.answer(lambda runner: runner.give_passphrase(secret), secret)
+        else:
+            self.answer(lambda runner: runner.use_new_authority())
+        self.forget()
+
+
 def _passphrase_view(
     controller: SetupController, stop: stops.PassphraseStop
 ) -> StopView[stops.PassphraseStop]:
+    if stop.rehearsal_warning:
+        return _RehearsalCaView(controller, stop)
     return (NewCaView if stop.is_new else UnlockCaView)(controller, stop)
 
 
