@@ -4,6 +4,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
+from approver_gui.cluster.port import AwsClusterState
 from approver_gui.errors import (
     ApproverError,
     RefusedError,
@@ -38,6 +39,8 @@ from approver_gui.text import safe_text, say
 SETUP_FORMAT = "approver-gui/setup/1"
 _INDENT = " " * 12
 _CONTROL_PLANE_STEPS = (SetupStep.CLUSTER, SetupStep.INITIALISE)
+_AFTER_HOST = tuple(SetupStep)[tuple(SetupStep).index(SetupStep.ACTIVATE) :]
+_UNKNOWN = say("The state of this step is unknown, because a query failed.")
 _ROW_WORDS = {
     PartState.DONE: "done",
     PartState.SKIPPED: "STOP",
@@ -51,6 +54,21 @@ _WORDS = {
     StepStatus.LATER: "later",
     StepStatus.STOPPED: "STOP",
 }
+
+
+def _is_unknown(view: StepView, facts: Facts) -> bool:
+    """Return whether a step may only seem open because the cluster could not be queried."""
+    if facts.answers or view.standing not in (StepStatus.NEXT, StepStatus.LATER):
+        return False
+    if view.step is SetupStep.HOST:  # Its message describes the host, and any error there.
+        return False
+    if facts.plane_trouble:
+        return True
+    if facts.tool_trouble is None:
+        return False
+    if facts.described is None:
+        return view.step in (SetupStep.INITIALISE, *_AFTER_HOST)
+    return view.step in _AFTER_HOST and facts.described.state != AwsClusterState.INITIALIZED
 
 
 class SetupOutput:
@@ -119,7 +137,11 @@ class SetupOutput:
         cluster, *later = planned_views(self._plan, facts)
         if self._is_dry_run:
             warning = cluster.warning or single_hsm_warning(self._plan, facts)
-            cluster = replace(cluster, warning=warning)
+            cluster = replace(cluster, warning=None if facts.plane_trouble else warning)
+            later = [
+                replace(view, missing=_UNKNOWN) if _is_unknown(view, facts) else view
+                for view in later
+            ]
         return (cluster, *later)
 
     def next(self, facts: Facts) -> StepView | None:
@@ -144,17 +166,21 @@ class SetupOutput:
             self.line(f"WARNING: {warning}")
 
     def tell_planned(self, facts: Facts) -> None:
+        creates_cluster = not (facts.cluster_id or facts.plane_trouble)
         for view in self.wanted(facts):
             self.step(view, _WORDS[view.standing], str(view.proven or ""))
             if not view.is_behind:
                 self.line(f"{_INDENT}{view.missing}")
-                self.line(f"{_INDENT}{view.undo}")
+                if view.step is not SetupStep.CLUSTER or creates_cluster:
+                    self.line(f"{_INDENT}{view.undo}")
             self._warn(view)
             if view.step is SetupStep.CLUSTER and (paid := self._paid_hsms(facts)):
                 self.line(f"{_INDENT}HSMs to add, each charged by the hour: {paid}")
 
     def _paid_hsms(self, facts: Facts) -> int:
         if facts.way is not ControlPlaneKind.AWS or self.next(facts) is None:
+            return 0
+        if facts.plane_trouble:  # The number of existing HSMs is unknown.
             return 0
         return max(wanted_hsms(self._plan, is_scripted=True) - (hsm_count(facts) or 0), 0)
 

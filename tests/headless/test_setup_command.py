@@ -723,7 +723,7 @@ def test_finished_plan_warns_if_the_cluster_has_too_few_hsms(tmp_path):
     plane = EmbeddedPlane(site.state, now)
     (described,) = plane.clusters()
     plane.delete_hsm(described.cluster_id, described.hsms[0].hsm_id)
-    assert "WARNING: The cluster has only 1 of the plan's 2 HSMs" in site.run().out
+    assert "WARNING: The cluster has only 1 of the plan's 2 HSMs. Key" in site.run().out
 
 
 def test_plan_confirms_its_roots_again_if_the_journal_is_lost(site):

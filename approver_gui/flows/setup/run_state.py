@@ -80,8 +80,8 @@ def planned_views(plan: SetupPlan, facts: Facts) -> tuple[StepView, ...]:
     count, wanted = hsm_count(facts), plan.hsms or (DEFAULT_HSMS if plan.subnets else 0)
     if count and count < wanted and all(view.is_behind for view in planned.values()):
         warning = say(
-            "The cluster has only {count} of the plan's {wanted} HSMs, and a finished plan adds"
-            " none. Key commands need two HSMs."
+            "The cluster has only {count} of the plan's {wanted} HSMs. Key commands need two"
+            " HSMs. You can add more in the AWS console."
         ).put(count=count, wanted=wanted)
         planned[SetupStep.CLUSTER] = replace(planned[SetupStep.CLUSTER], warning=warning)
     return tuple(planned.values())

@@ -1,0 +1,55 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The statements of ``cluster setup`` about a cluster that is unreachable or scaled down."""
+
+import pytest
+
+from approver_gui.cluster.aws_answers import no_credentials
+from approver_gui.hsm.embedded.cluster import Cluster
+from approver_gui.translations import resources
+from tests.flows.setup.runs import CLUSTER, SUBNETS
+from tests.journeys.test_every_hsm import at_aws, disconnect
+
+pytestmark = pytest.mark.linux_only("coordinators need Linux")
+
+
+@pytest.fixture
+def run(tmp_path):
+    run = at_aws(tmp_path)
+    run.site.edit_plan((SUBNETS, f'id = "{CLUSTER}"\nhsms = 2\n'))
+    return run
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("has_credentials", [True, False])
+def test_dry_run_lists_the_steps_without_a_state_after_a_failed_query(run, has_credentials):
+    def refuse(_cluster_id):
+        raise no_credentials("NoCredentialsError")
+
+    if not has_credentials:
+        run.plane.describe = refuse
+    disconnect(run.site.state, 2)
+    for options in (), ("--json",):
+        ended = run.site.run("--dry-run", *options)
+        text = ended.out + ended.err
+        assert (ended.code, "Rehearsal signature" in text) == (0, True)
+        assert "The state of this step is unknown" in ended.out
+        claims = ("delete the HSMs", "not initialised", "is reachable", " yet", "HSMs to add")
+        assert [claim for claim in claims if claim in text] == []
+
+
+@pytest.mark.long
+def test_finished_plan_announces_the_hsm_that_it_adds_to_an_empty_cluster(run):
+    with Cluster.open(run.site.state) as cluster:
+        for hsm in run.runner.facts.survey.hsms:
+            cluster.delete_hsm(hsm.serial_number)
+    run.plane.zones.clear()
+    preview = run.site.run("--dry-run").out
+    assert "HSMs to add" in preview
+    assert ("Nothing to do" in preview, "delete the HSMs" in preview) == (False, False)
+
+
+@pytest.mark.parametrize("page", ["coordinator-reference.md", "coordinator-reference.de.md"])
+def test_upgrade_advice_requires_a_dry_run_with_nothing_to_do(page):
+    paragraphs = (resources() / "help" / page).read_text(encoding="utf-8").split("\n\n")
+    (advice,) = (it for it in paragraphs if "0.6.0" in it and "cluster setup" in it)
+    assert ("--dry-run" in advice, "Nothing to do" in advice) == (True, True)
