@@ -5,10 +5,12 @@ import errno
 import json
 import os
 from contextlib import closing
+from dataclasses import replace
 from functools import partial
 
 import pytest
 
+from approver_gui.cluster.aws_answers import no_credentials
 from approver_gui.errors import (
     HsmOutcomeUnknownError,
     HsmRefusedError,
@@ -264,6 +266,63 @@ def test_refused_change_leaves_no_doubt(tmp_path):
         doubts_after(site, password("user3"))
     assert doubts_after(site) == 0
     assert MISSED not in str(last_operation(site).words())
+
+
+def add_an_hsm(site):
+    """Add an HSM, while the disconnected one stays disconnected."""
+    with Cluster.open(site.state) as cluster:
+        cluster.create_hsm()
+        with cluster._transaction() as turn:  # The fault applies to the last HSM.
+            first, missing, new = turn.state.units
+            turn.state = replace(turn.state, units=(first, new, missing))
+
+
+@pytest.mark.parametrize("has_credentials", [True, False])
+def test_added_hsm_does_not_confirm_a_missed_deletion(tmp_path, has_credentials):
+    def refuse(_choice):
+        raise no_credentials("NoCredentialsError")
+
+    run = at_aws(tmp_path)
+    if not has_credentials:
+        run.site.aws = refuse
+    disconnect(run.site.state, 1)
+    first = execute(run, "--delete-user", "user3")
+    assert (first.out + first.err).count("hsm gone") == 1
+    add_an_hsm(run.site)
+    run.plane.zones.append("zone-a")
+    assert "user3" in doubts(execute(run, "--json", "--change-password", "user2"))[0]
+    disconnect(run.site.state, 0)
+    execute(run, "--delete-user", "user3")
+    assert doubts(execute(run, "--json", "--change-password", "user2")) == []
+
+
+def test_repeating_a_change_on_an_added_hsm_keeps_the_doubt(tmp_path):
+    site = finished(tmp_path)
+    hide_an_hsm(site)
+    with closing(flow_of(site).at_tool.ceremonies()) as session:
+        session.open_session()
+        session.log_in("admin", Role.ADMIN, Secret(WORD))
+        session.run(password("user3"))
+        add_an_hsm(site)
+        for _ in range(2):
+            session.run(password("user3"))
+            assert "2 of 3" in str(*session.missed_hsms.warnings())
+    disconnect(site.state, 0)
+    assert doubts_after(site, password("user3")) == 0
+
+
+def test_aws_is_queried_only_for_a_doubt_that_the_user_list_could_end(tmp_path):
+    flow = flow_of(finished(tmp_path))
+    counts = [2, 3]
+
+    def confirm():
+        flow.missed_hsms.confirm_at_aws(flow.look().survey, lambda _cluster: counts.pop())
+        return len(flow.missed_hsms.warnings())
+
+    assert (confirm(), counts) == (0, [2, 3])
+    change = SentUserChange(UserChangeKind.DELETION, "temp", "crypto-user", 1, 2)
+    flow.missed_hsms.record_shortfall(change)
+    assert [confirm(), confirm(), confirm()] == [1, 0, 0]
 
 
 def test_replacement_of_a_gone_hsm_is_still_expected(tmp_path):

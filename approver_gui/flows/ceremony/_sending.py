@@ -119,9 +119,12 @@ class SendingSession(CeremonySession):
         change = sent_change(operation)
         if change is None:
             return None
-        expected = self.hsm_watch.count or self.missed_hsms.expected()
         return replace(
-            change, reached=self._responding, expected=expected, ceremony=ceremony_id
+            change,
+            reached=len(self._responding),
+            expected=self.hsm_watch.count or self.missed_hsms.expected(self._responding),
+            ceremony=ceremony_id,
+            responding=self._responding,
         )
 
     # --- The cluster executed the operation ---

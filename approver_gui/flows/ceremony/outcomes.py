@@ -48,7 +48,7 @@ def sent_change(operation: Operation) -> SentUserChange | None:
 
 
 def in_doubt(change: SentUserChange, at: datetime) -> Executed:
-    return Executed(Receipt(at, change.warning(), has_warning=True))
+    return Executed(Receipt(at, change.first_warning(), has_warning=True))
 
 
 def outcome(

@@ -7,14 +7,14 @@ HSMs, their user list proves it, or a person records that the other HSMs are gon
 """
 
 from collections.abc import Callable, Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from enum import StrEnum
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.cluster.cluster_identity import KnownCluster
+from approver_gui.flows.cluster.cluster_identity import KnownCluster, unique_serials
 from approver_gui.flows.cluster.cluster_state import REGISTERED, ClusterState
-from approver_gui.hsm.answers import INCONSISTENT
+from approver_gui.hsm.answers import INCONSISTENT, HsmInfo
 from approver_gui.journal import Act, Entry, Fact, Journal
 from approver_gui.text import Sentence, say
 
@@ -80,6 +80,7 @@ class SentUserChange:
     reached: int  # 0 if unknown
     expected: int
     ceremony: str = ""
+    responding: tuple[HsmInfo, ...] = field(default=(), compare=False)  # only while sending
 
     @property
     def lacks_hsm(self) -> bool:
@@ -90,6 +91,12 @@ class SentUserChange:
         if not self.lacks_hsm:
             return warning
         return _COUNTED.put(warning=warning, reached=self.reached, expected=self.expected)
+
+    def first_warning(self) -> Sentence:
+        """Return the warning with advice for a team that has deleted the HSM on purpose."""
+        if not self.lacks_hsm:
+            return self.warning()
+        return say("{detail} {advice}").put(detail=self.warning(), advice=IF_GONE)
 
     def overwrites(self, earlier: "SentUserChange") -> bool:
         is_same_user = (self.username, self.role) == (earlier.username, earlier.role)
@@ -142,8 +149,11 @@ class MissedHsms:
     clock: Callable[[], datetime]
     listed: int = 0  # the HSMs that AWS has just listed; 0 if unknown
 
-    def expected(self) -> int:
-        """Return the number of HSMs that AWS lists or, failing that, that recently existed."""
+    def expected(self, responding: Iterable[HsmInfo] = ()) -> int:
+        """Return the number of HSMs that AWS lists or, failing that, that recently existed.
+
+        A responding HSM that is newer than an open doubt counts in addition to the others.
+        """
         if self.listed:
             return self.listed
         counts = [0]
@@ -151,7 +161,12 @@ class MissedHsms:
             if entry.act == Act.HSM_GONE or entry.at < self.clock() - _RECENT:
                 counts.clear()  # Of the older sessions, only the last one counts.
             counts.append(_hsm_count(entry))
-        return max(counts + [change.expected for change in self._recorded()])
+        serials = unique_serials(responding)
+        for change, entry in self._open_entries().items():
+            known = entry.texts("known_hsms")  # absent up to version 0.7.0
+            added = len(serials.difference(known)) if known else 0
+            counts.append(change.expected + added)
+        return max(counts)
 
     def warnings(self, state: ClusterState | None = None) -> tuple[Sentence, ...]:
         """Return the doubts that ``state`` does not end. This records nothing."""
@@ -165,7 +180,9 @@ class MissedHsms:
     def keys_to_repeat(self, state: ClusterState | None) -> frozenset[str]:
         """Return ``role/username`` for each doubtful new key, once all HSMs respond."""
         changes = [it for it in self._recorded() if it.kind is UserChangeKind.NEW_KEY]
-        if not (changes and state) or len(state.hsms) < max(it.expected for it in changes):
+        if not (changes and state and self._is_whole(state)):
+            return frozenset()
+        if len(state.hsms) < max(it.expected for it in changes):
             return frozenset()
         return frozenset(f"{it.role}/{it.username}" for it in changes)
 
@@ -201,11 +218,22 @@ class MissedHsms:
         self._settle([it for it in self._recorded() if it.ceremony == ceremony_id], "refused")
 
     def _doubt(self, change: SentUserChange) -> None:
-        self.journal.record(Act.HSM_MISSED, **change.facts(), warning=str(change.warning()))
+        serials = unique_serials(change.responding)
+        if self.cluster:
+            serials = serials.union(self.cluster.hsms, self.cluster.former_hsms or ())
+        known = tuple(sorted(serials))
+        warning = str(change.warning())
+        self.journal.record(Act.HSM_MISSED, **change.facts(), warning=warning, known_hsms=known)
 
     def confirm(self, state: ClusterState | None) -> None:
         """Record the end of each doubt that the user list of all HSMs resolves."""
         self._settle(self._proven(state), "confirmed")
+
+    def confirm_at_aws(self, state: ClusterState, count_hsms: Callable[[str], int]) -> None:
+        """Like ``confirm``, but query AWS first if the user list could resolve a doubt."""
+        if self.cluster and any(change.is_proven_by(state) for change in self._recorded()):
+            cluster_id = self.cluster.cluster_id
+            replace(self, listed=count_hsms(cluster_id) if cluster_id else 0).confirm(state)
 
     def record_gone(self, reason: str) -> None:
         """Record a person's statement that the missed HSMs no longer exist."""
@@ -227,7 +255,7 @@ class MissedHsms:
             self.journal.record(Act.MISSED_HSM_SETTLED, **change.facts(), outcome=outcome)
 
     def _is_whole(self, state: ClusterState) -> bool:
-        return len(state.hsms) >= max(self.expected(), 1)
+        return len(state.hsms) >= max(self.expected(state.hsms), 1)
 
     def _proven(self, state: ClusterState | None) -> list[SentUserChange]:
         if state is None:
@@ -235,22 +263,22 @@ class MissedHsms:
         # A list from before a change proves nothing about it.
         changes = [
             change
-            for change, at in self._recorded_at().items()
-            if at <= state.taken_at and change.is_proven_by(state)
+            for change, entry in self._open_entries().items()
+            if entry.at <= state.taken_at and change.is_proven_by(state)
         ]
         return changes if changes and self._is_whole(state) else []
 
     def _recorded(self) -> list[SentUserChange]:
-        return list(self._recorded_at())
+        return list(self._open_entries())
 
-    def _recorded_at(self) -> dict[SentUserChange, datetime]:
-        changes: dict[SentUserChange, datetime] = {}
+    def _open_entries(self) -> dict[SentUserChange, Entry]:
+        changes: dict[SentUserChange, Entry] = {}
         for entry in self._entries(Act.HSM_MISSED, Act.MISSED_HSM_SETTLED):
             if entry.text("operation") in _WARNINGS:
                 change = _change_in(entry)
                 changes.pop(change, None)
                 if entry.act == Act.HSM_MISSED:
-                    changes[change] = entry.at
+                    changes[change] = entry
         return changes
 
     def _entries(self, *acts: Act) -> list[Entry]:

@@ -42,9 +42,12 @@ class HsmWatch:
                 warning, _retry_at = self._failures[cluster_id]
                 warn(warning)
             cluster = self._recently_joining(cluster_id)
-        hsms = cluster.hsms if cluster else ()
-        self.count = sum(not hsm.state.startswith("DELETE") for hsm in hsms)
+        self.count = _count(cluster)
         return self._recently_joining(cluster_id)
+
+    def count_hsms(self, cluster_id: str) -> int:
+        """Return the number of HSMs that AWS lists now, or 0 if the query fails."""
+        return _count(self._query(cluster_id))
 
     def forget_failures(self) -> None:
         """Query AWS at the next change, and warn again if that fails."""
@@ -72,6 +75,11 @@ class HsmWatch:
             return None
         cluster, reported_at = self._joining[cluster_id]
         return cluster if self._clock() < reported_at + _TIME_TO_JOIN else None
+
+
+def _count(cluster: Description | None) -> int:
+    hsms = cluster.hsms if cluster else ()
+    return sum(not hsm.state.startswith("DELETE") for hsm in hsms)
 
 
 def joining_error() -> RefusedError:

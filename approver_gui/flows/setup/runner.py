@@ -347,7 +347,8 @@ class SetupRunner(ClusterStage):
     def _missed_hsms(self) -> tuple[Sentence, ...]:
         self.flow.missed_hsms.confirm(self.facts.survey)
         warnings = self.flow.missed_hsms.warnings()
-        self.flow.said = tuple(it for it in self.flow.said if it not in warnings)
+        repeated = {f"{warning}{end}" for warning in warnings for end in ("", f" {IF_GONE}")}
+        self.flow.said = tuple(it for it in self.flow.said if str(it) not in repeated)
         return (*warnings, IF_GONE) if warnings else ()
 
     # --- Secrets ---
