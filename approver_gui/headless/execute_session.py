@@ -32,6 +32,7 @@ from approver_gui.flows.exchange.watched_folder import (
 )
 from approver_gui.flows.files import media
 from approver_gui.flows.folder_timeout import in_folder
+from approver_gui.flows.setup._key_doubts import counted_doubts
 from approver_gui.headless import merge_command
 from approver_gui.headless.execute_result import objection_lines
 from approver_gui.headless.passphrases import ask_secret
@@ -103,7 +104,7 @@ class ApprovalSession:
         self._unrelated_files: list[str] = []
         self._watched: dict[Path, WatchedFolder] = {}  # kept so that no file is read twice
         self._reported: set[RejectionFile] = set()
-        self._warnings: set[str] = set()  # those of the final check that were reported
+        self._warnings: set[str] = set()  # those that were reported
         given = (arguments.watch, getattr(arguments, "request", None), arguments.out_token)
         folders = [
             p.absolute() if in_folder(p, p.is_dir) else p.absolute().parent for p in given if p
@@ -273,9 +274,8 @@ class ApprovalSession:
         findings = self._reader.check(self._flow, ceremonies, scanned)
         obstacle: ApproverError | None = findings.obstacle(self._reason, is_unattended=True)
         for warning in map(str, () if findings.unread else findings.warnings):
-            if warning not in self._warnings:
-                self._warnings.add(warning)
-                self._terminal.warn(warning)
+            self._warn_once(warning)
+        self._report_doubtful_keys()
         self._report_rejections()
         if obstacle is None:  # An unread approval may end a rejection.
             self._cancel_blocked()
@@ -311,6 +311,20 @@ class ApprovalSession:
                     self._reported.add(file)
                     self._remark(f"*** REJECTED *** {objections.rejection_words(file)}")
 
+    def _warn_once(self, warning: str) -> None:
+        if warning not in self._warnings:
+            self._warnings.add(warning)
+            self._terminal.warn(warning)
+
+    def _report_doubtful_keys(self) -> None:
+        """Warn about each counted approval whose key may be another person's."""
+        state = self._flow.state
+        if isinstance(state, LoggedIn) and (recognition := self._context.meeting):
+            journal = recognition.journal
+            votes = (vote for it in state.ceremonies for vote in it.tally.votes)
+            for doubt in counted_doubts(journal, journal.cluster_id, state.roster, votes):
+                self._warn_once(str(doubt.message))
+
     def _report_unrelated_files(self) -> None:
         if self._unrelated_files:
             self._remark(f"  {unrelated_files_message(self._unrelated_files)}")
@@ -337,6 +351,7 @@ class ApprovalSession:
                     self._report(finding.verdict, finding.file or "", finding.words)
             if len(live) == 1 and after is not before:
                 self._remark(f"Approvals counted: {len(after.votes)} of {after.needed}.")
+        self._report_doubtful_keys()
 
     def _report(self, verdict: Verdict, name: str, words: Sentence) -> None:
         self._remark(f"  {VERDICT_WORDS[verdict]!s:<6}{safe_text(name)}: {words}")

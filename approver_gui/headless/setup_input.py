@@ -18,6 +18,7 @@ from approver_gui.flows.ceremony.operations import require_new_password
 from approver_gui.flows.ceremony.sheets import HandedOutToken, remove_token_file
 from approver_gui.flows.exchange.watched_folder import Files, WatchedFolder
 from approver_gui.flows.files import read_file, writing
+from approver_gui.flows.people._public_keys import FINGERPRINT_COMMAND
 from approver_gui.flows.setup._key_doubts import KeyDoubt, confirm_key, disown_key
 from approver_gui.flows.setup._late_replies import find_late_replies
 from approver_gui.flows.setup.config import UserConfig
@@ -147,6 +148,11 @@ def _doubt_about(user: str, facts: Facts) -> KeyDoubt:
     )
 
 
+def _show_fingerprint(terminal: Terminal, fingerprint: bytes) -> None:
+    terminal.remark(f"  Fingerprint: {fingerprint.hex()}")
+    terminal.remark(f"  To print it with OpenSSL: {FINGERPRINT_COMMAND}")
+
+
 def warn_of_key_doubts(terminal: Terminal, facts: Facts) -> None:
     for doubt in facts.key_doubts:
         terminal.warn(doubt.message)
@@ -156,6 +162,7 @@ def warn_of_key_doubts(terminal: Terminal, facts: Facts) -> None:
                 f"  If they are the same, add --confirm-key {name}."
                 f" Otherwise, add --register-again {name}."
             )
+        _show_fingerprint(terminal, doubt.fingerprint)
 
 
 # --- Collecting signatures ---
@@ -267,7 +274,7 @@ class SignerCoordinator:
             self._sign(token, user)
 
     def registered(self, registration: Registration) -> tuple[bytes, bytes] | None:
-        """Wait for a registration's signed file and public key.
+        """Wait for a registration's signed file and public key, and print its fingerprint.
 
         Returns None if time runs out.
         """
@@ -284,7 +291,12 @@ class SignerCoordinator:
 
         whom = f"{registration.username} ({registration.role.value})"
         self.wait_for(whom, registration.deadline.at, take)
-        return pairs[0] if pairs else None
+        if not pairs:
+            return None
+        reply = registration.check(*pairs[0])
+        self._terminal.remark(f"  Key received for {safe_text(whom)}: {reply.words}")
+        _show_fingerprint(self._terminal, reply.key.fingerprint())
+        return pairs[0]
 
     def wait_for(self, whom: str, until: datetime, take: Callable[[Files], bool]) -> bool:
         """Poll the shared folder until ``take`` returns True for the new files.

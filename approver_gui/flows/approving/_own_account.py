@@ -1,11 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Whether a registration is for the approver's own account, and whom the key then signs as."""
+"""Which key a registration should use, whose account it is for, and whom the key signs as."""
 
 import re
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 
 from approver_gui.errors import JournalError
-from approver_gui.journal import Act, Journal
+from approver_gui.journal import Act, Entry, Journal
 from approver_gui.keys._loose_files import name_in
 from approver_gui.keys.store import KeyInfo
 from approver_gui.settings import LastUser, Settings
@@ -14,19 +14,63 @@ from approver_gui.text import Sentence, say
 from approver_gui.tokens.codec import Token
 
 
+def _signatures(token: Token, journal: Journal) -> Sequence[Entry]:
+    if not isinstance(token, RegistrationToken):
+        return ()
+    try:
+        return journal.find(Act.TOKEN_SIGNED, Act.REQUEST_ACCEPTED)
+    except JournalError:  # signing reports it
+        return ()
+
+
 def past_users(token: Token, journal: Journal) -> frozenset[LastUser]:
     """Return the users as whom each key has approved, if the token is a registration."""
-    if not isinstance(token, RegistrationToken):
-        return frozenset()
-    try:
-        entries = journal.find(Act.TOKEN_SIGNED, Act.REQUEST_ACCEPTED)
-    except JournalError:  # signing reports it
-        return frozenset()
     return frozenset(
         LastUser(entry.text("fingerprint"), entry.text("username"), entry.text("role"))
-        for entry in entries
+        for entry in _signatures(token, journal)
         if entry.text("kind") != "registration"
     )
+
+
+def used_keys(token: Token, journal: Journal, settings: Settings) -> tuple[str, ...]:
+    """Return the hex fingerprints of the keys that have signed, the latest first.
+
+    The journal is read only if the token is a registration.
+    """
+    used = [entry.text("fingerprint") for entry in reversed(_signatures(token, journal))]
+    used += (user.fingerprint for user in settings.remembered)
+    return tuple(dict.fromkeys(used))
+
+
+def key_to_register(
+    user: str, key_infos: Sequence[KeyInfo], used: Sequence[str], current: str
+) -> str:
+    """Return the name of the key to preselect for a user's registration.
+
+    Unused keys come first, and among them one that is named after the user. If all are used,
+    ``current`` is preferred, and then the latest, whose registration may have expired.
+    """
+
+    def suitability(key_info: KeyInfo) -> tuple[int, ...]:
+        fingerprint = key_info.fingerprint.hex()
+        is_current = key_info.name == current
+        if fingerprint in used:
+            return False, is_current, -used.index(fingerprint)
+        return True, account_warning(user, key_info, ()) is None, is_current
+
+    return max(key_infos, key=suitability).name
+
+
+def reuse_note(
+    key_info: KeyInfo, key_infos: Sequence[KeyInfo], used: Collection[str]
+) -> Sentence | None:
+    """Return a note if a used key is about to be registered although another is unused."""
+    unused = [it.name for it in key_infos if it.fingerprint.hex() not in used]
+    if not unused or key_info.name in unused:
+        return None
+    return say(
+        "The key {key} has been used before. Not yet used on this computer: {unused}."
+    ).put(key=key_info.name, unused=", ".join(unused))
 
 
 def account_warning(
@@ -47,19 +91,22 @@ def account_warning(
     ).put(user=user, key=key_info.name)
 
 
-def user_after_registration(
+def new_user_note(
     username: str, role: str, key_info: KeyInfo, settings: Settings
-) -> tuple[str, Sentence | None]:
-    """Return the user as whom a key signs after a registration, and any note about that.
+) -> Sentence | None:
+    """Return a note if a registration gives a key an unfamiliar or different user.
 
-    An unfamiliar user never displaces the one that the key already has in this role.
+    A registration names no cluster, so the key keeps the users that it has on known clusters.
     """
     scope = (key_info.fingerprint.hex(), role)
-    users = (it.username for it in settings.remembered if (it.fingerprint, it.role) == scope)
-    before = next(users, "")
-    is_unfamiliar = account_warning(username, key_info, settings.remembered) is not None
-    if before and is_unfamiliar:
-        return before, say("Other tokens are still signed as {user}.").put(user=before)
-    if is_unfamiliar or (username and before.lower() not in ("", username.lower())):
-        return username, say("From now on, this key signs as {user}.").put(user=username)
-    return username, None
+    others = [
+        it
+        for it in settings.remembered
+        if (it.fingerprint, it.role) == scope and it.username.lower() != username.lower()
+    ]
+    if not (username and (others or account_warning(username, key_info, settings.remembered))):
+        return None
+    if clusters := ", ".join(it.cluster for it in others if it.cluster):
+        message = say("From now on, this key signs as {user}, except on {clusters}.")
+        return message.put(user=username, clusters=clusters)
+    return say("From now on, this key signs as {user}.").put(user=username)

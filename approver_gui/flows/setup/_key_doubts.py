@@ -20,6 +20,7 @@ from approver_gui.keys.roster import Roster
 from approver_gui.signing.rsa_key import PublicKey
 from approver_gui.signing.token_file import RegistrationToken
 from approver_gui.text import Sentence, first_words, say
+from approver_gui.tokens.approval_count import CountedApproval
 from approver_gui.tokens.codec import parse
 
 _SENT = act_of(Task.REGISTRATION, TaskOutcome.BEGUN)
@@ -84,9 +85,23 @@ def recorded_doubts(entries: Iterable[Entry]) -> tuple[KeyDoubt, ...]:
 
 def open_doubts(journal: Journal, cluster_id: str, roster: Roster) -> tuple[KeyDoubt, ...]:
     """Return a cluster's open doubts, without reading its other journal entries."""
+    return tuple(doubt for doubt in _doubts_of(journal, cluster_id) if doubt.is_open(roster))
+
+
+def counted_doubts(
+    journal: Journal, cluster_id: str, roster: Roster, votes: Iterable[CountedApproval]
+) -> tuple[KeyDoubt, ...]:
+    """Return a cluster's doubts about the keys of these approvals."""
+    names = {vote.voter.name for vote in votes}
+    users = (it for it in roster.members if it.username.lower() in names)
+    counted = {(it.username.lower(), it.key.fingerprint()) for it in users if it.key}
+    doubts = _doubts_of(journal, cluster_id) if counted else ()
+    return tuple(it for it in doubts if (it.username.lower(), it.fingerprint) in counted)
+
+
+def _doubts_of(journal: Journal, cluster_id: str) -> tuple[KeyDoubt, ...]:
     acts = (Act.REGISTRATION_DOUBTED, Act.REGISTRATION_DISOWNED, Act.REGISTRATION_CONFIRMED)
-    doubts = recorded_doubts(journal.find(*acts, cluster=cluster_id))
-    return tuple(doubt for doubt in doubts if doubt.is_open(roster))
+    return recorded_doubts(journal.find(*acts, cluster=cluster_id))
 
 
 def confirm_key(journal: Journal, doubt: KeyDoubt) -> None:

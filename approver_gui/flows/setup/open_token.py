@@ -12,6 +12,7 @@ from approver_gui.errors import ApproverError, FileAccessError, TokenFileError
 from approver_gui.flows.ceremony.final_check import FinalFindings, FinalReader
 from approver_gui.flows.ceremony.operation_folders import WaitingReceipt, write_receipts
 from approver_gui.flows.ceremony.receipts import receipt_of
+from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.ceremony.sheets import HandedOutToken, remove_token_file
 from approver_gui.flows.ceremony.token_locks import TokenLock, locked_tokens
 from approver_gui.flows.exchange.places import is_available
@@ -256,12 +257,14 @@ def remove_stale_files(
 
     ``with_replies`` includes their signed copies, which approvers would otherwise be offered
     for review. A changed file is kept. A file on a drive that is not connected is deleted by a
-    later call. The token ``ended`` is deleted even if another run still waits for it.
+    later call. The token ``ended`` is deleted even if another run still waits for it. A signed
+    test text is kept, because most kinds of key need it to verify the receipt.
     """
     entries = [entry for entry in cluster.entries() if entry.act == Act.SETUP_TOKEN_SAVED]
     in_use = {keep.hex(), *locked_tokens(cluster.means.journal)} - {"", ended.hex()}
     kept = [entry for entry in entries if entry.text("token") in in_use]
     files = set(_recorded_files(entries)) - set(_recorded_files(kept))
+    files -= _signed_test_texts(entries, cluster.means.journal)
     tokens = {entry.text("token") for entry in entries} - {*in_use, ""}
     for folder in {path.parent for path, _digest in files} if with_replies else ():
         replies = WatchedFolder(folder).look(read_all=True)
@@ -275,6 +278,24 @@ def remove_stale_files(
         # The working folder has the test file's original.
         if path.parent != cluster.folder and is_available(path.parent):
             remove_token_file(path, digest, cluster.means.journal)
+
+
+def _signed_test_texts(saved: Iterable[Entry], journal: Journal) -> set[tuple[Path, bytes]]:
+    """Return the path and SHA-256 of each copy of a test text whose token has a receipt."""
+    texts = {entry.text("sha256") for entry in journal.find(Act.REHEARSAL_WRITTEN)}
+    return {
+        (path, digest)
+        for entry in saved
+        for path, digest in _recorded_files([entry])
+        if digest.hex() in texts and _has_receipt(entry.text("token"), journal)
+    }
+
+
+def _has_receipt(digest: str, journal: Journal) -> bool:
+    return any(
+        token.digest == digest and journal.find(Act.RECEIPT_SAVED, ceremony=token.ceremony)
+        for token in index_of(journal).record_of(digest).tokens
+    )
 
 
 def files_in_use(journal: Journal) -> set[tuple[Path, bytes]]:

@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QWidget
 
 from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.approving._bare_signature import signature_file
-from approver_gui.flows.approving._own_account import past_users, user_after_registration
+from approver_gui.flows.approving._own_account import past_users, used_keys
 from approver_gui.flows.approving._reply_names import reply_companions
 from approver_gui.flows.approving.batches import BatchResult, both_errors, save_all, sign_all
 from approver_gui.flows.approving.flow import (
@@ -33,7 +33,6 @@ from approver_gui.flows.approving.signer import (
 from approver_gui.flows.approving.token_queue import FileOutcome
 from approver_gui.flows.files import write_file
 from approver_gui.journal import Entry
-from approver_gui.signing.token_file import RegistrationToken
 from approver_gui.text import say
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.drive_notices import place_of
@@ -229,14 +228,7 @@ class DecisionSteps:
         self._last_key = first.decision.key_name
         user = (first.card.fingerprint.hex(), first.decision.username, first.decision.role)
         cluster = named_cluster(first.opened)
-        settings = self._context.settings
-        name = first.decision.username
-        if isinstance(first.opened.token, RegistrationToken):
-            name, _note = user_after_registration(
-                name, first.decision.role, first.card, settings
-            )
-        if name == first.decision.username:
-            self._context.change_settings(settings.with_user(*user, cluster))
+        self._context.change_settings(self._context.settings.with_user(*user, cluster))
         for result in results:
             if self.accepted.pop(result.opened.path, None):
                 self._page.set_outcome(
@@ -252,7 +244,9 @@ class DecisionSteps:
 
     def _keys_for(self, opened: TokenOpened) -> "OwnKeys":
         """Prefer the key that accepted the request, because a review counts only for it."""
-        keys = replace(self.own_keys(), past=past_users(opened.token, self._context.journal))
+        journal = self._context.journal
+        used = used_keys(opened.token, journal, self._context.settings)
+        keys = replace(self.own_keys(), past=past_users(opened.token, journal), used=used)
         return replace(keys, chosen=opened.review.key_name) if opened.review else keys
 
     def update_dialog(self, opened: TokenOpened) -> None:

@@ -1,18 +1,23 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for registrations that a colleague has signed, and for the ways out."""
 
+from functools import partial
+
 import pytest
 
 from approver_gui.errors import RefusedError
+from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.flows.setup._key_doubts import KeyDoubt
 from approver_gui.flows.setup.people_change import Newcomer, PeopleChange
 from approver_gui.flows.setup.stops import FinishedStop, RegistrationStop
+from approver_gui.headless import execute_command
 from approver_gui.tokens.voters import Policy
 from tests.flows.setup.runs import Run
 from tests.flows.setup.test_people_runner import Team, user
 from tests.headless.codes import DONE, REFUSED, USAGE
+from tests.headless.console import run_alone
 from tests.headless.setup_site import USERS, NearSite
-from tests.hsm.approvers import key_of, public_pem, signed
+from tests.hsm.approvers import approved, key_of, public_pem, signed
 
 pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]
 
@@ -77,6 +82,53 @@ def test_late_second_key_warns_until_the_first_is_confirmed(run, is_running):
     assert run.runner.run().stop.warnings == ()
 
 
+def execute(run, label, *approvers):
+    """Sign a file with ``execute`` and these users' approvals, and return standard error."""
+    folder = run.site.folder / label
+    folder.mkdir()
+    payload = folder / "payload.txt"
+    payload.write_text(label)
+    token = folder / "token.json"
+
+    def approve(_seconds):
+        for name in approvers:
+            if not (path := folder / f"{name}.json").exists():
+                path.write_bytes(approved(token.read_bytes(), name))
+
+    connection = run.plan.target.connection
+    recognition = ClusterRecognition(run.site.places, run.clock)
+    recognition.approach(connection)
+    context = execute_command.ExecuteContext(
+        partial(run.site.context().ports.open_hsm, connection),
+        recognition.journal,
+        run.clock,
+        run.site.places.roster_file,
+        approve,
+        meeting=recognition,
+    )
+    ended = run_alone(
+        partial(execute_command.run, office=context),
+        *("execute", "--connect", "embedded:x", "--as", "user1", "--role", "crypto-user"),
+        *("--sign", payload, "--key", "release-key", "--out", folder / "signature"),
+        *("--mechanism", "ecdsa", "--out-token", token, "--watch", folder, "--wait", 60),
+        typed=lambda _prompt: "password of user1",
+    )
+    assert ended.code == DONE, ended.err
+    return ended.err
+
+
+def test_execute_warns_once_about_a_counted_key_until_it_is_confirmed(run):
+    token = run.until(RegistrationStop).stop.token.saved.path.read_bytes()
+    run.until(RegistrationStop, user=user("user3"))
+    reply(run.drive, token, "user1")
+    doubts = run.until(FinishedStop).facts.key_doubts
+    warning = "able to approve as user2"
+    assert execute(run, "counted", "user2", "user3").count(warning) == 1
+    assert warning not in execute(run, "others", "user1", "user3")
+    run.runner.confirm_key(*doubts)
+    assert warning not in execute(run, "confirmed", "user2", "user3")
+
+
 def test_registering_again_leaves_everyone_with_their_own_key(run):
     run.sign(run.until(RegistrationStop).stop, "user3")
     run.runner.poll()
@@ -134,6 +186,8 @@ def test_command_stops_for_two_keys_and_lets_a_user_register_again(tmp_path):
     ended = site.run()
     assert ended.code == REFUSED
     assert "--register-again user1" in ended.err
+    assert f"Fingerprint: {key_of('user2').public.fingerprint().hex()}" in ended.err
+    assert "openssl pkey" in ended.err
     assert site.run("--confirm-key", "user3").code == USAGE
     assert "able to approve as" in site.run("--wait", 0).err
     assert "able to approve as" not in site.run("--confirm-key", "user1", "--wait", 0).err

@@ -15,6 +15,7 @@ from approver_gui.errors import (
     WrongPassphraseError,
 )
 from approver_gui.flows.approving.code_exchange import CodeContent, content_of
+from approver_gui.flows.receipts.receipt import check_execution, read_signed_file
 from approver_gui.flows.receipts.receipt_file import parse
 from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.config import UserConfig
@@ -26,6 +27,7 @@ from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.requests import CreateUser, GenerateKeyPair
 from approver_gui.hsm.types import Role
+from approver_gui.keys.algorithms import KeyKind
 from approver_gui.signing.messages import Secret
 from tests.cluster.foundry import DAY, certificates, lay_down, of_length, signed_by
 from tests.flows.cluster_harness import after, unknown
@@ -120,7 +122,8 @@ def test_embedded_run_stops_only_for_people_and_wipes_each_secret_after_its_last
     assert [progress.stage for progress in seen[3:5]] == [Stage.CLUSTER, Stage.PEOPLE]
     assert {part.state for part in seen[-1].milestones} == {PartState.DONE}
     assert [person.state.value for person in seen[6].people] == ["done", "current", "later"]
-    assert sorted(path.suffix for path in run.drive.iterdir()) == [".json", *[".pem"] * 3]
+    left = sorted(path.suffix for path in run.drive.iterdir())
+    assert left == [".json", *[".pem"] * 3, ".txt"]
     stored = b"".join(data for data in everything_below(run.site.folder).values() if data)
     assert b"password of" not in stored
     assert PASSPHRASE.encode() not in stored
@@ -405,6 +408,21 @@ def test_drive_that_returns_after_a_restart_loses_the_old_token_and_its_signed_c
     assert new.key_fingerprint is None
     names = {path.name for path in run.drive.iterdir()}
     assert names == {"notes.json", "user2.pem", new.token.saved.path.name}
+
+
+def test_only_a_signed_test_text_stays_and_verifies_a_p384_receipt(run):
+    config = run.plan.wishes
+    run.restart(wishes=replace(config, key=replace(config.key, kind=KeyKind("ec-secp384r1"))))
+    run.until(stops.ApprovalsStop)
+    run.runner.replace_token()
+    assert not list(run.drive.glob("*.txt"))
+    run.until(stops.FinishedStop)
+    run.runner.close()
+    (path,) = run.drive.glob("*.receipt.json")
+    receipt = parse(path.read_bytes())
+    text = read_signed_file(path.with_name(receipt.sheet.sheet.payload.name), receipt)
+    findings = check_execution(receipt, text)
+    assert {it.verdict.value for it in findings} == {"good"}
 
 
 def test_approvals_can_be_exchanged_as_qr_codes(run):

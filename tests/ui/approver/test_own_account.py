@@ -9,7 +9,9 @@ from PySide6.QtGui import QKeyEvent
 
 from approver_gui.flows.approving._own_account import account_warning
 from approver_gui.flows.approving.flow import TokenSaved
-from tests.builders import a_registration_token
+from approver_gui.keys.store import Protection
+from approver_gui.signing.messages import Secret
+from tests.builders import a_registration_token, a_service_token
 from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.findings import told
 
@@ -29,16 +31,15 @@ def test_role_in_a_keys_name_is_not_taken_for_its_user(approver):
     assert not account_warning("admin", replace(key_info, name="admin"), ())
 
 
-def test_colleagues_registration_needs_a_tick_and_keeps_the_usual_user(approver):
+def test_unfamiliar_account_needs_a_tick_and_becomes_the_keys_user(approver):
     approver.open()
     approver.approve()
-    before = approver.context.settings.remembered
     dialog = dialog_for(approver, "ann")
     for typed in ("user1", "ann"):  # the cluster ignores the name that is typed
         dialog.username.setText(typed)
         assert not dialog.primary.isEnabled()
     assert "this registration is for ann" in told(dialog)
-    assert "still signed as user1" in told(dialog)
+    assert "From now on, this key signs as ann." in told(dialog)
     enter = QKeyEvent(
         QKeyEvent.Type.KeyPress, Qt.Key.Key_Return, Qt.KeyboardModifier.NoModifier
     )
@@ -47,7 +48,29 @@ def test_colleagues_registration_needs_a_tick_and_keeps_the_usual_user(approver)
     dialog.signer.own_account.click()
     approver.click(dialog.primary)
     assert isinstance(approver.page.state, TokenSaved)
-    assert approver.context.settings.remembered == before
+    approver.open(a_service_token(service="key-usage", requester="carol"), "next.json")
+    assert approver.ask_to_approve().signer.decision.username == "ann"
+
+
+def test_dialog_names_the_cluster_on_which_the_key_keeps_its_user(approver):
+    key = approver.store.card("user1").fingerprint.hex()
+    settings = approver.context.settings.with_user(key, "user1", "crypto-user", "cluster-a")
+    approver.context.change_settings(settings)
+    assert "signs as ann, except on cluster-a." in told(dialog_for(approver, "ann"))
+
+
+def test_unused_key_is_preselected_even_if_only_the_journal_knows_the_used_one(approver):
+    approver.click(dialog_for(approver, "user1").primary)
+    approver.context.change_settings(replace(approver.context.settings, remembered=()))
+    for name in ("spare", "user1-live"):
+        approver.store.create(name, Secret(PASSPHRASE), Protection.PASSPHRASE_ONLY)
+    approver.context.look_for_keys()
+    approver.settle()
+    dialog = dialog_for(approver, "user1")
+    assert dialog.signer.key.currentText() == "user1-live"
+    assert "used before" not in told(dialog)
+    dialog.signer.key.setCurrentText("user1")
+    assert "The key user1 has been used before" in told(dialog)
 
 
 @pytest.mark.parametrize("user", ["user1", "USER1", "ann"])

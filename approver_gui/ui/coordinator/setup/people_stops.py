@@ -13,6 +13,7 @@ from approver_gui.flows.approving.code_exchange import CodeContent
 from approver_gui.flows.ceremony.objections import Acknowledgement, rejection_words
 from approver_gui.flows.ceremony.operations import PASSWORD_RULE, password_fault
 from approver_gui.flows.files import drive_name
+from approver_gui.flows.people._public_keys import FINGERPRINT_COMMAND
 from approver_gui.flows.setup import stops
 from approver_gui.flows.setup._key_doubts import KeyDoubt
 from approver_gui.flows.setup.config import UserConfig
@@ -20,7 +21,7 @@ from approver_gui.flows.setup.steps import UNDO, SetupStep, StepStatus
 from approver_gui.hsm.types import Role
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.messages import Secret
-from approver_gui.text import Sentence
+from approver_gui.text import Sentence, grouped_hex
 from approver_gui.tokens.approval_count import ApprovalCount
 from approver_gui.ui.controls.blocks import CaptionedValue, ComparisonPhrase, Rule, TimeLeft
 from approver_gui.ui.controls.codes import CodePanel, ReadCodeDialog
@@ -77,6 +78,18 @@ def joined(items: Sequence[str]) -> str:
 
 def _cautions(messages: Iterable[Sentence]) -> list[QWidget]:
     return [MessagePanel("doubt", words=translate(message)) for message in messages]
+
+
+def _fingerprint(fingerprint: bytes) -> QWidget:
+    """Show a key's fingerprint for owners who use OpenSSL, which prints no words."""
+    how = tr("Owners of OpenSSL keys can print their fingerprint with:")
+    lines = (
+        Label(tr("Fingerprint"), role="muted"),
+        Label(grouped_hex(fingerprint, 16), fixed=True, wrap=True),
+        Label(how, role="muted", wrap=True),
+        Label(FINGERPRINT_COMMAND, fixed=True, wrap=True),
+    )
+    return widget_of(vbox(None, *lines, spacing=4))
 
 
 def _hint(icon: str, title: str, text: Label, *more: QLayout) -> QWidget:
@@ -170,7 +183,8 @@ class KeyDoubtList(QWidget):
         answers = FlowLayout(button(tr("{user} has the same words").format(user=name), confirm))
         if not doubt.is_disowned:
             answers.addWidget(button(tr("Register {user} again").format(user=name), register))
-        return widget_of(vbox(None, *_cautions([doubt.message]), answers))
+        fingerprint = _fingerprint(doubt.fingerprint)
+        return widget_of(vbox(None, *_cautions([doubt.message]), fingerprint, answers))
 
 
 # --- Errors ---
@@ -481,7 +495,9 @@ class RegistrationView(TokenView[stops.RegistrationStop]):
         _introduce(self, stop)
         self.about.tell(about)
         warnings = [MessagePanel("stop", words=translate(stop.warning))] if stop.warning else []
-        self.fill(self.token_row, *warnings, self.problem, self.drop)
+        key = None if stop.warning else stop.key_fingerprint
+        fingerprint = [_fingerprint(key)] if key else []
+        self.fill(self.token_row, *fingerprint, *warnings, self.problem, self.drop)
         if stop.key_fingerprint:
             self.drop.hide()
         if stop.warning:

@@ -173,6 +173,8 @@ def test_key_is_registered_only_after_its_words_are_shown(visiting):
     visiting.poll()
     assert visiting.stop.key_fingerprint == key_of("user2").public.fingerprint()
     assert " ".join(visiting.view.phrase.words) == visiting.stop.key_words
+    assert visiting.stop.key_fingerprint.hex(" ", 2) in told(visiting.view)
+    assert "openssl pkey" in told(visiting.view)
     assert not visiting.page.progress.trouble.isVisible()
     assert visiting.backstage.asked_for(RegisterQuorumKey) == 0
     visiting.press("Register key")
