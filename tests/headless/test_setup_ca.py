@@ -10,7 +10,8 @@ from approver_gui.cluster.issuing import inspect_csr
 from approver_gui.errors import RefusedError
 from approver_gui.flows.cluster.embedded_cluster import EmbeddedPlane
 from approver_gui.flows.setup import stops
-from approver_gui.flows.setup.flow import Subject, authority_manager
+from approver_gui.flows.setup.flow import Subject, authority_manager, open_setup
+from approver_gui.flows.setup.plan import parse_plan
 from approver_gui.headless import authority_command
 from approver_gui.keys.store import Protection
 from tests.cluster.foundry import papers
@@ -111,7 +112,9 @@ def test_script_refuses_an_unplanned_rehearsal_ca_until_it_is_replaced(real, nam
     if name == "issuing":
         manager.delete(name, name)
     real.edit_plan(('"issuing"', f'"{name}"'))
-    assert REHEARSED not in run_script(real, name).err
+    ended = run_script(real, name)
+    assert REHEARSED not in ended.err
+    assert name == "issuing" or "CN=Rehearsal" not in ended.out
     assert is_initialised(real)
     issuer = real.places.clusters_folder / CLUSTER / "customerCA.crt"
     assert issuer.read_bytes() == manager.card(name).certificate
@@ -124,6 +127,23 @@ def test_script_warns_once_unless_the_rehearsal_only_used_the_ca(real, is_own):
         manager.make("issuing", secret(), Protection.PASSPHRASE_ONLY, Subject("Own"), bits=2048)
     rehearse(real)
     assert run_script(real).err.count(REHEARSED) == (0 if is_own else 1)
+    assert is_initialised(real)
+
+
+def test_rehearsal_ca_that_has_already_signed_does_not_initialise_unasked(real):
+    rehearse(real)
+    real.edit_plan(("Rehearsal issuing CA", "Real CA"))
+    run_script(real)
+    flow = open_setup(
+        parse_plan(real.plan.read_bytes(), real.plan).target, real.context().ports
+    )
+    flow.sign_csr(secret())
+    for ended in (run_script(real), real.run_bare(typed=lambda _prompt: "n")):
+        assert f"delete {flow.files.signed_place}" in ended.err
+    assert not is_initialised(real)
+    flow.files.signed_place.unlink()
+    real.edit_plan(('"issuing"', '"issuing-2"'))
+    assert "CN=Real CA" in run_script(real, "issuing-2").out
     assert is_initialised(real)
 
 

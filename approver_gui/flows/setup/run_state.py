@@ -12,7 +12,7 @@ from approver_gui.flows.ceremony.session import wrong_state_error
 from approver_gui.flows.setup.authority_management import AuthorityManager
 from approver_gui.flows.setup.cluster import AT_WORK, is_at_work
 from approver_gui.flows.setup.config import FIRST_ADMIN, ClusterConfig, UserConfig
-from approver_gui.flows.setup.facts import Facts
+from approver_gui.flows.setup.facts import Facts, InitialisationAttempt
 from approver_gui.flows.setup.flow import SetupFlow
 from approver_gui.flows.setup.plan import DEFAULT_HSMS, SetupPlan
 from approver_gui.flows.setup.secret_holder import ISSUING_CA, SecretHolder
@@ -43,7 +43,7 @@ class RunOptions:
 
     If ``is_scripted`` is true, the plan file is the only confirmation. The runner then pays
     only for HSMs that the file states, trusts only the roots that it states, keeps a CA that
-    was chosen earlier and does not stop for the CA's backup. It deletes no signed files, and
+    has already signed and does not stop for the CA's backup. It deletes no signed files, and
     reports the confirmations of a real cluster for an embedded cluster too.
     """
 
@@ -59,6 +59,13 @@ class RunOptions:
 
 def planned_views(plan: SetupPlan, facts: Facts) -> tuple[StepView, ...]:
     """Return the plan's steps, as if the plan's configuration were already saved."""
+    chosen = facts.issuer.name if facts.issuer else ""
+    is_open = not (facts.signed or facts.is_initialised) and facts.noted.attempt in (
+        InitialisationAttempt.NONE,
+        InitialisationAttempt.REFUSED,
+    )
+    if is_open and chosen and plan.authority.name not in ("", chosen):
+        facts = replace(facts, issuer=None)  # the plan's CA will replace it
     planned = {view.step: view for view in views(replace(facts, wishes=plan.wishes))}
     if not plan.rehearse:
         del planned[SetupStep.REHEARSE]

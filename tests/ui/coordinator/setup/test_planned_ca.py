@@ -6,12 +6,17 @@ import pytest
 from approver_gui.cluster.port import CertificateRole
 from approver_gui.flows.cluster.cluster_connection import Local
 from approver_gui.flows.setup import stops
+from approver_gui.flows.setup.flow import Subject
 from approver_gui.flows.setup.plan import AuthorityConfig
+from approver_gui.flows.setup.plan_store import PlanStore
 from approver_gui.flows.setup.target import ByHandChoice, SetupTarget
+from approver_gui.keys.store import Protection
+from approver_gui.ui.controls.fields import CheckBox
+from approver_gui.ui.coordinator.setup.authority_dialogs import SignCsrDialog
 from tests.cluster.aws_stand_in import CLUSTER
 from tests.cluster.foundry import lay_down, papers
 from tests.hsm.embedded import owned
-from tests.keys.stand_ins import PASSPHRASE
+from tests.keys.stand_ins import PASSPHRASE, secret
 from tests.ui.coordinator.setup.test_cluster_stops import (
     import_ca,
     skip_backup,
@@ -54,3 +59,44 @@ def test_changed_common_name_is_shown_before_the_initialisation(stage):
     type_and_enter(stage, PASSPHRASE)
     skip_backup(stage)
     assert '"Our authority", not "New"' in told(stage.view)
+
+
+def rehearse(stage) -> None:
+    flow = stage.backstage.refreshed_flow()
+    flow.make_authority("ours", secret(), Protection.KEYRING, Subject("Our authority"))
+
+
+@pytest.mark.parametrize("is_kept", [False, True])
+def test_new_ca_is_proposed_instead_of_a_rehearsals(stage, is_kept):
+    rehearse(stage)
+    target = SetupTarget(ByHandChoice(CLUSTER), Local(str(stage.stick / "cloudhsm-cli")))
+    stage.resume(target=target, papers=lay_down(stage.stick / "papers", papers(), CLUSTER))
+    trust_roots(stage)
+    assert "created for a rehearsal" in told(stage.view)
+    if is_kept:
+        stage.view.anyway.click()
+        stage.view.passphrase.setText(PASSPHRASE)
+        stage.press("Sign the CSR with ours")
+    else:
+        stage.press("Create a new CA")
+        stage.page.controller.answer(lambda runner: runner.give_passphrase(secret()))
+        stage.settle()
+    skip_backup(stage)
+    name = "ours" if is_kept else "issuing-2"
+    assert stage.facts.issuer.name == PlanStore(stage.places).load().authority.name == name
+    assert isinstance(stage.stop, stops.InitialiseStop)
+    assert ("created for a rehearsal" in told(stage.view)) == is_kept
+
+
+def test_csr_dialog_needs_a_confirmation_for_a_rehearsals_ca(stage):
+    rehearse(stage)
+    (path := stage.stick / "real.csr").write_bytes(papers().csr)
+    stage.open_window(tab=0).sign_cluster_csr()
+    stage.settle()
+    dialog = stage.dialog(SignCsrDialog)
+    stage.choose(path)
+    dialog.choose.click()
+    stage.settle()
+    assert "Choose another CA" in dialog.lacks()
+    dialog.findChild(CheckBox).click()
+    assert not dialog.lacks()
