@@ -654,7 +654,10 @@ class SetupRunner(ClusterStage):
             if self.offer(files) or is_late or self._token is None:
                 return
             pending = self._token.pending
-            if not isinstance(pending, Registration):
+            if isinstance(pending, MfaLogin) and not self._token.is_expired:
+                for _name, data in files:
+                    pending.check(data)
+            elif not isinstance(pending, Registration):
                 is_reply = any(is_rejection(data) for _name, data in files)
                 if isinstance(pending, PolicyRenewal | MfaLogin):
                     is_reply |= any(token_of(data) == pending.digest for _name, data in files)

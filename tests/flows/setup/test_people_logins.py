@@ -8,7 +8,7 @@ from hashlib import sha256
 
 import pytest
 
-from approver_gui.errors import HsmRefusedError
+from approver_gui.errors import HsmRefusedError, TokenFileError
 from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.people_change import LostKey, PeopleChange, preview
 from approver_gui.flows.setup.run_state import RunOptions
@@ -81,12 +81,18 @@ def test_challenge_is_announced_expires_and_is_sent_once_if_another_key_signed_i
     )
     message = "user1, sign the login challenge with your MFA key"
     assert [*map(str, announced), str(stop.operation)] == [message, message]
+    with pytest.raises(TokenFileError, match="not signed"):
+        runner.add_files([stop.token.saved.path])
+    earlier = tmp_path / "earlier.json"
+    earlier.write_bytes(signed(stop.token.saved.path.read_bytes(), "user1"))
     team.setup.skipped = timedelta(minutes=11)
     assert runner.poll().stop.token.is_expired
     assert not stop.token.saved.path.exists()
     team.setup.skipped = timedelta()
     runner.replace_token()
     stop = team.until(lambda stop: isinstance(stop, stops.ApprovalsStop)).stop
+    with pytest.raises(TokenFileError, match="not for this login"):
+        runner.add_files([earlier])
     team.approve(stop, user("user2"))
     assert isinstance(team.runner.poll().stop, stops.FailureStop)
     assert team.setup.site.acts().count("login_refused") == 1
