@@ -189,6 +189,44 @@ class ClusterRecognition:
             self.keeper.record_missing_users(marks.users)
         return cluster
 
+    def meet_planned(
+        self, state: "ClusterState", cluster_id: str, *, is_activated: bool, may_switch: bool
+    ) -> KnownCluster:
+        """Identify the cluster of a set-up. The plan's ID does not prove what the host reaches.
+
+        With ``may_switch``, the user has confirmed that the connection reached another cluster
+        before. Raises OtherClusterError if it still does, or if the change is not confirmed.
+        """
+        connection = self._connection
+        earlier = self.book.expected(connection)
+        marks = identity_of(connection, state.hsms)
+        if earlier is None or marks.cluster_id or earlier.cluster_id == cluster_id:
+            return self.met(state, cluster_id)
+        if isinstance(connection, cluster_connection.Embedded):
+            return self.met(state, cluster_id)
+        marks = replace(marks, cluster_id=cluster_id, users=_names(state.users))
+        known = self.book.faces()
+        others = [it for it in known if it.cluster_id not in ("", cluster_id)]
+        if may_switch:
+            others.append(earlier)
+        sharing = [it for it in others if it.hsms & marks.hsms]
+        with self._recording_other():
+            for other in sharing:
+                _require_distinct(other, marks, is_activated=is_activated)
+        if may_switch:
+            self.mean_other(connection)
+            if sharing and all(it.cluster_id != cluster_id for it in known):
+                cluster = self.book.assign("", connection, marks, self._clock())
+                self._turn(cluster)
+                self._record_new(cluster)
+            return self.met(state, cluster_id)
+        with _offering_switch(cluster_id):
+            if earlier in sharing:
+                reached = say("the connection reached {name}").put(name=cluster_id)
+                with self._recording_other():
+                    raise other_cluster_error(earlier, reached)
+            return self.met(state, cluster_id)
+
     def expect_new_hsms(self, roster: "Roster | None" = None) -> None:
         """Note the user's statement that the cluster is the same, but its HSMs were replaced.
 
@@ -535,6 +573,36 @@ def _doubtful(cluster: KnownCluster, marks: ClusterIdentity) -> tuple[str, ...]:
     """Return the reported serial numbers that are not known to be the cluster's."""
     known = {*cluster.hsms, *(cluster.former_hsms or ())} - {*(cluster.unproven_hsms or ())}
     return tuple(sorted(marks.hsms - known))
+
+
+def _require_distinct(
+    other: KnownCluster, marks: ClusterIdentity, *, is_activated: bool
+) -> None:
+    """Raise OtherClusterError unless the connected cluster only shares HSMs with ``other``."""
+    has_its_users = marks.users.issuperset(other.users or ())
+    if has_its_users or (is_activated and not _doubtful(other, marks)):
+        detail = say("The plan is for {cluster}, but the connection reached {name}.")
+        raise OtherClusterError(
+            say("Connected to a different cluster"),
+            detail.put(cluster=marks.cluster_id, name=other.words()),
+            say(
+                "Check the cluster ID in the plan, and run configure-cli -a on the host with"
+                " the address of one of that cluster's HSMs."
+            ),
+        )
+
+
+@contextmanager
+def _offering_switch(cluster_id: str) -> Iterator[None]:
+    try:
+        yield
+    except OtherClusterError as error:
+        hint = say(
+            "{hint} To confirm on the command line that {cluster} is a separate cluster, run"
+            " cluster setup with --other-cluster."
+        )
+        error.hint = hint.put(hint=error.hint, cluster=cluster_id)
+        raise
 
 
 def _keys_of(cluster: KnownCluster) -> dict[str, str]:

@@ -1,0 +1,96 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for ``cluster setup`` on a connection that reached a test cluster before."""
+
+from dataclasses import replace
+
+import pytest
+
+from approver_gui.flows.cluster.cluster_identity import KnownClusters
+from approver_gui.flows.cluster.embedded_cluster import EmbeddedPlane
+from approver_gui.hsm.requests import CreateUser, DescribeHsms
+from tests.flows.cluster_harness import answering
+from tests.headless.setup_site import NearSite, now
+from tests.hsm.embedded.owned import owned_cluster
+
+pytestmark = pytest.mark.linux_only("coordinators need Linux")
+
+TEST = "cluster-testtest234"
+LIVE = "cluster-livelive234"
+PLAN = """\
+version = 1
+users = [{{name = "user1", role = "crypto-user"}}, {{name = "{user}", role = "crypto-user"}}]
+authority = {{certificate = "{id}.customerCA.crt", signed = "signed.crt"}}
+host = {{skip = true}}
+quorum = {{declined = "The cluster has only one admin"}}
+key = {{owner = "user1", label = "k", share_with = ["{user}"], manage = 2, use = 2}}
+[cluster]
+plane = "aws"
+region = "eu-central-1"
+id = "{id}"
+connect = "local: tool=/bin/true"
+"""
+
+
+class TwoClusters(NearSite):
+    """A host that reaches either cluster. It is also their control plane."""
+
+    def __init__(self, folder) -> None:
+        super().__init__(folder)
+        owned_cluster(folder / TEST)
+        owned_cluster(folder / LIVE)
+        self.aws = lambda _choice: self
+        self.book = KnownClusters(self.places.clusters_file)
+        self.reach(TEST, "AB")
+        self.plan.write_text(PLAN.format(id=TEST, user="user2"))
+        ended = self.run("--wait", 0)
+        assert self.changes, ended.out + ended.err
+        self.plan.write_text(PLAN.format(id=LIVE, user="user3"))
+        self.asked.clear()
+
+    def describe(self, cluster_id):
+        (described,) = EmbeddedPlane(self.folder / cluster_id, now).clusters()
+        return replace(described, cluster_id=cluster_id, state="ACTIVE")
+
+    def reach(self, cluster_id: str, serials: str) -> None:
+        self.state = self.folder / cluster_id
+        self.troubles[DescribeHsms] = answering(
+            lambda hsms: tuple(replace(hsms[0], serial_number=it) for it in serials)
+        )
+
+    @property
+    def changes(self) -> list[object]:
+        return [it for it in self.asked if isinstance(it, CreateUser)]
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("earlier_id", "serials"), [(TEST, "CD"), ("", "CD"), (TEST, "AC"), (TEST, "A")]
+)
+def test_set_up_continues_once_the_other_cluster_is_confirmed(tmp_path, earlier_id, serials):
+    site = TwoClusters(tmp_path)
+    earlier = site.book.update(TEST, lambda it: replace(it, cluster_id=earlier_id))
+    site.reach(LIVE, serials)
+    site.run("--other-cluster", "--dry-run")
+    ended = site.run("--wait", 0)
+    assert "--other-cluster" in ended.out + ended.err
+    assert site.book.faces() == (earlier,)
+    assert not site.changes
+
+    for options in ["--other-cluster"], ["--other-cluster"], []:
+        ended = site.run("--wait", 0, *options)
+        assert "Signed files from user1" in ended.out + ended.err
+    live, test = site.book.faces()
+    assert live.cluster_id == LIVE
+    assert test == replace(earlier, ways=())
+
+
+@pytest.mark.parametrize("serials", ["AB", "AC"])
+def test_set_up_changes_nothing_while_the_host_reaches_the_test_cluster(tmp_path, serials):
+    site = TwoClusters(tmp_path)
+    site.reach(TEST, serials)
+    known = site.book.faces()
+    for options in [], ["--other-cluster"], ["--new-hsms"]:
+        ended = site.run("--wait", 0, *options)
+        assert "configure-cli -a" in ended.out + ended.err
+    assert not site.changes
+    assert site.book.faces() == known
