@@ -62,7 +62,7 @@ preferred height of the cards in a tall window."""
 
 
 class PausedView(StopView[None]):
-    """The state without a stop: the set-up is paused, or has not been queried yet."""
+    """The state without a stop: paused, not queried yet, or after the cluster's deletion."""
 
     needs_person = False
 
@@ -71,7 +71,13 @@ class PausedView(StopView[None]):
 
     def show_stop(self, stop: None) -> None:
         title, about = tr("Working..."), ""
-        if not self.controller.is_working:
+        if self.controller.deleted_id:
+            title = tr("The embedded cluster was deleted")
+            about = tr(
+                "Its file and its keys are gone. Your approval keys, CAs and journal are kept."
+                " To set up another cluster, choose New plan."
+            )
+        elif not self.controller.is_working:
             title = self._title()
             about = tr(
                 "Nothing changes until you continue. No password is in memory, and any open"
@@ -83,11 +89,15 @@ class PausedView(StopView[None]):
     def _title(self) -> str:
         return tr("The set-up is paused")
 
+    def note(self) -> str:
+        return "" if self.controller.deleted_id else super().note()
+
     def act_words(self) -> str:
-        return tr("Continue the set-up")
+        return "" if self.controller.deleted_id else tr("Continue the set-up")
 
     def act(self) -> None:
-        self.controller.resume()
+        if not self.controller.deleted_id:
+            self.controller.resume()
 
 
 def _milestone_row(row: MilestoneProgress, plan: SetupPlan) -> QWidget:
@@ -358,8 +368,13 @@ class ProgressPage(RunnerPage):
 
         def ask(plan: TearDownPlan) -> None:
             dialog = TearDownDialog(controller.context.worker, flow, plan, self)
-            dialog.finished.connect(lambda _result: controller.look())
+            dialog.finished.connect(lambda result: closed(plan, result))
             dialog.open()
+
+        def closed(plan: TearDownPlan, result: int) -> None:
+            if result == QDialog.DialogCode.Accepted and flow.target.is_rehearsal:
+                controller.leave_deleted(plan.cluster_id)
+            controller.look()
 
         controller.pause()  # otherwise the set-up would replace the deleted HSMs
         controller.work(flow.tear_down_plan, ask)
@@ -371,11 +386,12 @@ class ProgressPage(RunnerPage):
         cluster = (progress.facts.cluster_id if progress else "") or plan.target.cluster_id
         title = tr("Setting up {cluster}") if cluster else tr("Setting up a new cluster")
         is_finished = isinstance(controller.stop, FinishedStop)
-        self.title.show_text(
-            cluster if is_finished and cluster else title.format(cluster=cluster)
-        )
+        title = cluster if is_finished and cluster else title.format(cluster=cluster)
+        self.title.show_text(controller.deleted_id or title)
+        for widget in (self.stages, self.side):
+            widget.setVisible(not controller.deleted_id)
         self.summary.show_text(_summary(plan))
-        self._render_stages(progress, plan)
+        self._render_stages(None if controller.deleted_id else progress, plan)
         self.side.show_progress(progress)
         is_stopped = not controller.is_running or isinstance(controller.stop, FailureStop)
         can_delete = progress is not None and progress.facts.described is not None

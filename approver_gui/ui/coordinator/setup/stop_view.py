@@ -18,6 +18,7 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QLayout, QPushButton, QWidget
 
 from approver_gui.errors import ApproverError
+from approver_gui.flows.ceremony.ceremony import SignedOut
 from approver_gui.flows.folder_timeout import SilentFolderError, in_folder, watching
 from approver_gui.flows.setup.facts import Facts
 from approver_gui.flows.setup.flow import SetupFlow
@@ -81,6 +82,7 @@ class SetupController(QObject):
         self.plan: SetupPlan | None = None
         self.progress: Progress | None = None  # None until the cluster has been queried
         self.error: ApproverError | None = None  # the result of the user's last action
+        self.deleted_id = ""  # the ID of the plan's embedded cluster, once it is deleted
         self._was_offer = False  # whether that action was :meth:`offer_files`
         self.drives = FolderWatch(context.worker, context.drives, self)
         self._chosen: tuple[Path, bool] | None = (
@@ -161,6 +163,7 @@ class SetupController(QObject):
                 self.look()
 
         self.plan, self.progress, self._runner, self._runs_when_open = plan, None, None, run
+        self.deleted_id = ""
         self.drives.look()
         self.work(create, opened)
 
@@ -204,6 +207,24 @@ class SetupController(QObject):
         self.idle.emit()
         if self._runner:
             self.work(partial(job, self._runner), self._take_outcome)
+
+    def leave_deleted(self, cluster_id: str) -> None:
+        """Disconnect from a deleted embedded cluster, and stop reopening its plan."""
+        connection = self.runner.plan.target.connection
+        store = PlanStore(self.context.places)
+
+        def clear_plan() -> None:
+            stored = store.load()  # Another window may have started another plan.
+            if stored and stored.target.connection == connection:
+                store.clear()
+
+        self.deleted_id = cluster_id
+        state = self.context.state
+        if not isinstance(state, SignedOut):
+            is_same = state.face is not None and cluster_id in state.face.idents
+            if is_same or self.context.connection == connection:
+                self.context.do(lambda flow: flow.close())
+        self.work(clear_plan, ignore)
 
     def note_input(self) -> None:
         self._input_at = self.context.clock()
@@ -308,6 +329,8 @@ class SetupController(QObject):
         if self._runner is None:  # another plan is being opened
             return
         self.progress, self.plan = progress, self._runner.plan
+        if progress.facts.described:  # The cluster may have been created again elsewhere.
+            self.deleted_id = ""
         self._remember_target(self.plan)
         if isinstance(progress.stop, RecoveryCodeStop):
             self._backup_folder = progress.stop.path.parent

@@ -208,9 +208,13 @@ def test_steps_dialog_shows_evidence_and_saves_report(visiting):
     assert (report.message.property("panel"), path.read_text()) == ("stop", "kept")
 
 
-def test_deleting_cluster_pauses_setup_and_does_not_recreate_it(stage):
+def test_deleting_embedded_cluster_says_so_disconnects_and_does_not_recreate_it(stage):
     stage.backstage.placed()
     stage.resume()
+    stage.context.connection = stage.backstage.target.connection
+    stage.context.do(lambda flow: flow.open_session())
+    stage.settle()
+    assert not isinstance(stage.context.state, SignedOut)
     stage.click(stage.page.progress.delete)
     dialog = stage.dialog(TearDownDialog)
     dialog.typed.setText(stage.backstage.cluster_id)
@@ -220,6 +224,10 @@ def test_deleting_cluster_pauses_setup_and_does_not_recreate_it(stage):
     assert stage.stop is None
     assert stage.page.progress.new_plan.isVisible()
     assert not stage.page.progress.delete.isVisible()
+    assert stage.view.heading.text() == "The embedded cluster was deleted"
+    assert not stage.page.progress.primary.isVisible()
+    assert isinstance(stage.context.state, SignedOut)
+    assert PlanStore(stage.context.places).load() is None
 
 
 def test_cost_reminder_is_shown_on_all_tabs_until_dismissed(stage):
