@@ -11,6 +11,7 @@
 4. As before an execution, a window asks for a reason after any rejection of the operation.
 """
 
+import json
 import os
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -56,7 +57,7 @@ from approver_gui.signing.checks import Verdict, is_hsm_name, service_of, worst_
 from approver_gui.signing.rsa_key import PublicKey
 from approver_gui.signing.token_file import MAX_FILE_BYTES, Approval, ServiceToken
 from approver_gui.text import Sentence, say
-from approver_gui.tokens import approval_count
+from approver_gui.tokens import EMBEDDED_ID_PREFIX, EMBEDDED_SERIAL_PREFIX, approval_count
 from approver_gui.tokens.approval_count import ApprovalCount, FileFinding, HandedIn
 from approver_gui.tokens.codec import dump, parse
 from approver_gui.tokens.content import rejection_scope
@@ -72,6 +73,8 @@ SESSION_RULE = say(
 )
 BLOCKED = say("The policy blocks execution after a rejection, unless a reason is given.")
 USUAL_QUORUM = 2
+KEY_LIST_EXAMPLE = '{"ann": "ann.pub", "ben": "ben.pub"}'
+_MAX_CLUSTERS_BYTES = 8 * 1024 * 1024
 _SUPERSEDED_CHECKS = ("T9", "T11")
 """Checks of approvals that run without public keys. The count supersedes them."""
 
@@ -351,8 +354,9 @@ def _require_no_policy(
             ),
             say(
                 "Specify --roster: your team's roster or, if it has none, a JSON list of key"
-                " files."
-            ),
+                " files. For example, save {example} as keys.json in the folder of the public"
+                " keys, and specify that file."
+            ).put(example=KEY_LIST_EXAMPLE),
         )
 
 
@@ -390,11 +394,42 @@ def _stored_sheets(token_files: Sequence[InputFile], token: ServiceToken) -> Ite
 
 
 def has_recorded_policy(journal: Journal, places: AppFolders) -> bool:
-    """Return whether this computer has used, approved or stored an approval policy."""
-    if journal.find(Act.RULES_SEEN) or any(records_of(journal).latest_approvals(POLICY)):
-        return True
+    """Return whether this computer has used, approved or stored an approval policy.
+
+    The policy of an embedded cluster is ignored only if this computer connected to that
+    cluster, because a received file can claim any cluster.
+    """
+    embedded = _own_embedded_ids(places)
+    for entry in (*journal.find(Act.RULES_SEEN), *records_of(journal).latest_approvals(POLICY)):
+        # A policy also applies to every cluster that has one of its HSMs.
+        if entry.text("cluster") not in embedded or not _are_simulated(entry.texts("hsms")):
+            return True
     stored = (places.roster_file, *list_folder(places.rosters_folder).paths())
-    return any(_may_have_policy(path) for path in stored if path.suffix == ".json")
+    real = (path for path in stored if path.suffix == ".json" and path.stem not in embedded)
+    return any(map(_may_have_policy, real))
+
+
+def _own_embedded_ids(places: AppFolders) -> set[str]:
+    """Return the IDs of the embedded clusters that this computer has connected to.
+
+    ``KnownClusters`` writes the file, but the approver's process must not load the connection
+    code that it imports. A missing or damaged file has no clusters.
+    """
+    ids: set[str] = set()
+    try:
+        known = json.loads(read_file(places.clusters_file, _MAX_CLUSTERS_BYTES))
+        for cluster in known["clusters"]:
+            has_id = cluster["cluster_id"].startswith(EMBEDDED_ID_PREFIX)
+            has_file = any(way.startswith("embedded:") for way in cluster["ways"])
+            if (has_id or has_file) and _are_simulated(cluster["hsms"]):
+                ids.update((cluster["ident"], cluster["cluster_id"]))
+    except (ApproverError, ValueError, LookupError, TypeError, AttributeError, RecursionError):
+        return set()
+    return ids - {""}
+
+
+def _are_simulated(serials: Iterable[str]) -> bool:
+    return all(serial.startswith(EMBEDDED_SERIAL_PREFIX) for serial in serials)
 
 
 def _may_have_policy(roster_file: Path) -> bool:

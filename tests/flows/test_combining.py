@@ -21,7 +21,13 @@ from approver_gui.flows._input_files import (
     select_files,
     too_many_files,
 )
-from approver_gui.journal import Journal
+from approver_gui.flows.cluster.cluster_connection import Embedded, Local
+from approver_gui.flows.cluster.cluster_identity import (
+    ClusterIdentity,
+    ClusterPurpose,
+    KnownClusters,
+)
+from approver_gui.journal import Act, Journal
 from approver_gui.keys._loose_files import _USUAL_WORDS
 from approver_gui.keys.roster import Roster, RosterUser, dump
 from approver_gui.signing.checks import Verdict
@@ -234,7 +240,9 @@ def test_roster_is_required_if_there_may_be_a_policy(file, why):
     assert refusal(combine, file(), has_policy=True) == (
         "A roster is required",
         f"{why} Only the roster shows which approvals your team requires.",
-        "Specify --roster: your team's roster or, if it has none, a JSON list of key files.",
+        "Specify --roster: your team's roster or, if it has none, a JSON list of key files."
+        ' For example, save {"ann": "ann.pub", "ben": "ben.pub"} as keys.json in the folder of'
+        " the public keys, and specify that file.",
     )
 
 
@@ -561,3 +569,48 @@ def test_signature_that_is_one_byte_short_is_answered_with_leading_zero():
 @pytest.mark.parametrize("size", [384, 512])
 def test_signature_of_a_larger_key_is_answered_with_the_key_size(size):
     assert "RSA-2048" in advice(b"\x99" * size)
+
+
+REHEARSAL = ClusterIdentity("cluster-embedded-abcdefgh", frozenset({"EMBEDDED-ABCDEFGH-0001"}))
+REAL = ClusterIdentity("cluster-abc234defgh", frozenset({"5.3G1941-ICM000123"}))
+
+
+@pytest.mark.parametrize(
+    ("met", "claimed", "expected"),
+    [
+        ([REHEARSAL], REHEARSAL, False),
+        ([ClusterIdentity(), REHEARSAL], REHEARSAL, False),
+        ([], REHEARSAL, True),
+        ([REHEARSAL], replace(REHEARSAL, hsms=REHEARSAL.hsms | REAL.hsms), True),
+        ([REHEARSAL, REAL], REHEARSAL, True),
+        ([REAL], REAL, True),
+    ],
+    ids=["own", "first anonymous", "only claimed", "real HSM", "real roster", "only purpose"],
+)
+def test_policy_is_ignored_only_for_own_embedded_cluster(tmp_path, met, claimed, expected):
+    console = Console(tmp_path / "home")
+    places = console.places
+    places.rosters_folder.mkdir(parents=True, exist_ok=True)
+    clusters = KnownClusters(places.clusters_file)
+    for identity in met:
+        connection = Local() if identity is REAL else Embedded(tmp_path / "a.cluster")
+        cluster, _is_new = clusters.meet(connection, identity, NOW)
+        clusters.name(cluster.ident, cluster.name, cluster.colour, ClusterPurpose.REHEARSAL)
+        data = dump(Roster(policy=Policy(excludes_requester=True)))
+        (places.rosters_folder / f"{cluster.ident}.json").write_bytes(data)
+    journal = Journal(places.journal_file, console.clock)
+    journal.record(Act.RULES_SEEN, cluster=claimed.cluster_id, hsms=tuple(claimed.hsms))
+
+    assert has_recorded_policy(journal, places) is expected
+    places.clusters_file.write_bytes(b"[]")
+    assert has_recorded_policy(journal, places)
+
+
+def test_example_in_roster_hint_works():
+    hint = refusal(combine, bare("ann"), has_policy=True)[2]
+    team = stored("keys.json", re.search(r"\{.*\}", hint)[0].encode())
+    keys = [stored(f"{name}.pub", key_of(name).public.pem()) for name in ("ann", "ben")]
+
+    result = combine(bare("ann"), bare("ben"), *keys, team=team, has_policy=True)
+
+    assert result.can_save(with_unverified=False)

@@ -40,7 +40,7 @@ from approver_gui.flows.files import changing, numbered, read_file
 from approver_gui.incoming import records
 from approver_gui.incoming.records import Most, Omitted, Text
 from approver_gui.text import Sentence, say
-from approver_gui.tokens import LOCAL_ID_PREFIX
+from approver_gui.tokens import EMBEDDED_ID_PREFIX, LOCAL_ID_PREFIX
 
 if TYPE_CHECKING:
     from approver_gui.hsm.answers import HsmInfo
@@ -187,7 +187,7 @@ class KnownCluster:
 
 def is_embedded_id(cluster_id: str) -> bool:
     """Return whether an ID is an embedded cluster's. AWS's IDs have only one hyphen."""
-    return cluster_id.startswith("cluster-embedded-")
+    return cluster_id.startswith(EMBEDDED_ID_PREFIX)
 
 
 def cluster_of(face: KnownCluster | None) -> "SheetCluster":

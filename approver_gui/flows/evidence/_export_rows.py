@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The rows of an export: the columns of index.csv, the check of a receipt, and README.txt."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import reduce
 from hashlib import sha256
@@ -11,6 +11,7 @@ from approver_gui import __version__
 from approver_gui.errors import ApproverError
 from approver_gui.flows.evidence._coverage import ExportCoverage
 from approver_gui.flows.evidence.period import ExportPeriod, PeriodRow
+from approver_gui.flows.evidence.rehearsals import rehearsals_words
 from approver_gui.flows.evidence.report import Translate
 from approver_gui.flows.exchange.operation_names import operation_id
 from approver_gui.flows.files import escape_cell, escape_formulas
@@ -123,13 +124,18 @@ def check_row(
 
 
 def instructions(
-    period: ExportPeriod, coverage: ExportCoverage, notes: list[Sentence], translate: Translate
+    period: ExportPeriod,
+    coverage: ExportCoverage,
+    notes: list[Sentence],
+    translate: Translate,
+    rehearsals: Sequence[str] = (),
 ) -> str:
     """Return the text of the README. :func:`verify_export` reads the dates from its title."""
     title = say("Approver GUI: operations from {first} to {last} (UTC)")
     paragraphs = (
         title.put(first=str(period.first), last=str(period.last)),
         coverage.words(),
+        rehearsals_words(rehearsals) if rehearsals else "",
         say("Missing or damaged at the time of the export:") if notes else "",
         *notes,
         say(

@@ -99,6 +99,7 @@ class ExportResult:
     holds: bool  # whether the period's journals are intact
     notes: tuple[Sentence, ...]  # everything that is missing or damaged
     coverage: ExportCoverage = field(default_factory=ExportCoverage)
+    rehearsals: tuple[str, ...] = ()  # the IDs of the rows from embedded clusters
 
 
 def export_period(
@@ -155,7 +156,7 @@ class _ExportWriter:
         self._translate, self._language = translate, language
         self._rosters = RosterHistory(places)
         self._sums: dict[str, str] = {}
-        self._rehearsals: dict[str, bool] = {}  # by cluster
+        self._rehearsals: set[str] = set()
 
     def write(self, period: ExportPeriod) -> ExportResult:
         now = self._clock().astimezone(UTC).replace(microsecond=0)  # before the journals' copy
@@ -166,6 +167,8 @@ class _ExportWriter:
             self._sums[path.name] = file_sha256(self._folder / path.name)
         journals = PeriodJournals(self._folder / _JOURNAL, period)
         coverage, warnings = journals.coverage(platform.node(), now)
+        rehearsals = _rehearsal_ids(journals, KnownClusters(self._places.clusters_file))
+        self._rehearsals = set(rehearsals)
         notes, lines = [*journals.damage, *warnings], []
         if not journals.rows:
             notes.append(say("The journal has no operations in this period."))
@@ -181,10 +184,11 @@ class _ExportWriter:
             lines.append(index_line(row, cells))
         self._put(_INDEX, spreadsheet(COLUMNS, lines, escape=str))
         self._put(_COVERAGE, f"{json.dumps(coverage.fields(), indent=2)}\n".encode())
-        self._put(_README, instructions(period, coverage, notes, self._translate).encode())
+        readme = instructions(period, coverage, notes, self._translate, rehearsals)
+        self._put(_README, readme.encode())
         sums = (f"{digest}  {name}\n" for name, digest in sorted(self._sums.items()))
         self._put(_SUMS, "".join(sums).encode())
-        return ExportResult(len(lines), not journals.damage, tuple(notes), coverage)
+        return ExportResult(len(lines), not journals.damage, tuple(notes), coverage, rehearsals)
 
     def _put(self, name: str, data: bytes) -> str:
         if name not in self._sums:
@@ -245,14 +249,10 @@ class _ExportWriter:
         journals: PeriodJournals,
         notes: list[Sentence],
     ) -> None:
-        journal, cluster = Journal(row.journal_file, self._clock), cells[CLUSTER]
-        if not cluster or cluster not in self._rehearsals:  # It searches the whole journal.
-            clusters = KnownClusters(self._places.clusters_file)
-            whole = row.subject, row.entries, journal, clusters
-            self._rehearsals[cluster] = was_rehearsal(*whole)
+        journal = Journal(row.journal_file, self._clock)
         context = ReportContext(
             cluster="",
-            is_embedded=self._rehearsals[cluster],
+            is_embedded=row.subject.id in self._rehearsals,
             roster=rosters.Roster(),
             entries=row.entries,
             last_seal=journals.last_seals[row.journal_file],
@@ -273,6 +273,24 @@ class _ExportWriter:
         report = replace(report, sections=(section, *report.sections))
         html = report_html(report, self._translate, self._language)
         cells["report"] = self._put(f"reports/{row.subject.id}.html", html.encode())
+
+
+def _rehearsal_ids(journals: PeriodJournals, clusters: KnownClusters | None) -> tuple[str, ...]:
+    """Return the IDs of the rows that ran on an embedded cluster. Sheets are not consulted."""
+    ids = []
+    by_cluster: dict[str, bool] = {}
+    for row in journals.rows:
+        cluster = row.entries[0].text(CLUSTER)
+        if not cluster or cluster not in by_cluster:  # It searches the whole journal.
+            journal = Journal(row.journal_file, _no_clock)
+            by_cluster[cluster] = was_rehearsal(row.subject, row.entries, journal, clusters)
+        if by_cluster[cluster]:
+            ids.append(row.subject.id)
+    return tuple(ids)
+
+
+def _no_clock() -> datetime:
+    raise AssertionError("an exported journal is only read")
 
 
 def _mark_late_rejections(row: PeriodRow, cells: dict[str, str]) -> list[Sentence]:
@@ -318,6 +336,7 @@ class VerifiedExport:
     fingerprints: tuple[tuple[str, str], ...]
     coverage: ExportCoverage = field(default_factory=ExportCoverage)
     not_checked: tuple[Sentence, ...] = ()  # limits that honest exports have too
+    rehearsals: tuple[str, ...] = ()  # the IDs of the rows from embedded clusters
 
 
 def _origin(stated: dict[str, Any]) -> tuple[str, datetime]:
@@ -415,4 +434,5 @@ def verify_export(folder: Path) -> VerifiedExport:
         *findings,
         coverage,
         (_DIGEST_ONLY,) if any(valid) else (),
+        _rehearsal_ids(journals, None),
     )

@@ -14,6 +14,17 @@ from approver_gui.flows.cluster.cluster_state import number_in
 from approver_gui.flows.evidence.history import PastExecution
 from approver_gui.flows.evidence.rejections import PastRequest
 from approver_gui.journal import Act, Entry, Journal, Task, TaskOutcome
+from approver_gui.text import Sentence, say
+from approver_gui.tokens import EMBEDDED_SERIAL_PREFIX
+
+
+def rehearsals_words(ids: Sequence[str]) -> Sentence:
+    """Return the note that names the rehearsals in an export."""
+    return say(
+        "According to the journal, these operations were rehearsals on an embedded cluster,"
+        " which is not an HSM: {ids}. They are counted and verified like the others. No"
+        " recipient should accept their signing keys."
+    ).put(ids=tuple(ids))
 
 
 def was_rehearsal(
@@ -37,7 +48,7 @@ def was_rehearsal(
         return True
     for first_seen in journal.find(Act.CLUSTER_MET, cluster=cluster_id):
         if serials := first_seen.texts("hsms"):
-            return all(serial.startswith("EMBEDDED-") for serial in serials)
+            return all(serial.startswith(EMBEDDED_SERIAL_PREFIX) for serial in serials)
     # The oldest embedded clusters have neither an ID nor serial numbers of their own.
     with suppress(FileAccessError):
         known = clusters.faces() if clusters else ()

@@ -15,6 +15,7 @@ from PySide6.QtWidgets import QApplication, QLineEdit, QPushButton, QWidget
 from approver_gui.errors import ApproverError
 from approver_gui.flows._combining import (
     BLOCKED,
+    KEY_LIST_EXAMPLE,
     SESSION_RULE,
     USUAL_QUORUM,
     Combination,
@@ -582,9 +583,10 @@ class CombinePage(FileDropPage):
             step = tr("Correct the user name in the list, or remove the file.")
             if isinstance(error, RosterRequiredError):
                 step = tr(
-                    "Add your team's roster or, if it has none, a JSON list of key files. Press"
-                    " F1 for details."
-                )
+                    "Add your team's roster or, if it has none, a JSON list of key files. For"
+                    " example, save {example} as keys.json in the folder of the public keys,"
+                    " and add that file."
+                ).format(example=KEY_LIST_EXAMPLE)
             mark, caption = "doubt", translate(error.title)
             note = f"{translate(error.detail)} {step}"
         elif isinstance(error, ApproverError):

@@ -18,6 +18,7 @@ from approver_gui.flows.ceremony.request_store import RequestStore
 from approver_gui.flows.ceremony.review_requests import ReviewRequests
 from approver_gui.flows.ceremony.signatures import SignatureStore
 from approver_gui.flows.cluster.cluster_connection import Local
+from approver_gui.flows.cluster.cluster_identity import KnownClusters
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.flows.evidence.past_rosters import RosterHistory
 from approver_gui.flows.evidence.period import file_sha256, usual_periods
@@ -400,3 +401,25 @@ def test_late_rejection_is_in_the_export_and_the_report_command(tmp_path, out):
     ended = console.run("report", "--verify", out, "--json")
     assert (ended.code, ended.json["problems"]) == (DONE, [])
     assert "Executed, then rejected" in " ".join(row_warnings(ended))
+
+
+def test_export_names_only_the_rehearsals_and_still_verifies_them(tmp_path, auditor, out):
+    home = StoringCoordinator(tmp_path / "home")
+    real = home.sign(100, "user1", "user2")
+    embedded_id = "cluster-embedded-abcdefgh"
+    clusters = KnownClusters(home.places.clusters_file)
+    clusters.update(home.journal.cluster_id, lambda it: replace(it, cluster_id=embedded_id))
+    home.journal.cluster_id = embedded_id
+    rehearsed = home.sign(200, "user1", "user2")
+    home.flow.close()
+
+    exported = Console(home.folder).run("report", *YEAR, "--out", out, "--json")
+    verified = auditor.run("report", "--verify", out, "--json")
+
+    assert exported.json["rehearsals"] == verified.json["rehearsals"] == [rehearsed]
+    assert (verified.code, verified.json["receipts"], row_warnings(verified)) == (DONE, 2, [])
+    for text in ((out / "README.txt").read_text(), auditor.run("report", "--verify", out).out):
+        assert (rehearsed in text, real in text) == (True, False)
+    (out / rows_of(out)[1]["receipt"]).write_text("{}")
+    update_checksums(out)
+    assert auditor.run("report", "--verify", out).code == REFUSED

@@ -87,6 +87,9 @@ class ExportPeriodDialog(TaskDialog):
         self.cancel.setText(tr("Close"))
         lines = [tr("Saved to {path}").format(path=out)]
         lines.append(translate(result.coverage.words()))
+        if result.rehearsals:
+            text = tr("Rehearsals: {count}. README.txt in the folder lists them.")
+            lines.append(text.format(count=len(result.rehearsals)))
         lines += map(translate, result.notes[:_MAX_NOTES])
         if len(result.notes) > _MAX_NOTES:
             lines.append(tr("README.txt in the folder lists further warnings."))
