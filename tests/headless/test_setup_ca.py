@@ -13,6 +13,7 @@ from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.flow import Subject, authority_manager, open_setup
 from approver_gui.flows.setup.plan import parse_plan
 from approver_gui.headless import authority_command
+from approver_gui.journal import Journal
 from approver_gui.keys.store import Protection
 from tests.cluster.foundry import papers
 from tests.flows.setup.runs import CLUSTER, SUBNETS, Run, move_to_aws
@@ -168,3 +169,14 @@ def test_sign_csr_asks_a_person_and_warns_a_script_about_a_rehearsal_ca(real):
         run(typed=lambda _prompt: "")
     with piped(PASSPHRASE) as descriptor:
         assert REHEARSED in run("--passphrase-fd", descriptor).err
+
+
+def test_rehearsal_ca_is_recognised_after_the_journal_was_archived(real):
+    rehearse(real)
+    with real.places.journal_file.open("a") as file:
+        file.write("damaged\n")
+    Journal(real.places.journal_file, now).set_aside()
+    real.edit_plan(("Rehearsal issuing CA", "Real CA"))
+    ended = run_script(real)
+    assert not is_initialised(real)
+    assert REHEARSED in ended.err

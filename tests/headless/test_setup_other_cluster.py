@@ -70,7 +70,8 @@ def test_set_up_continues_once_the_other_cluster_is_confirmed(tmp_path, earlier_
     site = TwoClusters(tmp_path)
     earlier = site.book.update(TEST, lambda it: replace(it, cluster_id=earlier_id))
     site.reach(LIVE, serials)
-    site.run("--other-cluster", "--dry-run")
+    ended = site.run("--other-cluster", "--dry-run")
+    assert "was expected" in ended.out + ended.err
     ended = site.run("--wait", 0)
     assert "--other-cluster" in ended.out + ended.err
     assert site.book.faces() == (earlier,)
@@ -94,3 +95,25 @@ def test_set_up_changes_nothing_while_the_host_reaches_the_test_cluster(tmp_path
         assert "configure-cli -a" in ended.out + ended.err
     assert not site.changes
     assert site.book.faces() == known
+
+
+def test_new_connection_to_the_test_cluster_changes_nothing(tmp_path):
+    site = TwoClusters(tmp_path)
+    known = site.book.update(TEST, lambda it: replace(it, ways=()))
+    ended = site.run("--wait", 0)
+    assert not site.changes
+    assert site.book.faces() == (known,)
+    assert "configure-cli -a" in ended.out
+    assert "security group" not in ended.err
+
+    site.reach(LIVE, "AC")
+    site.run("--wait", 0)
+    assert site.changes
+
+
+def test_needless_option_is_explained_for_a_cluster_first_met_without_its_id(tmp_path):
+    site = TwoClusters(tmp_path)
+    site.book.update(TEST, lambda it: replace(it, cluster_id=""))
+    site.plan.write_text(PLAN.format(id=TEST, user="user2"))
+    assert "omit --other-cluster" in site.run("--wait", 0, "--other-cluster").out
+    assert "Signed files from user1" in site.run("--wait", 0).out

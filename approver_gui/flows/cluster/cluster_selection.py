@@ -200,21 +200,25 @@ class ClusterRecognition:
         connection = self._connection
         earlier = self.book.expected(connection)
         marks = identity_of(connection, state.hsms)
-        if earlier is None or marks.cluster_id or earlier.cluster_id == cluster_id:
+        if marks.cluster_id or (earlier and earlier.cluster_id == cluster_id):
             return self.met(state, cluster_id)
         if isinstance(connection, cluster_connection.Embedded):
             return self.met(state, cluster_id)
         marks = replace(marks, cluster_id=cluster_id, users=_names(state.users))
         known = self.book.faces()
         others = [it for it in known if it.cluster_id not in ("", cluster_id)]
-        if may_switch:
+        if earlier is None:  # ``met`` distinguishes the clusters if any HSM is new.
+            is_known = any(it.cluster_id == cluster_id and it.hsms & marks.hsms for it in known)
+            others = [] if is_known else [it for it in others if not _doubtful(it, marks)]
+        elif may_switch:
             others.append(earlier)
         sharing = [it for it in others if it.hsms & marks.hsms]
         with self._recording_other():
             for other in sharing:
                 _require_distinct(other, marks, is_activated=is_activated)
-        if may_switch:
-            self.mean_other(connection)
+        if may_switch or earlier is None:
+            if earlier:
+                self.mean_other(connection)
             if sharing and all(it.cluster_id != cluster_id for it in known):
                 cluster = self.book.assign("", connection, marks, self._clock())
                 self._turn(cluster)
@@ -582,13 +586,19 @@ def _require_distinct(
     has_its_users = marks.users.issuperset(other.users or ())
     if has_its_users or (is_activated and not _doubtful(other, marks)):
         detail = say("The plan is for {cluster}, but the connection reached {name}.")
+        hint = say(
+            "Check the cluster ID in the plan, and run configure-cli -a on the host with"
+            " the address of one of that cluster's HSMs."
+        )
+        if not other.cluster_id:
+            hint = say(
+                "{hint} If you have done that and these are the same cluster, omit"
+                " --other-cluster."
+            ).put(hint=hint)
         raise OtherClusterError(
             say("Connected to a different cluster"),
             detail.put(cluster=marks.cluster_id, name=other.words()),
-            say(
-                "Check the cluster ID in the plan, and run configure-cli -a on the host with"
-                " the address of one of that cluster's HSMs."
-            ),
+            hint,
         )
 
 

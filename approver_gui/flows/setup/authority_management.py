@@ -8,6 +8,7 @@ import os
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
+from datetime import UTC, datetime
 from pathlib import Path
 
 from approver_gui.cluster import chains, issuing, reading
@@ -300,7 +301,7 @@ class AuthorityManager:
         """
         rehearsals = {
             entry.text("cluster")
-            for entry in self._journal.find(Act.SETUP_BEGUN)
+            for entry in self._history(Act.SETUP_BEGUN)
             if entry.text("target").startswith(_EMBEDDED_TARGET)
         }
         if not rehearsals or (csr_pem and self._is_embedded(fingerprint(csr_pem), rehearsals)):
@@ -311,17 +312,27 @@ class AuthorityManager:
         )
         return {ca: message.put(name=name) for ca, name in self._created_for(rehearsals)}
 
+    def _history(self, *acts: str) -> Iterator[Entry]:
+        """Yield entries from the readable archives too, because a CA outlives a journal."""
+        from approver_gui.flows.evidence.past_rosters import journal_files
+
+        for path in journal_files(self._journal.path):
+            if path != self._journal.path:
+                with suppress(JournalError):
+                    yield from Journal(path, lambda: datetime.now(UTC)).find(*acts)
+        yield from self._journal.find(*acts)
+
     def _is_embedded(self, request: bytes, rehearsals: set[str]) -> bool:
         return is_from_here(self._journal, request) or any(
             entry.text("cluster") in rehearsals and request.hex() in entry.texts("fingerprints")
-            for entry in self._journal.find(Act.PAPERS_TAKEN)
+            for entry in self._history(Act.PAPERS_TAKEN)
         )
 
     def _created_for(self, clusters: set[str]) -> Iterator[tuple[bytes, str]]:
         """Yield the fingerprint and name of each CA that these clusters' set-ups created."""
         requested: set[str] = set()
         events = (*_NEW_CA, Act.AUTHORITY_RESTORED, Act.AUTHORITY_ASKED, Act.AUTHORITY_CHOSEN)
-        for entry in self._journal.find(*events):
+        for entry in self._history(*events):
             name = entry.text("authority")
             if entry.act == Act.AUTHORITY_CHOSEN and name in requested:
                 yield bytes.fromhex(entry.text("issuer")), name
