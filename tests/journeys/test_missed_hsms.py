@@ -311,6 +311,21 @@ def test_repeating_a_change_on_an_added_hsm_keeps_the_doubt(tmp_path):
     assert doubts_after(site, password("user3")) == 0
 
 
+def test_plan_repeats_a_doubtful_key_after_the_missed_hsm_is_replaced(tmp_path):
+    site = with_lost_key(tmp_path)
+    missed = flow_of(site).facts.survey.hsms[-1]
+    hide_an_hsm(site)
+    assert doubts(site.run("--json"))
+    disconnect(site.state, 0)
+    with Cluster.open(site.state) as cluster:
+        cluster.create_hsm()
+        cluster.delete_hsm(missed.serial_number)
+    count = len(changes(site))
+    for _ in range(2):
+        assert site.run().code == 0
+        assert changes(site)[count:] == ["registration_begun"]
+
+
 def test_aws_is_queried_only_for_a_doubt_that_the_user_list_could_end(tmp_path):
     flow = flow_of(finished(tmp_path))
     counts = [2, 3]

@@ -180,9 +180,9 @@ class MissedHsms:
     def keys_to_repeat(self, state: ClusterState | None) -> frozenset[str]:
         """Return ``role/username`` for each doubtful new key, once all HSMs respond."""
         changes = [it for it in self._recorded() if it.kind is UserChangeKind.NEW_KEY]
-        if not (changes and state and self._is_whole(state)):
+        if not (changes and state):
             return frozenset()
-        if len(state.hsms) < max(it.expected for it in changes):
+        if len(state.hsms) < max(self.listed, *(it.expected for it in changes)):
             return frozenset()
         return frozenset(f"{it.role}/{it.username}" for it in changes)
 
