@@ -4,6 +4,7 @@
 from collections.abc import Iterator
 
 import pytest
+from PySide6.QtWidgets import QLabel
 
 from approver_gui.flows.evidence.report import REHEARSAL
 from approver_gui.flows.receipts import receipt_file
@@ -124,6 +125,8 @@ def test_rejection_is_recorded_by_the_executor_and_ends_the_token(coordinator):
     )
     assert "user1 rejected this operation: The supplier has changed" in told(outcome)
     assert "ask the person who rejected the operation to approve it" in told(outcome)
+    shown = [label.text() for label in outcome.findChildren(QLabel) if label.isVisible()]
+    assert sum("user1" in text for text in shown) == 1
     assert coordinator.stage.executor_facts(Act.TOKEN_VOID, "reason") == ["rejected"]
 
     coordinator.press(outcome.again)

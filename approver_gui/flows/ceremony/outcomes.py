@@ -21,13 +21,14 @@ from approver_gui.flows.ceremony.operations import (
     MakeKey,
     Operation,
     Payload,
+    RegisterAnchorOperation,
     SignPayload,
     checks_of,
     other_label_error,
 )
 from approver_gui.flows.ceremony.signatures import KeptSignature, OutputForm
 from approver_gui.flows.cluster._missed_hsms import SentUserChange, UserChangeKind
-from approver_gui.flows.cluster.cluster_state import REGISTERED, ClusterState
+from approver_gui.flows.cluster.cluster_state import REGISTERED, ClusterState, Drill
 from approver_gui.hsm.answers import INCONSISTENT, KeyPair, Signature, TrustAnchor, UserRef
 from approver_gui.journal import Fact
 from approver_gui.keys.signatures import forms, verifies
@@ -163,6 +164,14 @@ def done(operation: Operation, answer: object) -> Sentence:
         response = str(answer)
     message = say("Completed: {sentence} Cluster response: {said}.")
     return message.put(sentence=operation.sentence(), said=response)
+
+
+def result_detail(operation: Operation | Drill, receipt: Receipt) -> Sentence | None:
+    """Return what :func:`done` says about a new key or trust anchor, such as its reference."""
+    if not isinstance(operation, MakeKey | RegisterAnchorOperation):
+        return None
+    response = dict(receipt.words.values).get("said")
+    return say("Cluster response: {said}.").put(said=response) if response else receipt.words
 
 
 def _signature_verifies(payload: Payload, public_pem: bytes, signature: bytes) -> bool:

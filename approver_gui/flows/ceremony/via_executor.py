@@ -165,6 +165,19 @@ def _mark_delivered(journal: Journal, files: Iterable[RejectionFile], refusal: s
             journal.record(Act.REJECTION_SYNCED, stands=True, **facts)
 
 
+_REFUSED = say("The executor refused the token: {why} {hint}")
+
+
+def without_known_rejections(why: Sentence, ceremony: Ceremony) -> Sentence:
+    """Reduce an executor's refusal to its advice if the ceremony has all its rejections."""
+    values = dict(why.values)
+    named = re.search(r"was rejected by ([^.]+)\.", str(values.get("why")))
+    if named is None or str(why) != str(_REFUSED.put(why=values["why"], hint=NO_OVERRIDE)):
+        return why
+    known = {file.rejection.username.lower() for file in ceremony.verified_rejections}
+    return NO_OVERRIDE if known.issuperset(re.findall(r"\w+", named[1].lower())) else why
+
+
 def token_end(error: HsmRefusedError) -> tuple[VoidReason, Sentence]:
     """Return why a token cannot be used after a refusal by the cluster or the executor."""
     message = say(
@@ -172,6 +185,5 @@ def token_end(error: HsmRefusedError) -> tuple[VoidReason, Sentence]:
         " approvals must be given again."
     ).put(sentence=error.sentence)
     if error.code in ENDS_TOKEN:
-        message = say("The executor refused the token: {why} {hint}")
-        message = message.put(why=error.detail, hint=error.hint)
+        message = _REFUSED.put(why=error.detail, hint=error.hint)
     return VoidReason.REJECTED if error.code == "E4" else VoidReason.REFUSED, message

@@ -18,7 +18,7 @@ from approver_gui.flows.approving.preconditions import UnseenConsent
 from approver_gui.flows.approving.record import AcceptedRequest
 from approver_gui.keys.store import Protection
 from approver_gui.signing.approval import Decision
-from approver_gui.text import local_time
+from approver_gui.text import local_time, say
 from approver_gui.ui.approver._finding_lines import FindingLines, RejectionPanel, note_lines
 from approver_gui.ui.approver.approve_dialogs import BatchApproval, OwnKeys, secret_caption
 from approver_gui.ui.approver.token_facts import (
@@ -82,6 +82,13 @@ class ConfirmedToken(QWidget):
             )
             reviewed = tr("Reviewed at {time}").format(time=local_time(review.at))
             summary = vbox(None, title, Label(reviewed, role="small", wrap=True), spacing=0)
+            if repeat := opened.repeat_warning:
+                earlier = say("Earlier approval: {when}").put(
+                    when=dict(repeat.words.values)["when"]
+                )
+                summary.addWidget(
+                    Label(translate(earlier), role="doubt", wrap=True, focus=True)
+                )
             layout.addWidget(Rule())
             layout.addLayout(hbox(summary, self.review_again, self.reject, grows=0))
             for link in (self.review_again, self.reject):
@@ -95,9 +102,6 @@ class ConfirmedToken(QWidget):
         if inside := self.words.layout():
             inside.setAlignment(Qt.AlignmentFlag.AlignTop)
         layout.addWidget(TurningRow(self.decoded, self.words, narrowest=220))
-        if (repeat := opened.repeat_warning) and not is_alone:
-            panel = MessagePanel("doubt", words=translate(repeat.words))
-            layout.addWidget(panel.link_checks([repeat.check_id]))
         layout.addWidget(notes := FindingLines(are_notes=True))
         notes.show_lines(note_lines(prominent_notes(opened)))
         if review.note:
@@ -255,15 +259,20 @@ class ConfirmationView(QWidget):
         repeats = [opened.repeat_warning for opened in tokens if opened.repeat_warning]
         self._match.show_lines([("", title)] if repeats and not self._is_low else [])
         if repeats:
-            title = tr("You already approved {count} of them with another token.")
+            title = tr(
+                "You already approved {count} of them with another token. This computer cannot"
+                " tell whether it was used. If it was, you allow the operation a second time."
+            )
             title = title.format(count=sum(len(t.parts) for t in tokens if t.repeat_warning))
             title = translate(repeats[0].words) if is_alone else title
             text = tr("First ask the coordinator what happened.")
         self.rejections.show_findings(it for opened in tokens for it in opened.findings)
         # Rejections can be long enough to push the banner out of view.
-        self._advice.tell(text if repeats and not self.rejections.isHidden() else "")
-        if self._is_low:
-            title, text = "", f"{text} {title}" if repeats else title
+        is_advice_apart = bool(repeats) and not self.rejections.isHidden()
+        self._advice.tell(text if is_advice_apart else "")
+        if self._is_low or is_advice_apart:
+            text = f"{text} {title}" if repeats and not is_advice_apart else title
+            title = ""
         if count > len(tokens):
             text += "\n" + tr("Your approval allows {count} signatures.").format(count=count)
         self.banner.tell(text, "doubt" if repeats else "good", title)

@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 from PySide6.QtCore import QPoint, Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QApplication, QLabel
 
 from approver_gui.errors import WrongPassphraseError
 from approver_gui.flows.approving.batches import confirmable_together
@@ -155,6 +155,16 @@ def test_tokens_confirmed_together_have_separate_comparison_words_and_one_passph
     assert rejected == [tokens[1]]
     type_and_enter(view)
     assert sign(harness, view.asked[0]) == [TokenSigned, TokenSigned]
+
+
+@pytest.mark.parametrize("payloads", [(FIRST,), (FIRST, SECOND)], ids=["one", "batch"])
+def test_retry_states_its_warning_once(harness, confirm, payloads):
+    for data in payloads:
+        accept(harness, data)
+        harness.flow.approve(open_token(harness, data), USER1, secret(), keep_unlocked=False)
+    view = confirm(*(open_token(harness, data) for data in payloads))
+    text = " ".join(label.text() for label in view.findChildren(QLabel) if label.isVisible())
+    assert text.count("already approved") == text.count("a second time") == 1
 
 
 def test_unreviewed_token_cannot_be_confirmed(harness, confirm):

@@ -28,10 +28,12 @@ from approver_gui.flows.ceremony.drive_copies import HandOverState
 from approver_gui.flows.ceremony.event_log import CeremonyEventLog
 from approver_gui.flows.ceremony.execution_steps import may_repeat
 from approver_gui.flows.ceremony.operations import SignPayload
+from approver_gui.flows.ceremony.outcomes import result_detail
 from approver_gui.flows.ceremony.page_state import template_of
 from approver_gui.flows.ceremony.receipts import receipt_of
 from approver_gui.flows.ceremony.recipient_files import recipient_files
 from approver_gui.flows.ceremony.signatures import OutputForm, artefact_name, propose_name
+from approver_gui.flows.ceremony.via_executor import without_known_rejections
 from approver_gui.text import grouped_hex, safe_text
 from approver_gui.ui.controls.layouts import FlowLayout, clear, marked, vbox, widget_of
 from approver_gui.ui.controls.more_menu import action_button
@@ -69,8 +71,21 @@ def needs_explanation(stage: Stage) -> bool:
     """Return whether the message of an outcome says more than its headline."""
     if isinstance(stage, Executed):
         receipt = stage.receipt
-        return not receipt.forms or receipt.has_warning or receipt.finish_error is not None
+        return receipt.has_warning or receipt.finish_error is not None
     return not (isinstance(stage, TokenUnusable) and stage.reason in _SELF_EXPLANATORY)
+
+
+def outcome_detail(execution: Execution) -> str:
+    """Return what the message of an outcome adds to its headline and its listed rejections."""
+    stage = execution.stage
+    if not needs_explanation(stage):
+        if isinstance(stage, Executed):
+            return translate(result_detail(execution.operation, stage.receipt))
+        return ""
+    why = status_of(stage).why
+    if isinstance(execution, Ceremony):
+        why = without_known_rejections(why, execution)
+    return translate(why)
 
 
 class EndedView(ScrolledView):
@@ -273,9 +288,9 @@ class OutcomeView(EndedView):
         kind = ended.verdict.value
         self._mark.draw(kind)
         why = translate(ended.why)
-        is_needed = needs_explanation(stage)
-        self.panel.tell(why if is_needed else "", "note" if kind == "good" else kind)
-        self.explanation.tell("" if is_needed else why)
+        detail = outcome_detail(execution)
+        self.panel.tell(detail, "note" if kind == "good" else kind)
+        self.explanation.tell("" if detail == why else why)
         self.panel.setAccessibleName(translate(ended.words))
         receipt = stage.receipt if isinstance(stage, Executed) else None
         for part in (self.signature, self.copy, self.form.menuAction()):

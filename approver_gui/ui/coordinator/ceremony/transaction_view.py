@@ -26,7 +26,7 @@ from approver_gui.ui.controls.blocks import ComparisonPhrase
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import Label
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import CopyDialog, HandedOut
-from approver_gui.ui.coordinator.ceremony.ceremony_outcome import EndedView, needs_explanation
+from approver_gui.ui.coordinator.ceremony.ceremony_outcome import EndedView, outcome_detail
 from approver_gui.ui.coordinator.ceremony.ceremony_parts import (
     CeremonyStep,
     CeremonyViewState,
@@ -168,10 +168,11 @@ def _failure(status: BatchStatus) -> str:
     part = deciding_part(status)
     if part is None or status_of(part.stage).verdict is Verdict.GOOD:
         return tr("A transaction cannot be used without all its signatures.")
-    if not (status.signed or needs_explanation(part.stage)):
-        return ""
+    detail = outcome_detail(part)
+    if status.signed and not detail:
+        detail = translate(status_of(part.stage).why)
     checks = part.stage.checks if isinstance(part.stage, OutcomeUnknown) else ()
-    return " ".join(map(translate, (status_of(part.stage).why, *checks)))
+    return " ".join((detail, *map(translate, checks)))
 
 
 class HandOutTransactionDialog(CopyDialog):
