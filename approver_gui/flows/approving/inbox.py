@@ -23,6 +23,7 @@ from approver_gui.flows.approving.record import (
     InboxReminder,
     OperationRecords,
     records_of,
+    reply_expiry,
     values_of,
 )
 from approver_gui.flows.approving.replies import ReplyStore
@@ -139,6 +140,7 @@ class InboxRow:
     total: str = ""  # of the payments, if the approver has reviewed them
     reminder: InboxReminder | None = None  # set if the row remains until the approver acts
     causes: tuple[Entry, ...] = ()  # the journal entries that the reminder is about
+    shown_reply: Entry | None = None  # the decision whose QR code can be shown again
 
     @property
     def needs_approver(self) -> bool:
@@ -230,6 +232,7 @@ def build_inbox(
     *,
     verdicts: Mapping["ReceiptOnDrive", Verdict | None],
     replies: Mapping[str, str],
+    shown: Sequence[Entry] = (),
 ) -> Inbox:
     """Combine the files on drives, the opened files and the journal.
 
@@ -240,8 +243,9 @@ def build_inbox(
         now: The current time.
         verdicts: The results of :func:`check_receipt`, or None if it failed.
         replies: The name of the drive with an unreturned reply, by request or token digest.
+        shown: The decisions whose replies can be shown as QR codes again.
     """
-    builder = _InboxBuilder(records, now, verdicts, replies)
+    builder = _InboxBuilder(records, now, verdicts, replies, shown)
     problems = [*files.problems, *builder.add_journal((*files.rows, *queued))]
     rows = builder.add_files(files.rows, queued)
     problems += builder.add_receipts(files.receipts)
@@ -262,6 +266,7 @@ def build_inbox(
     times += (it.at + TOKEN_LIFE for it in rows if it.at and it.reply and not it.deadline)
     times += (entry.at + TOKEN_LIFE for entry, _files in unsent)
     times += (AcceptedRequest.of(entry).until for entry, _files in unsent)
+    times += map(reply_expiry, shown)
     unchecked = [
         it for op in builder.operations.values() for it in op.receipts if it not in verdicts
     ]
@@ -304,7 +309,9 @@ class _InboxBuilder:
         now: datetime,
         verdicts: Mapping["ReceiptOnDrive", Verdict | None],
         replies: Mapping[str, str],
+        shown: Sequence[Entry],
     ) -> None:
+        self._shown = {decision.number for decision in shown}
         self._records, self._now = records, now
         self._verdicts, self._replies = verdicts, replies
         self._pending = {item.digest for item in records.pending(only_expected=True)}
@@ -441,7 +448,7 @@ class _InboxBuilder:
         waiting = [self._open_row(base, file) for file in self._waiting_files(operation)]
         is_listed = any(map(_is_listed_alone, operation.events)) or operation.files
         if operation.events and is_listed and not rows:
-            row = self._recorded_row(base, operation)
+            row = self._with_shown_reply(self._recorded_row(base, operation), operation)
             if not (row.acceptance and any(it.state is row.state for it in waiting)):
                 rows.append(self._with_drive(row, operation))
         if not waiting and not any(row.acceptance for row in rows):
@@ -616,6 +623,13 @@ class _InboxBuilder:
             return InboxNote.NO_RECEIPT
         is_replaced = operation.replaced_tokens().issuperset(pending)
         return None if is_replaced else InboxNote.SOME_RECEIPTS
+
+    def _with_shown_reply(self, row: InboxRow, operation: _ListedOperation) -> InboxRow:
+        """Offer the latest reply's QR code, unless the row offers a later token."""
+        last = operation.events[-1]
+        if last.number not in self._shown or row.note is InboxNote.TOKEN_EXPIRED:
+            return row
+        return replace(row, shown_reply=last)
 
     def _with_drive(self, row: InboxRow, operation: _ListedOperation) -> InboxRow:
         """Name the drive that has the latest reply, if the coordinator may still need it."""

@@ -83,15 +83,17 @@ class InboxReader:
         # The verdicts are copied first, so that the records include each one's entry.
         verdicts, records = self._verdicts.copy(), OperationRecords()
         files = self._scanner.files if self._scanner else InboxFiles()
+        now = self._clock()
+        shown = []
         try:
             records = records_of(self._journal)
+            shown = self._replies.shown(now)
         except JournalError as error:
             message = say("Your earlier decisions are not shown. {title}. {detail}")
             message = message.put(title=error.title, detail=error.detail)
             files = replace(files, problems=(message, *files.problems))
-        now = self._clock()
         inbox = build_inbox(
-            files, queued, records, now, verdicts=verdicts, replies=replies or {}
+            files, queued, records, now, verdicts=verdicts, replies=replies or {}, shown=shown
         )
         untried = (item for item in files.rejections if item not in self._tried)
         return replace(

@@ -223,6 +223,20 @@ class PendingApproval:
     operation: str | None  # None if the token had no sheet
 
 
+def reply_expiry(decision: Entry) -> datetime:
+    """Return when the token or request of a decision expires at the latest, by this clock."""
+    if decision.act == Act.REQUEST_ACCEPTED:
+        return AcceptedRequest.of(decision).until
+    is_request = decision.text("review_request") in decision.texts("digests")
+    if is_request or decision.text("service") == POLICY:
+        return decision.at + LONGEST_REVIEW
+    with suppress(ValueError, OverflowError):
+        issued = moment(decision.text("issued_at"))
+        if issued <= decision.at < issued + TOKEN_LIFE:  # Otherwise, the clock may be wrong.
+            return issued + TOKEN_LIFE
+    return decision.at + TOKEN_LIFE
+
+
 def values_of(fact: object) -> tuple[str, ...]:
     """Return a fact's texts. There are several if a token's HSM records differ."""
     return fact if isinstance(fact, tuple) else (fact,) if isinstance(fact, str) else ()
@@ -250,6 +264,8 @@ class OperationRecords:
         self._usernames: set[str] = set()
         self._pending: dict[str, PendingApproval] = {}
         self._reminders: dict[tuple[InboxReminder, str], Entry] = {}  # by kind and first digest
+        self._replies: dict[str, Entry] = {}  # the latest signed decision, by first digest
+        self._shown: dict[str, int] = {}  # the number of the latest REPLY_SHOWN, by digest
         self._own_keys: set[str] = set()  # the fingerprints that the journal has mentioned
         self._has_past = False  # whether the records were restored, or continue an archive
         self.missing_before: datetime | None = None  # when a key was restored without them
@@ -316,6 +332,19 @@ class OperationRecords:
             if kind not in (InboxReminder.UNSENT, InboxReminder.UNSIGNED)
             or self._is_due(entry, now)
         ]
+
+    def valid_replies(self, now: datetime) -> list[Entry]:
+        """Return the decisions whose replies can still be used, even if they were returned."""
+        return [
+            entry
+            for entry in self._replies.copy().values()
+            if now - entry.at < LONGEST_REVIEW  # This quickly skips most of a long journal.
+            if now < reply_expiry(entry) and self._is_due(entry, now)
+        ]
+
+    def was_shown(self, decision: Entry) -> bool:
+        """Return whether a decision's reply has been shown as a QR code."""
+        return self._shown.get(decision.texts("digests")[0], 0) > decision.number
 
     def _is_due(self, decision: Entry, now: datetime) -> bool:
         """Return whether the coordinator still needs to learn of a decision."""
@@ -409,6 +438,7 @@ class OperationRecords:
                 entry = replace(entry, at=moment(entry.text("rejected_at")))
             entry = replace(entry, act=Act.TOKEN_REJECTED)
         self._update_reminders(entry)
+        self._update_replies(entry)
         if entry.act in (Act.SIGNED_FILE_SAVED, Act.REPLY_SHOWN, Act.REMINDER_CLOSED):
             return
         content, payload = entry.text("content"), entry.text("payload_digest")
@@ -443,6 +473,15 @@ class OperationRecords:
             self._own_keys.add(fingerprint)
             if entry.act == Act.KEY_RESTORED and not self._has_past:
                 self.missing_before = entry.at
+
+    def _update_replies(self, entry: Entry) -> None:
+        if entry.facts.get("has_reply"):
+            self._replies.update(dict.fromkeys(entry.texts("digests")[:1], entry))
+        elif entry.act == Act.REPLY_SHOWN:
+            self._shown.update(dict.fromkeys(entry.texts("digests"), entry.number))
+        elif entry.act == Act.REMINDER_CLOSED and entry.text("reminder") == "unsent":
+            for digest in entry.texts("digests"):
+                self._replies.pop(digest, None)
 
     def _update_reminders(self, entry: Entry) -> None:
         """Apply an entry. Versions up to 0.3.0 wrote none of the facts that start a reminder.

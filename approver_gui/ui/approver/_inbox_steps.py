@@ -46,7 +46,7 @@ class InboxSteps:
             reply.show()
         elif row.receipt and row.state is InboxState.REVIEW:
             self._open_row(row)
-        elif row.pending or row.reminder or not (row.receipt or row.file):
+        elif row.pending or row.reminder or row.shown_reply or not (row.receipt or row.file):
             self.show_operation(row)
         else:
             self._open_row(row)

@@ -25,7 +25,7 @@ from approver_gui.flows.approving.flow import (
 from approver_gui.flows.approving.inbox import InboxRow
 from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.flows.approving.record import AcceptedRequest
-from approver_gui.flows.approving.replies import SignedRejection
+from approver_gui.flows.approving.replies import SignedRejection, stored_answer
 from approver_gui.flows.approving.signer import (
     named_cluster,
     role_for,
@@ -432,13 +432,20 @@ class DecisionSteps:
         from approver_gui.flows.approving.code_exchange import pack_files
         from approver_gui.ui.approver.inbox_dialogs import ReplyCodeDialog
 
+        decision = row.shown_reply or row.causes[-1]
+        keys = self._context.inventory.cards
+
+        def pack() -> bytes:
+            files = self._flow.replies.files(decision)
+            answer = stored_answer(decision, files, keys) if row.shown_reply else None
+            return answer or pack_files(files)
+
         def show(content: bytes) -> None:
             dialog.succeed()
             ReplyCodeDialog(content, self._parent).open()
-            self.note_shown(row.causes[-1].texts("digests"))
+            self.note_shown(decision.texts("digests"))
 
-        files = partial(self._flow.replies.files, row.causes[-1])
-        self._run(lambda: pack_files(files()), show, dialog.fail)
+        self._run(pack, show, dialog.fail)
 
     def note_shown(self, digests: Sequence[str]) -> None:
         note = partial(self._flow.replies.note_shown, digests, self._context.clock())

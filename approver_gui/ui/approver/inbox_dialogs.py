@@ -7,6 +7,7 @@ from datetime import datetime
 from PySide6.QtWidgets import QWidget
 
 from approver_gui.codes.pictures import is_installed
+from approver_gui.flows.approving.code_exchange import ANSWER_VERSION
 from approver_gui.flows.approving.inbox import InboxRow
 from approver_gui.flows.approving.record import PENDING_LIMIT, InboxReminder
 from approver_gui.text import Sentence, safe_text
@@ -74,9 +75,10 @@ class OperationDialog(TaskDialog):
     def __init__(self, row: InboxRow, now: datetime, parent: QWidget | None) -> None:
         self._action, self._confirmation = _closing(row)
         is_unsent = row.reminder is InboxReminder.UNSENT
+        has_reply = is_unsent or row.shown_reply is not None
         action = self._action or tr("Close")
         super().__init__(
-            shown_name(row.name), action, parent, role="" if is_unsent else "primary"
+            shown_name(row.name), action, parent, role="" if has_reply else "primary"
         )
         self.note(f"{shown_id(row.operation_id)} \u00b7 {state_of(row)}: {note_of(row, now)}.")
         self.show_file = button(
@@ -85,12 +87,13 @@ class OperationDialog(TaskDialog):
         if row.receipt:
             self.show_file.setText(tr("Show receipt"))
         self.save_reply = button(tr("Save in a folder..."), role="primary")
-        self.show_code = button(tr("Show QR code..."))
+        self.show_code = button(tr("Show QR code..."), role="" if is_unsent else "primary")
         if row.sender:
             self.note(tr("Requested by {sender} (unverified).").format(sender=row.sender))
-        self.note(_advice(row))
+        again = tr("If the coordinator could not scan your reply, show its QR code again.")
+        self.note(again if row.shown_reply else _advice(row))
         offers = [self.save_reply] * is_unsent + [self.show_code] * (
-            is_unsent and is_installed()
+            has_reply and is_installed()
         )
         if offers := offers + [self.show_file] * bool(row.receipt or row.file):
             self.put_below(FlowLayout(*offers))
@@ -115,7 +118,7 @@ class ReplyCodeDialog(TaskDialog):
         self.code.place_in(self)
         self.cancel.setText(tr("Close"))
         self.primary.hide()
-        self.code.show_content(content)
+        self.code.show_content(content, ANSWER_VERSION)
 
 
 class UnlistedFilesDialog(PlainDialog):

@@ -72,7 +72,7 @@ def _look(row: InboxRow) -> tuple[str, str]:
 
 def _action(row: InboxRow) -> str:
     match row.state:
-        case _ if row.reply or row.state is InboxState.REPLY:
+        case _ if row.reply or row.shown_reply or row.state is InboxState.REPLY:
             return tr("Show reply")
         case InboxState.DONE if row.pending:
             return tr("Open")
@@ -179,7 +179,7 @@ class ListedRequestRow(QWidget):
         self.open.setText(_action(row))
         self.open.setMinimumWidth(max(scaled(_BUTTON_WIDTH), self.open.sizeHint().width()))
         self.open.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Fixed)
-        is_enabled = row.acceptance is None or bool(row.reply or row.file)
+        is_enabled = row.acceptance is None or bool(row.reply or row.shown_reply or row.file)
         if not is_enabled and self.open.hasFocus():
             self.withdraw.setFocus()
         self.open.setEnabled(is_enabled)

@@ -8,9 +8,11 @@ from datetime import timedelta
 import pytest
 
 from approver_gui.flows.approving.batches import save_all
+from approver_gui.flows.approving.code_exchange import answer_to
 from approver_gui.flows.approving.flow import ApproveFlow
 from approver_gui.flows.approving.inbox import close_row
 from approver_gui.flows.approving.inbox_reader import InboxReader
+from approver_gui.flows.approving.replies import stored_answer
 from approver_gui.flows.approving.token_queue import with_batch_folders
 from approver_gui.flows.receipts.receipt import key_fingerprint
 from approver_gui.flows.receipts.receipt_file import dump
@@ -140,7 +142,20 @@ def test_reply_is_stored_until_its_drive_returns_at_any_mount_point(
     after = approver.notes(drive)
     assert [row[0] for row in after] == [state]
     assert len(set((drive / NAME).iterdir()) - before) == files
-    assert (approver.notes(), approver.stored()) == (after, [])
+    assert approver.notes() == after
+    approver.clock.move(days=60)
+    approver.flow.sweep()
+    assert approver.stored() == []
+
+
+def test_stored_approval_of_a_transaction_gives_its_original_qr_code(approver):
+    signed = approver.approve(transaction(approver), AT_ANY_RATE)
+    replies = approver.flow.replies
+    replies.note_shown(signed.opened.related.all_digests, approver.clock())
+    (row,) = approver.inbox().rows
+    files = replies.files(row.shown_reply)
+    assert stored_answer(row.shown_reply, files, [signed.card]) == answer_to(signed)
+    assert stored_answer(row.shown_reply, files, []) is None
 
 
 def test_stored_reply_is_not_saved_on_another_drive_at_the_same_mount_point(approver):
@@ -196,7 +211,7 @@ def test_reply_to_a_scanned_request_is_due_until_its_qr_code_is_shown(approver):
     assert approver.reject(opened).error is None
     assert approver.notes() == [("REPLY", "UNSENT")]
     approver.flow.replies.note_shown(opened.related.all_digests, approver.clock())
-    assert (approver.notes(), approver.stored()) == ([("DONE", "REJECTED")], [])
+    assert approver.notes() == [("DONE", "REJECTED")]
 
 
 def test_signed_login_is_neither_stored_nor_listed(approver):

@@ -145,13 +145,14 @@ def test_only_unsent_replies_are_due(journal, store):
     assert (store.due(NOW, [THIRD]), store.due(NOW, [])) == ([second], [])
 
 
-def test_reply_that_was_shown_is_recorded_once_and_deleted(journal, store):
+def test_reply_that_was_shown_is_recorded_once_and_kept(journal, store):
     keep(journal)
     other = keep(journal, digest=SECOND)
     for _time in range(2):
         store.note_shown([DIGEST], NOW)
     assert recorded(journal, Act.REPLY_SHOWN) == [{"digests": (DIGEST,)}]
-    assert stored(journal) == {other.seal}
+    assert store.due(NOW) == [other]
+    assert [entry.texts("digests") for entry in store.shown(NOW)] == [(DIGEST,)]
 
 
 def test_sweep_keeps_replies_if_the_journal_cannot_be_read(journal, store):
@@ -177,7 +178,7 @@ def test_saving_skips_identical_files_and_numbers_different_ones(tmp_path, journ
     assert recorded(journal, Act.SIGNED_FILE_SAVED) == [
         {"file": str(path), "digests": (DIGEST,), "sha256": sha256(b"sheet").hexdigest()}
     ]
-    assert stored(journal) == set()
+    assert store.due(NOW) == store.shown(NOW) == []
 
 
 def test_reply_that_is_saved_with_the_scans_stays_due(tmp_path, journal, store):

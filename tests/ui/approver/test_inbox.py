@@ -10,11 +10,12 @@ from PySide6.QtWidgets import QMessageBox
 from approver_gui.flows.approving.code_exchange import content_of
 from approver_gui.flows.approving.inbox import build_inbox, close_without_receipt
 from approver_gui.flows.approving.record import OperationRecords, records_of
+from approver_gui.flows.approving.replies import ReplyStore
 from approver_gui.flows.exchange.operation_names import folder_name
 from approver_gui.flows.exchange.watched_folder import PATIENCE_LOOKS
 from approver_gui.flows.folder_timeout import silent_folder_of, time_limit
 from approver_gui.flows.receipts.receipt_file import dump
-from approver_gui.journal import Act
+from approver_gui.journal import Act, Journal
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.tokens.operation_file import parse_operation
@@ -496,6 +497,42 @@ def test_rejection_that_could_not_be_saved_is_returned_later(inbox, way):
             code.reject()
     assert states(inbox) == ["Rejected"]
     assert len(list(away.glob("*.rejected.json"))) == (way != "QR code")
+
+
+@pytest.mark.parametrize("is_rejected", [False, True])
+@pytest.mark.parametrize("is_request", [False, True])
+def test_same_qr_code_can_be_shown_again_until_it_expires(inbox, is_request, is_rejected):
+    inbox.take(send_request(inbox, "a") if is_request else write_request(inbox.stick / "a"))
+    inbox.clock.move(minutes=4)
+    if is_rejected:
+        dialog = inbox.ask_to_reject()
+        dialog.reason.setText("Nobody told me")
+        dialog.passphrase.setText(PASSPHRASE)
+        inbox.click(dialog.primary)
+        opened, content = inbox.page.decisions.rejections[0]
+        inbox.page.decisions.note_shown(opened.related.all_digests)
+    else:
+        inbox.approve()
+        inbox.click(inbox.page.done.show_code)
+        content = inbox.page.done.replies[0].code
+        inbox.click(inbox.page.done.next)
+    inbox.clock.move(minutes=60 if is_request else 1)
+    poll(inbox)
+    acts = inbox.acts()
+    for _time in range(2):
+        inbox.context.approving.sweep()
+        assert first(inbox).open.text() == "Show reply"
+        inbox.click(first(inbox).open)
+        inbox.click(inbox.dialog(OperationDialog).show_code)
+        shown = inbox.dialog(ReplyCodeDialog)
+        assert shown.code._content == content
+        shown.reject()
+    assert inbox.acts() == acts
+    restarted = ReplyStore(Journal(inbox.places.journal_file, inbox.clock))
+    assert len(restarted.shown(inbox.clock())) == 1
+    inbox.clock.move(days=60 if is_request else 0, minutes=5)
+    poll(inbox)
+    assert first(inbox).open.text() == "Open"
 
 
 def test_unsaved_acceptance_is_saved_when_its_drive_returns_to_the_result_view(inbox):
