@@ -6,7 +6,7 @@ not end because approvals arrive.
 """
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 
 from approver_gui.flows.ceremony._reply_notes import (
     NoteCause,
@@ -15,6 +15,8 @@ from approver_gui.flows.ceremony._reply_notes import (
     is_file_name,
 )
 from approver_gui.flows.ceremony.ceremony import Ceremony
+from approver_gui.flows.ceremony.request_groups import RequestGroup
+from approver_gui.flows.ceremony.request_replies import ReplyState
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import ServiceToken
 from approver_gui.tokens.approval_count import FileFinding
@@ -50,6 +52,7 @@ class _ReceivedReplies:
         self._signers = token_signers(ceremony)
         self._counted = {vote.voter.name for vote in ceremony.tally.votes}
         self._late = {it.file for it in notes if it.cause is NoteCause.EARLIER_TOKEN}
+        self._unsigned = {it.file for it in notes if it.cause is NoteCause.UNSIGNED}
         self._tokens: dict[str, list[ServiceToken]] = {}
         self._readable = {name for name, _file in (*ceremony.sheet_files, *ceremony.rejections)}
         self._readable |= {it.file for it in notes if it.cause is NoteCause.EARLIER_REJECTION}
@@ -73,7 +76,9 @@ class _ReceivedReplies:
         is_complete = self._is_complete
         match finding.check_id:
             case "M3":
-                is_settled = is_complete or file not in self._unanswered
+                is_settled = self._is_unsigned_settled(
+                    file, is_followed=file not in self._unanswered
+                )
             case "M4":
                 is_read = is_file_name(file) and file in self._readable
                 is_settled = is_read or _has_sender_approved(file, ceremony)
@@ -93,7 +98,9 @@ class _ReceivedReplies:
                 is_settled = file in self._late or _has_sender_approved(file, ceremony)
             case "M26":
                 is_followed = ceremony.sheet_files[-1][0] in self._signed_sheets
-                is_settled = file not in self._signed_sheets and (is_complete or is_followed)
+                is_settled = file not in self._signed_sheets and self._is_unsigned_settled(
+                    file, is_followed=is_followed
+                )
             case "M28":
                 rejections = ceremony.verified_rejections
                 is_settled = any(it.rejection.username.lower() == name for it in rejections)
@@ -102,6 +109,15 @@ class _ReceivedReplies:
             case _:
                 is_settled = False
         return is_settled
+
+    def _is_unsigned_settled(self, file: str, *, is_followed: bool) -> bool:
+        """Return whether an unsigned file no longer matters.
+
+        Another person's approval settles only the coordinator's own copy in a folder.
+        """
+        if self._is_complete or _has_sender_approved(file, self._ceremony):
+            return True
+        return is_followed and file not in self._unsigned
 
     def _is_corrected(self, file: str, token: ServiceToken) -> bool:
         """Return whether another token's signers have signed this one. An altered one stays."""
@@ -115,6 +131,11 @@ class _ReceivedReplies:
         return file in self._late or names <= self._signers
 
 
+def _named_sender(file: str, users: Collection[str]) -> str:
+    """Return the last of the lower-case user names in a file's name, or "" if it has none."""
+    return next((word for word in reversed(re.split(r"\W", file.lower())) if word in users), "")
+
+
 def _has_sender_approved(file: str, ceremony: Ceremony) -> bool:
     """Return whether a file is named as the approval of a user whose approval now counts."""
     file = file.lower()
@@ -122,8 +143,7 @@ def _has_sender_approved(file: str, ceremony: Ceremony) -> bool:
     if ".sheet." in file:
         names &= ceremony.tally.sheet.names
     words = re.split(r"\W", file)
-    approvers = {seat.voter.name for seat in ceremony.seats}
-    sender = next((word for word in reversed(words) if word in approvers), "")
+    sender = _named_sender(file, {seat.voter.name for seat in ceremony.seats})
     return sender in names and not {"sig", "signed", "signature"}.isdisjoint(words)
 
 
@@ -137,7 +157,7 @@ def still_unread(
         names = {
             name for it in later for name, _ in (*it.files, *it.sheet_files, *it.rejections)
         }
-        names.update(note.file for note in notes)
+        names.update(note.file for note in notes if note.cause is not NoteCause.UNSIGNED)
         is_added_again = is_file_name(file) and file in names
         if not is_added_again and not any(_has_sender_approved(file, it) for it in later):
             yield ReplyNote(file, NoteCause.UNREAD, about_file(file, finding.words))
@@ -166,6 +186,24 @@ def carried_over(
     return notes
 
 
+def without_accepted(
+    notes: Sequence[ReplyNote], groups: Iterable[RequestGroup]
+) -> list[ReplyNote]:
+    """Remove the notes on faulty acceptances whose senders have a verified one."""
+    replies = {
+        stored.request.digest: {row.voter.name: row.state for row in status.reviewers}
+        for group in groups
+        for stored, status in zip(group.requests, group.statuses, strict=True)
+    }
+
+    def holds(note: ReplyNote) -> bool:
+        states = replies.get(note.request)
+        verified = (ReplyState.ACCEPTED, ReplyState.NOT_COUNTED)
+        return not states or states.get(_named_sender(note.file, states)) not in verified
+
+    return [*filter(holds, notes)]
+
+
 def open_notes(
     notes: Iterable[ReplyNote],
     live: Sequence[Ceremony],
@@ -178,6 +216,8 @@ def open_notes(
     verified = {(it.rejection.token, it.rejection.at, it.rejection.reason) for it in rejections}
 
     def holds(note: ReplyNote) -> bool:
+        if note.cause is NoteCause.UNSIGNED:
+            return False
         own = [ceremony for ceremony in live if ceremony.operation_id == note.operation_id]
         if note.cause is NoteCause.UNREAD:
             return True

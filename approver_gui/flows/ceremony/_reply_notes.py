@@ -45,6 +45,7 @@ class NoteCause(Enum):
     WRONG_FILE = auto()
     UNVERIFIED_REJECTION = auto()
     EARLIER_REJECTION = auto()
+    UNSIGNED = auto()  # not the coordinator's own copy; the count's finding reports it
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,6 +65,7 @@ class ReplyNote:
     rejection: RejectionFile | None = None
     rejected_ids: frozenset[str] = frozenset()  # the operations that it applies to
     verified_rejection: RejectionFile | None = None
+    request: bytes = b""  # the digest of the request that the file fails to accept
 
 
 @dataclass(frozen=True, slots=True)
@@ -106,6 +108,7 @@ def note_update(
     index = index_of(flow.journal)
     notes = [*others, *(_of_notice(notice, state, index) for notice in delivery.notices)]
     notes += filter(None, map(_of_reply, delivery.replies))
+    notes += _of_unsigned(files, delivery, state)
     if earlier := _void_tokens(state, index):
         notes += (note for file in files for note in _of_late_file(file, earlier, state.roster))
     live_ids = frozenset(ceremony.id for ceremony in state.live())
@@ -113,6 +116,18 @@ def note_update(
         tuple(replace(note, live_ids=live_ids) for note in notes),
         frozenset(file.name for file in files),
     )
+
+
+def _of_unsigned(
+    files: Sequence[ReturnedFile], delivery: Delivery, state: LoggedIn
+) -> Iterator[ReplyNote]:
+    """Yield a note on each unsigned reply. A folder also contains the files that were sent."""
+    replies = {it.name for it in files if not it.is_found or ".signed." in it.name.lower()}
+    for ceremony_id, counted in delivery.counted.items():
+        op_id = state.ceremony(ceremony_id).operation_id
+        for finding in counted.after.findings:
+            if finding.check_id in ("M3", "M26") and (name := finding.file or "") in replies:
+                yield ReplyNote(name, NoteCause.UNSIGNED, finding.words, operation_id=op_id)
 
 
 def _of_notice(notice: FileNotice, state: LoggedIn, index: CoordinatorIndex) -> ReplyNote:
@@ -147,6 +162,7 @@ def _of_notice(notice: FileNotice, state: LoggedIn, index: CoordinatorIndex) -> 
 def _of_reply(reply: AddedReply) -> ReplyNote | None:
     file = reply.file
     op_id = reply.request.operation_id
+    digest = reply.request.request.digest
     if reply.warning:
         note = ReplyNote(
             file.name,
@@ -157,10 +173,12 @@ def _of_reply(reply: AddedReply) -> ReplyNote | None:
         )
         if isinstance(rejection := parse_reply(file.data), RejectionFile):
             return replace(note, cause=NoteCause.UNVERIFIED_REJECTION, rejection=rejection)
-        return note
+        return replace(note, request=digest)
     if not file.is_found and file.data == unsigned_file(reply.request):
         words = UNSIGNED_REQUEST.put(file=file.name)
-        return ReplyNote(file.name, NoteCause.WRONG_FILE, words, operation_id=op_id)
+        return ReplyNote(
+            file.name, NoteCause.WRONG_FILE, words, operation_id=op_id, request=digest
+        )
     return None
 
 

@@ -42,7 +42,7 @@ from approver_gui.flows.ceremony.objections import (
 from approver_gui.flows.ceremony.page_state import CeremonyPageState
 from approver_gui.flows.ceremony.request_groups import RequestGroup, request_title
 from approver_gui.flows.ceremony.request_replies import ReplyState, ReviewerStatus
-from approver_gui.signing.checks import Verdict
+from approver_gui.signing.checks import KEY_SERVICES, Verdict
 from approver_gui.text import Sentence, say, short_time
 from approver_gui.tokens.approval_count import ApprovalState, ApproverStatus, FileFinding
 from approver_gui.tokens.voters import Approver
@@ -112,6 +112,7 @@ class PageFacts:
 
 
 _MAX_FINDINGS_PER_CHECK = 100
+_MAX_NAMED_FILES = 3
 _TEXT = Sentence("{text}")
 _MARKS = ("stop", "doubt", "waiting", "clock", "good", "")  # most important first
 _NOT_COPIED = say(
@@ -139,6 +140,9 @@ def page_status(state: CeremonyPageState, facts: PageFacts) -> PageStatus:
     else:
         return PageStatus(Sentence(""), NextAction.NEW_OPERATION)
     status = _with_later_rejections(status, facts, _ceremonies(state.shown))
+    status = _with_cancelled_tokens(status, facts, _ceremonies(state.shown))
+    if facts.open_requests:
+        status = _with_later_reviews(status, facts.open_requests, state, facts)
     group = facts.requests or facts.open_requests
     if group and group.repeat_warnings:
         status = _with_repeat_warnings(status, group)
@@ -452,6 +456,46 @@ def _with_later_rejections(
     return replace(status, problems=(*later, *status.problems))
 
 
+def _with_later_reviews(
+    status: PageStatus, group: RequestGroup, state: CeremonyPageState, facts: PageFacts
+) -> PageStatus:
+    """Add the problems with a request's replies that arrived while it had no live token."""
+    tokens = {it.id for it in _ceremonies(state.deeds) if group.has(it)}
+    notes = (it for it in _request_notes(group, facts) if tokens.isdisjoint(it.live_ids))
+    return replace(status, problems=(*status.problems, *map(_problem, notes)))
+
+
+def _with_cancelled_tokens(
+    status: PageStatus, facts: PageFacts, ceremonies: Sequence[Ceremony]
+) -> PageStatus:
+    """Say that a cancelled token is still valid, and suggest no request that it may block."""
+    if not isinstance(facts.session, LoggedIn) or any(it.is_live for it in ceremonies):
+        return status
+    valid = [it for it in facts.session.cancelled if facts.now < it.deadline.at]
+    unused = {it.id: it for it in ceremonies if isinstance(it.stage, TokenUnusable)}
+    services: set[str] = {it.operation.service for it in unused.values()}
+    if status.next_action is NextAction.REQUEST_TOKEN and facts.requests:
+        services.add(facts.requests.requests[0].sheet.service)
+    if any(it.operation.service in services.difference(KEY_SERVICES) for it in valid):
+        action = NextAction.NONE
+        message = say(
+            "A cancelled token stays valid until it expires or you log out, and the cluster"
+            " refuses another one for the same service. To continue now, use Delete tokens..."
+            " on the Cluster tab."
+        )
+    elif any(it.id in unused for it in valid):
+        action = NextAction.NEW_OPERATION  # Some clusters also allow only one key token.
+        message = say(
+            "A cancelled token stays valid on the cluster until it expires or you log out."
+        )
+    else:
+        return status
+    requesting = (NextAction.NEW_TOKEN, NextAction.REQUEST_TOKEN, NextAction.NEW_OPERATION)
+    if status.next_action in requesting:
+        status = replace(status, next_action=action, detail=None)
+    return replace(status, problems=(*status.problems, OpenProblem(None, message)))
+
+
 def _with_repeat_warnings(status: PageStatus, group: RequestGroup) -> PageStatus:
     """Warn that a request's content was executed separately, and suggest no further token."""
     warnings = (OpenProblem(Verdict.DOUBT, words) for words in group.repeat_warnings)
@@ -515,17 +559,21 @@ def _live_files_status(title: Sentence, batch: BatchStatus, facts: PageFacts) ->
 
 
 def _file_problems(batch: BatchStatus, facts: PageFacts) -> Iterator[OpenProblem]:
-    """Yield the problems of a batch's files, except those that a file's own row states."""
+    """Yield each rejection in a batch once, and the problems that no file's row states."""
+    rejected: dict[Sentence, list[str]] = {}
     findings: list[FileFinding] = []
     for file in batch.places:
         if not isinstance(ceremony := file.deed, Ceremony):
             continue
         in_row = (file.words, dict(file.words.values).get("why"))
-        for words in map(rejection_words, ceremony.verified_rejections):
-            if words not in in_row:
-                name = file.item.wish.payload.name
-                yield OpenProblem(Verdict.STOP, about_file(name, words), "M28")
+        for words in dict.fromkeys(map(rejection_words, ceremony.verified_rejections)):
+            rejected.setdefault(words, []).append(file.item.wish.payload.name)
         findings += (it for it in _findings_of(ceremony, facts) if it.words not in in_row)
+    for words, files in rejected.items():
+        count = say("{count} files").put(count=len(files))
+        subject = count if len(files) > _MAX_NAMED_FILES else ", ".join(files)
+        message = say("{file}: {words}").put(file=subject, words=words)
+        yield OpenProblem(Verdict.STOP, message, "M28")
     yield from _finding_problems(findings)
     if names := sorted({name for ceremony in batch.live for name in ceremony.excused}):
         yield OpenProblem(None, excused_words(names), "M24")
@@ -565,19 +613,23 @@ def _request_status(group: RequestGroup, facts: PageFacts) -> PageStatus:
     return PageStatus(title, action, detail, _rejections_first(people), problems, is_sent)
 
 
-def _request_problems(group: RequestGroup, facts: PageFacts) -> Iterator[OpenProblem]:
+def _request_notes(group: RequestGroup, facts: PageFacts) -> list[ReplyNote]:
     ids = {stored.operation_id for stored in group.requests}
     rejections = [file for stored in group.requests for file in stored.rejections]
     has_enough = group.ready >= group.needed
     notes = (
         it for it in facts.notes if it.operation_id in ids and ids.isdisjoint(it.rejected_ids)
     )
-    for note in open_notes(notes, (), rejections, is_in_review=True, is_complete=has_enough):
-        yield _problem(note)
+    return open_notes(notes, (), rejections, is_in_review=True, is_complete=has_enough)
+
+
+def _request_problems(group: RequestGroup, facts: PageFacts) -> Iterator[OpenProblem]:
+    rejections = [file for stored in group.requests for file in stored.rejections]
+    yield from map(_problem, _request_notes(group, facts))
     if notice := group.lost_token_notice(facts.now):
         yield OpenProblem(Verdict.DOUBT, notice)
     unmet = sorted({name for review in group.statuses for name in review.unmet})
-    if unmet and has_enough:
+    if unmet and group.ready >= group.needed:
         message = say("The policy requires approval from {names}.")
         yield OpenProblem(Verdict.DOUBT, message.put(names=", ".join(unmet)))
     if rejections and isinstance(facts.session, LoggedIn) and facts.session.who.is_executor:

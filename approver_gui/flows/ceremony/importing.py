@@ -7,6 +7,7 @@ from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime
 from functools import partial
+from hashlib import sha256
 from itertools import islice
 from pathlib import Path
 from typing import NamedTuple
@@ -28,7 +29,9 @@ from approver_gui.flows.ceremony.event_log import (
     error_event,
     new_events,
 )
+from approver_gui.flows.ceremony.final_check import is_named_like_rejection
 from approver_gui.flows.ceremony.page_state import CeremonyPageState
+from approver_gui.flows.ceremony.payload import read_source
 from approver_gui.flows.ceremony.request_groups import RequestGroup
 from approver_gui.flows.ceremony.returned_files import (
     AddedReply,
@@ -86,7 +89,13 @@ def import_files(
     files: list[ReturnedFile] = []
     more: list[FileToImport] = []
     notes: list[ReplyNote] = []
+    payloads = {} if all(it.is_found for it in portion) else _payload_sizes(flow, reviews)
     for asked, file, is_found in portion:
+        if not is_found and _is_payload(file, payloads):
+            name = file.name if isinstance(file, Path) else file[0]
+            message = say("{file} is the file to be signed, not a reply.").put(file=name)
+            notices[asked].append(CeremonyEvent(now, None, message))
+            continue
         if not isinstance(file, Path):
             files.append(ReturnedFile(*file, asked, is_found))
             continue
@@ -137,6 +146,32 @@ def _events_by_target(
             events, entries=all_events, strangers=tuple(unrelated.get(target, ()))
         )
     return news
+
+
+def _payload_sizes(flow: CoordinateFlow, reviews: ReviewRequests | None) -> dict[bytes, int]:
+    """Return the size of each live ceremony's and open request's payload, by its SHA-256."""
+    state = flow.require_login()
+    sheets = [ceremony.sheet.sheet for ceremony in state.live() if ceremony.sheet]
+    if reviews:
+        sheets += (stored.sheet for stored in reviews.open_requests(state.face).requests)
+    return {it.payload.sha256: it.payload.size for it in sheets if it.payload}
+
+
+def _is_payload(file: Path | File, sizes: Mapping[bytes, int]) -> bool:
+    """Return whether a file has a payload's content, and cannot be a rejection."""
+    if not isinstance(file, Path):
+        name, data = file
+        is_same = sha256(data).digest() in sizes
+        return is_same and not (is_named_like_rejection(name) or is_rejection(data))
+    with suppress(OSError, FileAccessError):  # Reading the file as a reply reports the error.
+        size = in_folder(file, file.stat).st_size
+        if size not in sizes.values():
+            return False
+        if size > MAX_FILE_BYTES:
+            return read_source(file).sha256 in sizes
+        content = in_folder(file, partial(read_file, file, MAX_FILE_BYTES))
+        return _is_payload((file.name, content), sizes)
+    return False
 
 
 def _read_chosen(path: Path) -> bytes | list[Path]:

@@ -630,7 +630,9 @@ class ScrolledView(QWidget):
         self.view_content = QAction(tr("View content"), self)
         self.open_log = self._opener(self.log)
         self.open_details = self._opener(self.details)
-        self._viewing = (self.view_content, self.open_log, self.open_details)
+        self.view_review = QAction(tr("View review"), self)  # after its tokens have ended
+        self.view_review.setVisible(False)
+        self._viewing = (self.view_review, self.view_content, self.open_log, self.open_details)
 
     def _opener(self, disclosure: Disclosure) -> QAction:
         """Return the menu action for a section that is on the screen only while it is open."""

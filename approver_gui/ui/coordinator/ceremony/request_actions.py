@@ -193,6 +193,11 @@ class ReviewStage(PagePart):
 
         self._requests.reload(listed)
 
+    def select_reviewed(self) -> None:
+        """Select the open request of the selected tokens, which have ended."""
+        if group := self._requests.of_ended_tokens():
+            self._select(group.id)
+
     def _select(self, group_id: str) -> None:
         if any(row.id == group_id for row in self._state.requests):
             self._file_at = 0

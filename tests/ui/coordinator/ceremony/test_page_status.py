@@ -7,9 +7,12 @@ import pytest
 
 from approver_gui.flows.ceremony.ceremony_status import NextAction
 from approver_gui.flows.ceremony.operation_folders import send_tokens
-from approver_gui.signing.token_file import Approval
+from approver_gui.flows.ceremony.operations import DeleteUserOperation, SignPayload
+from approver_gui.hsm.types import Role
+from approver_gui.signing.token_file import MAX_FILE_BYTES, Approval
 from approver_gui.tokens.codec import dump
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ShowCodeDialog
+from tests.flows.cluster_harness import ecdsa
 from tests.hsm.approvers import approved, approved_sheet, key_of
 from tests.journeys.coordinator.table import Table
 from tests.ui.coordinator.ceremony import test_request_screen as reviews
@@ -186,6 +189,83 @@ def test_request_keeps_a_damaged_reply_until_that_file_is_read(coordinator_ui):
     assert (len(problems(window)), status(window).next_action) == (1, NextAction.ADD_REPLIES)
     window.add((name, data))
     assert (problems(window), status(window).next_action) == ([], NextAction.REQUEST_TOKEN)
+
+
+@pytest.mark.parametrize("end", ["expiry", "deletion", "logout"])
+def test_cancelled_token_blocks_a_new_one_while_it_is_valid(coordinator_ui, end):
+    window = CoordinatorEnv(coordinator_ui)
+    window.do(lambda flow: flow.log_out())
+    window.stage.backstage.raise_m()
+    window.stage.log_in("admin")
+    ceremony = window.begin(DeleteUserOperation("user3", Role.CRYPTO_USER))
+    window.do(lambda flow: flow.forget(ceremony.id))
+    assert "stays valid" in told(window.page.outcome.problems)
+    assert status(window).next_action is NextAction.NONE
+    if end == "expiry":
+        expire(window)
+    elif end == "deletion":
+        window.do(lambda flow: flow.delete_tokens())
+    else:
+        window.do(lambda flow: flow.log_out())
+        window.stage.log_in("admin")
+    assert not window.page.outcome.problems.isVisible()
+    assert status(window).next_action is NextAction.NEW_TOKEN
+
+
+def test_batch_shows_a_reason_once_and_its_cancelled_tokens(coordinator_ui):
+    batch = BatchPageDriver(coordinator_ui)
+    ceremonies = batch.begin_all()
+    batch.add(*(rejected(ceremony.token) for ceremony in ceremonies[:2]))
+    assert told(batch.view.problems).count(REASON) == 1
+    assert batch.view.table.model().index(0, 2).data() == "Rejected by user1"
+    batch.do(lambda flow: [flow.forget(ceremony.id) for ceremony in ceremonies])
+    assert told(batch.view.problems).count(REASON) == 1
+    assert told(batch.view.problems).count("stays valid") == 1
+
+
+def test_review_takes_replies_after_its_token_expires(coordinator_ui):
+    window = CoordinatorEnv(coordinator_ui)
+    (stored,) = reviews.send(window)
+    window.add(reviews.reply(stored, "user1"), reviews.reply(stored, "user2"))
+    window.press(window.page.request_view.act)
+    expire(window)
+    window.add(("user3.json", reviews.reply(stored, "stranger")[1]))
+    assert "cannot be verified" in told(window.page.outcome.problems)
+    window.add(reviews.reply(stored, "user3"))
+    window.press(window.page.outcome.view_review)
+    assert window.page.request_view.isVisible()
+    assert (row(window, "user3"), problems(window)) == ("Ready", [])
+
+
+def test_acceptance_ends_only_the_warning_about_its_senders_acceptance(coordinator_ui):
+    window = CoordinatorEnv(coordinator_ui)
+    (stored,) = reviews.send(window)
+    wrong = ("a.user3.signed.request.json", reviews.reply(stored, "stranger")[1])
+    window.add(wrong, ("b.user3.signed.request.json", b"{"), reviews.reply(stored, "user2"))
+    assert len(problems(window)) == 2
+    window.add(reviews.reply(stored, "user3"))
+    (problem,) = status(window).problems
+    assert problem.may_be_rejection
+
+
+@pytest.mark.parametrize("is_own_copy", [False, True])
+def test_unsigned_reply_stays_while_approvals_are_missing(table, is_own_copy):
+    table.add(table.hand_out().parent if is_own_copy else ("a.json", table.ceremony.original))
+    table.add(*approval(table.ceremony, "user2"))
+    assert len(problems(table)) == (0 if is_own_copy else 1)
+    table.add(*approval(table.ceremony, "user3"))
+    assert problems(table) == []
+
+
+@pytest.mark.parametrize("size", [10, MAX_FILE_BYTES + 1])
+def test_payload_is_recognised_by_its_content_and_is_not_a_problem(coordinator_ui, size):
+    window = CoordinatorEnv(coordinator_ui)
+    window.begin(SignPayload(window.stage.a_signing().key, ecdsa(bytes(size), "app.bin")))
+    window.add(window.stage.lay(bytes(size), "copy.bin"))
+    assert problems(window) == []
+    assert window.happened[0] == "copy.bin is the file to be signed, not a reply."
+    window.add(window.stage.lay(b"{" * size, "app.bin"))
+    assert len(problems(window)) == 1
 
 
 def test_missing_file_outlasts_a_new_token_as_a_possible_rejection(table):
