@@ -112,7 +112,6 @@ class PageFacts:
 
 
 _MAX_FINDINGS_PER_CHECK = 100
-_MAX_NAMED_FILES = 3
 _TEXT = Sentence("{text}")
 _MARKS = ("stop", "doubt", "waiting", "clock", "good", "")  # most important first
 _NOT_COPIED = say(
@@ -571,7 +570,7 @@ def _file_problems(batch: BatchStatus, facts: PageFacts) -> Iterator[OpenProblem
         findings += (it for it in _findings_of(ceremony, facts) if it.words not in in_row)
     for words, files in rejected.items():
         count = say("{count} files").put(count=len(files))
-        subject = count if len(files) > _MAX_NAMED_FILES else ", ".join(files)
+        subject = count if len(files) == len(batch.places) > 1 else ", ".join(files)
         message = say("{file}: {words}").put(file=subject, words=words)
         yield OpenProblem(Verdict.STOP, message, "M28")
     yield from _finding_problems(findings)

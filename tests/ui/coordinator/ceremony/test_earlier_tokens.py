@@ -148,7 +148,7 @@ def test_rejection_after_an_unreviewed_token_expired_is_on_its_page(env, is_batc
     assert told(env.page).count(REASON) == 1
     assert again.property("role") != "primary"
     env.press(again)
-    assert problems(env) == []  # The approver's or file's row shows it.
+    assert len(problems(env)) == int(is_batch)  # Otherwise the approver's row shows it.
 
 
 def test_batch_names_an_unknown_outcome(env):
