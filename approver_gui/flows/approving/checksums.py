@@ -9,15 +9,18 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from enum import Enum, auto
+from pathlib import Path
 
 from approver_gui.flows.approving.content_checks import COMPARISON_ADVICE
 from approver_gui.flows.approving.record import CHECKSUM_ACTS, OperationRecords
 from approver_gui.flows.approving.reviews import scope_of
 from approver_gui.flows.approving.sheet import AttachedSheet
+from approver_gui.incoming.checksum_lists import parse_checksums
 from approver_gui.journal import Act, Entry
-from approver_gui.signing.checks import Finding, Verdict
+from approver_gui.signing.checks import Finding, Verdict, note
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.content import content_digest
+from approver_gui.tokens.findings import featured
 from approver_gui.tokens.mechanisms import Hash
 from approver_gui.tokens.sheet import (
     DIGEST_BYTES,
@@ -28,6 +31,8 @@ from approver_gui.tokens.sheet import (
 )
 
 _NOT_COMPARED = say("Not compared")
+_LIST_START = 16 * 1024  # characters
+_MOST_NAMED_LINES = 20
 
 
 class ChecksumOutcome(Enum):
@@ -47,6 +52,17 @@ class ChecksumState:
     label: Sentence  # the kind of hash, and how this computer knows it
     outcome: ChecksumOutcome = ChecksumOutcome.NOT_COMPARED
     message: Sentence = _NOT_COMPARED
+    is_list: bool = False  # whether the payload is itself a checksum list
+    findings: tuple[Finding, ...] = ()  # what else the recorded comparisons found
+
+
+@dataclass(frozen=True, slots=True)
+class ChecksumOrigin:
+    """How to treat a matching file on the drive or shared folder that brought the operation."""
+
+    places: tuple[Path, ...] = ()  # drives and shared folders that the caller knows of
+    needs_confirmation: bool = False  # whether an unconfirmed match is left unrecorded
+    is_confirmed: bool = False  # whether the approver says that it is from the author
 
 
 def compared_hash(sheet: OperationRequest) -> Hash:
@@ -63,9 +79,12 @@ def checksum_state(
     if attached is None or attached.file.sheet.payload is None:
         return None
     state = _uncompared(attached, attached.file.sheet.payload)
-    entry = deciding_comparison(attached, records) if records else None
-    if entry is None:
+    state = replace(state, is_list=_is_list(attached, attached.file.sheet.payload))
+    if records is None:
         return state
+    entry = deciding_comparison(attached, records)
+    if entry is None:
+        return _with_compared_lines(state, attached, records)
     if entry.act == Act.CHECKSUM_MISMATCHED:
         message = say("Does not match {source}. Do not approve.").put(source=_source(entry))
         return replace(state, outcome=ChecksumOutcome.MISMATCH, message=message)
@@ -73,7 +92,64 @@ def checksum_state(
         message = say("The comparison does not count: it is unclear what the key would sign.")
         return replace(state, outcome=ChecksumOutcome.INCONCLUSIVE, message=message)
     message = say("Matches {source}.").put(source=_source(entry))
-    return replace(state, outcome=ChecksumOutcome.MATCH, message=message)
+    findings = tuple(_copy_warnings(attached, records))
+    return replace(state, outcome=ChecksumOutcome.MATCH, message=message, findings=findings)
+
+
+def compared_lines_message(name: str, unlisted: Sequence[str]) -> Sentence:
+    """Describe a signed checksum list in which the author's list contradicts no line."""
+    if not unlisted:
+        return say(
+            "The checksums in {name} are in the author's list. To compare the whole file,"
+            " paste its own hash."
+        ).put(name=name)
+    lines: tuple[str | Sentence, ...] = tuple(unlisted[:_MOST_NAMED_LINES])
+    if more := len(unlisted) - len(lines):
+        lines += (say("and {count} more").put(count=more),)
+    message = say("{name} has lines that the author's list lacks: {lines}.")
+    return message.put(name=name, lines=lines)
+
+
+def _with_compared_lines(
+    state: ChecksumState, attached: AttachedSheet, records: OperationRecords
+) -> ChecksumState:
+    entries = records.in_scope(scope_of(attached), Act.LIST_LINES_COMPARED)
+    if not entries:
+        return state
+    unlisted = entries[-1].texts("unlisted")
+    message = compared_lines_message(entries[-1].text("payload_name"), unlisted)
+    if not unlisted:
+        return replace(state, message=message)
+    findings = (featured(note("S15", message)),)
+    return replace(state, message=say("Only partly compared"), findings=findings)
+
+
+def _is_list(attached: AttachedSheet, payload: SheetPayload) -> bool:
+    text = attached.picture.raw_text if attached.picture else None
+    has_list_name = any(part in payload.name.lower() for part in ("sums", "checksum", ".sha"))
+    return any(
+        # A record of a bank file can be as long as a hash.
+        has_list_name or (checksum.name and not checksum.digest.hex().isdecimal())
+        for checksum in parse_checksums((text or "")[:_LIST_START])
+    )
+
+
+def _copy_warnings(attached: AttachedSheet, records: OperationRecords) -> Iterator[Finding]:
+    """Yield the warnings about a matching copy that is absent and was not reviewed."""
+    if attached.seen is not PayloadFacts.ABSENT:
+        return
+    matches = records.in_scope(scope_of(attached), Act.CHECKSUM_MATCHED)
+    content = content_digest(attached.file.sheet)
+    copies = [
+        it for it in matches if "copy_warnings" in it.facts and it.text("content") == content
+    ]
+    for warning in copies[-1].texts("copy_warnings") if copies else ():
+        label, _, text = warning.partition(": ")
+        check_id, _, mark = label.partition(" ")
+        message = say("Your copy did not pass this check. Compare with it again to see why.")
+        if text:
+            message = say("Found in your copy: {warning}").put(warning=text)
+        yield Finding(check_id, Verdict.STOP if mark == "stop" else Verdict.DOUBT, message)
 
 
 def deciding_comparison(attached: AttachedSheet, records: OperationRecords) -> Entry | None:
@@ -111,8 +187,8 @@ def apply_checksum(
         return (Finding("S15", Verdict.STOP, state.message), *findings)
     if attached and state and state.outcome is ChecksumOutcome.MATCH:
         kept = (it for it in findings if not _is_replaced_by_match(it, attached.file.sheet))
-        return (*kept, Finding("S15", Verdict.GOOD, state.message))
-    return tuple(findings)
+        return (*kept, *state.findings, Finding("S15", Verdict.GOOD, state.message))
+    return (*findings, *(state.findings if state else ()))
 
 
 def _is_replaced_by_match(finding: Finding, sheet: OperationRequest) -> bool:

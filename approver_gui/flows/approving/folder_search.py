@@ -27,7 +27,7 @@ from approver_gui.flows.approving.sheet import (
     preview_for,
 )
 from approver_gui.flows.exchange.listing import FolderListing, list_folder
-from approver_gui.flows.exchange.operation_names import labelled_id
+from approver_gui.flows.exchange.operation_names import folder_id, labelled_id
 from approver_gui.flows.files import portable_file_name, read_file, read_in_pieces
 from approver_gui.flows.folder_timeout import SilentFolderError, in_folder, watching
 from approver_gui.incoming.file_types import FileKind, identify_file
@@ -480,9 +480,26 @@ def batch_of(attached: AttachedSheet) -> list[AttachedSheet]:
         sheet = file.sheet
         is_concurrent = sheet.made_at < own.valid_until and own.made_at < sheet.valid_until
         is_alike = sheet.key == own.key and sheet.requester.lower() == own.requester.lower()
-        if is_concurrent and is_alike and sheet.payload not in (None, own.payload):
+        # An operation's folder has one batch, whose tokens may have been reissued.
+        is_together = is_concurrent or folder_id(path.parent.name)
+        if is_together and is_alike and sheet.payload not in (None, own.payload):
             others[file.body] = AttachedSheet(path, file, PayloadFacts.ABSENT)
     return [*others.values()]
+
+
+def small_payloads(
+    batch: Sequence[AttachedSheet], most_bytes: int
+) -> Iterator[tuple[bytes, bytes]]:
+    """Yield the SHA-256 and content of the payloads in a batch's folder, up to a given size."""
+    payloads = [it.file.sheet.payload for it in batch if it.file.sheet.payload]
+    sizes = {payload.size for payload in payloads}
+    digests = {payload.sha256 for payload in payloads}
+    for path in related_files(batch[0].path, most_bytes=most_bytes) if batch else ():
+        if _size(path) in sizes:
+            with suppress(FileAccessError):
+                untrusted = read_file(path, most_bytes)
+                if (digest := hashlib.sha256(untrusted).digest()) in digests:
+                    yield digest, untrusted
 
 
 def with_payload(

@@ -60,11 +60,26 @@ def require_signable(
     ``shown`` is the token as the approver saw it, and ``current`` as it was just checked.
     """
     _require_review_still_applies(shown, current)
-    require_consent(current.verdict, decision)
+    _require_consent(current, decision)
     _require_no_new_warning(shown, current)
     _require_unseen_consent(current, unseen)
     for part in current.parts:
         require_room(part.token, decision)
+
+
+def _require_consent(opened: TokenOpened, decision: Decision) -> None:
+    """Like ``require_consent``, but do not advise a new token, which a mismatch also stops."""
+    require_consent(Verdict.GOOD, decision)  # the user name and role
+    try:
+        require_consent(opened.verdict, decision)
+    except RefusedError as error:
+        if all(it.check_id != "S15" for it in with_verdict(opened.findings, Verdict.STOP)):
+            raise
+        hint = say(
+            "Compare the author's checksum again, or reject the request. To sign anyway, type"
+            " your reason for overruling the Stop verdict, in words."
+        )
+        raise RefusedError(error.title, error.detail, hint) from error
 
 
 def _require_review_still_applies(shown: TokenOpened, current: TokenOpened) -> None:

@@ -252,7 +252,7 @@ class OperationRecords:
         *(Act.REQUEST_ACCEPTED, Act.ACCEPTANCE_WITHDRAWN, Act.TOKEN_REJECTED),
         *(Act.TOKEN_SIGNED, Act.RECEIPT_MATCHED, Act.RECEIPT_NOTED, Act.APPROVAL_CLOSED),
         *(Act.RECEIPT_MISMATCHED, Act.SIGNED_FILE_SAVED, Act.REPLY_SHOWN, Act.REMINDER_CLOSED),
-        *(Act.REJECTION_RECOGNISED, *CHECKSUM_ACTS, *_ORIGINS),
+        *(Act.REJECTION_RECOGNISED, *CHECKSUM_ACTS, Act.LIST_LINES_COMPARED, *_ORIGINS),
     )
 
     def __init__(self) -> None:
@@ -427,7 +427,7 @@ class OperationRecords:
         """Add the next journal entry. Entries about other events are ignored."""
         if entry.act not in self.ACTS:
             return
-        if entry.act in CHECKSUM_ACTS:
+        if entry.act in CHECKSUM_ACTS or entry.act == Act.LIST_LINES_COMPARED:
             self._add_comparison(entry)
             return
         self._update_origin(entry)

@@ -1,17 +1,23 @@
 # SPDX-License-Identifier: Apache-2.0
 """Runs the review's checksum comparison in the worker."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from functools import partial
 from pathlib import Path
 
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QMessageBox
+
 from approver_gui.errors import ApproverError
-from approver_gui.flows.approving.checksums import ChecksumOutcome
+from approver_gui.flows.approving.checksums import ChecksumOrigin, ChecksumOutcome
 from approver_gui.flows.approving.flow import ChecksumCompared
 from approver_gui.flows.approving.folder_search import HashingProgress
 from approver_gui.flows.approving.judging import TokenOpened
+from approver_gui.text import safe_text
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.review import ReviewView
 from approver_gui.ui.controls._speech import announce
+from approver_gui.ui.controls.help_links import add_help_key
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.worker import BackgroundSearch
 
@@ -31,8 +37,16 @@ class ChecksumSteps:
         self._show = show
         self._fail = fail
         self._search: BackgroundSearch[HashingProgress | ChecksumCompared] | None = None
+        self._question: QMessageBox | None = None
 
-    def compare(self, opened: TokenOpened, source: str | Path) -> None:
+    def compare(
+        self, opened: TokenOpened, source: str | Path, *, is_confirmed: bool = False
+    ) -> None:
+        def steps() -> Iterator[HashingProgress | ChecksumCompared]:
+            places = (*self._context.drives(), *([Path(inbox)] if inbox else []))
+            origin = ChecksumOrigin(places, needs_confirmation=True, is_confirmed=is_confirmed)
+            yield from self._context.approving.comparing_checksum(opened, source, origin)
+
         def failed(error: ApproverError) -> None:
             if search is self._search:
                 self.stop()
@@ -40,8 +54,8 @@ class ChecksumSteps:
                 self._fail(error)
 
         self.stop()
-        steps = self._context.approving.comparing_checksum(opened, source)
-        search = BackgroundSearch(steps, self._on_progress)
+        inbox = self._context.settings.inbox_folder
+        search = BackgroundSearch(steps(), partial(self._on_progress, source))
         self._search = search
         self._review.set_comparing(True)
         self._review.checksum.show_notice(tr("Checking..."), "clock")
@@ -49,19 +63,60 @@ class ChecksumSteps:
 
     def stop(self) -> None:
         """Stop the running comparison, if any. Its result may already be in the journal."""
+        if self._question:
+            self._question.reject()
         if self._search:
             self._search.stop()
             self._search = None
             self._review.set_comparing(False)
             self._review.checksum.show_notice("")
 
-    def _on_progress(self, updates: Sequence[HashingProgress | ChecksumCompared]) -> None:
+    def _on_progress(
+        self, source: str | Path, updates: Sequence[HashingProgress | ChecksumCompared]
+    ) -> None:
         update = updates[-1]
         if isinstance(update, HashingProgress):
             self._review.checksum.show_progress(update)
             return
         self.stop()
         self._show(update.opened)
-        announce(self._review, translate(update.message))
-        if update.outcome is ChecksumOutcome.INCONCLUSIVE:
-            self._review.checksum.show_notice(translate(update.message))
+        remarks = (*update.warnings, *update.notes)
+        announce(self._review, " ".join(map(translate, (update.message, *remarks))))
+        is_inconclusive = update.outcome is ChecksumOutcome.INCONCLUSIVE
+        is_shown = any(finding.words == update.message for finding in update.opened.findings)
+        if remarks or (is_inconclusive and not is_shown):
+            # A notice hides the result, unless that is a mismatch.
+            if update.outcome is not ChecksumOutcome.MISMATCH and not is_shown:
+                remarks = (update.message, *remarks)
+            mark = "doubt" if is_inconclusive or update.warnings else "note"
+            self._review.checksum.show_notice("\n".join(map(translate, remarks)), mark)
+        if update.is_unconfirmed:
+            self._ask_about_origin(update.opened, Path(source))
+
+    def _ask_about_origin(self, opened: TokenOpened, path: Path) -> None:
+        def answered() -> None:
+            self._question = None
+            box.deleteLater()
+            if box.clickedButton() is box.button(choices.Yes):
+                self.compare(opened, path, is_confirmed=True)
+
+        choices = QMessageBox.StandardButton
+        question = tr(
+            "Did you get {name} from the author? It is on the drive or shared folder that"
+            " brought this operation, so the sender could have put it there."
+        ).format(name=safe_text(path.name))
+        box = QMessageBox(
+            QMessageBox.Icon.Question,
+            tr("Compare checksum"),
+            question,
+            choices.Yes | choices.No,
+            self._review,
+        )
+        box.setTextFormat(Qt.TextFormat.PlainText)
+        box.button(choices.Yes).setText(tr("Yes"))
+        box.button(choices.No).setText(tr("No"))
+        box.setDefaultButton(choices.No)
+        add_help_key(box)
+        box.finished.connect(answered)
+        self._question = box
+        box.open()

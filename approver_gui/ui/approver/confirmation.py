@@ -94,7 +94,9 @@ class ConfirmedToken(QWidget):
             for link in (self.review_again, self.reject):
                 link.setAccessibleDescription(title.text())
         if (state := opened.checksum) and (
-            is_checksum_the_content(opened.enclosed) or state.outcome is ChecksumOutcome.MATCH
+            is_checksum_the_content(opened.enclosed)
+            or state.is_list
+            or state.outcome is ChecksumOutcome.MATCH
         ):
             checksum = ChecksumSummary()
             checksum.show_state(state)

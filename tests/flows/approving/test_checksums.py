@@ -380,3 +380,49 @@ def test_mismatch_also_stops_the_token_without_its_sheet(approver):
 def test_bare_token_cannot_be_compared(approver):
     with pytest.raises(RefusedError, match="no sheet"):
         compare(approver, alone().opened(approver), RIGHT)
+
+
+def test_list_on_the_operations_drive_matches_but_ends_no_mismatch(approver):
+    folder = approver.stick / "key-usage-app-0123abcd"
+    folder.mkdir()
+    opened = receive(approver, folder=folder)
+    other = receive(approver, b"other", "b.zip", folder=folder)
+    path = approver.stick / "SHA256SUMS"
+    path.write_text(f"{RIGHT}  {NAME}\n{WRONG}  b.zip\n")
+    compare(approver, opened, WRONG)
+    result = compare(approver, other, path)
+    assert (result.outcome, result.is_unconfirmed) == (MATCH, True)
+    result = compare(approver, opened, path)
+    assert result.outcome is MISMATCH
+    assert "Entering the right hash" in str(result.warnings[0])
+    with pytest.raises(RefusedError, match="again, or reject"):
+        approver.approve(result.opened)
+
+
+def test_comparison_names_the_differing_files_and_added_lines_of_a_batch(approver):
+    folder = new_folder(approver)
+    text = f"{RIGHT}  {NAME}\n{WRONG}  b.zip\n"
+    approver.approve(receive(approver, ARCHIVE + b"b", "b.zip", folder=folder))
+    receive(approver, text.replace(WRONG, RIGHT).encode(), "CHANGED", folder=folder)
+    added = receive(approver, f"{text}{WRONG}  c.zip\n".encode(), "ADDED", folder=folder)
+    result = compare(approver, receive(approver, folder=folder), text)
+    assert "CHANGED, b.zip." in str(result.warnings[0])
+    assert "lacks: c.zip." in str(result.notes[0])
+    assert result.notes[0] in [it.words for it in approver.restart().open(added.path).findings]
+
+
+@pytest.mark.parametrize(("name", "expected"), [(NAME, set()), ("manual.pdf", {"S9"})])
+def test_warning_about_a_copy_lasts_as_long_as_its_match(approver, name, expected):
+    opened = receive(approver, name=name, is_sent=False)
+    copy = own_file(approver, name, ARCHIVE)
+    for source in (copy, copy, RIGHT):
+        compare(approver, opened, source)
+        opened = approver.restart().open(opened.path)
+        assert (opened.checksum.outcome, warnings(opened)) == (MATCH, expected)
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-16"])
+@pytest.mark.parametrize("text", ["sha512: q83v", f"{NAME}\n{RIGHT}\nb.zip\nsha256:{WRONG}"])
+def test_unreadable_list_is_not_a_copy_of_an_archive(approver, text, encoding):
+    path = own_file(approver, f"{NAME}.txt", text.encode(encoding))
+    assert "Paste only" in str(compare(approver, receive(approver), path).message)

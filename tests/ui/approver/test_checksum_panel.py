@@ -7,7 +7,7 @@ from hashlib import sha256
 
 import pytest
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QApplication, QLabel, QPlainTextEdit
+from PySide6.QtWidgets import QApplication, QLabel, QMessageBox, QPlainTextEdit
 
 from approver_gui.flows.approving.checksums import ChecksumOutcome
 from approver_gui.signing.checks import Verdict
@@ -227,3 +227,25 @@ def test_dialog_without_a_checksum_card_names_the_file_of_a_request(approver):
     approver.take(send_request(approver, b"Notes\n", arguments=WITH_RSA))
     name = approver.page.state.enclosed.file.sheet.payload.name
     assert visible_text(approver.ask_to_approve()).count(name) == 1
+
+
+def test_copy_on_the_operations_drive_counts_after_one_confirmation(approver):
+    review = open_file(approver, number=1)
+    approver.drives = [approver.stick]
+    copy = approver.stick / NAME
+    copy.write_bytes(BINARY)
+    for answer in (QMessageBox.StandardButton.No, QMessageBox.StandardButton.Yes):
+        review.compare_requested.emit(copy)
+        assert outcome(approver) is ChecksumOutcome.NOT_COMPARED
+        QApplication.activeModalWidget().button(answer).click()
+    assert outcome(approver) is ChecksumOutcome.MATCH
+    review.compare_requested.emit(copy)
+    assert outcome(approver) is ChecksumOutcome.MATCH
+    assert QApplication.activeModalWidget() is None
+
+
+def test_page_of_a_checksum_list_shows_whether_it_was_compared(approver):
+    review = open_file(approver, f"{OTHER}  a.zip\n{OTHER}  b.zip\n".encode(), "SHA256SUMS")
+    assert "Not compared" in visible_text(review)
+    paste(approver, f"{OTHER}  a.zip")
+    assert visible_text(review).count("lacks: b.zip") == 1
