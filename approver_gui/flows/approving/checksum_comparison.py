@@ -58,6 +58,7 @@ _ARCHIVE_NAME = re.compile(
 )
 _BINARY_CHARACTER = re.compile(r"[\x00-\x08\x0e-\x19]")
 _SHARE_FILE_SYSTEMS = ("cifs", "smb", "nfs", "fuse.", "9p", "vboxsf", "virtiofs")
+_DOCUMENTS_FOLDERS = ("Documents", "Dokumente")
 _MISMATCH_STAYS = say(
     "The sender could have written this file, so it does not end the mismatch. Entering the"
     " right hash from the author does."
@@ -73,6 +74,7 @@ class _Reference:
     file: HashedFile | None = None  # None for entered text
     is_from_sender: bool = False  # in the operation's own folder
     is_on_drive: bool = False  # elsewhere on the drive or shared folder that brought it
+    folder_state: str = ""  # set for a file on that drive
 
 
 @dataclass(frozen=True, slots=True)
@@ -281,10 +283,13 @@ def _confirmation(
     batch: Sequence[AttachedSheet],
     journal: Journal,
 ) -> dict[str, Fact]:
-    """Return the fact that the approver vouched for the file's folder in this batch, if so."""
+    """Return the facts to record if the approver vouched for the folder as it is now."""
     if reference.file is None or not reference.is_on_drive:
         return {}
-    facts: dict[str, Fact] = {"author_folder": str(reference.file.path.absolute().parent)}
+    facts: dict[str, Fact] = {
+        "author_folder": str(reference.file.path.absolute().parent),
+        "author_folder_state": reference.folder_state,
+    }
     entries = (deciding_comparison(attached, records_of(journal)) for attached in batch)
     return facts if origin.is_confirmed or any(it and it.holds(facts) for it in entries) else {}
 
@@ -430,14 +435,33 @@ def _read(
         *(it.resolve() for it in Path(os.path.normpath(path.absolute())).parents),
     ]
     is_on_drive = any(folder.is_relative_to(root) for folder in folders for root in roots)
-    return _Reference(checksums, file.head, file, is_on_drive=is_on_drive)
+    state = _folder_state(path) if is_on_drive else ""
+    return _Reference(checksums, file.head, file, is_on_drive=is_on_drive, folder_state=state)
+
+
+def _folder_state(chosen: Path) -> str:
+    """Return a hash of the names, sizes and times of a file and the visible files beside it."""
+    paths = {chosen}
+    with suppress(OSError):
+        paths.update(it for it in chosen.parent.iterdir() if not it.name.startswith("."))
+    stamps = []
+    for path in sorted(paths):
+        with suppress(OSError):
+            if path.is_file():
+                status = path.stat()
+                stamps.append((path.name, status.st_size, status.st_mtime, status.st_ctime))
+    return hashlib.sha256(ascii(stamps).encode()).hexdigest()
 
 
 def _bringing_places(attached: AttachedSheet, places: Sequence[Path]) -> list[Path]:
     """Return the drives and shared folders that contain an operation, except the home."""
     given = attached.path.parent.absolute()
     folder = given.resolve()
-    roots = [drive_folder(folder), *places]
+    home = Path.home().resolve()
+    roots = [*places]
+    # Any other folder in the home may be synchronised with the sender's computer.
+    if drive_folder(folder) not in (home / name for name in _DOCUMENTS_FOLDERS):
+        roots.append(drive_folder(folder))
     roots += (place.resolve() for place in places if given.is_relative_to(place))
     if drive := drive_of(folder):
         roots.append(drive.place)
@@ -450,7 +474,6 @@ def _bringing_places(attached: AttachedSheet, places: Sequence[Path]) -> list[Pa
         )
         if is_share or (any(map(parent.is_relative_to, ROOTS)) and os.path.ismount(parent)):
             roots.append(parent)
-    home = Path.home().resolve()
     return [it for it in roots if folder.is_relative_to(it) and not home.is_relative_to(it)]
 
 

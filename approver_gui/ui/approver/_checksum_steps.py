@@ -112,6 +112,9 @@ class ChecksumSteps:
             choices.Yes | choices.No,
             self._review,
         )
+        box.setInformativeText(
+            tr("For this batch, Yes also covers the other files in the same folder.")
+        )
         box.setTextFormat(Qt.TextFormat.PlainText)
         box.button(choices.Yes).setText(tr("Yes"))
         box.button(choices.No).setText(tr("No"))

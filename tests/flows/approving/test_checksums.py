@@ -8,7 +8,7 @@ from datetime import timedelta
 import pytest
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.approving.checksums import ChecksumOutcome
+from approver_gui.flows.approving.checksums import ChecksumOrigin, ChecksumOutcome
 from approver_gui.flows.approving.preconditions import UnseenConsent, is_content_unseen
 from approver_gui.flows.approving.sheet import preview_for
 from approver_gui.journal import Act
@@ -51,8 +51,8 @@ def as_digest(function="sha256", mechanism="rsa-pkcs"):
     return (("mechanism", mechanism), ("hash", function), ("sent_as", "digest"), WAY[3])
 
 
-def compare(approver, opened, source):
-    return list(approver.flow.comparing_checksum(opened, source))[-1]
+def compare(approver, opened, source, origin=None):
+    return list(approver.flow.comparing_checksum(opened, source, origin))[-1]
 
 
 def own_file(approver, name, data):
@@ -426,3 +426,40 @@ def test_warning_about_a_copy_lasts_as_long_as_its_match(approver, name, expecte
 def test_unreadable_list_is_not_a_copy_of_an_archive(approver, text, encoding):
     path = own_file(approver, f"{NAME}.txt", text.encode(encoding))
     assert "Paste only" in str(compare(approver, receive(approver), path).message)
+
+
+@pytest.mark.parametrize("later", [None, "b.sha256", "SHA256SUMS"])
+def test_confirmation_does_not_cover_a_file_that_is_written_later(approver, later):
+    folder = approver.stick / "key-usage-app-0123abcd"
+    folder.mkdir()
+    opened = receive(approver, folder=folder)
+    other = receive(approver, b"other", "b.zip", folder=folder)
+    confirmed = approver.stick / "SHA256SUMS"
+    confirmed.write_text(f"{RIGHT}  {NAME}\n")
+    path = approver.stick / "b.zip"
+    path.write_bytes(b"other")
+    result = compare(approver, opened, confirmed, ChecksumOrigin(is_confirmed=True))
+    approver.approve(result.opened)
+    if later:
+        path = approver.stick / later
+        path.write_text(f"{WRONG}  b.zip\n")
+    result = compare(approver, other, path, ChecksumOrigin(needs_confirmation=True))
+    assert result.outcome is (NOT_COMPARED if later else MATCH)
+    assert result.is_unconfirmed is bool(later)
+
+
+@pytest.mark.parametrize(
+    ("name", "is_watched", "expected"),
+    [("Documents", False, MATCH), ("Documents", True, MISMATCH), ("Dropbox", False, MISMATCH)],
+)
+def test_operation_in_documents_does_not_make_it_a_shared_folder(
+    approver, monkeypatch, name, is_watched, expected
+):
+    for variable in ("HOME", "USERPROFILE"):
+        monkeypatch.setenv(variable, str(approver.folder))
+    folder = approver.folder / name / "key-usage-app-0123abcd"
+    folder.mkdir(parents=True)
+    opened = compare(approver, receive(approver, folder=folder), WRONG).opened
+    copy = own_file(approver, f"{name}/{NAME}", ARCHIVE)
+    origin = ChecksumOrigin((folder.parent,) if is_watched else (), needs_confirmation=True)
+    assert compare(approver, opened, copy, origin).outcome is expected
