@@ -122,7 +122,7 @@ def _of_unsigned(
     files: Sequence[ReturnedFile], delivery: Delivery, state: LoggedIn
 ) -> Iterator[ReplyNote]:
     """Yield a note on each unsigned reply. A folder also contains the files that were sent."""
-    replies = {it.name for it in files if not it.is_found or ".signed." in it.name.lower()}
+    replies = {it.name for it in files if not it.is_found or ".signed" in it.name.lower()}
     for ceremony_id, counted in delivery.counted.items():
         op_id = state.ceremony(ceremony_id).operation_id
         for finding in counted.after.findings:

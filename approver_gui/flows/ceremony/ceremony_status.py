@@ -43,8 +43,10 @@ from approver_gui.flows.ceremony.page_state import CeremonyPageState
 from approver_gui.flows.ceremony.request_groups import RequestGroup, request_title
 from approver_gui.flows.ceremony.request_replies import ReplyState, ReviewerStatus
 from approver_gui.signing.checks import KEY_SERVICES, Verdict
-from approver_gui.text import Sentence, say, short_time
+from approver_gui.signing.messages import MAX_SHOWN_CHARACTERS
+from approver_gui.text import Sentence, say, short_time, verbatim
 from approver_gui.tokens.approval_count import ApprovalState, ApproverStatus, FileFinding
+from approver_gui.tokens.rejection import RejectionFile
 from approver_gui.tokens.voters import Approver
 
 
@@ -117,6 +119,15 @@ _MARKS = ("stop", "doubt", "waiting", "clock", "good", "")  # most important fir
 _NOT_COPIED = say(
     "It has not been copied to a drive or folder yet. Approvals needed: {needed}."
 )
+
+
+def _whole(reason: str) -> Sentence | str:
+    """Return a user's reason as a value that a message does not shorten."""
+    return verbatim(reason) if len(reason) > MAX_SHOWN_CHARACTERS else reason
+
+
+def _whole_rejection(file: RejectionFile) -> Sentence:
+    return rejection_words(file).put(reason=_whole(file.rejection.reason))
 
 
 def page_status(state: CeremonyPageState, facts: PageFacts) -> PageStatus:
@@ -331,7 +342,7 @@ def _rejected(seat: ApproverStatus, ceremony: Ceremony) -> PersonStatus | None:
         return None
     is_counted = seat.state is ApprovalState.APPROVED
     status = say("Both approved and rejected") if is_counted else say("Rejected")
-    detail = _TEXT.put(text="; ".join(dict.fromkeys(reasons)))
+    detail = _TEXT.put(text=_whole("; ".join(dict.fromkeys(reasons))))
     return PersonStatus(_name(seat, ceremony), "stop", status, detail, "M28")
 
 
@@ -449,8 +460,8 @@ def _with_later_rejections(
     for note in facts.notes:
         if note.verified_rejection and note.rejected_ids & unused:
             files.append(note.verified_rejection)
-    known = {rejection_words(file) for it in ceremonies for file in it.verified_rejections}
-    stated = map(rejection_words, files)
+    known = {_whole_rejection(file) for it in ceremonies for file in it.verified_rejections}
+    stated = map(_whole_rejection, files)
     later = [OpenProblem(Verdict.STOP, words, "M28") for words in stated if words not in known]
     return replace(status, problems=(*later, *status.problems))
 
@@ -506,7 +517,7 @@ def _with_repeat_warnings(status: PageStatus, group: RequestGroup) -> PageStatus
 def _objections(ceremonies: Sequence[Ceremony]) -> Iterator[OpenProblem]:
     for ceremony in ceremonies:
         for file in ceremony.verified_rejections:
-            yield OpenProblem(Verdict.STOP, rejection_words(file), "M28")
+            yield OpenProblem(Verdict.STOP, _whole_rejection(file), "M28")
         if ceremony.override_reason is not None:
             yield OpenProblem(Verdict.STOP, override_words(ceremony.override_reason), "M28")
     used = [it for it in ceremonies if not isinstance(it.stage, TokenUnusable)]
@@ -565,7 +576,7 @@ def _file_problems(batch: BatchStatus, facts: PageFacts) -> Iterator[OpenProblem
         if not isinstance(ceremony := file.deed, Ceremony):
             continue
         in_row = (file.words, dict(file.words.values).get("why"))
-        for words in dict.fromkeys(map(rejection_words, ceremony.verified_rejections)):
+        for words in dict.fromkeys(map(_whole_rejection, ceremony.verified_rejections)):
             rejected.setdefault(words, []).append(file.item.wish.payload.name)
         findings += (it for it in _findings_of(ceremony, facts) if it.words not in in_row)
     for words, files in rejected.items():
@@ -665,6 +676,6 @@ def _reasons(name: str, group: RequestGroup) -> Iterator[Sentence]:
                 titles.setdefault(file.rejection.reason, []).append(request_title(stored))
     for reason, files in titles.items():
         if len(group.requests) > 1:
-            yield say("{file}: {words}").put(file=tuple(files), words=reason)
+            yield say("{file}: {words}").put(file=tuple(files), words=_whole(reason))
         else:
-            yield _TEXT.put(text=reason)
+            yield _TEXT.put(text=_whole(reason))

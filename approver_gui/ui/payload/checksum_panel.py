@@ -12,6 +12,7 @@ from approver_gui.flows.approving.folder_search import HashingProgress
 from approver_gui.flows.approving.sheet import AttachedSheet
 from approver_gui.payloads.display import COVERAGE_WORDS
 from approver_gui.payloads.preview import Coverage
+from approver_gui.text import say
 from approver_gui.ui.controls.blocks import Rule, StatusLine, Surface
 from approver_gui.ui.controls.dialogs import ask_file
 from approver_gui.ui.controls.layouts import clear, hbox, vbox, widget_of
@@ -49,7 +50,8 @@ class _ChecksumField(QPlainTextEdit):
     or when the user leaves the field, so that no half-typed checksum is recorded.
     """
 
-    submitted = Signal(object)  # carries the text, or the Path of a dropped file
+    submitted = Signal(object)  # carries the text
+    dropped = Signal(list)  # carries Paths
 
     def __init__(self) -> None:
         super().__init__(tabChangesFocus=True)
@@ -75,7 +77,7 @@ class _ChecksumField(QPlainTextEdit):
     def insertFromMimeData(self, source: QMimeData) -> None:
         if files := [url.toLocalFile() for url in source.urls() if url.isLocalFile()]:
             self.clear()
-            self.submitted.emit(Path(files[0]))
+            self.dropped.emit([*map(Path, files)])
         else:
             self.setPlainText(source.text().strip())
             self._submit()
@@ -124,6 +126,7 @@ class ChecksumPanel(Surface):
         self._advice = Label(wrap=True)
         self.field = _ChecksumField()
         self.field.submitted.connect(self.compare_requested)
+        self.field.dropped.connect(self._on_dropped)
         self.field.textChanged.connect(self._on_edited)
         self.own_copy = button(tr("Compare with my copy..."), self._choose_copy)
         self.status = StatusLine(wrap=True)
@@ -214,6 +217,13 @@ class ChecksumPanel(Surface):
         if self._busy.isHidden():
             is_empty = self.field.document().isEmpty()
             self.show_notice("" if is_empty else tr("Press Enter to compare."), "note")
+
+    def _on_dropped(self, paths: list[Path]) -> None:
+        if len(paths) == 1:
+            self.compare_requested.emit(paths[0])
+        else:
+            message = say("Drop one file at a time. Not compared: {files}")
+            self.show_notice(translate(message.put(files=tuple(path.name for path in paths))))
 
     def _choose_copy(self) -> None:
         self._choose_file(tr("Choose your copy of the payload"))

@@ -158,6 +158,24 @@ def test_stored_approval_of_a_transaction_gives_its_original_qr_code(approver):
     assert stored_answer(row.shown_reply, files, []) is None
 
 
+@pytest.mark.parametrize(
+    ("opening", "is_withdrawn"),
+    [(Approver.request, True), (Approver.request, False), (Approver.token, False)],
+)
+def test_qr_code_is_not_offered_after_a_change_of_mind(approver, opening, is_withdrawn):
+    opened = opening(approver)
+    approver.decide(opened)
+    approver.flow.replies.note_shown(opened.related.all_digests, approver.clock())
+    (row,) = approver.inbox().rows
+    assert row.shown_reply
+    if is_withdrawn:
+        approver.flow.withdraw(row.acceptance)
+    else:
+        approver.reject(approver.token(2))
+    assert not any(it.shown_reply for it in approver.inbox().rows)
+    assert approver.flow.replies.shown(approver.clock()) == []
+
+
 def test_stored_reply_is_not_saved_on_another_drive_at_the_same_mount_point(approver):
     opened = approver.token()
     approver.unplug()

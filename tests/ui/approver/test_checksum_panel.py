@@ -6,7 +6,7 @@ from datetime import timedelta
 from hashlib import sha256
 
 import pytest
-from PySide6.QtCore import Qt
+from PySide6.QtCore import QMimeData, Qt, QUrl
 from PySide6.QtWidgets import QApplication, QLabel, QMessageBox, QPlainTextEdit
 
 from approver_gui.flows.approving.checksums import ChecksumOutcome
@@ -64,6 +64,19 @@ def test_binary_file_is_shown_as_its_sha256_without_its_first_bytes(approver, sh
     for view in (review, preview):
         assert grouped_hex(DIGEST, 8) in visible_text(view)
         assert "0001 0203" not in visible_text(view)
+
+
+@pytest.mark.parametrize("names", [["a.sha256"], ["a.sha256", "b.sha256"]])
+def test_each_dropped_file_is_compared_or_named(approver, names):
+    panel = open_file(approver).checksum
+    paths = [approver.folder / name for name in names]
+    for path in paths:
+        path.write_text(f"{OTHER}  {NAME}\n")
+    dropped = QMimeData()
+    dropped.setUrls([QUrl.fromLocalFile(path) for path in paths])
+    panel.field.insertFromMimeData(dropped)
+    assert (outcome(approver) is ChecksumOutcome.MISMATCH) == (len(names) == 1)
+    assert ("a.sha256, b.sha256" in visible_text(panel)) == (len(names) == 2)
 
 
 def test_more_menu_opens_the_raw_content(approver):

@@ -5,6 +5,7 @@ from hashlib import sha256
 
 import pytest
 
+from approver_gui.flows.approving.replies import signed_rejection
 from approver_gui.flows.ceremony.ceremony_status import NextAction
 from approver_gui.flows.ceremony.operation_folders import send_tokens
 from approver_gui.flows.ceremony.operations import DeleteUserOperation, SignPayload
@@ -12,6 +13,7 @@ from approver_gui.hsm.types import Role
 from approver_gui.signing.token_file import MAX_FILE_BYTES, Approval
 from approver_gui.tokens.codec import dump
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ShowCodeDialog
+from tests.builders import NOW
 from tests.flows.cluster_harness import ecdsa
 from tests.hsm.approvers import approved, approved_sheet, key_of
 from tests.journeys.coordinator.table import Table
@@ -223,6 +225,15 @@ def test_batch_shows_a_reason_once_and_its_cancelled_tokens(coordinator_ui):
     assert told(batch.view.problems).count("stays valid") == 1
 
 
+def test_batch_shows_the_whole_of_a_long_reason(coordinator_ui):
+    batch = BatchPageDriver(coordinator_ui)
+    token = batch.begin_all()[0].token
+    reason = "The {hash} differs. " * 48 + "Call me."
+    data = signed_rejection(key_of("user1"), token, "user1", reason, NOW)
+    batch.add(("user1.rejected.json", data))
+    assert told(batch.view.problems).count(reason) == 1
+
+
 def test_review_takes_replies_after_its_token_expires(coordinator_ui):
     window = CoordinatorEnv(coordinator_ui)
     (stored,) = reviews.send(window)
@@ -255,6 +266,15 @@ def test_unsigned_reply_stays_while_approvals_are_missing(table, is_own_copy):
     assert len(problems(table)) == (0 if is_own_copy else 1)
     table.add(*approval(table.ceremony, "user3"))
     assert problems(table) == []
+
+
+def test_unsigned_reply_with_a_numbered_name_in_a_folder_stays(table):
+    folder = table.hand_out().parent
+    (folder / "token.user3.signed-2.json").write_bytes(table.ceremony.original)
+    table.add(folder)
+    table.add(*approval(table.ceremony, "user2"))
+    (problem,) = problems(table)
+    assert "signed-2" in problem
 
 
 @pytest.mark.parametrize("size", [10, MAX_FILE_BYTES + 1])
