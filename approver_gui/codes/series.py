@@ -12,8 +12,10 @@ import base64
 import re
 import zlib
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import reduce
+from itertools import islice, product
 
 CAPACITY = (
     *(25, 47, 77, 114, 154, 195, 224, 279, 335, 395, 468, 535, 619, 667, 758, 854, 938, 1046),
@@ -24,6 +26,7 @@ CAPACITY = (
 MAX_CODES, MAX_BYTES = 64, 64 * 1024
 EVERY_CAMERA = 15  # the densest version that every laptop camera could read
 _HEAD_CHARACTERS, _WINDOW_BITS = 8, 10
+_MAX_COMBINATIONS = 4096  # tried for each series whose parts are mixed with another's
 _DIGITS = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 _CODE = re.compile(r"B\$([H2Z])([A-Z])([0-9A-Z]{2})([0-9A-Z]{2})([0-9A-Z]+)")
 
@@ -166,6 +169,46 @@ class ReadCodes:
         return content if is_whole(content) else None
 
 
+def complete_series(
+    untrusted: Sequence[str], is_whole: Callable[[bytes], bool]
+) -> dict[bytes, set[str]]:
+    """Return the content of each complete series among QR code texts, with the texts it uses.
+
+    Only the checksum distinguishes series of the same length. Neighbouring texts are tried
+    first, and then a limited number of combinations of the remaining ones.
+    """
+    parts: dict[str, CodePart] = {}
+    for text in untrusted:
+        with suppress(CodeError):
+            parts[text] = read(text)
+    contents: dict[bytes, set[str]] = {}
+
+    def join(texts: Sequence[str]) -> bool:
+        codes = ReadCodes({parts[text].index: parts[text] for text in texts})
+        if content := codes.content(is_whole):
+            contents.setdefault(content, set()).update(texts)
+        return bool(content)
+
+    def prefer_unused(texts: Sequence[str]) -> Sequence[str]:
+        used = set[str]().union(*contents.values())
+        return [text for text in texts if text not in used] or texts
+
+    for head in dict.fromkeys(part.head for part in parts.values()):
+        by_index: list[list[str]] = [[] for _ in range(head[2])]
+        for text in untrusted:
+            if text in parts and parts[text].head == head:
+                by_index[parts[text].index].append(text)
+                join([texts[-1] for texts in by_index if texts])
+        firsts, *others = ([*dict.fromkeys(texts)] for texts in by_index)
+        for first in firsts:
+            if not any(first in used for used in contents.values()):
+                combinations = product([first], *map(prefer_unused, others))
+                for combination in islice(combinations, _MAX_COMBINATIONS):
+                    if join(combination):
+                        break
+    return contents
+
+
 # --- Hand scanners ---
 
 _GERMAN = str.maketrans("YZ", "ZY")
@@ -173,6 +216,12 @@ _FRENCH = str.maketrans("QAZW?4&\u00c9\"'(-\u00c8_\u00c7\u00c0", "AQWZM$12345678
 _TYPED_CODE = re.compile(r"B\$[H2Z][A-Z](?:(?!B\$[H2Z])[0-9A-Z])+")
 """Matches a QR code in a scanner's output, up to the next QR code or any other character."""
 _KEYBOARDS: tuple[Mapping[int, int], ...] = ({}, _GERMAN, _FRENCH)
+
+
+def typed_texts(untrusted: str) -> list[list[str]]:
+    """Return the QR code texts in a scanner's output, once for each keyboard layout."""
+    text = untrusted.upper()  # in case Caps Lock is on
+    return [_TYPED_CODE.findall(text.translate(keys)) for keys in _KEYBOARDS]
 
 
 @dataclass(frozen=True, slots=True)
@@ -192,11 +241,10 @@ class TypedCodes:
         Surrounding text is ignored, such as the AIM prefix ``]Q1``, Tab or Enter. QR codes may
         also follow each other without a separator.
         """
-        text = untrusted.upper()  # in case Caps Lock is on
         return TypedCodes(
             tuple(
-                reduce(ReadCodes.with_text, _TYPED_CODE.findall(text.translate(keys)), codes)
-                for codes, keys in zip(self.ways, _KEYBOARDS, strict=True)
+                reduce(ReadCodes.with_text, texts, codes)
+                for codes, texts in zip(self.ways, typed_texts(untrusted), strict=True)
             )
         )
 

@@ -5,6 +5,7 @@ QR codes are drawn in the terminal or saved as images, and are read from images.
 """
 
 from argparse import Namespace
+from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from hashlib import sha256
 from itertools import count
@@ -26,6 +27,7 @@ from approver_gui.flows.approving.code_exchange import (
     rejection_parcel,
     scan_file,
     signed_files,
+    sort_scans,
 )
 from approver_gui.flows.approving.folder_search import collect_related_files
 from approver_gui.flows.approving.sheet import AttachedSheet, sheet_path_for
@@ -57,9 +59,59 @@ def run(terminal: Terminal, arguments: Namespace) -> ExitCode:
 
 
 def _show(terminal: Terminal, arguments: Namespace) -> list[Path]:
-    series = _answer(arguments.files[0]) if arguments.answer else _files(terminal, arguments)
+    if not arguments.answer:
+        series = _files(terminal, arguments)
+        return _show_series(terminal, series, arguments.out, arguments.files[0].stem)
+    answers = _answers(terminal, arguments.files)
+    written = []
+    stems: set[str] = set()
+    for series, path in answers.items():
+        stem = _free_prefix([path.stem], stems) + path.stem
+        stems.add(stem)
+        if len(answers) > 1 and arguments.out is None:
+            terminal.show(safe_text(str(path)))
+        written += _show_series(terminal, series, arguments.out, stem)
+    return written
+
+
+def _free_prefix(names: Collection[str], taken: Collection[str]) -> str:
+    """Return a prefix, empty if possible, with which none of the names is taken."""
+    folded = {name.casefold() for name in taken}
+    prefixes = (f"{number}-" if number > 1 else "" for number in count(1))
+    return next(
+        prefix
+        for prefix in prefixes
+        if folded.isdisjoint(prefix + name.casefold() for name in names)
+    )
+
+
+def _report_unused(terminal: Terminal, name: str, reason: str) -> None:
+    terminal.remark(f"Not used: {safe_text(name)}. {safe_text(reason)}")
+
+
+def _answers(terminal: Terminal, paths: Sequence[Path]) -> dict[CodeSeries, Path]:
+    """Encode each distinct reply, and name the other files. Raises an error if none is one."""
+    answers: dict[CodeSeries, Path] = {}
+    errors: dict[Path, ApproverError] = {}
+    for path in paths:
+        try:
+            answers.setdefault(_answer(path), path)
+        except ApproverError as error:
+            errors[path] = error
+    sheets = {sheet_path_for(path) for path in paths if path not in errors}
+    for path, cause in errors.items():
+        if len(paths) > 1 and path not in sheets:
+            _report_unused(terminal, str(path), f"{cause.title}. {cause.detail}")
+    if not answers:
+        raise errors[paths[0]]
+    return answers
+
+
+def _show_series(
+    terminal: Terminal, series: CodeSeries, out: Path | None, stem: str
+) -> list[Path]:
     codes = [encode_grid(text, series.version) for text in series.texts]
-    if arguments.out is None:
+    if out is None:
         for number, code in enumerate(codes, 1):
             terminal.show(f"{number}/{len(codes)}" if len(codes) > 1 else "")
             for line in terminal_lines(code):
@@ -68,7 +120,7 @@ def _show(terminal: Terminal, arguments: Namespace) -> list[Path]:
     written = []
     for number, code in enumerate(codes, 1):
         number_of = f"-{number}-of-{len(codes)}" if len(codes) > 1 else ""
-        path = arguments.out / f"{arguments.files[0].stem}.code{number_of}.png"
+        path = out / f"{stem}.code{number_of}.png"
         write_file(path, png(code))
         written.append(path)
     return written
@@ -198,25 +250,55 @@ def _service_token(path: Path) -> ServiceToken:
 
 
 def _read(terminal: Terminal, arguments: Namespace) -> list[Path]:
-    codes = TypedCodes()
+    """Save the files of every parcel. One that is refused does not hold back the others."""
+    saved: dict[str, bytes] = {}
+    errors = []
+    parcels = _scan_parcels(terminal, arguments.pictures)
+    for content, pictures in parcels.items():
+        try:
+            carried = content_of(content)
+            files = carried.files
+            if carried.answer:
+                files = _answer_files(carried.answer, arguments.token)
+            new = [name for name, data in files.items() if saved.get(name) != data]
+            prefix = _free_prefix(new, saved)
+            for name, data in files.items():
+                if saved.get(prefix + name) != data:
+                    write_file(arguments.out / (prefix + name), data)
+                    saved[prefix + name] = data
+        except ApproverError as error:
+            errors.append(error)
+            for picture in pictures if len(parcels) > 1 else ():
+                _report_unused(terminal, picture, f"{error.title}.")
+    paths = [arguments.out / name for name in saved]
+    if errors:
+        for path in paths:
+            terminal.remark(f"Saved {safe_text(str(path))}.")
+        raise errors[0]
+    return paths
+
+
+def _scan_parcels(terminal: Terminal, paths: Sequence[Path]) -> Mapping[bytes, Sequence[str]]:
+    """Return each parcel with the names of its images, and report the other images."""
+    scans = []
     with ImageScanner() as scanner:
-        for path in arguments.pictures:
+        for path in paths:
             try:
-                codes = scan_file(path, scanner).added_to(codes)
+                scans.append((str(path), scan_file(path, scanner)))
             except FileAccessError:
                 terminal.remark(f"Stopped at {safe_text(str(path))}.")
                 raise
-    content = codes.content(parcel.is_whole)
-    if content is None:
+    result = sort_scans(scans)
+    for name in result.without_code if len(paths) > 1 else ():
+        _report_unused(terminal, name, "No QR code from Approver GUI was found in it.")
+    codes = TypedCodes()
+    for name, scan in result.incomplete:
+        codes = scan.added_to(codes)
+        if result.parcels:
+            _report_unused(terminal, name, "Its QR code series is incomplete.")
+    if not result.parcels:
         raise _incomplete_error(codes.best)
-    carried = content_of(content)
-    files = dict(carried.files)
-    if carried.answer:
-        files = _answer_files(carried.answer, arguments.token)
-    paths = [arguments.out / name for name in files]
-    for path, data in zip(paths, files.values(), strict=True):
-        write_file(path, data)
-    return paths
+    return result.parcels
 
 
 def _answer_files(answer: SignedAnswer, path: Path | None) -> dict[str, bytes]:

@@ -152,13 +152,13 @@ def use(control: QAbstractButton | QAction) -> None:
         control.click()
 
 
-def drop_on(page: QWidget, path: Path) -> bool:
-    """Drag a file onto a page and drop it if the page accepts it.
+def drop_on(page: QWidget, *paths: Path) -> bool:
+    """Drag files onto a page and drop them if the page accepts them.
 
-    Returns whether the page accepted the file.
+    Returns whether the page accepted the files.
     """
     data = QMimeData()
-    data.setUrls([QUrl.fromLocalFile(str(path))])
+    data.setUrls([QUrl.fromLocalFile(str(path)) for path in paths])
     both = Qt.DropAction.MoveAction | Qt.DropAction.CopyAction
     how = (both, data, Qt.MouseButton.LeftButton, Qt.KeyboardModifier.NoModifier)
     entering = QDragEnterEvent(QPointF(5, 5), *how)

@@ -8,7 +8,7 @@ transferred as QR codes, because a signed login challenge is the user's MFA cred
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -21,7 +21,13 @@ from approver_gui.codes.pictures import (
     image_too_large,
     is_image,
 )
-from approver_gui.codes.series import MAX_BYTES, CodeError, TypedCodes
+from approver_gui.codes.series import (
+    MAX_BYTES,
+    CodeError,
+    TypedCodes,
+    complete_series,
+    typed_texts,
+)
 from approver_gui.errors import FileAccessError, RefusedError, TokenFileError
 from approver_gui.files import make_private_folder
 from approver_gui.flows.approving.sheet import SHEET_ENDING
@@ -98,6 +104,48 @@ class ScannedInput:
 
     def added_to(self, codes: TypedCodes) -> TypedCodes:
         return codes.with_texts(self.texts).with_line(self.typed)
+
+
+@dataclass(frozen=True, slots=True)
+class SortedScans:
+    """The result of reading several files together. Each file is in at least one field."""
+
+    parcels: Mapping[bytes, Sequence[str]] = field(repr=False)  # with the names of their files
+    incomplete: Sequence[tuple[str, ScannedInput]]  # the QR codes that are in no parcel
+    without_code: Sequence[str]
+
+
+def sort_scans(scans: Sequence[tuple[str, ScannedInput]]) -> SortedScans:
+    """Find every parcel in the scans of named files, and list the files that are left over."""
+    layouts = zip(*(typed_texts(scan.typed) for _name, scan in scans), strict=True)
+    return max(
+        (_sort_with_layout(scans, typed) for typed in layouts),
+        key=lambda result: (len(result.parcels), -len(result.without_code)),
+        default=SortedScans({}, (), ()),
+    )
+
+
+def _sort_with_layout(
+    scans: Sequence[tuple[str, ScannedInput]], typed: Sequence[Sequence[str]]
+) -> SortedScans:
+    texts = [(*scan.texts, *more) for (_name, scan), more in zip(scans, typed, strict=True)]
+    series = complete_series([text for own in texts for text in own], parcel.is_whole)
+    used = set[str]().union(*series.values())
+    parcels: dict[bytes, list[str]] = {}
+    incomplete = []
+    without_code = []
+    for (name, scan), own in zip(scans, texts, strict=True):
+        for content, parts in series.items():
+            if not parts.isdisjoint(own):
+                parcels.setdefault(content, []).append(name)
+        rest = scan
+        if is_used := not used.isdisjoint(own):
+            rest = ScannedInput(tuple(text for text in own if text not in used))
+        if rest.added_to(TypedCodes()).best.count:
+            incomplete.append((name, rest))
+        elif not is_used:
+            without_code.append(name)
+    return SortedScans(parcels, incomplete, without_code)
 
 
 def is_image_file(path: Path) -> bool:
@@ -334,6 +382,9 @@ def keep_received(content: CodeContent, folder: Path, at: datetime) -> tuple[Pat
         )
     place = folder / at.astimezone(UTC).strftime(_TIME)
     try:
+        while place.exists() and not _has_files(place, content.files):
+            at += timedelta(seconds=1)  # Several parcels were scanned together.
+            place = folder / at.astimezone(UTC).strftime(_TIME)
         make_private_folder(place)
         record_scan(place, content.files, at)
     except OSError as error:
@@ -346,6 +397,13 @@ def keep_received(content: CodeContent, folder: Path, at: datetime) -> tuple[Pat
         return with_folders((place,))
     except RefusedError:  # for example, a registration token, which is opened on its own
         return (paths[0],)
+
+
+def _has_files(folder: Path, files: Mapping[str, bytes]) -> bool:
+    return all(
+        (folder / name).is_file() and (folder / name).read_bytes() == data
+        for name, data in files.items()
+    )
 
 
 def received_at(path: Path, folder: Path) -> datetime | None:

@@ -5,7 +5,7 @@ QR codes stay black on white in the dark theme, so that scanners and phones can 
 Whether a camera can read one depends on the physical size of its squares.
 """
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import partial
 from pathlib import Path
 
@@ -53,10 +53,11 @@ from approver_gui.flows.approving.code_exchange import (
     ScannedInput,
     content_of,
     scan_file,
+    sort_scans,
 )
 from approver_gui.flows.files import write_file
 from approver_gui.system import IS_LINUX
-from approver_gui.text import say
+from approver_gui.text import safe_text, say
 from approver_gui.ui.controls._folder_wait import run_with_notice
 from approver_gui.ui.controls.dialogs import TaskDialog, ask_files, ask_new_file, last_folder
 from approver_gui.ui.controls.fields import ComboBox
@@ -69,7 +70,7 @@ from approver_gui.ui.controls.panels import (
     show_error,
     take_copies,
 )
-from approver_gui.ui.controls.theme import tr
+from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import Label, button, is_enter, set_property
 from approver_gui.ui.controls.worker import BackgroundSearch, Timer, Worker
 
@@ -346,9 +347,9 @@ class RejectionCodeDialog(TaskDialog):
 class ReadCodeDialog(TaskDialog):
     """A dialog that reads QR codes from images, a camera or a handheld scanner.
 
-    Once all parts are read, ``take`` receives the content and either closes the dialog or
-    reports an error. If ``images`` are given, they are scanned immediately and the camera stays
-    off.
+    ``take`` receives the content of each complete series in turn, and calls ``succeed`` or
+    ``fail``. The dialog closes when every image has been used, and otherwise names the others.
+    If ``images`` are given, they are scanned immediately and the camera stays off.
     """
 
     has_badge = False
@@ -366,6 +367,13 @@ class ReadCodeDialog(TaskDialog):
         super().__init__(question, tr("Open image..."), parent)
         self._take, self._scanned = take, TypedCodes()
         self._image_scanner = ImageScanner()
+        self._readings = 0  # the number of unfinished jobs that scan images
+        self._incomplete: Sequence[tuple[str, ScannedInput]] = ()
+        self._waiting: dict[bytes, str] = {}  # parcels, with the names of their images
+        self._offered: bytes | None = None  # the parcel that ``take`` is working on
+        self._taken: set[bytes] = set()
+        self._errors: list[tuple[str, ApproverError]] = []
+        self._unused: dict[str, list[str]] = {}  # the names of images, by reason
         self._scanner_pause = Timer(self, SCANNER_PAUSE_MS, self._on_scanner_paused, once=True)
         self.worker = Worker(self, threads=2)
         self._reader: CodeReader | None = None
@@ -391,7 +399,7 @@ class ReadCodeDialog(TaskDialog):
         if images:
             self.open_pictures(images)
         elif with_camera:
-            self.worker.run(pictures.cameras, self._offer, self.fail)
+            self.worker.run(pictures.cameras, self._offer, super().fail)
         else:
             message = tr(
                 "Cameras are supported only on Linux. Use a photograph or screenshot instead."
@@ -410,8 +418,9 @@ class ReadCodeDialog(TaskDialog):
         self.open_pictures(ask_files(self, tr("Open an image"), last_folder(), kinds))
 
     def open_pictures(self, paths: Sequence[Path]) -> None:
-        for path in paths:
-            self._read(partial(scan_file, path, self._image_scanner), path.name)
+        if paths:
+            scanner = self._image_scanner
+            self._read([(path.name, partial(scan_file, path, scanner)) for path in paths])
 
     def _paste(self) -> None:
         clipboard = QGuiApplication.clipboard()
@@ -421,25 +430,49 @@ class ReadCodeDialog(TaskDialog):
         if paths := [Path(url.toLocalFile()) for url in urls if url.isLocalFile()]:
             self.open_pictures(paths)
         elif not (image := clipboard.image()).isNull():
-            self._read(lambda: ScannedInput(self._image_scanner.scan(as_png(image))))
+            self._read([("", lambda: ScannedInput(self._image_scanner.scan(as_png(image))))])
         else:
             self._show_status(tr("The clipboard does not contain an image."))
 
-    def _read(self, scan: Callable[[], ScannedInput], file_name: str = "") -> None:
-        def add(scanned: ScannedInput) -> None:
-            if scanned.texts or scanned.typed:
-                self._update(scanned.added_to(self._scanned))
-            else:
-                self._show_status(
-                    tr("No QR code found in this image. Move closer and try again.")
-                )
+    def _read(self, sources: Sequence[tuple[str, Callable[[], ScannedInput]]]) -> None:
+        """Scan all the named images before any of them is used."""
+        scans: list[tuple[str, ScannedInput]] = []
+        errors: list[tuple[str, ApproverError]] = []
 
-        def failed(error: ApproverError) -> None:
-            self.fail(error)
-            self.trouble.show_trouble(error, file_name)
+        def steps() -> Iterator[None]:
+            for name, scan in sources:
+                try:
+                    scans.append((name, scan()))
+                except ApproverError as error:
+                    errors.append((name, error))
+                yield
 
-        self.trouble.show_trouble(None)
-        self.worker.run(scan, add, failed)
+        def done() -> None:
+            self._readings -= 1
+            self._errors += errors
+            self._add_scans(scans)
+
+        self._clear_report()
+        self._readings += 1
+        self.worker.search(BackgroundSearch(steps(), lambda _steps: None, done), super().fail)
+
+    def _add_scans(self, scans: Sequence[tuple[str, ScannedInput]]) -> None:
+        result = sort_scans([*self._incomplete, *scans])
+        self._incomplete = result.incomplete
+        for content, names in result.parcels.items():
+            self._waiting[content] = ", ".join(filter(None, names))
+        for name in result.without_code:
+            reason = tr("This is not an Approver GUI QR code.")
+            if (name, ScannedInput()) in scans:
+                reason = tr("No QR code found in this image. Move closer and try again.")
+            self._unused.setdefault(reason, []).append(name)
+        if result.parcels:
+            self._scanned = TypedCodes()
+        for _name, scan in result.incomplete:  # The camera may have read the other parts.
+            self._scanned = scan.added_to(self._scanned)
+        if completed := self._scanned.content(parcel.is_whole):
+            self._queue_scanned(completed)
+        self._take_next()
 
     def dragEnterEvent(self, event: QDragEnterEvent) -> None:
         accept_files(event)
@@ -475,7 +508,7 @@ class ReadCodeDialog(TaskDialog):
                     tr("The camera is in use or does not provide uncompressed images.")
                 )
 
-        self.worker.search(BackgroundSearch(reader.messages(), look, ended), self.fail)
+        self.worker.search(BackgroundSearch(reader.messages(), look, ended), super().fail)
 
     def _release(self) -> None:
         if self._reader:
@@ -543,29 +576,103 @@ class ReadCodeDialog(TaskDialog):
             self._show_status(f"{message} {self.state.words.text()}")
 
     def _handle_content(self, content: bytes | None) -> None:
-        if content is not None:
-            self._scanned, self._line = TypedCodes(), ""
-            try:
-                self._take(self, content_of(content))
-            except TokenFileError as error:
-                self.fail(error)
+        if content is None:
+            self._show_status(self._series_status())
+        elif content not in self._taken:  # A camera reads the same QR code many times.
+            self._clear_report()
+            self._queue_scanned(content)
+            self._take_next()
+
+    def _queue_scanned(self, content: bytes) -> None:
+        """Queue the series that has just been completed, which may include parts of images."""
+        self._incomplete = [
+            (name, scan)
+            for name, scan in self._incomplete
+            if any(self.codes.with_text(text) != self.codes for text in scan.texts)
+            or scan.added_to(self._scanned) != self._scanned
+        ]
+        self._scanned = TypedCodes()
+        self._line = ""
+        self._waiting.setdefault(content, "")
+
+    def _take_next(self) -> None:
+        if self._readings or self._offered:
             return
-        missing = [str(at + 1) for at in self.codes.missing]
-        if missing:
+        if not self._waiting:
+            self._close_or_report()
+            return
+        self._offered = next(iter(self._waiting))
+        try:
+            self._take(self, content_of(self._offered))
+        except TokenFileError as error:
+            self.fail(error)
+
+    def succeed(self, _answer: object = None) -> None:
+        """Count the content that ``take`` received as used, and continue with the next."""
+        if self._offered is None:
+            super().succeed()
+        else:
+            self._taken.add(self._offered)
+            self._continue_after(self._offered)
+
+    def fail(self, error: ApproverError) -> None:
+        """Record why the content was refused, and continue with the next."""
+        if self._offered is None:
+            super().fail(error)
+        else:
+            self._errors.append((self._waiting[self._offered], error))
+            self._continue_after(self._offered)
+
+    def _continue_after(self, content: bytes) -> None:
+        del self._waiting[content]
+        self._offered = None
+        if self._waiting:
+            self.worker.defer(self._take_next)  # after ``take`` has returned
+        else:
+            self._take_next()
+
+    def _clear_report(self) -> None:
+        """Forget the unused images, unless they have not been shown yet."""
+        if not self._readings and not self._waiting:
+            self._errors.clear()
+            self._unused.clear()
+            self.trouble.show_trouble(None)
+
+    def _close_or_report(self) -> None:
+        if not (self._errors or self._unused or self._incomplete):
+            super().succeed()
+            return
+        unused = {reason: [*names] for reason, names in self._unused.items()}
+        for name, error in self._errors[:1]:
+            super().fail(error)
+            self.trouble.show_trouble(error, name)
+        for name, error in self._errors[1:]:
+            unused.setdefault(translate(error.title), []).append(name)
+        for _name, scan in self._incomplete:
+            self._scanned = scan.added_to(self._scanned)
+        if self._incomplete:
+            unused[self._series_status()] = [name for name, _scan in self._incomplete]
+        lines = []
+        for reason, names in unused.items():
+            files = ", ".join(safe_text(name) for name in dict.fromkeys(names) if name)
+            lines.append(f"{files}: {reason}" if files else reason)
+        if self._taken:
+            lines.append(tr("The other QR codes were read."))
+            self.cancel.setText(tr("Close"))
+        self._show_status("\n".join(lines))
+
+    def _series_status(self) -> str:
+        """Describe the series that is not complete yet."""
+        if missing := [str(at + 1) for at in self.codes.missing]:
             message = tr("Scanned {read} of {count} QR codes. Still missing: {numbers}")
             read = self.codes.count - len(missing)
-            numbers = ", ".join(missing)
-            self._show_status(
-                message.format(read=read, count=self.codes.count, numbers=numbers)
-            )
-        elif self.codes.count:
-            message = tr(
+            return message.format(read=read, count=self.codes.count, numbers=", ".join(missing))
+        if self.codes.count:
+            return tr(
                 "These QR codes do not belong to the same set. They are from two different"
                 " screens or from another program. Scan them again from one screen."
             )
-            self._show_status(message)
-        else:
-            self._show_status(tr("This is not an Approver GUI QR code."))
+        return tr("This is not an Approver GUI QR code.")
 
     def _show_status(self, message: str) -> None:
         self.state.tell(message, "note")

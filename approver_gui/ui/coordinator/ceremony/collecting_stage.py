@@ -218,7 +218,11 @@ class ReplyIntake(PagePart):
             if images:
                 self._scan(images=images)
         elif isinstance(self._context.state, LoggedIn):
-            self._add_late_files(files)
+            images = code_images(files)
+            if others := [file for file in files if file not in images]:
+                self._add_late_files(others)
+            if images:
+                self._scan(images=images)
         else:
             self._on_late_files(())
 
@@ -318,6 +322,9 @@ class ReplyIntake(PagePart):
             return
         if scanned is None:
             dialog.fail(not_expected())
-        else:
+        elif content.answer or collecting_id(self._state, self._requests.groups):
             dialog.succeed()
             self.importer.add(*scanned)
+        else:
+            dialog.succeed()
+            self._add_late_files(scanned[1])

@@ -804,3 +804,6 @@ class OperationPage(FileDropPage):
     def take_files(self, paths: Sequence[Path]) -> None:
         if isinstance(form := self._form(), SignForm | TransactionForm):
             form.take_all(paths)
+        elif paths:
+            message = say("This type of operation takes no dropped files. Not used: {files}")
+            self.said.emit(translate(message.put(files=tuple(path.name for path in paths))))

@@ -9,7 +9,9 @@ from typing import TypeVar
 from PySide6.QtWidgets import QLayout, QMenu, QPushButton, QWidget
 
 from approver_gui.codes.pictures import require_reader
+from approver_gui.errors import ApproverError
 from approver_gui.flows.approving.code_exchange import CodeContent
+from approver_gui.flows.ceremony.importing import code_images
 from approver_gui.flows.ceremony.objections import Acknowledgement, rejection_words
 from approver_gui.flows.ceremony.operations import PASSWORD_RULE, password_fault
 from approver_gui.flows.files import drive_name
@@ -17,6 +19,7 @@ from approver_gui.flows.people._public_keys import FINGERPRINT_COMMAND
 from approver_gui.flows.setup import stops
 from approver_gui.flows.setup._key_doubts import KeyDoubt
 from approver_gui.flows.setup.config import UserConfig
+from approver_gui.flows.setup.runner import SetupRunner
 from approver_gui.flows.setup.steps import UNDO, SetupStep, StepStatus
 from approver_gui.hsm.types import Role
 from approver_gui.signing.checks import Verdict
@@ -663,15 +666,50 @@ class ApprovalsView(TokenView[stops.ApprovalsStop]):
         self.work(self.controller.runner.token_parcel, show)
 
     def take_code(self, content: CodeContent) -> None:
-        self.answer(lambda runner: runner.add_scanned(content))
+        self._add_replies([content], ())
+
+    def _add(self, paths: Sequence[Path]) -> None:
+        if images := code_images(paths):
+            self._read_codes(images, [path for path in paths if path not in images])
+        else:
+            super()._add(paths)
+
+    def _add_replies(self, contents: Sequence[CodeContent], paths: Sequence[Path]) -> None:
+        """Add all replies in one answer, so that the step cannot run between two of them."""
+
+        def add(runner: SetupRunner) -> None:
+            steps = [partial(runner.add_scanned, content) for content in contents]
+            if paths:
+                steps.append(partial(runner.add_files, paths))
+            errors = []
+            for step in steps:
+                try:
+                    step()
+                except ApproverError as error:
+                    errors.append(error)
+            if errors:
+                raise errors[0]
+
+        if contents or paths:
+            self.answer(add)
 
     def _scan(self) -> None:
-        def take(dialog: ReadCodeDialog, content: CodeContent) -> None:
-            dialog.succeed()
-            self.take_code(content)
+        self._read_codes((), ())
 
-        title = tr("Scan the approver's QR code")
-        self.work(require_reader, lambda _none: ReadCodeDialog(title, take, self).open())
+    def _read_codes(self, images: Sequence[Path], other_files: Sequence[Path]) -> None:
+        contents: list[CodeContent] = []
+
+        def take(dialog: ReadCodeDialog, content: CodeContent) -> None:
+            contents.append(content)
+            dialog.succeed()
+
+        def open_dialog(_none: None) -> None:
+            title = tr("Scan the approver's QR code")
+            dialog = ReadCodeDialog(title, take, self, images=images)
+            dialog.finished.connect(lambda _result: self._add_replies(contents, other_files))
+            dialog.open()
+
+        self.work(require_reader, open_dialog)
 
 
 # --- Permanent choices ---

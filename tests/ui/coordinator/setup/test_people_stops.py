@@ -25,6 +25,7 @@ from tests.flows.cluster_harness import after, word
 from tests.flows.setup.harness import CLUSTER_CONFIG, USERS
 from tests.flows.setup.test_people_logins import enable_mfa
 from tests.hsm.approvers import approved, key_of
+from tests.journeys.coordinator.test_replies_together import images_of, write_replies
 from tests.journeys.test_accessibility import unheard
 from tests.ui.coordinator.ceremony.test_objections import REASON, rejected
 from tests.ui.coordinator.setup.stage import SetupStage
@@ -367,3 +368,13 @@ def test_user_with_mfa_is_advised_to_remove_it(stage):
     stage.resume()
     stage.enter_password()
     assert "Remove the user's MFA" in told(stage.page)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("order", [1, -1])
+def test_image_and_file_that_are_added_together_are_both_read(approving, tmp_path, order):
+    token = parse(approving.stop.token.saved.path.read_bytes())
+    first, second = write_replies(tmp_path / "replies", token, order)
+    approving.view.drop.dropped.emit([first, *images_of(second)])
+    approving.bot.waitUntil(lambda: "Wrong account" in told(approving.page))
+    assert "user2" in approving.stop.approved

@@ -1,0 +1,179 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests that no reply is lost when several are added together."""
+
+from itertools import chain, zip_longest
+
+import pytest
+from PySide6.QtCore import QMimeData, QUrl
+from PySide6.QtWidgets import QApplication
+
+from approver_gui.codes.pictures import encode_grid, png
+from approver_gui.codes.series import split
+from approver_gui.flows.approving.code_exchange import pack_files
+from approver_gui.keys.roster import dump
+from approver_gui.tokens.codec import parse
+from approver_gui.ui.controls.codes import ReadCodeDialog
+from tests.builders import a_file, a_service_token, an_approval
+from tests.flows.cluster_harness import a_roster
+from tests.flows.evidence.test_receipt_rejections import a_rejection
+from tests.headless.conftest import Console
+from tests.hsm.approvers import key_of
+from tests.ui.findings import told
+from tests.ui.onlooker import drop_on
+
+pytestmark = pytest.mark.long
+
+
+def images_of(path):
+    series = split(pack_files({"reply.json": path.read_bytes()}))
+    images = [path.with_suffix(f".{at}.png") for at in range(len(series.texts))]
+    for image, text in zip(images, series.texts, strict=True):
+        image.write_bytes(png(encode_grid(text, series.version)))
+    return images
+
+
+def write_replies(folder, token, order=1):
+    """Write a file with a quorum of approvals and a rejection; ``order`` -1 swaps them."""
+    for name in ("user2", "user3"):
+        signature = key_of(name).sign(token.digest)
+        token = token.with_approval(an_approval(name, "crypto-user", signature))
+    folder.mkdir(exist_ok=True)
+    paths = [folder / "a.json", folder / "b.json"]
+    replies = [a_file(token), a_rejection(token.digest).data]
+    for path, data in zip(paths, replies[::order], strict=True):
+        path.write_bytes(data)
+    return paths
+
+
+def wait_for_scan(stage):
+    stage.bot.waitUntil(lambda: not stage.dialogs(ReadCodeDialog))
+
+
+@pytest.mark.parametrize("order", [1, -1], ids=["approval first", "rejection first"])
+@pytest.mark.parametrize(
+    ("way", "kind"),
+    [
+        *((way, kind) for way in ("choose", "drop", "paste") for kind in ("files", "images")),
+        ("drop", "mixed"),
+        ("drop", "folder"),
+        ("scan", "images"),
+        ("code read", "images"),
+        ("watch", "files"),
+        ("text", "files"),
+        ("combine", "files"),
+        ("merge", "files"),
+    ],
+)
+def test_rejection_is_shown_when_added_with_an_approval(
+    table, approver, tmp_path, way, kind, order
+):
+    table.ask_to_sign()
+    token = table.hand_out()
+    folder = token.parent if way == "watch" else tmp_path / "replies"
+    first, second = write_replies(folder, parse(token.read_bytes()), order)
+    paths = [folder] if kind == "folder" else [first, second]
+    if kind == "images":
+        paths = [*filter(None, chain(*zip_longest(images_of(first), images_of(second))))]
+    elif kind == "mixed":
+        paths = [first, *images_of(second)]
+    console = Console(tmp_path / "console")
+    if way == "merge":
+        (roster := tmp_path / "roster.json").write_bytes(dump(a_roster()))
+        result = console.run(
+            "merge",
+            token,
+            *paths,
+            "--roster",
+            roster,
+            "--need",
+            2,
+            "--out",
+            tmp_path / "all.json",
+        )
+        assert "Wrong account" in result.out + result.err
+    elif way == "combine":
+        stage = approver("user2")
+        page = stage.controller.at_combine()
+        drop_on(page, token, *paths)
+        stage.settle()
+        assert "Wrong account" in told(page)
+    else:
+        if way == "code read":
+            paths = console.run("code", "read", *paths, "--out", folder, "--json").json["files"]
+        add_replies(table, way, paths)
+        assert "Wrong account" in told(table.page)
+        assert "Approved" in table.seat("user2")
+
+
+def add_replies(table, way, paths):
+    replies = table.page.replies
+    clipboard = QApplication.clipboard()
+    match way:
+        case "choose":
+            table.stage.choose(*paths)
+            replies.ask_files()
+        case "paste":
+            data = QMimeData()
+            data.setUrls([QUrl.fromLocalFile(path) for path in paths])
+            clipboard.setMimeData(data)
+            replies.paste()
+        case "text":
+            for path in paths:
+                clipboard.setText(path.read_text())
+                replies.paste()
+        case "scan":
+            replies.scan()
+            drop_on(table.stage.dialog(ReadCodeDialog), *paths)
+        case "watch":
+            table.look()
+        case _:
+            drop_on(table.page, *paths)
+    clipboard.clear()
+    wait_for_scan(table.stage)
+    table.settle()
+
+
+def test_unused_images_are_named(table, tmp_path):
+    approval, rejection = write_replies(tmp_path, parse(table.ask_to_sign().original))
+    (foreign := tmp_path / "menu.png").write_bytes(png(encode_grid("MENU", 1)))
+    (damaged := tmp_path / "cut.png").write_bytes(foreign.read_bytes()[:40])
+    part = images_of(approval)[0]
+    drop_on(table.page, foreign, damaged, part, *images_of(rejection))
+    dialog = table.stage.dialog(ReadCodeDialog)
+    table.stage.bot.waitUntil(lambda: "The other QR codes were read" in told(dialog))
+    assert all(path.name in told(dialog) for path in (foreign, damaged, part))
+    table.settle()
+    drop_on(dialog, *images_of(approval)[1:])
+    wait_for_scan(table.stage)
+    table.settle()
+    assert "Approved" in table.seat("user2")
+
+
+def test_image_of_a_rejection_is_read_after_the_token_expires(table, tmp_path):
+    _approval, rejection = write_replies(tmp_path, parse(table.ask_to_sign().original))
+    table.stage.pass_time(601)
+    table.page.tick()
+    table.settle()
+    add_replies(table, "drop", images_of(rejection))
+    assert "Wrong account" in told(table.page)
+
+
+def test_approver_gets_the_token_of_each_image(approver, tmp_path):
+    stage = approver("user2")
+    images = []
+    for name in ("user1", "user3"):
+        (path := tmp_path / f"{name}.json").write_bytes(a_file(a_service_token(requester=name)))
+        images += images_of(path)
+    stage.window.open_files(images)
+    stage.bot.waitUntil(
+        lambda: [item.path.name for item in stage.page.sitting.items] == ["reply.json"] * 2,
+    )
+
+
+def test_code_show_encodes_each_answer_and_names_other_files(tmp_path):
+    paths = write_replies(tmp_path, a_service_token())
+    (unsigned := tmp_path / "unsigned.json").write_bytes(a_file())
+    options = ("--answer", "--out", tmp_path, "--json")
+    result = Console(tmp_path / "home").run("code", "show", *paths, unsigned, *options)
+    assert len(result.json["files"]) == 2
+    assert "unsigned.json" in result.err
