@@ -132,10 +132,14 @@ def _files(terminal: Terminal, arguments: Namespace) -> CodeSeries:
     The other tokens of a transaction are added too.
     """
     paths: list[Path] = arguments.files
-    files = {path.name: read_file(path, MAX_BYTES * 4) for path in paths}
+    contents = {path: read_file(path, MAX_BYTES * 4) for path in paths}
+    files: dict[str, bytes] = {}
+    for path, content in contents.items():
+        if files.get(path.name) != content:
+            files[_free_prefix([path.name], files) + path.name] = content
     payloads, covered = [], set[Path]()
     for path in () if arguments.no_payload else paths:
-        attached = None if path in covered else _sheet_of_request(path, files[path.name])
+        attached = None if path in covered else _sheet_of_request(path, contents[path])
         if attached is None:
             continue
         covered.update(part.path for part in attached.other_parts)

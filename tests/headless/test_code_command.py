@@ -119,3 +119,13 @@ def test_read_names_an_image_file_that_is_too_large(console, tmp_path):
     assert result.code == FILE
     assert "The image is too large" in result.err
     assert "photo.jpg" in result.err
+
+
+def test_files_with_the_same_name_are_all_transferred(console, folders):
+    *sources, pictures = folders
+    paths = [folder / "reply.txt" for folder in sources]
+    for path in paths:
+        path.write_text(path.parent.name)
+    shown = console.run("code", "show", *paths, *paths, "--out", pictures, "--json")
+    console.run("code", "read", *shown.json["files"], "--out", pictures)
+    assert sorted(path.read_text() for path in pictures.glob("*.txt")) == ["here", "there"]
