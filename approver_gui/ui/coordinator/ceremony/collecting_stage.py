@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QApplication
 
 from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.approving.code_exchange import CodeContent
+from approver_gui.flows.ceremony._open_findings import without_accepted
 from approver_gui.flows.ceremony._reply_notes import NoteUpdate, unread_note
 from approver_gui.flows.ceremony.ceremony import Ceremony, LoggedIn, TokenUnusable
 from approver_gui.flows.ceremony.ceremony_status import (
@@ -80,7 +81,7 @@ class CollectingStage(PagePart):
             self._context.clock(),
             hand_over=self._hand_over.state(),
             copied=self._hand_over.copied_ids(),
-            notes=self._model.notes,
+            notes=without_accepted(self._model.notes, self._requests.groups.values()),
             requests=self._requests.selected,
             reviewed=self._requests.reviewed(first) if first else None,
             is_request_open=self._requests.is_selection_open(),
@@ -210,7 +211,7 @@ class ReplyIntake(PagePart):
             files = [file for file in files if file not in keys]
         if not files:
             return
-        if target_id := collecting_id(self._state, self._requests.groups):
+        if target_id := self._target_id():
             self._model.clear_error()
             images = code_images(files)
             if others := [file for file in files if file not in images]:
@@ -225,6 +226,13 @@ class ReplyIntake(PagePart):
                 self._scan(images=images)
         else:
             self._on_late_files(())
+
+    def _target_id(self) -> str:
+        """Return the selection if it takes replies, or the open request of its ended tokens."""
+        review = self._requests.of_ended_tokens()
+        return collecting_id(self._state, self._requests.groups) or (
+            review.id if review else ""
+        )
 
     def _add_late_files(self, files: Sequence[Path | File]) -> None:
         # An executed operation reports its rejections in the late-rejection banner.
@@ -322,7 +330,7 @@ class ReplyIntake(PagePart):
             return
         if scanned is None:
             dialog.fail(not_expected())
-        elif content.answer or collecting_id(self._state, self._requests.groups):
+        elif content.answer or self._target_id():
             dialog.succeed()
             self.importer.add(*scanned)
         else:
