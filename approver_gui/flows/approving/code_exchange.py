@@ -30,7 +30,7 @@ from approver_gui.codes.series import (
 )
 from approver_gui.errors import FileAccessError, RefusedError, TokenFileError
 from approver_gui.files import make_private_folder
-from approver_gui.flows.approving.sheet import SHEET_ENDING
+from approver_gui.flows.approving.sheet import SHEET_ENDING, sheet_path_for
 from approver_gui.flows.approving.stored_payloads import record_scan
 from approver_gui.flows.approving.token_queue import with_folders
 from approver_gui.flows.files import (
@@ -42,6 +42,8 @@ from approver_gui.flows.files import (
 )
 from approver_gui.incoming.file_types import FileKind, identify_file
 from approver_gui.incoming.text import ParseError, decode_text
+from approver_gui.journal import Entry
+from approver_gui.keys.store import KeyInfo
 from approver_gui.signing.token_file import (
     MAX_FILE_BYTES,
     Approval,
@@ -52,7 +54,7 @@ from approver_gui.signing.token_file import (
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.codec import parse
 from approver_gui.tokens.operation_file import dump as dump_sheet
-from approver_gui.tokens.operation_file import encoding
+from approver_gui.tokens.operation_file import encoding, parse_operation
 from approver_gui.tokens.request_file import ReviewRequest
 from approver_gui.tokens.sheet import SheetSignature, SignedOperationRequest
 
@@ -337,6 +339,41 @@ def _own_answer(signed: "TokenSigned") -> SignedAnswer | None:
         ]
         sheet = replace(sheet, signatures=tuple(mine))
     return _last_answer(replace(token, approvals=tuple(ours)), sheet)
+
+
+def stored_answer(
+    decision: Entry, files: Mapping[str, bytes], keys: Sequence[KeyInfo]
+) -> bytes | None:
+    """Pack only the approver's signatures from a stored reply, for a single QR code.
+
+    Returns None if the whole files are needed, or if the last signatures are not by their key.
+    """
+    fingerprint = decision.text("fingerprint")
+    key = next((it.public for it in keys if it.fingerprint.hex() == fingerprint), None)
+    if key is None or decision.text("kind") == "registration":
+        return None
+    parts = []
+    for name in (name for name in files if not name.endswith(SHEET_ENDING)):
+        token = parse(files[name])
+        sheet_data = files.get(sheet_path_for(Path(name)).name)
+        sheet = parse_operation(sheet_data) if sheet_data else None
+        signed = token if isinstance(token, ReviewRequest) else sheet
+        if signed and not key.verify_sheet(
+            encoding(signed.body), signed.signatures[-1].signature
+        ):
+            return None
+        if isinstance(token, ReviewRequest):
+            user = (decision.text("username"), decision.text("role"))
+            return parcel.pack_answer(
+                SignedAnswer(token.digest, *user, (token.signatures[-1].signature,))
+            )
+        if not (
+            isinstance(token, ServiceToken)
+            and key.verify(token.digest, token.approvals[-1].signature)
+        ):
+            return None
+        parts.append((token, sheet))
+    return last_answer(*parts[0], parts[1:]) if parts else None
 
 
 def last_answer(

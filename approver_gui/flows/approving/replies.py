@@ -7,7 +7,7 @@ their files, in one record for each reply that is named after the seal of its jo
 
 import hashlib
 import os
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime
@@ -17,19 +17,17 @@ from pathlib import Path
 from approver_gui.errors import ApproverError, FileAccessError, JournalError
 from approver_gui.files import PRIVATE, make_private_folder, read_limited
 from approver_gui.flows.approving.record import InboxReminder, records_of
-from approver_gui.flows.approving.sheet import SHEET_ENDING, sheet_path_for
 from approver_gui.flows.exchange.listing import list_folder
 from approver_gui.flows.files import names_in, read_file, write_file
 from approver_gui.flows.folder_timeout import SilentFolderError, require_response, time_limited
 from approver_gui.incoming import records
 from approver_gui.journal import Act, Entry, Journal
-from approver_gui.keys.store import KeyInfo, UnlockedKey
+from approver_gui.keys.store import UnlockedKey
 from approver_gui.signing.checks import is_hsm_name
 from approver_gui.signing.token_file import MAX_FILE_BYTES, ServiceToken
 from approver_gui.text import Sentence, say
 from approver_gui.tokens import rejection
 from approver_gui.tokens.codec import Token, digests, parse
-from approver_gui.tokens.operation_file import encoding, parse_operation
 from approver_gui.tokens.policy_token import PolicyToken
 from approver_gui.tokens.request_file import ReviewRequest
 
@@ -74,44 +72,6 @@ def save_rejection(data: bytes, path: Path) -> SignedRejection:
     except FileAccessError as error:
         return SignedRejection(data, path, error)
     return SignedRejection(data, path)
-
-
-def stored_answer(
-    decision: Entry, files: Mapping[str, bytes], keys: Sequence[KeyInfo]
-) -> bytes | None:
-    """Pack only the approver's signatures from a stored reply, for a single QR code.
-
-    Returns None if the whole files are needed, or if the last signatures are not by their key.
-    """
-    from approver_gui.codes.parcel import SignedAnswer, pack_answer
-    from approver_gui.flows.approving.code_exchange import last_answer
-
-    fingerprint = decision.text("fingerprint")
-    key = next((it.public for it in keys if it.fingerprint.hex() == fingerprint), None)
-    if key is None or decision.text("kind") == "registration":
-        return None
-    parts = []
-    for name in (name for name in files if not name.endswith(SHEET_ENDING)):
-        token = parse(files[name])
-        sheet_data = files.get(sheet_path_for(Path(name)).name)
-        sheet = parse_operation(sheet_data) if sheet_data else None
-        signed = token if isinstance(token, ReviewRequest) else sheet
-        if signed and not key.verify_sheet(
-            encoding(signed.body), signed.signatures[-1].signature
-        ):
-            return None
-        if isinstance(token, ReviewRequest):
-            user = (decision.text("username"), decision.text("role"))
-            return pack_answer(
-                SignedAnswer(token.digest, *user, (token.signatures[-1].signature,))
-            )
-        if not (
-            isinstance(token, ServiceToken)
-            and key.verify(token.digest, token.approvals[-1].signature)
-        ):
-            return None
-        parts.append((token, sheet))
-    return last_answer(*parts[0], parts[1:]) if parts else None
 
 
 @dataclass(frozen=True, slots=True)
@@ -244,14 +204,13 @@ class ReplyStore:
 
     def note_saved(self, path: Path, about: Sequence[str], data: bytes) -> None:
         """Record that the reply to some digests was saved. Raises JournalError."""
-        entry = self._journal.record(
+        self._journal.record(
             Act.SIGNED_FILE_SAVED,
             file=str(path),
             digests=tuple(about),
             sha256=hashlib.sha256(data).hexdigest(),
             **({"is_local": True} if self._is_local(path) else {}),
         )
-        self.sweep(entry.at)
 
     def note_shown(self, about: Collection[str], now: datetime) -> None:
         """Record that the reply to some digests was shown as a QR code for the first time."""

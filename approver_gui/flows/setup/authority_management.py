@@ -26,6 +26,7 @@ from approver_gui.flows.approving.key_management import (
     require_typed,
     show_or_discard,
 )
+from approver_gui.flows.evidence.past_rosters import journal_files
 from approver_gui.flows.files import (
     companion_file,
     names_in,
@@ -314,8 +315,6 @@ class AuthorityManager:
 
     def _history(self, *acts: str) -> Iterator[Entry]:
         """Yield entries from the readable archives too, because a CA outlives a journal."""
-        from approver_gui.flows.evidence.past_rosters import journal_files
-
         for path in journal_files(self._journal.path):
             if path != self._journal.path:
                 with suppress(JournalError):

@@ -25,7 +25,7 @@ from approver_gui.flows.approving.flow import (
 from approver_gui.flows.approving.inbox import InboxRow
 from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.flows.approving.record import AcceptedRequest
-from approver_gui.flows.approving.replies import SignedRejection, stored_answer
+from approver_gui.flows.approving.replies import SignedRejection
 from approver_gui.flows.approving.signer import (
     named_cluster,
     role_for,
@@ -429,7 +429,7 @@ class DecisionSteps:
             self._run(lambda: [save(entry, folder) for entry in row.causes], saved, dialog.fail)
 
     def show_stored(self, dialog: TaskDialog, row: InboxRow) -> None:
-        from approver_gui.flows.approving.code_exchange import pack_files
+        from approver_gui.flows.approving.code_exchange import pack_files, stored_answer
         from approver_gui.ui.approver.inbox_dialogs import ReplyCodeDialog
 
         decision = row.shown_reply or row.causes[-1]

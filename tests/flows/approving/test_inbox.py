@@ -8,11 +8,10 @@ from datetime import timedelta
 import pytest
 
 from approver_gui.flows.approving.batches import save_all
-from approver_gui.flows.approving.code_exchange import answer_to
+from approver_gui.flows.approving.code_exchange import answer_to, stored_answer
 from approver_gui.flows.approving.flow import ApproveFlow
 from approver_gui.flows.approving.inbox import close_row
 from approver_gui.flows.approving.inbox_reader import InboxReader
-from approver_gui.flows.approving.replies import stored_answer
 from approver_gui.flows.approving.token_queue import with_batch_folders
 from approver_gui.flows.receipts.receipt import key_fingerprint
 from approver_gui.flows.receipts.receipt_file import dump
@@ -327,7 +326,7 @@ def test_receipt_from_before_a_request_does_not_end_its_acceptance(approver):
 
 def test_entry_restored_from_windows_is_listed_with_its_file_name_and_id(approver):
     file = "E:\\key-usage-pay-b055a37e\\token.json"
-    approver.journal.record(Act.TOKEN_REJECTED, file=file, digests=("a" * 64,), service="user")
+    approver.journal.record(Act.TOKEN_REJECTED, file=file, digests=("a" * 64,), service="")
     (row,) = approver.inbox().rows
     assert (str(row.name), row.operation_id) == ("token.json", "b055a37e")
 
