@@ -258,6 +258,9 @@ class ReplyIntake(PagePart):
     def _on_imported(self, target_id: str, events: NewEvents) -> None:
         """Log the result of an import, which may have recorded an earlier token's rejection."""
         self._model.add_events(target_id, events)
+        group = self._requests.of_ended_tokens()
+        if group and group.id == target_id and events.entries:  # Its log is on another screen.
+            self._model.said.emit(translate(events.entries[-1].words))
         if self._requests.groups and any(e.verdict is Verdict.DOUBT for e in events.entries):
             self._requests.reload()
 
