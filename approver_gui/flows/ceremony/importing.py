@@ -51,7 +51,8 @@ from approver_gui.tokens.rejection import is_rejection
 
 MAX_FILES = 50_000
 MAX_IMAGES = 64
-"""The number of dropped files that are checked for being an image of a QR code."""
+"""The number of dropped files that are opened to recognise an image. The rest go by name."""
+_IMAGE_SUFFIXES = (".png", ".jpg", ".jpeg", ".bmp", ".gif", ".webp", ".heic")
 File = tuple[str, bytes]
 _NOT_A_REPLY = say("These files are damaged or are not replies to an open request: {files}")
 
@@ -193,14 +194,21 @@ def add_late_rejections(
 ) -> list[Sentence]:
     """Record the rejections among files that were added while no ceremony was selected.
 
-    The notes on them are appended to ``updates``.
+    The notes on them are appended to ``updates``. The last message names the other files that
+    were chosen.
     """
     contents = [file for file in files if isinstance(file, tuple)]
+    unused = [name for name, data in contents if not is_rejection(data)]
     for chosen in (file for file in files[:MAX_FILES] if isinstance(file, Path)):
         require_response(chosen)
         for path in candidate_files(chosen) if chosen.is_dir() else [chosen]:
+            data = b""
             with suppress(FileAccessError):
-                contents.append((path.name, read_file(path, MAX_FILE_BYTES)))
+                data = read_file(path, MAX_FILE_BYTES)
+            if is_rejection(data):
+                contents.append((path.name, data))
+            elif path == chosen:
+                unused.append(path.name)
     rejections = [ReturnedFile(*f, is_found=False) for f in contents if is_rejection(f[1])]
     delivery = add_returned(flow, rejections)
     if updates is not None:
@@ -211,7 +219,11 @@ def add_late_rejections(
         for f in c.after.findings
         if f.file in c.names
     )
-    return [*added, *(notice.words for notice in delivery.notices)]
+    messages = [*added, *(notice.words for notice in delivery.notices)]
+    if messages and unused:
+        message = say("{words} Not added, because only rejections can be added now: {files}")
+        messages[-1] = message.put(words=messages[-1], files=tuple(unused))
+    return messages
 
 
 def candidate_files(folder: Path) -> Iterator[Path]:
@@ -219,6 +231,13 @@ def candidate_files(folder: Path) -> Iterator[Path]:
 
     Subfolders are ignored, except the folders of operations.
     """
+    for path in _folder_paths(folder):
+        with suppress(OSError):  # the drive may have been removed
+            if path.stat().st_size <= MAX_FILE_BYTES:
+                yield path
+
+
+def _folder_paths(folder: Path) -> Iterator[Path]:
     inner = (path for path, _time in list_folder(folder).operation_folders())
     places = (place for path in inner for place in (path, path / path.name))
     paths = (
@@ -226,15 +245,27 @@ def candidate_files(folder: Path) -> Iterator[Path]:
         for place in (folder, *places)
         for p in list_folder(place, MAX_FILES).paths(with_links=True)
     )
-    for path in islice(paths, MAX_FILES):
-        with suppress(OSError):  # the drive may have been removed
-            if path.stat().st_size <= MAX_FILE_BYTES:
-                yield path
+    return islice(paths, MAX_FILES)
 
 
 def code_images(files: Sequence[Path | File]) -> list[Path]:
-    """Return the files that may be images of QR codes."""
-    return [f for f in files[:MAX_IMAGES] if isinstance(f, Path) and is_image_file(f)]
+    """Return the files that may be images of QR codes, including those in folders."""
+    paths = [file for file in files if isinstance(file, Path)]
+    images = []
+    for path in paths[:MAX_IMAGES]:
+        with suppress(OSError, FileAccessError):  # Importing the file reports the error.
+            images += in_folder(path, partial(_images_at, path))
+    return [*images, *filter(_has_image_suffix, paths[MAX_IMAGES:])]
+
+
+def _images_at(path: Path) -> list[Path]:
+    if path.is_dir():
+        return sorted(filter(_has_image_suffix, _folder_paths(path)))
+    return [path] if is_image_file(path) else []
+
+
+def _has_image_suffix(path: Path) -> bool:
+    return path.suffix.lower() in _IMAGE_SUFFIXES
 
 
 def scanned_files(

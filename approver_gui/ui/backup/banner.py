@@ -24,7 +24,7 @@ from approver_gui.journal import Journal
 from approver_gui.settings import AppFolders
 from approver_gui.text import Sentence, local_time, say
 from approver_gui.ui.controls._folder_wait import run_with_notice
-from approver_gui.ui.controls.dialogs import ask_file, ask_files, ask_folder
+from approver_gui.ui.controls.dialogs import ask_file, ask_folder
 from approver_gui.ui.controls.layouts import vbox
 from approver_gui.ui.controls.panels import MessagePanel, show_error
 from approver_gui.ui.controls.theme import tr, translate
@@ -264,7 +264,7 @@ class BackupBanner(QWidget):
     def _restore_key(self, folder: Path, key_file: Path | None) -> None:
         """Restore only a key, from a file or from one that the user chooses in a folder."""
         window, title = self._controller.window, tr("Choose a key backup")
-        for file in [key_file] if key_file else ask_files(window, title, folder)[:1]:
+        if file := key_file or ask_file(window, title, start=folder):
             self._keys.start(file)
 
     def _restore_records(

@@ -532,10 +532,15 @@ def _start_folder(folder: Path | None) -> Path:
 
 
 def ask_file(
-    parent: QWidget, title: str, kinds: str = "", *, beside_last: bool = False
+    parent: QWidget,
+    title: str,
+    kinds: str = "",
+    *,
+    beside_last: bool = False,
+    start: Path | None = None,
 ) -> Path | None:
-    """Ask for a file, starting in the home folder or the folder last used."""
-    folder = str(_start_folder(last_folder() if beside_last else None))
+    """Ask for a file, starting in ``start``, the home folder or the folder last used."""
+    folder = str(_start_folder(last_folder() if beside_last else start))
     chosen, _kind = QtWidgets.QFileDialog.getOpenFileName(parent, title, folder, kinds)
     return _remember(chosen) if chosen else None
 

@@ -16,11 +16,14 @@ from approver_gui.ui.controls.codes import ReadCodeDialog
 from tests.builders import a_file, a_service_token, an_approval
 from tests.flows.cluster_harness import a_roster
 from tests.flows.evidence.test_receipt_rejections import a_rejection
+from tests.flows.executor.harness import LABEL
 from tests.headless.conftest import Console
 from tests.hsm.approvers import key_of
+from tests.journeys.test_executor_commands import coordinator, signatures
 from tests.ui.findings import told
 from tests.ui.onlooker import drop_on
 
+__all__ = ["coordinator"]
 pytestmark = pytest.mark.long
 
 
@@ -56,6 +59,9 @@ def wait_for_scan(stage):
         *((way, kind) for way in ("choose", "drop", "paste") for kind in ("files", "images")),
         ("drop", "mixed"),
         ("drop", "folder"),
+        ("drop", "image folder"),
+        ("drop", "many"),
+        ("execute", "files"),
         ("scan", "images"),
         ("code read", "images"),
         ("watch", "files"),
@@ -65,8 +71,11 @@ def wait_for_scan(stage):
     ],
 )
 def test_rejection_is_shown_when_added_with_an_approval(
-    table, approver, tmp_path, way, kind, order
+    table, approver, tmp_path, request, way, kind, order
 ):
+    if way == "execute":
+        check_execute(request.getfixturevalue("coordinator"), order)
+        return
     table.ask_to_sign()
     token = table.hand_out()
     folder = token.parent if way == "watch" else tmp_path / "replies"
@@ -76,6 +85,12 @@ def test_rejection_is_shown_when_added_with_an_approval(
         paths = [*filter(None, chain(*zip_longest(images_of(first), images_of(second))))]
     elif kind == "mixed":
         paths = [first, *images_of(second)]
+    elif kind == "image folder":
+        images_of(second)
+        second.unlink()
+        paths = [folder]
+    elif kind == "many":
+        paths = [*[first] * 64, *images_of(second)]
     console = Console(tmp_path / "console")
     if way == "merge":
         (roster := tmp_path / "roster.json").write_bytes(dump(a_roster()))
@@ -103,6 +118,19 @@ def test_rejection_is_shown_when_added_with_an_approval(
         add_replies(table, way, paths)
         assert "Wrong account" in told(table.page)
         assert "Approved" in table.seat("user2")
+
+
+def check_execute(coordinator, order):
+    token = coordinator.folder / "drive" / "token.json"
+    token.parent.mkdir()
+    result = coordinator.run(
+        *("execute", *coordinator.login, "--sign", coordinator.payload, "--key", LABEL),
+        *("--out-token", token, "--watch", token.parent, "--wait", 10),
+        *("--out", coordinator.folder / "signed", "--roster", coordinator.host.roster),
+        meanwhile=lambda: write_replies(token.parent, parse(token.read_bytes()), order),
+    )
+    assert "Wrong account" in result.out + result.err
+    assert signatures(coordinator.host) == 0
 
 
 def add_replies(table, way, paths):
@@ -177,3 +205,28 @@ def test_code_show_encodes_each_answer_and_names_other_files(tmp_path):
     result = Console(tmp_path / "home").run("code", "show", *paths, unsigned, *options)
     assert len(result.json["files"]) == 2
     assert "unsigned.json" in result.err
+
+
+def test_files_dropped_with_a_late_rejection_are_named(table, tmp_path):
+    paths = write_replies(tmp_path, parse(table.ask_to_sign().original))
+    table.stage.pass_time(601)
+    table.page.tick()
+    table.settle()
+    messages = []
+    table.page.replies._model.said.connect(messages.append)
+    add_replies(table, "drop", paths)
+    assert "only rejections can be added now: a.json" in messages[-1]
+
+
+def test_combining_names_a_picture(approver, tmp_path):
+    approval, rejection = write_replies(tmp_path, a_service_token())
+    image = images_of(rejection)[0]
+    (roster := tmp_path / "roster.json").write_bytes(dump(a_roster()))
+    options = ("--roster", roster, "--need", 2, "--out", tmp_path / "all.json")
+    result = Console(tmp_path / "console").run("merge", approval, image, *options)
+    assert image.name in result.out + result.err
+    stage = approver("user2")
+    page = stage.controller.at_combine()
+    drop_on(page, approval, image)
+    stage.settle()
+    assert image.name in told(page)
