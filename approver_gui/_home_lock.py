@@ -18,7 +18,9 @@ from approver_gui import files
 from approver_gui.errors import JournalError, RefusedError
 from approver_gui.text import say
 
-_NAME, _BYTES, _POLL_S = "in-use.lock", 2**30, 0.05
+_NAME = "in-use.lock"
+_BYTES = 2**30
+_POLL_S = 0.05
 _OWN_BYTE = 1 + int.from_bytes(os.urandom(4)) % (_BYTES - 2)
 _descriptors: dict[Path, int | None] = {}
 """One for each state folder in use. On Linux, closing a second one would release the lock."""

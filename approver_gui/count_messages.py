@@ -21,7 +21,8 @@ def has_variants(template: str) -> bool:
 def variant_for(template: str, values: Mapping[str, object]) -> str:
     """Return the template whose wording agrees with the counts among the values."""
     if template in SURPLUS and (match := _COUNT_OF_NEEDED.search(template)):
-        count, needed = values.get(match[1]), values.get("needed")
+        count = values.get(match[1])
+        needed = values.get("needed")
         if isinstance(count, int) and isinstance(needed, int) and count > needed:
             return SURPLUS[template].template
     for singular in SINGULAR.get(template, ()):

@@ -16,10 +16,19 @@ import struct
 import sys
 from typing import Final
 
-AF_UNIX, AF_INET, AF_INET6, SOCK_DGRAM = 1, 2, 10, 2
-_NO_NEW_PRIVILEGES, _SET_FILTER, _ALL_THREADS = 38, 1, 1
-_LOAD, _EQUAL, _AT_LEAST, _RETURN = 0x20, 0x15, 0x35, 0x06
-_ALLOW, _REFUSE = 0x7FFF0000, 0x00050000
+AF_UNIX = 1
+AF_INET = 2
+AF_INET6 = 10
+SOCK_DGRAM = 2
+_NO_NEW_PRIVILEGES = 38
+_SET_FILTER = 1
+_ALL_THREADS = 1
+_LOAD = 0x20
+_EQUAL = 0x15
+_AT_LEAST = 0x35
+_RETURN = 0x06
+_ALLOW = 0x7FFF0000
+_REFUSE = 0x00050000
 _NUMBER, _ARCHITECTURE, _FIRST_ARGUMENT = 0, 4, 16
 """The offsets of these fields in the filter's input (``struct seccomp_data``)."""
 _IO_URING_SETUP: Final = 425
@@ -93,7 +102,8 @@ def _machine() -> str:
 
 def _install(code: bytes) -> bool:
     """Install a BPF program for all threads, and return whether the kernel accepted it."""
-    libc, seccomp_call = ctypes.CDLL(None, use_errno=True), _MACHINES[_machine()][2]
+    libc = ctypes.CDLL(None, use_errno=True)
+    seccomp_call = _MACHINES[_machine()][2]
     buffer = ctypes.create_string_buffer(code, len(code))
     program = _Program(len(code) // 8, ctypes.addressof(buffer))
     return not (

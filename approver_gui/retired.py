@@ -153,9 +153,11 @@ def _reading(field: str) -> Callable[[object], Any]:
     return read
 
 
-read_appearance, read_language = _reading("appearance"), _reading("language")
+read_appearance = _reading("appearance")
+read_language = _reading("language")
 read_command_timeout_s = _reading("command_timeout_s")
-read_connection, read_setup_target = _reading("connection"), _reading("setup_target")
+read_connection = _reading("connection")
+read_setup_target = _reading("setup_target")
 read_cost_reminder_h = _reading("cost_reminder_h")
 read_hsm_hour_price = _reading("hsm_hour_price")
 read_idle_lock_s = _reading("idle_lock_s")
@@ -178,13 +180,16 @@ def a_text(value: object, limit: int) -> str:
 
 # From loading
 
-load_lightly, keep_what_stays = gc.disable, gc.enable
+load_lightly = gc.disable
+keep_what_stays = gc.enable
 
 # From the flows
 
 MAX_DATA_BYTES = 256 * 1024 * 1024
-MAX_FILE_BYTES, MOST_FILES = 1024 * 1024, 1_000
-HSM_CREATED, HSM_DELETED = Act.HSM_CREATED.value, Act.HSM_DELETED.value
+MAX_FILE_BYTES = 1024 * 1024
+MOST_FILES = 1_000
+HSM_CREATED = Act.HSM_CREATED.value
+HSM_DELETED = Act.HSM_DELETED.value
 CLUSTER_DELETED = Act.CLUSTER_DELETED.value
 RSA_BITS = (2048, 3072, 4096)
 EC = "ec"
@@ -282,7 +287,8 @@ def _value_at(kind: object) -> Callable[[object, str], Any]:
     return lambda value, where: _value_of(kind, value, where)
 
 
-name_of, moment_of = _value_at(sheet.SheetName), _value_at(sheet.SheetMoment)
+name_of = _value_at(sheet.SheetName)
+moment_of = _value_at(sheet.SheetMoment)
 bytes_of = _value_at(sheet.SheetBytes)
 
 
@@ -314,10 +320,13 @@ def payments_from_rows(
     ``ends`` lists the row numbers at which payments end, and ``blocks`` lists the row numbers
     at which payment blocks end. Rows are numbered from 1.
     """
-    root, order = FieldRecord(), FieldRecord(_ORDER_PATH)
-    block, payment = FieldRecord("PmtInf"), FieldRecord(PAYMENT_ELEMENT)
+    root = FieldRecord()
+    order = FieldRecord(_ORDER_PATH)
+    block = FieldRecord("PmtInf")
+    payment = FieldRecord(PAYMENT_ELEMENT)
     root.children.append(order)
-    payment_ends, block_ends = set(ends), set(blocks or (len(rows),))
+    payment_ends = set(ends)
+    block_ends = set(blocks or (len(rows),))
     for number, (path, text) in enumerate(rows, 1):
         owners = ((PAYMENT_PATH, payment), (PAYMENT_BLOCK_PATH, block), (_ORDER_PATH, order))
         prefix, owner = next((pair for pair in owners if path.startswith(pair[0])), ("", root))
@@ -358,7 +367,9 @@ class RecordTable:
     """The rows of a table, with its headings and its row of totals."""
 
     def __init__(self, heading: Row, rows: Sequence[Row], totals: Row = ()) -> None:
-        self.heading, self.rows, self.totals = heading, rows, totals
+        self.heading = heading
+        self.rows = rows
+        self.totals = totals
         cells = [[cell.strip() for cell in row] for row in rows]
         columns = find_columns(heading, cells)
         self._table = EntryTable(heading, columns, cells, str, [Context()] * len(rows))
@@ -836,7 +847,8 @@ def is_certificate(pem: bytes) -> bool:
 
 def is_issued_by(pem: bytes, ca_pem: bytes) -> bool:
     """Return whether an untrusted PEM chain leads up to the first certificate of ``ca_pem``."""
-    chain, ca_chain = parse_chain(pem, len(pem)), parse_chain(ca_pem, len(ca_pem))
+    chain = parse_chain(pem, len(pem))
+    ca_chain = parse_chain(ca_pem, len(ca_pem))
     if not chain or not ca_chain:
         return False
     with suppress(ValueError, *NOT_UNDERSTOOD):  # ValueError: the issuer's name differs

@@ -39,8 +39,13 @@ if sys.platform == "win32":
 
     _KERNEL = ctypes.WinDLL("kernel32")
     _KERNEL.CreateFileW.restype = ctypes.c_ssize_t  # a handle, or -1
-    _PRIMARY_LANGUAGE, _GERMAN = 0x3FF, 0x07
-    _LOOPBACK, _UP, _NO_ADDRESSES, _NO_ADAPTERS, _LIST_BYTES = 24, 1, 0x0F, 232, 256 * 1024
+    _PRIMARY_LANGUAGE = 0x3FF
+    _GERMAN = 0x07
+    _LOOPBACK = 24
+    _UP = 1
+    _NO_ADDRESSES = 0x0F
+    _NO_ADAPTERS = 232
+    _LIST_BYTES = 256 * 1024
 
     def try_lock(descriptor: int) -> None:
         """Lock an open file exclusively, or raise BlockingIOError if it is locked."""
@@ -90,12 +95,14 @@ if sys.platform == "win32":
 
     def adapters_up() -> tuple[str, ...] | None:
         """Return the names of the active network adapters, or None if the query fails."""
-        buffer, size = ctypes.create_string_buffer(_LIST_BYTES), ctypes.c_ulong(_LIST_BYTES)
+        buffer = ctypes.create_string_buffer(_LIST_BYTES)
+        size = ctypes.c_ulong(_LIST_BYTES)
         get_adapters = ctypes.WinDLL("iphlpapi").GetAdaptersAddresses
         answer = get_adapters(0, _NO_ADDRESSES, None, buffer, ctypes.byref(size))
         if answer != 0:
             return () if answer == _NO_ADAPTERS else None
-        names, address = [], ctypes.addressof(buffer)
+        names = []
+        address = ctypes.addressof(buffer)
         while address:
             adapter = _Adapter.from_address(address)
             if adapter.kind != _LOOPBACK and adapter.state == _UP:
@@ -164,7 +171,10 @@ def _windows_lock(descriptor: int, locking: Callable[[int, int, int], None]) -> 
 
 # Drives on Windows. The functions take kernel32 as an argument, so tests can run anywhere.
 _REMOVABLE, _FIXED = 2, 3  # results of GetDriveTypeW
-_SHARE_READ_AND_WRITE, _OPEN_EXISTING, _NO_HANDLE, _NAME_LENGTH = 3, 3, -1, 261
+_SHARE_READ_AND_WRITE = 3
+_OPEN_EXISTING = 3
+_NO_HANDLE = -1
+_NAME_LENGTH = 261
 _QUERY_PROPERTY = 0x2D1400  # IOCTL_STORAGE_QUERY_PROPERTY
 _BUS_TYPE_OFFSET, _USB = 28, 7  # in STORAGE_DEVICE_DESCRIPTOR
 
@@ -176,7 +186,8 @@ def _windows_drives(kernel: ctypes.CDLL) -> tuple[tuple[Path, str, str], ...]:
     """
     windows = ctypes.create_unicode_buffer(_NAME_LENGTH)
     kernel.GetSystemWindowsDirectoryW(windows, _NAME_LENGTH)
-    drives, letters = [], kernel.GetLogicalDrives()
+    drives = []
+    letters = kernel.GetLogicalDrives()
     for at, letter in enumerate(ascii_uppercase):
         drive = f"{letter}:"
         root = f"{drive}\\"
@@ -184,7 +195,8 @@ def _windows_drives(kernel: ctypes.CDLL) -> tuple[tuple[Path, str, str], ...]:
             continue
         kind = kernel.GetDriveTypeW(root)
         if kind == _REMOVABLE or (kind == _FIXED and _is_on_usb(kernel, drive)):
-            name, number = ctypes.create_unicode_buffer(_NAME_LENGTH), ctypes.c_ulong()
+            name = ctypes.create_unicode_buffer(_NAME_LENGTH)
+            number = ctypes.c_ulong()
             rest = (ctypes.pointer(number), None, None, None, 0)
             if kernel.GetVolumeInformationW(root, name, _NAME_LENGTH, *rest):
                 shown = f"{name.value} ({drive})" if name.value else drive
@@ -202,7 +214,8 @@ def _is_on_usb(kernel: ctypes.CDLL, drive: str) -> bool:
         return False
     handle = ctypes.c_void_p(opened)
     query = bytes(12)  # StorageDeviceProperty, PropertyStandardQuery
-    answer, size = ctypes.create_string_buffer(1024), ctypes.pointer(ctypes.c_ulong())
+    answer = ctypes.create_string_buffer(1024)
+    size = ctypes.pointer(ctypes.c_ulong())
     try:
         is_answered = kernel.DeviceIoControl(
             handle, _QUERY_PROPERTY, query, len(query), answer, len(answer), size, None
@@ -214,11 +227,15 @@ def _is_on_usb(kernel: ctypes.CDLL, drive: str) -> bool:
 
 # Landlock. Source: Linux, Documentation/userspace-api/landlock.rst.
 _CREATE_RULESET, _ADD_RULE, _RESTRICT_SELF = 444, 445, 446  # system calls
-_ASK_VERSION, _PATH_RULE, _NO_NEW_PRIVILEGES = 1, 1, 38
-_READ_AND_WRITE_FILE, _LIST_FOLDER = 0b0110, 0b1000
+_ASK_VERSION = 1
+_PATH_RULE = 1
+_NO_NEW_PRIVILEGES = 38
+_READ_AND_WRITE_FILE = 0b0110
+_LIST_FOLDER = 0b1000
 _RIGHTS_BY_VERSION = {1: 13, 2: 14}  # the number of file access rights
 _RIGHTS = 15  # version 3 and later; excludes device ioctl, which cameras need
-_SCOPES_VERSION, _SOCKETS_AND_SIGNALS = 6, 0b11
+_SCOPES_VERSION = 6
+_SOCKETS_AND_SIGNALS = 0b11
 
 
 def block_file_access(allowed: Iterable[Path] = ()) -> bool:

@@ -143,14 +143,16 @@ class AuthorityInventory:
 
 # --- Public files stored next to an encrypted key: its certificate or CSR ---
 
-CERTIFICATE_SUFFIX, REQUEST_SUFFIX = ".crt", ".csr"
+CERTIFICATE_SUFFIX = ".crt"
+REQUEST_SUFFIX = ".csr"
 
 
 class CertificateShelf:
     """Stores one ``<name>.crt`` or ``.csr`` file per CA, and never overwrites a file."""
 
     def __init__(self, folder: Path, suffix: str = CERTIFICATE_SUFFIX) -> None:
-        self._folder, self._suffix = folder, suffix
+        self._folder = folder
+        self._suffix = suffix
 
     def read(self, name: str) -> bytes | None:
         with self._place(name) as path:
@@ -330,8 +332,10 @@ class AuthoritySigner:
         judge: Judge,
         earliest: datetime | None,
     ) -> None:
-        self._store, self._clock = store, clock
-        self._judge, self._earliest = judge, earliest
+        self._store = store
+        self._clock = clock
+        self._judge = judge
+        self._earliest = earliest
 
     def sign_csr(
         self, card: CaInfo, passphrase: Secret, csr_pem: bytes, years: int | None = None
@@ -392,7 +396,8 @@ class AuthoritySigner:
         for cert in chain:
             issuing.require_dates(cert, self._clock())
         with self._store.unlock(ca_info.name, passphrase) as key:
-            now, ends = truncate_to_seconds(self._clock()), min(cert.ends for cert in chain)
+            now = truncate_to_seconds(self._clock())
+            ends = min(cert.ends for cert in chain)
             begin = max(now - CLOCKS_DIFFER, *(cert.begins for cert in chain))
             end = ends if years is None else min(ends, now + lifetime(years))
             try:
@@ -448,7 +453,9 @@ class CaStore:
     def inventory(self) -> AuthorityInventory:
         """Return the usable CAs, the unfinished CAs and any unusable files."""
         keys = self._store.inventory()
-        cards, unfinished, troubles = list[CaInfo](), list[KeyInfo](), list(keys.troubles)
+        cards = list[CaInfo]()
+        unfinished = list[KeyInfo]()
+        troubles = list(keys.troubles)
         for key in keys.cards:
             try:
                 pem = self._shelf.read(key.name)

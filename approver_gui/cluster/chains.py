@@ -153,7 +153,8 @@ def _intermediates(
     files: ClusterCertificates, certificates: Mapping[Place, Certificate], root: Root
 ) -> tuple[Certificate, ...]:
     """Return the certificates in a hardware certificate's file that lead up to the root."""
-    role, top = HARDWARE[root], certificates.get(root)
+    role = HARDWARE[root]
+    top = certificates.get(root)
     pem = files.part(role)
     if pem is None or role not in certificates:
         return ()
@@ -252,7 +253,8 @@ def _check_independent(
         (Root, say("Both root certificates have the same key")),
         (HARDWARE.values(), say("The two hardware certificates are identical")),
     )
-    duplicates, shown = [], False
+    duplicates = []
+    shown = False
     for places, what in pairs:
         left, other = (read.get(place) for place in places)
         if left and other:
@@ -316,7 +318,8 @@ def _name_mismatch(place: Place, cert: Signed, hsm: Signed) -> Finding | None:
 
     For the CSR, the partition must also match.
     """
-    serial, number = hardware_serial(cert), partition(cert)
+    serial = hardware_serial(cert)
+    number = partition(cert)
     is_request = place is CertificateRole.CSR
     if serial is None or (is_request and number is None):
         message = say("{paper} does not contain a recognisable HSM name: {name}.")
@@ -614,7 +617,9 @@ def _matches_csr(request: CertificateRequest, cert: Certificate) -> Iterator[Fin
 
 
 def _fits(signed: bytes, issuer: bytes, certificates: int) -> Iterator[Finding]:
-    size, most, faults = len(signed), MOST_CHARACTERS, list[Finding]()
+    size = len(signed)
+    most = MOST_CHARACTERS
+    faults = list[Finding]()
     if size > most:
         message = say("{paper} has {count} characters, but a cluster accepts at most {most}.")
         faults.append(stop("C28", message, paper=issuing.SIGNED, count=size, most=most))
@@ -686,10 +691,12 @@ def require_compared(typed: str, key_fingerprint: bytes) -> None:
     digits = "".join(parts)
     if re.fullmatch(r"[0-9a-f]+", digits):  # no comparison word consists only of hex digits
         given, key = list(digits), list(key_fingerprint.hex())
-        least, place = LEAST_WORDS * _DIGITS_A_BYTE, say("digit {number}")
+        least = LEAST_WORDS * _DIGITS_A_BYTE
+        place = say("digit {number}")
     else:
         given, key = parts, [word.lower() for word in to_pgp_words(key_fingerprint)]
-        least, place = LEAST_WORDS, say("word {number}")
+        least = LEAST_WORDS
+        place = say("word {number}")
     matched = next(
         (at for at, item in enumerate(given) if key[at : at + 1] != [item]), len(given)
     )

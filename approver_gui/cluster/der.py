@@ -17,9 +17,16 @@ from functools import lru_cache
 
 from approver_gui.incoming import file_types
 
-INTEGER, BOOLEAN, BIT_STRING, OCTET_STRING, NULL, OID = 0x02, 0x01, 0x03, 0x04, 0x05, 0x06
-SEQUENCE, SET = 0x30, 0x31
-_UTC_TIME, _GENERALIZED_TIME = 0x17, 0x18
+INTEGER = 0x02
+BOOLEAN = 0x01
+BIT_STRING = 0x03
+OCTET_STRING = 0x04
+NULL = 0x05
+OID = 0x06
+SEQUENCE = 0x30
+SET = 0x31
+_UTC_TIME = 0x17
+_GENERALIZED_TIME = 0x18
 _TIMES = {_UTC_TIME: 13, _GENERALIZED_TIME: 15}
 """The length in characters of each time type, by tag."""
 _CENTURY = 50  # RFC 5280 4.1.2.5.1: two-digit years from 50 upwards mean 19xx
@@ -180,7 +187,8 @@ def _rdns(name: bytes) -> Iterator[tuple[tuple[str, str, str], ...]]:
 
 def _pair(element: Element) -> tuple[str, str, str]:
     parts = element.inside(SEQUENCE)
-    key, value = parts.take(OID).content.hex(), parts.take()
+    key = parts.take(OID).content.hex()
+    value = parts.take()
     parts.end()
     text = shown = f"#{value.whole.hex()}"
     if encoding := _TEXTS.get(value.tag):

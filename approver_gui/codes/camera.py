@@ -33,9 +33,15 @@ else:
 
 SILENCE_S = 5.0
 DEVICES = Path("/dev")
-_CAPABILITY, _REQUEST, _BUFFER = "16s32s32sIII12x", "IIIIB3x", "IIIII4xqq16xIIQIIII"
-_CAPTURE, _MAPPED, _BUFFERS = 1, 1, 3
-_CAN_CAPTURE, _CAN_STREAM, _IS_BAD = 0x1, 0x04000000, 0x40
+_CAPABILITY = "16s32s32sIII12x"
+_REQUEST = "IIIIB3x"
+_BUFFER = "IIIII4xqq16xIIQIIII"
+_CAPTURE = 1
+_MAPPED = 1
+_BUFFERS = 3
+_CAN_CAPTURE = 0x1
+_CAN_STREAM = 0x04000000
+_IS_BAD = 0x40
 _NEEDS_MEDIA_CONTROLLER = 0x20000000
 """V4L2_CAP_IO_MC: the node delivers nothing until a media pipeline is configured for it.
 Laptops with an Intel IPU have dozens of these."""
@@ -46,13 +52,12 @@ def _request(direction: int, number: int, size: int) -> int:
     return direction << 30 | size << 16 | ord("V") << 8 | number
 
 
-_QUERY, _SET_FORMAT, _REQUEST_BUFFERS = (
-    _request(2, 0, 104),
-    _request(3, 5, 208),
-    _request(3, 8, 20),
-)
+_QUERY = _request(2, 0, 104)
+_SET_FORMAT = _request(3, 5, 208)
+_REQUEST_BUFFERS = _request(3, 8, 20)
 _QUERY_BUFFER, _QUEUE, _DEQUEUE = (_request(3, number, 88) for number in (9, 15, 17))
-_START, _STOP = _request(1, 18, 4), _request(1, 19, 4)
+_START = _request(1, 18, 4)
+_STOP = _request(1, 19, 4)
 
 
 @dataclass(frozen=True, slots=True)

@@ -22,13 +22,18 @@ from approver_gui.codes.series import CodeError
 
 FILES, ANSWER = b"AG1", b"AS1"  # the markers for a parcel of files and of signatures
 ANSWERS = b"AT1"  # the marker for the signatures on all tokens of a transaction
-MAX_BYTES, MAX_NAME = 256 * 1024, 120
+MAX_BYTES = 256 * 1024
+MAX_NAME = 120
 MAX_FILES = 256  # enough for a transaction with 100 tokens and their sheets
-_MARK, _CHECK = 3, 8
+_MARK = 3
+_CHECK = 8
 _NUMBER = re.compile(rb"(?:[0-9a-f]{2}){16,}|[A-Za-z0-9+/]{24,}={0,2}")
 _HEX = re.compile(rb"(?:[0-9a-f]{2})+")
-_BASE64, _IN_HEX, _TEXT = b"\x01", b"\x02", b"\x03"
-_AS_IT_IS, _CUT = b"\x00", b"\x01"
+_BASE64 = b"\x01"
+_IN_HEX = b"\x02"
+_TEXT = b"\x03"
+_AS_IT_IS = b"\x00"
+_CUT = b"\x01"
 _MORE = 128  # the continuation bit in a variable-length size
 _NAME = re.compile(rf"[^./\\\x00-\x1f\x7f][^/\\\x00-\x1f\x7f]{{0,{MAX_NAME - 1}}}")
 
@@ -40,7 +45,8 @@ def _words() -> bytes:
 
 def is_whole(untrusted: bytes) -> bool:
     """Return whether data is a complete parcel with a matching checksum."""
-    mark, check = untrusted[:_MARK], untrusted[_MARK : _MARK + _CHECK]
+    mark = untrusted[:_MARK]
+    check = untrusted[_MARK : _MARK + _CHECK]
     return mark in (FILES, ANSWER, ANSWERS) and check == _checksum(untrusted[_MARK + _CHECK :])
 
 
@@ -86,7 +92,8 @@ def unpack(untrusted: bytes) -> dict[str, bytes]:
     files: dict[str, bytes] = {}
     while text:
         name, text = _taken(text)
-        kind, (content, text) = text[:1], _taken(text[1:])
+        kind = text[:1]
+        (content, text) = _taken(text[1:])
         if kind == _CUT:
             content, numbers = _restored(content, numbers)
         files[_file_name(name)] = content
@@ -182,7 +189,9 @@ def _taken(data: bytes) -> tuple[bytes, bytes]:
 
 # --- An approver's signatures for a token ---
 
-SIGNATURE_BYTES, NAMED_BY, MAX_SIGNATURES = 256, 8, 2
+SIGNATURE_BYTES = 256
+NAMED_BY = 8
+MAX_SIGNATURES = 2
 _ROLES = ("", "crypto-user", "admin")
 
 
@@ -207,9 +216,11 @@ class SignedAnswer:
 
 def pack_answer(answer: SignedAnswer) -> bytes:
     """Pack an approver's signatures. The signatures for one token fit in one QR code."""
-    mark, body = ANSWER, _answer_body(answer)
+    mark = ANSWER
+    body = _answer_body(answer)
     if answer.other_parts:
-        mark, body = ANSWERS, b"".join(_sized(_answer_body(part)) for part in answer.parts)
+        mark = ANSWERS
+        body = b"".join(_sized(_answer_body(part)) for part in answer.parts)
     return mark + _checksum(body) + body
 
 
@@ -223,7 +234,8 @@ def unpack_answer(untrusted: bytes) -> SignedAnswer:
     """Unpack an approver's signatures. Raise CodeError if the data is invalid."""
     if not untrusted.startswith(ANSWERS):
         return _read_answer(_body(untrusted, ANSWER))
-    rest, parts = _body(untrusted, ANSWERS), list[SignedAnswer]()
+    rest = _body(untrusted, ANSWERS)
+    parts = list[SignedAnswer]()
     while rest or not parts:
         body, rest = _taken(rest)
         parts.append(_read_answer(body))
@@ -233,8 +245,11 @@ def unpack_answer(untrusted: bytes) -> SignedAnswer:
 def _read_answer(body: bytes) -> SignedAnswer:
     if len(body) < NAMED_BY + 2:
         raise CodeError("not a valid approval")
-    token, role, length = body[:NAMED_BY], body[NAMED_BY], body[NAMED_BY + 1]
-    name, rest = body[NAMED_BY + 2 :][:length], body[NAMED_BY + 2 + length :]
+    token = body[:NAMED_BY]
+    role = body[NAMED_BY]
+    length = body[NAMED_BY + 1]
+    name = body[NAMED_BY + 2 :][:length]
+    rest = body[NAMED_BY + 2 + length :]
     signatures = tuple(
         rest[at : at + SIGNATURE_BYTES] for at in range(0, len(rest), SIGNATURE_BYTES)
     )

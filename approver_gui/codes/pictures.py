@@ -86,7 +86,8 @@ def encode_grid(text: str, version: int) -> CodeSquares:
     image = barcode.to_image(scale=1, add_quiet_zones=False)
     data = memoryview(cast("bytes", image)).tobytes()  # the stubs omit its buffer protocol
     dark = bytes(value < _MIDDLE for value in data)
-    width, edge = isqrt(len(data)), bytes(MARGIN)
+    width = isqrt(len(data))
+    edge = bytes(MARGIN)
     inner = (edge + dark[at : at + width] + edge for at in range(0, len(dark), width))
     around = (bytes(width + 2 * MARGIN),) * MARGIN
     return CodeSquares(width + 2 * MARGIN, (*around, *inner, *around))
@@ -142,7 +143,8 @@ class ImageScanner:
     def __init__(self) -> None:
         self._reader: CodeReader | None = None
         self._is_closed = False
-        self._scan_lock, self._reader_lock = Lock(), Lock()
+        self._scan_lock = Lock()
+        self._reader_lock = Lock()
 
     def __enter__(self) -> "ImageScanner":
         return self

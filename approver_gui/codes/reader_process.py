@@ -35,7 +35,8 @@ from approver_gui.codes.pictures import (
 )
 from approver_gui.system import block_file_access, limit_process
 
-MAX_PIXELS, MAX_SIDE = MAX_MEGAPIXELS * 1_000_000, 4096
+MAX_PIXELS = MAX_MEGAPIXELS * 1_000_000
+MAX_SIDE = 4096
 MAX_DECODED_MIB = 256  # enough for MAX_PIXELS at four bytes each
 MAX_CPU_S, PIXELS_PER_EXTRA_S = 4, 10_000_000  # the time limit for each image
 _KINDS = (b"png", b"jpeg", b"bmp", b"webp")

@@ -23,9 +23,11 @@ CAPACITY = (
     *(3009, 3183, 3351, 3537, 3729, 3927, 4087, 4296),
 )
 """The alphanumeric capacity of QR code versions 1 to 40 at error correction level L."""
-MAX_CODES, MAX_BYTES = 64, 64 * 1024
+MAX_CODES = 64
+MAX_BYTES = 64 * 1024
 EVERY_CAMERA = 15  # the densest version that every laptop camera could read
-_HEAD_CHARACTERS, _WINDOW_BITS = 8, 10
+_HEAD_CHARACTERS = 8
+_WINDOW_BITS = 10
 _MAX_COMBINATIONS = 4096  # tried for each series whose parts are mixed with another's
 _DIGITS = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 _CODE = re.compile(r"B\$([H2Z])([A-Z])([0-9A-Z]{2})([0-9A-Z]{2})([0-9A-Z]+)")
@@ -93,7 +95,8 @@ def read(untrusted: str) -> CodePart:
     if match is None:
         raise CodeError("not a BBQr code")
     encoding, kind, total, at, text = match.groups()
-    count, index = int(total, 36), int(at, 36)
+    count = int(total, 36)
+    index = int(at, 36)
     if not index < count <= MAX_CODES:
         raise CodeError("invalid index or count in the series")
     try:

@@ -35,7 +35,9 @@ from approver_gui.text import Figures, Sentence, grouped, say
 
 COIN = 10**8
 _ALL_COINS = 21_000_000 * COIN
-_HIGH_FEE, _EXCESSIVE_FEE, _HIGH_FEE_PERCENT = COIN // 100, COIN // 10, 5
+_HIGH_FEE = COIN // 100
+_EXCESSIVE_FEE = COIN // 10
+_HIGH_FEE_PERCENT = 5
 _SHOWN_ELSEWHERE: dict[type[FieldType], Collection[FieldType]] = {
     GlobalField: (GlobalField.UNSIGNED_TX, GlobalField.TX_VERSION),
     InputField: (InputField.PREVIOUS_TXID, InputField.OUTPUT_INDEX, InputField.SEQUENCE),
@@ -64,7 +66,8 @@ def review_psbt(
             " can exist."
         )
         raise TransactionError(stop("X3", message))
-    builder, own = ReviewBuilder(network), key_scripts(public_key)
+    builder = ReviewBuilder(network)
+    own = key_scripts(public_key)
     scripts = (*own, *(spend.spent.script for spend in ours))
     builder.familiar += filter(None, (script_address(script, network) for script in scripts))
     change = _read_outputs(builder, psbt, _change_scripts(builder, ours, own), network)
@@ -144,7 +147,8 @@ def _read_outputs(
     change = lost = 0
     outputs = zip(psbt.transaction.outputs, psbt.output_fields, strict=True)
     for number, ((satoshis, script), fields) in enumerate(outputs, 1):
-        address, amount = script_address(script, network), BTC.format(satoshis)
+        address = script_address(script, network)
+        amount = BTC.format(satoshis)
         others = _fields(fields, OutputField)
         if address is None:
             lost += satoshis

@@ -9,10 +9,14 @@ from typing import NamedTuple
 from approver_gui.coins.hashes import double_sha256, hash160, sha256
 from approver_gui.coins.networks import BitcoinNetwork
 
-TAPROOT_START, OP_RETURN = b"\x51\x20", b"\x6a"
+TAPROOT_START = b"\x51\x20"
+OP_RETURN = b"\x6a"
 _SEGWIT_FORMS = {(b"\0\x14", 22): 0, (b"\0\x20", 34): 0, (TAPROOT_START, 34): 1}
 """The witness version for each script prefix and size. Anyone can spend from other versions."""
-_OP_0, _OP_CHECKMULTISIG, _PUSH_KEY, _MAX_KEYS = 80, 0xAE, b"\x21", 16
+_OP_0 = 80
+_OP_CHECKMULTISIG = 0xAE
+_PUSH_KEY = b"\x21"
+_MAX_KEYS = 16
 _BASE58 = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz"
 _BECH32 = "qpzry9x8gf2tvdw0s3jn54khce6mua7l"
 _GENERATOR = (0x3B6A57B2, 0x26508E6D, 0x1EA119FA, 0x3D4233DD, 0x2A1462B3)
@@ -53,7 +57,8 @@ def parse_multisig(script: bytes) -> Multisig | None:
     keys = tuple(script[at + 1 : at + 34] for at in range(1, len(script) - 2, 34))
     if not 0 < len(set(keys)) == len(keys) <= _MAX_KEYS:
         return None
-    needed, pushes = script[0] - _OP_0, b"".join(_PUSH_KEY + key for key in keys)
+    needed = script[0] - _OP_0
+    pushes = b"".join(_PUSH_KEY + key for key in keys)
     is_plain = script[1:] == pushes + bytes([_OP_0 + len(keys), _OP_CHECKMULTISIG])
     return Multisig(needed, keys) if is_plain and 0 < needed <= len(keys) else None
 
@@ -72,7 +77,8 @@ def script_address(script: bytes, network: BitcoinNetwork) -> str | None:
 
 def _base58check(data: bytes) -> str:
     data += double_sha256(data)[:4]
-    number, digits = int.from_bytes(data), ""
+    number = int.from_bytes(data)
+    digits = ""
     while number:
         number, digit = divmod(number, len(_BASE58))
         digits = _BASE58[digit] + digits

@@ -71,7 +71,9 @@ def verify_inputs(psbt: Psbt, public_key: bytes) -> tuple[Spend, ...]:
 
 
 def verify_input(psbt: Psbt, index: int, public_key: bytes) -> Spend:
-    fields, number, own = psbt.input_fields[index], index + 1, key_scripts(public_key)
+    fields = psbt.input_fields[index]
+    number = index + 1
+    own = key_scripts(public_key)
     spent = _spent_output(psbt, index)
     if spent.script.startswith(TAPROOT_START):
         message = say(
@@ -118,7 +120,9 @@ def verify_input(psbt: Psbt, index: int, public_key: bytes) -> Spend:
 
 
 def _spent_output(psbt: Psbt, index: int) -> TxOutput:
-    fields, previous, claimed = psbt.input_fields[index], psbt.previous[index], None
+    fields = psbt.input_fields[index]
+    previous = psbt.previous[index]
+    claimed = None
     if InputField.WITNESS_UTXO.key in fields:
         claimed = read_field(fields, InputField.WITNESS_UTXO, ByteReader.output)
     if previous is None:
@@ -146,7 +150,8 @@ def input_digests(
     transaction: BitcoinTransaction, spends: Sequence[Spend]
 ) -> tuple[bytes, ...]:
     """Return the SIGHASH_ALL digest of each of these inputs."""
-    inputs, version = transaction.inputs, little(transaction.version)
+    inputs = transaction.inputs
+    version = little(transaction.version)
     outputs = b"".join(output.encode() for output in transaction.outputs)
     end = little(transaction.lock_time) + little(SIGHASH_ALL)
     segwit_start = (
@@ -160,7 +165,8 @@ def input_digests(
     def signed_data(spend: Spend) -> bytes:
         if spend.is_segwit:
             item = inputs[spend.index]
-            amount, sequence = little(spend.spent.satoshis, 8), little(item.sequence)
+            amount = little(spend.spent.satoshis, 8)
+            sequence = little(item.sequence)
             own = item.outpoint + sized(spend.script_code) + amount + sequence
             return segwit_start + own + segwit_end
         encoded = (
@@ -176,7 +182,8 @@ def input_digests(
 
 def add_signatures(psbt: Psbt, public_key: bytes, signatures: Sequence[LowSignature]) -> Psbt:
     """Return the PSBT with a partial signature for each of the key's inputs."""
-    own, inputs = key_scripts(public_key), [dict(fields) for fields in psbt.input_fields]
+    own = key_scripts(public_key)
+    inputs = [dict(fields) for fields in psbt.input_fields]
     ours = [spend for spend in verify_inputs(psbt, public_key) if spend.is_ours]
     for spend, signature in zip(ours, signatures, strict=True):
         fields = inputs[spend.index]

@@ -16,7 +16,9 @@ from approver_gui.coins.psbt import Fields, InputField, Psbt, compact_size, size
 _SIGNATURE = bytes(72)  # DER with a low s, and the signature type; half are a byte shorter
 _PUBLIC_KEY = bytes(33)
 _SCALE = 4  # the weight of a byte outside the witnesses
-_VERSION_AND_LOCK_TIME, _OUTPOINT_AND_SEQUENCE, _SEGWIT_MARKER = 8, 40, 2
+_VERSION_AND_LOCK_TIME = 8
+_OUTPOINT_AND_SEQUENCE = 40
+_SEGWIT_MARKER = 2
 
 
 class FeeRate(NamedTuple):
@@ -31,7 +33,8 @@ def estimate_fee_rate(psbt: Psbt, spends: Sequence[Spend], fee: int) -> FeeRate:
     outputs = psbt.transaction.outputs
     base = _VERSION_AND_LOCK_TIME + len(compact_size(len(spends)) + compact_size(len(outputs)))
     base += sum(len(output.encode()) for output in outputs)
-    witnesses, is_upper_bound = _SEGWIT_MARKER, False
+    witnesses = _SEGWIT_MARKER
+    is_upper_bound = False
     for spend, fields in zip(spends, psbt.input_fields, strict=True):
         redeem_script = _redeem_script(spend, fields)
         items = _unlocking_items(spend)

@@ -19,7 +19,8 @@ from approver_gui.signing.checks import Finding, doubt, good, note, stop
 from approver_gui.text import grouped, say
 
 ETHER = 10**18
-_HIGH_FEE, _EXCESSIVE_FEE = ETHER // 10, ETHER
+_HIGH_FEE = ETHER // 10
+_EXCESSIVE_FEE = ETHER
 _GWEI = Asset("gwei", 9)
 SAFE_TRANSACTION = (
     "SafeTx(address to,uint256 value,bytes data,uint8 operation,uint256 safeTxGas,"
@@ -31,7 +32,8 @@ PERMIT = "Permit(address owner,address spender,uint256 value,uint256 nonce,uint2
 def review_transaction(
     transaction: EthereumTransaction, public_key: bytes, network: EthereumNetwork
 ) -> TransactionReview:
-    chain, sender = replace(network, chain_id=transaction.chain_id), key_address(public_key)
+    chain = replace(network, chain_id=transaction.chain_id)
+    sender = key_address(public_key)
     builder = _builder(chain, sender)
     # The digest does not prove the sender, so a payment to it is checked like any other.
     if not transaction.value and not transaction.data:
@@ -81,13 +83,16 @@ def review_typed_data(
     chain = replace(network, chain_id=data.number("domain.chainId"))
     signer = key_address(public_key)
     builder = _builder(chain, signer)
-    kind, detail = say("typed data (EIP-712)"), say("Typed data for {chain}.")
+    kind = say("typed data (EIP-712)")
+    detail = say("Typed data for {chain}.")
     if data.signature == SAFE_TRANSACTION:
         _read_safe_transaction(builder, data, chain)
-        kind, detail = say("Safe transaction"), say("Safe nonce {nonce} on {chain}.")
+        kind = say("Safe transaction")
+        detail = say("Safe nonce {nonce} on {chain}.")
     elif data.signature == PERMIT:
         contract = data.address("domain.verifyingContract")
-        spender, units = data.address("message.spender"), data.number("message.value")
+        spender = data.address("message.spender")
+        units = data.number("message.value")
         CallReader(builder, chain).allow(contract, spender, units)
         builder.facts.append((say("From"), grouped_address(data.address("message.owner"))))
         kind = say("token permit (EIP-2612)")
@@ -113,7 +118,8 @@ def _builder(chain: EthereumNetwork, own_address: str) -> ReviewBuilder:
 def _read_safe_transaction(
     builder: ReviewBuilder, data: TypedData, chain: EthereumNetwork
 ) -> None:
-    safe, to = data.address("domain.verifyingContract"), data.address("message.to")
+    safe = data.address("domain.verifyingContract")
+    to = data.address("message.to")
     call_data = bytes.fromhex(str(data.values["message.data"]).removeprefix("0x"))
     builder.familiar.append(safe)
     builder.exempt.add(safe)
@@ -160,11 +166,9 @@ def _check_spelling(data: TypedData) -> Iterator[Finding]:
 
 
 def _check_fee(fee: int, chain: EthereumNetwork) -> Finding:
-    coin, high, excessive = (
-        chain.coin,
-        _HIGH_FEE * chain.fee_scale,
-        _EXCESSIVE_FEE * chain.fee_scale,
-    )
+    coin = chain.coin
+    high = _HIGH_FEE * chain.fee_scale
+    excessive = _EXCESSIVE_FEE * chain.fee_scale
     message = say("The fee can be up to {fee}, which is more than {limit}.")
     if fee > excessive:
         return stop("X7", message, fee=coin.format(fee), limit=coin.format(excessive))

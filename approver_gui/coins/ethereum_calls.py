@@ -14,7 +14,8 @@ from approver_gui.text import Sentence, grouped, say
 
 UNLIMITED = 2**96 - 1  # Some tokens store allowances in 96 bits.
 _SELECTOR_BYTES = 4
-_TRANSFER, _APPROVE = "a9059cbb", "095ea7b3"
+_TRANSFER = "a9059cbb"
+_APPROVE = "095ea7b3"
 _TOKEN_CALLS = {_TRANSFER: "transfer", _APPROVE: "approve"}
 _RIGHTS = {
     "a22cb465": "setApprovalForAll",
@@ -144,7 +145,9 @@ class CallReader:
     """Decodes contract calls for one chain, and adds their effects to a review."""
 
     def __init__(self, builder: ReviewBuilder, chain: EthereumNetwork) -> None:
-        self._builder, self._chain, self._add = builder, chain, builder.findings.append
+        self._builder = builder
+        self._chain = chain
+        self._add = builder.findings.append
 
     def call(self, to: str, value: int, data: bytes) -> None:
         if value or not data:
@@ -152,10 +155,12 @@ class CallReader:
         if not data:
             return
         self._builder.named.append(to)
-        selector, values = data[:_SELECTOR_BYTES].hex(), {"function": function_name(data)}
+        selector = data[:_SELECTOR_BYTES].hex()
+        values = {"function": function_name(data)}
         arguments = None if value else _arguments(data, ("address", "amount"))
         if selector in _TOKEN_CALLS and arguments:
-            address, units = str(arguments["address"]), int(arguments["amount"])
+            address = str(arguments["address"])
+            units = int(arguments["amount"])
             if selector == _TRANSFER:
                 self._pay(address, units, self._token(to), to)
             elif to in self._chain.token_contracts:
@@ -194,7 +199,8 @@ class CallReader:
         headline = say("Call {function} at {contract}")
         if value:
             headline = say("Call {function} at {contract} and pay it {amount}")
-        amount, contract = self._chain.coin.format(value), grouped_address(to)
+        amount = self._chain.coin.format(value)
+        contract = grouped_address(to)
         self._builder.headline = headline.put(contract=contract, amount=amount, **values)
 
     def allow(self, contract: str, spender: str, units: int) -> None:
@@ -245,7 +251,8 @@ class CallReader:
 
     def call_safe_itself(self, data: bytes) -> None:
         """Review a call from a Safe to itself. Such calls change the Safe's configuration."""
-        selector, changes = data[:_SELECTOR_BYTES].hex(), _OWNER_CHANGES | _SAFE_SETTINGS
+        selector = data[:_SELECTOR_BYTES].hex()
+        changes = _OWNER_CHANGES | _SAFE_SETTINGS
         names, message = changes.get(selector, ((), Sentence("")))
         arguments = _arguments(data, names) if names else None
         self._builder.headline = say("Change how the Safe works")

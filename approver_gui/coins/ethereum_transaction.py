@@ -16,11 +16,16 @@ from approver_gui.coins.secp256k1 import LowSignature, coordinates
 from approver_gui.signing.checks import stop
 from approver_gui.text import say
 
-ADDRESS_BYTES, WORD_BYTES = 20, 32
+ADDRESS_BYTES = 20
+WORD_BYTES = 32
 ZERO_ADDRESS = "0x" + "00" * ADDRESS_BYTES
 RlpItem = Union[bytes, list["RlpItem"]]  # noqa: UP007 - the alias is recursive
-_STRING, _LIST, _LONGEST_SHORT, _MAX_DEPTH = 0x80, 0xC0, 55, 6
-_BLOB_TYPE, _DELEGATION_MAGIC = 3, 5
+_STRING = 0x80
+_LIST = 0xC0
+_LONGEST_SHORT = 55
+_MAX_DEPTH = 6
+_BLOB_TYPE = 3
+_DELEGATION_MAGIC = 5
 _CALL = ("gasLimit", "to", "value", "data")
 _FEE_MARKET = ("chainId", "nonce", "maxPriorityFeePerGas", "maxFeePerGas", *_CALL, "accessList")
 _FIELDS = {
@@ -69,9 +74,13 @@ class EthereumTransaction:
 
     def signed(self, signature: LowSignature) -> bytes:
         """Return the signed raw transaction, ready to be sent to a node."""
-        items, prefix, v = self.items, bytes([self.type]), signature.recovery_id
+        items = self.items
+        prefix = bytes([self.type])
+        v = signature.recovery_id
         if self.type == 0:
-            items, prefix, v = items[:-_SIGNATURE_FIELDS], b"", 35 + 2 * self.chain_id + v
+            items = items[:-_SIGNATURE_FIELDS]
+            prefix = b""
+            v = 35 + 2 * self.chain_id + v
         return prefix + encode_rlp([*items, *map(_big_endian, (v, signature.r, signature.s))])
 
 
@@ -92,11 +101,13 @@ def key_address(public_key: bytes) -> str:
 
 def encode_rlp(item: RlpItem) -> bytes:
     if isinstance(item, list):
-        base, body = _LIST, b"".join(map(encode_rlp, item))
+        base = _LIST
+        body = b"".join(map(encode_rlp, item))
     elif len(item) == 1 and item[0] < _STRING:
         return item
     else:
-        base, body = _STRING, item
+        base = _STRING
+        body = item
     if len(body) <= _LONGEST_SHORT:
         return bytes([base + len(body)]) + body
     size = _big_endian(len(body))
@@ -143,7 +154,8 @@ def parse_transaction(untrusted: bytes) -> EthereumTransaction:
     Raises TransactionError if the transaction is malformed or not supported.
     """
     kind = _type_of(untrusted)
-    items, names = decode_rlp(untrusted[1:] if kind else untrusted), _FIELDS[kind]
+    items = decode_rlp(untrusted[1:] if kind else untrusted)
+    names = _FIELDS[kind]
     wrong_fields = say("The data does not have the fields of a transaction of type {type}.")
     if not isinstance(items, list):
         raise malformed(wrong_fields, type=kind)

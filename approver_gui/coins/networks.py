@@ -28,7 +28,8 @@ class Asset:
         return self.template.put(amount=Figures(f"{self.value(units):,f}"), symbol=self.symbol)
 
 
-BTC, ETH = Asset("BTC", 8), Asset("ETH", 18)
+BTC = Asset("BTC", 8)
+ETH = Asset("ETH", 18)
 _NATIVE_COIN = Asset("coins", 18, say("{amount} of the chain's native coin"))
 _UNKNOWN_TOKEN = say("{amount} base units of the token {symbol}")
 _BRIDGED = say("{amount} {symbol} (bridged)")
@@ -50,7 +51,9 @@ def _bridged(symbol: str, decimals: int) -> Asset:
     return Asset(symbol, decimals, _BRIDGED)
 
 
-_USDC, _USDT, _WETH = Asset("USDC", 6), Asset("USDT", 6), Asset("WETH", 18)
+_USDC = Asset("USDC", 6)
+_USDT = Asset("USDT", 6)
+_WETH = Asset("WETH", 18)
 
 # The sources of the addresses and decimals, as GitHub repositories:
 #   Circle      circlefin/skills, use-usdc/SKILL.md

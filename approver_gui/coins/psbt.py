@@ -22,7 +22,8 @@ MAX_FIELDS = 50_000
 MAX_ITEMS = 500_000
 """The maximum number of inputs, outputs and witness items in all previous transactions."""
 FIRST_TIME = 500_000_000  # a smaller lock time is a block height
-_VERSION_2, FINAL_SEQUENCE = 2, 0xFFFFFFFF
+_VERSION_2 = 2
+FINAL_SEQUENCE = 0xFFFFFFFF
 _LONG_COUNTS = {253: (2, 253), 254: (4, 2**16), 255: (8, 2**32)}  # size and smallest value
 T = TypeVar("T")
 Fields = Mapping[bytes, bytes]
@@ -40,25 +41,51 @@ class FieldType(IntEnum):
 class GlobalField(FieldType):
     """The field types in a PSBT's global map."""
 
-    UNSIGNED_TX, XPUB, TX_VERSION, FALLBACK_LOCKTIME = 0, 1, 2, 3
-    INPUT_COUNT, OUTPUT_COUNT, TX_MODIFIABLE, VERSION, PROPRIETARY = 4, 5, 6, 0xFB, 0xFC
+    UNSIGNED_TX = 0
+    XPUB = 1
+    TX_VERSION = 2
+    FALLBACK_LOCKTIME = 3
+    INPUT_COUNT = 4
+    OUTPUT_COUNT = 5
+    TX_MODIFIABLE = 6
+    VERSION = 0xFB
+    PROPRIETARY = 0xFC
 
 
 class InputField(FieldType):
     """The field types in the map of a PSBT input."""
 
-    NON_WITNESS_UTXO, WITNESS_UTXO, PARTIAL_SIG, SIGHASH_TYPE, REDEEM_SCRIPT = 0, 1, 2, 3, 4
-    WITNESS_SCRIPT, BIP32_DERIVATION, FINAL_SCRIPTSIG, FINAL_SCRIPTWITNESS = 5, 6, 7, 8
-    PREVIOUS_TXID, OUTPUT_INDEX, SEQUENCE = 14, 15, 16
-    REQUIRED_TIME_LOCKTIME, REQUIRED_HEIGHT_LOCKTIME = 17, 18
-    TAP_KEY_SIG, TAP_INTERNAL_KEY, TAP_MERKLE_ROOT, PROPRIETARY = 19, 23, 24, 0xFC
+    NON_WITNESS_UTXO = 0
+    WITNESS_UTXO = 1
+    PARTIAL_SIG = 2
+    SIGHASH_TYPE = 3
+    REDEEM_SCRIPT = 4
+    WITNESS_SCRIPT = 5
+    BIP32_DERIVATION = 6
+    FINAL_SCRIPTSIG = 7
+    FINAL_SCRIPTWITNESS = 8
+    PREVIOUS_TXID = 14
+    OUTPUT_INDEX = 15
+    SEQUENCE = 16
+    REQUIRED_TIME_LOCKTIME = 17
+    REQUIRED_HEIGHT_LOCKTIME = 18
+    TAP_KEY_SIG = 19
+    TAP_INTERNAL_KEY = 23
+    TAP_MERKLE_ROOT = 24
+    PROPRIETARY = 0xFC
 
 
 class OutputField(FieldType):
     """The field types in the map of a PSBT output."""
 
-    REDEEM_SCRIPT, WITNESS_SCRIPT, BIP32_DERIVATION, AMOUNT, SCRIPT = 0, 1, 2, 3, 4
-    TAP_INTERNAL_KEY, TAP_TREE, PROPRIETARY = 5, 6, 0xFC
+    REDEEM_SCRIPT = 0
+    WITNESS_SCRIPT = 1
+    BIP32_DERIVATION = 2
+    AMOUNT = 3
+    SCRIPT = 4
+    TAP_INTERNAL_KEY = 5
+    TAP_TREE = 6
+    PROPRIETARY = 0xFC
 
 
 _KEY_SIZES = {"PARTIAL_SIG": (34, 66), "BIP32_DERIVATION": (34, 66), "XPUB": (79,)}
@@ -143,7 +170,9 @@ class ByteReader:
     """Reads the values of Bitcoin's binary format, and counts the items that it has read."""
 
     def __init__(self, data: bytes, items: int = 0) -> None:
-        self._data, self._at, self.items = data, 0, items
+        self._data = data
+        self._at = 0
+        self.items = items
 
     def take(self, size: int) -> bytes:
         start, self._at = self._at, self._at + size
@@ -188,9 +217,13 @@ class ByteReader:
         version = self.take(4)
         has_witnesses = not is_unsigned and self._data[self._at : self._at + 2] == b"\0\1"
         self.take(2 * has_witnesses)
-        start, inputs, has_scripts = self._at, [], False
+        start = self._at
+        inputs = []
+        has_scripts = False
         for _ in self._list(_require_input_count if is_unsigned else None):
-            txid, output, script = self.take(32), self.number(), self.sized()
+            txid = self.take(32)
+            output = self.number()
+            script = self.sized()
             inputs.append(TxInput(txid, output, self.number()))
             has_scripts |= bool(script)
         count = self._list(_require_output_count if is_unsigned else None)
@@ -355,7 +388,8 @@ def _lock_time(top: Fields, inputs: Sequence[Fields]) -> int:
 
 def _previous_transactions(inputs: Sequence[Fields]) -> tuple[BitcoinTransaction | None, ...]:
     parsed: dict[bytes | None, BitcoinTransaction] = {}
-    values, items = [fields.get(InputField.NON_WITNESS_UTXO.key) for fields in inputs], 0
+    values = [fields.get(InputField.NON_WITNESS_UTXO.key) for fields in inputs]
+    items = 0
     for value in values:
         if value is not None and value not in parsed:
             reader = ByteReader(value, items)

@@ -209,7 +209,8 @@ def _capped(findings: Sequence[Finding]) -> tuple[Finding, ...]:
     for finding in findings:
         kind = finding.check_id, finding.mark, finding.words.template
         kinds.setdefault(kind, []).append(finding)
-    more, shown = say("More findings like these: {count}."), list[Finding]()
+    more = say("More findings like these: {count}.")
+    shown = list[Finding]()
     for group in kinds.values():
         shown += group[:MOST_NAMED]
         if hidden := [finding.words for finding in group[MOST_NAMED:]]:

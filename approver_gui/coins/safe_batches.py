@@ -19,7 +19,8 @@ from approver_gui.payloads.preview import PreviewSection
 from approver_gui.signing.checks import good, note, stop
 from approver_gui.text import Sentence, grouped, say
 
-_CALL, _DELEGATECALL = 0, 1
+_CALL = 0
+_DELEGATECALL = 1
 _PREFIX = bytes.fromhex("8d80ff0a") + WORD_BYTES.to_bytes(WORD_BYTES)  # selector and offset
 _TO_END = 1 + ADDRESS_BYTES  # Each call has an operation, an address, a value and a size.
 _VALUE_END = _TO_END + WORD_BYTES
@@ -48,19 +49,22 @@ def parse_batch(untrusted: bytes) -> tuple[SafeCall, ...]:
     if not untrusted.startswith(_PREFIX):
         raise _malformed(say("It is not a standard call of multiSend."))
     size = int.from_bytes(untrusted[len(_PREFIX) : start])
-    end, padding = start + size, bytes(-size % WORD_BYTES)
+    end = start + size
+    padding = bytes(-size % WORD_BYTES)
     if len(untrusted) < end + len(padding):
         raise _malformed(say("Its data is shorter than its stated length."))
     if untrusted[end:] != padding:
         raise _malformed(say("Its last call is followed by extra bytes."))
     calls: list[SafeCall] = []
     while start < end:
-        head, data_start = untrusted[start : start + _SIZE_END], start + _SIZE_END
+        head = untrusted[start : start + _SIZE_END]
+        data_start = start + _SIZE_END
         start = data_start + int.from_bytes(head[_VALUE_END:])
         if start > end or head[0] not in (_CALL, _DELEGATECALL):
             message = say("Call {number} is incomplete or invalid.")
             raise _malformed(message.put(number=len(calls) + 1))
-        to, value = checksum_address(head[1:_TO_END]), int.from_bytes(head[_TO_END:_VALUE_END])
+        to = checksum_address(head[1:_TO_END])
+        value = int.from_bytes(head[_TO_END:_VALUE_END])
         calls.append(SafeCall(head[0], to, value, untrusted[data_start:start]))
     if not calls:
         raise _malformed(say("It contains no calls."))
@@ -76,7 +80,9 @@ class SafeCallReader:
     """Adds the effects of one Safe's call to a review."""
 
     def __init__(self, builder: ReviewBuilder, chain: EthereumNetwork, safe: str) -> None:
-        self._builder, self._chain, self._safe = builder, chain, safe
+        self._builder = builder
+        self._chain = chain
+        self._safe = safe
 
     def read(self, call: SafeCall) -> None:
         contract = batch_contracts(self._chain.chain_id).get(call.to)
@@ -117,7 +123,8 @@ class SafeCallReader:
             CallReader(builder, self._chain).call(call.to, call.value, call.data)
 
     def _read_batch(self, calls: Sequence[SafeCall], contract: BatchContract) -> None:
-        builder, parts = self._builder, list[ReviewBuilder]()
+        builder = self._builder
+        parts = list[ReviewBuilder]()
         for call in calls:
             to_itself = contract.replaces_zero_address and not int(call.to, 16)
             parts.append(part := ReviewBuilder(self._chain))

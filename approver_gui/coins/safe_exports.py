@@ -158,7 +158,8 @@ def _findings(fields: Mapping[str, object]) -> Iterator[Finding]:
 
 def _describe_other_export(document: Mapping[str, object]) -> Sentence | None:
     """Return the reason why a Safe export cannot be signed, or None for other JSON."""
-    calls, inner = document.get("transactions"), document.get("data")
+    calls = document.get("transactions")
+    inner = document.get("data")
     if isinstance(calls, list) and ("meta" in document or any(map(_is_call, calls))):
         return _ONLY_CALLS
     if _is_transaction(inner):

@@ -139,7 +139,8 @@ def finish_transaction(
         unsigned, encode, _rpc_fields = _parse_bitcoin(untrusted)
         data = encode(add_signatures(unsigned, public_key, verified).encode())
         return SignedTransaction(data, say("Signed PSBT"), ".signed.psbt")
-    content, (signature,) = _parse_ethereum(untrusted, chain), verified
+    content = _parse_ethereum(untrusted, chain)
+    (signature,) = verified
     if isinstance(content, EthereumTransaction):
         data = b"0x" + _hex_line(content.signed(signature))
         return SignedTransaction(data, say("Signed transaction"), ".signed.txt")

@@ -163,7 +163,8 @@ def _read_types(untrusted: object, domain: object) -> _Types:
         types[name] = {}
         for member in members:
             fields = _fields(member, ("name", "type"), f"types.{name}")
-            field, kind = fields["name"], fields["type"]
+            field = fields["name"]
+            kind = fields["type"]
             if not (isinstance(field, str) and isinstance(kind, str)) or field in types[name]:
                 raise error
             if not (_NAME.fullmatch(field) and _TYPE.fullmatch(kind)):

@@ -27,7 +27,8 @@ from approver_gui.text import say
 _S = TypeVar("_S")
 _T = TypeVar("_T")
 TIMEOUT_S = 3.0
-_STEP_S, _QUICK_S = 0.1, 0.3
+_STEP_S = 0.1
+_QUICK_S = 0.3
 _NOTICE_S = 1.0
 _LIMIT_S = ContextVar("folder_limit_s", default=20.0)
 _ABANDONED: dict[Thread, tuple[Path, float]] = {}  # with the limit that each one exceeded
@@ -50,7 +51,8 @@ class _FolderThread(Thread, Generic[_T]):
     def __init__(self, job: Callable[[], _T]) -> None:
         super().__init__(name="folder", daemon=True)
         self.outcome: Future[_T] = Future()
-        self._job, self._calls = job, 0
+        self._job = job
+        self._calls = 0
         self._caller = copy_context()
         self._cpu_clock: int | None = None
 

@@ -125,8 +125,10 @@ def heading_slug(heading: str) -> str:
 
 def parse_guide(name: str, markdown: str) -> HelpGuide:
     """Split a guide at its second-level headings."""
-    titles, bodies = [name], [list[str]()]
-    headings, checks = [], []
+    titles = [name]
+    bodies = [list[str]()]
+    headings = []
+    checks = []
     slugs: Counter[str] = Counter()
     is_code = False
     for line in markdown.splitlines():
@@ -343,7 +345,8 @@ class _Term:
     """A folded word of a query."""
 
     def __init__(self, word: str, language: str) -> None:
-        self.word, self._language = word, language
+        self.word = word
+        self._language = language
         self._spelling, self._stem = _forms(word, language)
         self._synonyms = _word_lists(language)[1].get(self._stem, set())
         self._is_check = bool(re.fullmatch(_CHECK_ID, word.upper()))
@@ -403,9 +406,11 @@ class _Index:
             parts = ["", *re.split(r"(?m)^###+ +(.+)", section.markdown)]
             for subheading, markdown in zip(parts[::2], parts[1::2], strict=True):
                 location = replace(section.location, anchor=subheading.replace("`", ""))
-                heading, text = _fold(location.anchor or section.title), _plain(markdown)
+                heading = _fold(location.anchor or section.title)
+                text = _plain(markdown)
                 label = f"{heading} {terms.get(location, '')}"
-                folded, words = f"{label} {_fold(text)}", frozenset(re.findall(r"\w+", label))
+                folded = f"{label} {_fold(text)}"
+                words = frozenset(re.findall(r"\w+", label))
                 for word, count in Counter(re.findall(r"\w+", folded)).items():
                     self._counts[word][len(self._passages)] = count
                 self._add_names(f"{location.anchor or section.title} {text}")

@@ -24,7 +24,8 @@ def run(terminal: Terminal, arguments: Namespace) -> ExitCode:
         public_key = public_key_of(pem)
     except KeyStoreError as error:  # Its exit code would suggest a locked key.
         raise FileAccessError(error.title, error.detail, error.hint) from error
-    addresses, fingerprint = key_addresses(public_key, network.name), key_fingerprint(pem)
+    addresses = key_addresses(public_key, network.name)
+    fingerprint = key_fingerprint(pem)
     terminal.remark(str(TEST_BEFORE_FUNDING))
     if arguments.json:
         key = {"public_key": public_key.hex(), "fingerprint": fingerprint.hex()}

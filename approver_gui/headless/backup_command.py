@@ -72,7 +72,8 @@ def _create(
     code = new_recovery_code() if is_new else None
 
     def show(complete: _with_keys.CompleteBackup) -> None:
-        backup, key_files = complete.records, [*map(str, complete.key_files.values())]
+        backup = complete.records
+        key_files = [*map(str, complete.key_files.values())]
         text = code.reveal().decode("ascii") if code else None
         if arguments.json:
             fields = {"file": str(backup.file), "recovery_code": text}
@@ -103,9 +104,11 @@ def _create(
         with passphrases.printing_recovery_code(terminal) if code else nullcontext():
             show(complete)
 
-    journal, folder = Journal(places.journal_file, clock), arguments.out
+    journal = Journal(places.journal_file, clock)
+    folder = arguments.out
     if name is not None and open_store:
-        store, shared = open_store(), code
+        store = open_store()
+        shared = code
         store.card(name)
         store.require_key_file(name)  # before any secret is requested
         if shared is None:

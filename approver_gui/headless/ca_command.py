@@ -23,7 +23,8 @@ FORMAT = "approver-gui/issued/1"
 def prepare(terminal: Terminal, arguments: Namespace, now: datetime) -> ExitCode:
     """Build the unsigned draft that an order file describes, and write it to a new file."""
     try:
-        values, folder = read_order(arguments.order), arguments.order.parent
+        values = read_order(arguments.order)
+        folder = arguments.order.parent
         draft = orders.prepare_order(values, folder, now)
         warnings = order_warnings(values, folder, draft)
         write_file(arguments.out, draft)

@@ -137,7 +137,8 @@ def _files(terminal: Terminal, arguments: Namespace) -> CodeSeries:
     for path, content in contents.items():
         if files.get(path.name) != content:
             files[_free_prefix([path.name], files) + path.name] = content
-    payloads, covered = [], set[Path]()
+    payloads = []
+    covered = set[Path]()
     for path in () if arguments.no_payload else paths:
         attached = None if path in covered else _sheet_of_request(path, contents[path])
         if attached is None:
@@ -200,7 +201,8 @@ def _report_payloads(terminal: Terminal, hand_out: CodeHandOut) -> None:
 def _answer(path: Path) -> CodeSeries:
     if is_rejection(read_file(path, MAX_FILE_BYTES)):
         return split(rejection_parcel(path), ANSWER_VERSION)
-    token, sheet = _service_token(path), _saved_sheet(path)
+    token = _service_token(path)
+    sheet = _saved_sheet(path)
     others = []
     if token.approvals and sheet and sheet.sheet.parts > 1:
         others = _other_signed_parts(path, token.approvals[-1].username, sheet.sheet.parts)
@@ -313,7 +315,8 @@ def _answer_files(answer: SignedAnswer, path: Path | None) -> dict[str, bytes]:
             say("The QR code contains signatures by {user}.").put(user=answer.username),
             say("Specify the original token file with --token FILE."),
         )
-    token, attached = _service_token(path), collect_related_files(path).enclosed
+    token = _service_token(path)
+    attached = collect_related_files(path).enclosed
     originals = [(path.name, token, attached.file if attached else None)]
     for other in attached.other_parts if attached else ():
         originals.append((other.path.name, other.token, other.file))

@@ -77,18 +77,23 @@ def outcome(result: Result) -> tuple[ExitCode, str]:
 
 
 def _transaction_outcome(result: TransactionResult) -> tuple[ExitCode, str]:
-    stage, signed, parts = result.decisive.stage, result.status.signed, result.transaction.parts
+    stage = result.decisive.stage
+    signed = result.status.signed
+    parts = result.transaction.parts
     if result.saved:
-        name, key = result.transaction.source.name, result.status.batch.items[0].wish.key
+        name = result.transaction.source.name
+        key = result.status.batch.items[0].wish.key
         message = f"{safe_text(name)} was signed with {key.words()}."
         return ExitCode.DONE, f"{message} The transaction has not been broadcast."
     if not signed:
         return outcome(result.decisive)
-    code, why = _code(result.decisive), str(status_of(stage).why)
+    code = _code(result.decisive)
+    why = str(status_of(stage).why)
     if isinstance(stage, OutcomeUnknown | SignatureUnverified):
         why = str(status_of(stage).words)
     elif halt := result.halt:
-        code, why = exit_code(halt), f"{halt.title}: {halt.detail}"
+        code = exit_code(halt)
+        why = f"{halt.title}: {halt.detail}"
     elif code is ExitCode.TOO_FEW:
         code = ExitCode.CLUSTER  # The other code would mean that nothing was executed.
     return code, (
@@ -195,7 +200,8 @@ def _show_details(terminal: Terminal, arguments: Namespace, result: Result) -> N
             terminal, ((str(n), str(check)) for n, check in enumerate(result.stage.checks, 1))
         )
     elif isinstance(result.stage, Executed) and result.stage.receipt.forms:
-        path, artefact = safe_text(str(arguments.out)), result.stage.receipt.forms.artefact
+        path = safe_text(str(arguments.out))
+        artefact = result.stage.receipt.forms.artefact
         if not result.stage.receipt.finish_error:
             kind = artefact_name(artefact) if artefact else "Signature"
             terminal.show(f"{kind}, verified with the public key: {path}")

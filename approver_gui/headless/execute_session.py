@@ -97,8 +97,11 @@ class ApprovalSession:
         office: ExecuteContext,
         flow: CoordinateFlow,
     ) -> None:
-        self._terminal, self._remark = terminal, terminal.remark
-        self._arguments, self._context, self._flow = arguments, office, flow
+        self._terminal = terminal
+        self._remark = terminal.remark
+        self._arguments = arguments
+        self._context = office
+        self._flow = flow
         # Names of unrelated files. They are reported together once all files have been read, or
         # at the end.
         self._unrelated_files: list[str] = []
@@ -155,7 +158,8 @@ class ApprovalSession:
 
     def _report_late_rejections(self, roster: Roster) -> None:
         """Read the folders of recent executions, and print their open late rejections."""
-        context, folders = self._context, RecentFolders(self._context.journal)
+        context = self._context
+        folders = RecentFolders(self._context.journal)
         if folders.scan((), context.drives(), context.clock()):
             folders.record(lambda: roster)
         unread = *map(unreadable_words, folders.damaged), *map(silent_words, folders.silent)
@@ -222,7 +226,8 @@ class ApprovalSession:
                 folder.leave_out(path.absolute(), data)
         # The operation is known now, and so are its earlier destinations.
         self._reader.check(self._flow, waiting())
-        wait_s, clock = self._arguments.wait, self._context.clock
+        wait_s = self._arguments.wait
+        clock = self._context.clock
         deadline = None if wait_s is None else clock() + timedelta(seconds=wait_s)
         while waiting():
             if any(clock() >= ceremony.deadline.at for ceremony in waiting()):

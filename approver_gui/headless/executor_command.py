@@ -90,9 +90,11 @@ class _InstallationCommand:
     installation: Installation
 
     def init(self) -> None:
-        arguments, installation = self.arguments, self.installation
+        arguments = self.arguments
+        installation = self.installation
         connection = self.context.parse_connection(arguments.connect)
-        connect, owner = cluster_connection.to_text(connection), arguments.username.lower()
+        connect = cluster_connection.to_text(connection)
+        owner = arguments.username.lower()
         config = installation.config or ExecutorConfig(connect, owner)
         if (config.connect, config.username) != (connect, owner):
             message = say("This executor belongs to {user} and the connection {connection}.")
@@ -141,7 +143,8 @@ class _InstallationCommand:
             )
 
     def update(self) -> None:
-        arguments, reason = self.arguments, self.arguments.reset_policy
+        arguments = self.arguments
+        reason = self.arguments.reset_policy
         if reason is not None and not arguments.roster:
             raise UsageError(
                 say("The roster is missing"),
@@ -207,8 +210,10 @@ class _InstallationCommand:
 
     def _authorized_line(self) -> str:
         """Return the coordinator's line, or "" if none was requested or a check failed."""
-        name, path = self.arguments.coordinator, self.arguments.ssh_key
-        failures, context = self.installation.failures, self.context
+        name = self.arguments.coordinator
+        path = self.arguments.ssh_key
+        failures = self.installation.failures
+        context = self.context
         if (name is None) != (path is None):
             failures.append(say("--coordinator and --ssh-key must be specified together."))
         if name is not None and not is_hsm_name(name):
@@ -224,10 +229,12 @@ class _InstallationCommand:
         return ""
 
     def _install(self, request: InstallationRequest) -> None:
-        terminal, installation = self.terminal, self.installation
+        terminal = self.terminal
+        installation = self.installation
         connection = cluster_connection.parse(request.config.connect)
         cluster_connection.require_there(connection)
-        is_script, passwords = self.arguments.secrets_fd is not None, self._passwords()
+        is_script = self.arguments.secrets_fd is not None
+        passwords = self._passwords()
         with closing(self.context.open_hsm(connection)) as hsm:
             installation.check_cluster(request, hsm, passwords, self.context.clock())
             self._show_warnings()  # some are a reason not to confirm a key
@@ -235,7 +242,8 @@ class _InstallationCommand:
             # Do not call everyone to the terminal for a run that will change nothing.
             tests_all = is_script or not (request.is_dry_run or installation.failures)
             installation.check_passwords(passwords if tests_all else None)
-        cluster, users = installation.cluster, sorted(installation.to_lock)
+        cluster = installation.cluster
+        users = sorted(installation.to_lock)
         terminal.remark(safe_text(f"Cluster: {cluster.name} (HSMs: {', '.join(cluster.hsms)})"))
         if request.is_init or request.lock:
             terminal.remark(f"Users to lock: {', '.join(map(safe_text, users)) or 'none'}")
@@ -284,7 +292,8 @@ class _InstallationCommand:
             )
 
     def _passwords(self) -> Callable[[str], Iterator[Secret]]:
-        descriptor, given = self.arguments.secrets_fd, {}
+        descriptor = self.arguments.secrets_fd
+        given = {}
         if descriptor is not None:
             refuse_terminal(descriptor)
             with naming_idle(self.terminal, descriptor):
@@ -304,7 +313,8 @@ class _InstallationCommand:
 
     def _confirm_keys(self, request: InstallationRequest) -> set[str]:
         """Show the roster's changes, and return the users whose new keys were confirmed."""
-        installation, confirmed = self.installation, set()
+        installation = self.installation
+        confirmed = set()
         named = {name.lower() for name in self.arguments.confirm or ()}
         may_ask = self.arguments.secrets_fd is None and not installation.failures
         for change in installation.changes.items if installation.changes else ():

@@ -22,7 +22,8 @@ def run(terminal: Terminal, arguments: Namespace) -> ExitCode:
     if receipt.sheet.sheet.is_transaction:
         refuse_options(arguments, ("form", "certificate"), "a transaction")
         signed = finish_from_receipts(receipt, arguments.receipt, arguments.payload)
-        data, kind = signed.data, signed.kind
+        data = signed.data
+        kind = signed.kind
     elif arguments.form:
         chain = read_certificate(arguments.certificate) if arguments.certificate else b""
         data = finish_receipt(receipt, arguments.payload, OutputForm(arguments.form), chain)

@@ -13,12 +13,18 @@ from approver_gui.keys.algorithms import Hash, Mechanism
 
 SECRETS_HELP = table.SECRETS
 COMMANDS = tuple(command.name for command in command_line.COMMANDS if " " not in command.name)
-SIZES, MOST_YEARS, MOST_HSMS, MOST_NEEDED = (2048, 3072, 4096), 50, 28, 1024
-MECHANISMS, HASHES = tuple(map(str, Mechanism)), tuple(map(str, Hash))
+SIZES = (2048, 3072, 4096)
+MOST_YEARS = 50
+MOST_HSMS = 28
+MOST_NEEDED = 1024
+MECHANISMS = tuple(map(str, Mechanism))
+HASHES = tuple(map(str, Hash))
 FORMS = ("base64", "der", "raw")
 VALUED_SERVICES = ("user", "quorum", "cluster")
-HALVES, ROLES = ("left", "right"), ("crypto-user", "admin")
-HSM_TYPES, MODES = ("hsm1.medium", "hsm2m.medium"), ("FIPS", "NON_FIPS")
+HALVES = ("left", "right")
+ROLES = ("crypto-user", "admin")
+HSM_TYPES = ("hsm1.medium", "hsm2m.medium")
+MODES = ("FIPS", "NON_FIPS")
 
 
 def parsers() -> tuple[ArgumentParser, ArgumentParser]:
@@ -79,12 +85,18 @@ def _adding(*names: str) -> Callable[..., None]:
 
 
 add_authority = _adding("cluster sign-csr", "cluster authority")
-add_setup, add_verify = _adding("cluster setup"), _adding("cluster verify")
-add_cluster, add_hsm = _adding("cluster"), _adding("hsm")
-add_execute, add_logs = _adding("execute"), _adding("logs")
-add_rehearse, add_report = _adding("rehearse"), _adding("report")
-add_merge, add_tally = _adding("merge"), _adding("tally")
-add_receipt, add_roster = _adding("receipt"), _adding("roster")
+add_setup = _adding("cluster setup")
+add_verify = _adding("cluster verify")
+add_cluster = _adding("cluster")
+add_hsm = _adding("hsm")
+add_execute = _adding("execute")
+add_logs = _adding("logs")
+add_rehearse = _adding("rehearse")
+add_report = _adding("report")
+add_merge = _adding("merge")
+add_tally = _adding("tally")
+add_receipt = _adding("receipt")
+add_roster = _adding("roster")
 
 
 def read_line(descriptor: int) -> bytearray:

@@ -93,7 +93,9 @@ class RequestedOperation:
         self._source: FileSource | None = None
         self.folder_files: tuple[Path, ...] = ()  # files to sign as one batch
         self._password = Secret("")
-        self.form, self._certificate, self._public_pem = OutputForm.BASE64, b"", b""
+        self.form = OutputForm.BASE64
+        self._certificate = b""
+        self._public_pem = b""
         has_key = arguments.key is not None
         self.is_transaction = arguments.sign_transaction is not None
         signed = arguments.sign_transaction or arguments.sign
@@ -139,7 +141,8 @@ class RequestedOperation:
             signs=self.is_transaction or arguments.sign is not None,
         )
         if self.is_transaction:
-            path, network = arguments.sign_transaction, arguments.network
+            path = arguments.sign_transaction
+            network = arguments.network
             self._source = read_transaction_file(path, network, self._public_pem)
         elif arguments.sign and arguments.sign.is_dir():
             self.folder_files = batch.files_in([arguments.sign])
@@ -309,7 +312,8 @@ def _output_options(
     """
     given = vars(arguments)
     form = OutputForm(given.get("form") or form)
-    certificate, public = given.get("certificate"), given.get("public_key")
+    certificate = given.get("certificate")
+    public = given.get("public_key")
     for option, is_given, others, is_allowed in (
         (f"--form {form.value}", form.is_finished, "--sign", signs),
         ("--certificate", certificate, "--form pem|cms", form.is_finished),
@@ -366,7 +370,8 @@ class ReviewedOperation:
 
     def __init__(self, arguments: Namespace, reviews: ReviewRequests) -> None:
         refuse_options(arguments, _NOT_FOR_REQUESTS, "--request")
-        self._arguments, self.reviews = arguments, reviews
+        self._arguments = arguments
+        self.reviews = reviews
         self.requests = read_requests(arguments.request, reviews.store)
         self.password: Secret | None = None
         signs = self.requests[0].sheet.payload is not None

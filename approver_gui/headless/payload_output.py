@@ -50,7 +50,8 @@ class PayloadPrinter:
 
     def show_changes(self, comparison: Comparison) -> None:
         """Print the differences from the last approved payload of the same kind."""
-        last, changes = comparison.last, comparison.found
+        last = comparison.last
+        changes = comparison.found
         rows = [("No history", "no similar payload has been approved for this key")]
         if comparison.has_own_entry:
             rows = [("No history", "no other operation for this key had a similar payload")]
@@ -65,7 +66,8 @@ class PayloadPrinter:
                 rows.append(("No change", "the file is identical, byte for byte"))
         shown = changes[: self._limit(MAX_CHANGES)]
         for change in shown:
-            before, now = self.text(change.before), self.text(change.now)
+            before = self.text(change.before)
+            now = self.text(change.now)
             rows.append((self.text(change.what), f"{before} -> {now}"))
         rows += (("", notice) for notice in _omitted(len(changes) - len(shown), "changes"))
         self.terminal.show("CHANGES SINCE THE PREVIOUS PAYLOAD")
@@ -87,7 +89,8 @@ class PayloadPrinter:
 
     def _section_lines(self, section: PreviewSection) -> Iterator[str]:
         limit = self._limit(MAX_ROWS)
-        rows, lines = section.rows[:limit], section.lines[:limit]
+        rows = section.rows[:limit]
+        lines = section.lines[:limit]
         yield from map(self._row, rows)
         yield from _omitted(len(section.rows) - len(rows), "rows")
         if section.columns:

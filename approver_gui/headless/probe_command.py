@@ -77,13 +77,15 @@ class ProbeCommand:
 
     def run(self, stops: SignalHandler) -> ExitCode:
         """Probe the cluster, or only finish the clean-up of an earlier run on it."""
-        folder, way = self.places.state / "probe", to_text(self.connection)
+        folder = self.places.state / "probe"
+        way = to_text(self.connection)
         sessions = Sessions(lambda: stops.guard(self._open()))
         if isinstance(self.connection, Embedded):
             self.terminal.remark(WHAT_IT_IS)
         with unfinished_probes(folder) as unfinished:
             with sessions.opened() as hsm:
-                users, quorum_values = hsm.ask(ListUsers()), hsm.ask(ListQuorumValues())
+                users = hsm.ask(ListUsers())
+                quorum_values = hsm.ask(ListQuorumValues())
             names = {user.username for user in users}
             earlier = next((run for run in unfinished if names & set(run.names)), None)
             if earlier is None:

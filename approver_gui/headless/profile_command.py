@@ -164,7 +164,8 @@ def _read(
         role: getattr(arguments, f"{role.removesuffix('s')}_column") for role in ROLE_LABELS
     }
     wanted = {role: [it] if isinstance(it, str) else it for role, it in options.items() if it}
-    read_as, amounts = getattr(arguments, "read_as", None), list[SavedColumns]()
+    read_as = getattr(arguments, "read_as", None)
+    amounts = list[SavedColumns]()
     unused = dict(wanted)
 
     def changes(layout: TableLayout) -> ColumnChanges:
@@ -233,7 +234,8 @@ def _show_comparison(terminal: Terminal, comparison: FileComparison) -> None:
 
 
 def _comparison_json(comparison: FileComparison) -> dict[str, object]:
-    file, reading = comparison.file, comparison.file.reading
+    file = comparison.file
+    reading = comparison.file.reading
     columns = None
     if reading and reading.headings:
         columns = {
@@ -263,7 +265,8 @@ def _comparison_json(comparison: FileComparison) -> dict[str, object]:
 
 
 def _json(profiles: KeyProfiles, profile: KeyProfile) -> dict[str, object]:
-    limit, partial = profile.new_payees, profiles.partly_stored(profile.key)
+    limit = profile.new_payees
+    partial = profiles.partly_stored(profile.key)
     return {
         "key": profile.key.reference,
         "cluster": profile.key.cluster or None,
@@ -307,7 +310,8 @@ def _name_files(terminal: Terminal, profiles: KeyProfiles, profile: KeyProfile) 
 
 
 def _show(terminal: Terminal, profiles: KeyProfiles, profile: KeyProfile) -> None:
-    key, limit = profile.key, profile.new_payees
+    key = profile.key
+    limit = profile.new_payees
     terminal.show(safe_text(f"Key {key.reference} {key.label}".strip()))
     rows = [
         ("Cluster", key.cluster_name or key.cluster or "any"),

@@ -19,7 +19,8 @@ from approver_gui.text import safe_text
 
 def run(terminal: Terminal, arguments: Namespace, context: ExecuteContext) -> ExitCode:
     require_free(arguments.out)
-    role, password = Role(arguments.role), context.password(terminal, arguments)
+    role = Role(arguments.role)
+    password = context.password(terminal, arguments)
     keeper = choose_keeper(None, role, context)
     flow = CoordinateFlow(
         context.connect,

@@ -89,7 +89,8 @@ def create(terminal: Terminal, arguments: Namespace, context: ExecuteContext) ->
         with writing(arguments.out):
             make_folder_like_parent(arguments.out)
     password = context.password(terminal, arguments)
-    keeper, reviews = choose_keeper(arguments.roster, options.role, context), context.reviews
+    keeper = choose_keeper(arguments.roster, options.role, context)
+    reviews = context.reviews
     flow = CoordinateFlow(
         context.connect,
         context.journal,
@@ -258,10 +259,8 @@ def _with_rejections(
     else:
         files, unreadable = reader.find([stored.operation_id for stored in requests], sheets)
         requests = with_replies(requests, (("", file.data) for file in files), roster).requests
-        digests, users = (
-            {it.request.digest for it in requests},
-            roster.signers(sheets[0].service),
-        )
+        digests = {it.request.digest for it in requests}
+        users = roster.signers(sheets[0].service)
         own = (file for file in dict.fromkeys(files) if file.rejection.token in digests)
         unverified = [file for file in own if not attributed(file, users)]
     for file_path in unreadable:
@@ -281,7 +280,8 @@ def _with_late_rejections(
     late = [it for it in late_rejections(recognition.journal) if it.operation_id in ids]
     if not late:
         return error
-    joined, detail = Sentence("{first} {second}"), error.detail
+    joined = Sentence("{first} {second}")
+    detail = error.detail
     for words in dict.fromkeys(it.words() for it in late):
         detail = joined.put(first=detail, second=words)
     first = min(late, key=lambda it: it.closed is not None)
@@ -318,11 +318,13 @@ def _send_rejections(
     *requests: StoredRequest,
 ) -> None:
     """Connect to the cluster's executor if it lacks a rejection. This needs no password."""
-    cluster, store = recognition.face, RejectionStore(recognition.journal)
+    cluster = recognition.face
+    store = RejectionStore(recognition.journal)
     connection = cluster_connection.parse(cluster.ways[0]) if cluster and cluster.ways else None
     if not isinstance(connection, ViaExecutor):
         return
-    due, scopes = undelivered(store, cluster), [rejection_scope(it.sheet) for it in requests]
+    due = undelivered(store, cluster)
+    scopes = [rejection_scope(it.sheet) for it in requests]
     if not (due or any(unverified_in(store, scopes))):
         return
     why = say("To send it again, run request status, or connect to the executor.")

@@ -54,13 +54,15 @@ class SecretCache:
     """
 
     def __init__(self, terminal: Terminal, descriptor: int | None) -> None:
-        self._terminal, self.is_given = terminal, descriptor is not None
+        self._terminal = terminal
+        self.is_given = descriptor is not None
         secrets = PlanSecrets()
         if descriptor is not None:
             refuse_terminal(descriptor)
             with naming_idle(terminal, descriptor):
                 secrets = parse_secrets(read_rest(descriptor))
-        self._passwords, self._passphrases = dict(secrets.passwords), dict(secrets.passphrases)
+        self._passwords = dict(secrets.passwords)
+        self._passphrases = dict(secrets.passphrases)
 
     def password(self, username: str, *, is_new: bool = False) -> Secret:
         """Return an HSM user's password.
@@ -203,8 +205,11 @@ class SignerCoordinator:
         wallet: SecretCache,
         wait_s: int | None,
     ) -> None:
-        self._terminal, self._plan, self._signing_means = terminal, plan, desk
-        self._secret_cache, self._wait_s = wallet, wait_s
+        self._terminal = terminal
+        self._plan = plan
+        self._signing_means = desk
+        self._secret_cache = wallet
+        self._wait_s = wait_s
         self._opened: set[str] = set()
         # path and SHA-256 of the pending token's files
         self._written: list[tuple[Path, bytes]] = []

@@ -116,7 +116,8 @@ class _Guarded:
     """A session wrapper that aborts the current request when a signal is received."""
 
     def __init__(self, hsm: HsmSession, stops: SignalHandler) -> None:
-        self._hsm, self._stops = hsm, stops
+        self._hsm = hsm
+        self._stops = stops
 
     def ask(self, request: Request[A]) -> A:
         with self._stops.whole(self._hsm.abort):

@@ -75,8 +75,10 @@ def show_review(terminal: Terminal, transaction: UnsignedTransaction) -> None:
 
 def transaction_fields(result: TransactionResult) -> dict[str, object]:
     """Return the ``transaction`` object of the JSON output."""
-    transaction, ceremonies = result.transaction, result.ceremonies
-    review, token_paths = transaction.review, dict(enumerate(map(str, result.token_paths)))
+    transaction = result.transaction
+    ceremonies = result.ceremonies
+    review = transaction.review
+    token_paths = dict(enumerate(map(str, result.token_paths)))
     words = first_words(comparison_digest(ceremonies[0], ceremonies)) if token_paths else None
     return {
         "network": transaction.network,
@@ -108,7 +110,8 @@ def not_saved_error(
     If all receipts were stored, the error explains how to rebuild the transaction from them.
     Otherwise it contains the signed transaction itself.
     """
-    title, executions = say("The transaction was signed but not saved"), result.executions
+    title = say("The transaction was signed but not saved")
+    executions = result.executions
     if store and all(store.receipt(execution.id) for execution in executions):
         receipt = store.receipt_path(executions[0].id)
         message = say("{detail} The receipts with the signatures are stored in {folder}.")

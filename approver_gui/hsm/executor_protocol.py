@@ -29,7 +29,8 @@ FORMAT = "approver-gui/executor/1"
 MAX_LINE_BYTES = 32 * 1024 * 1024  # including the line ending
 MAX_FILE_BYTES = 1024 * 1024  # for a token or a sheet
 MAX_PAYLOAD_BYTES = 16 * 1024 * 1024
-MAX_REJECTIONS, MAX_REJECTION_BYTES = 16, 64 * 1024
+MAX_REJECTIONS = 16
+MAX_REJECTION_BYTES = 64 * 1024
 _MAX_SEPARATORS = 64  # A valid request has at most 21. Millions would take seconds to parse.
 _MAX_SHOWN = 2000  # characters of a message
 _MAX_MESSAGE = 16 * 1024  # characters of its templates and values
@@ -289,7 +290,8 @@ def executor_refusal(code: str, why: Sentence, hint: Sentence | None = None) -> 
     """Return the error for a failed check (E1 to E6), or for a refusal by the cluster."""
     if code in _HINTS:
         detail = say("{why} ({check})").put(why=why, check=code)
-        title, hint = say("The executor refused the request"), hint or _HINTS[code]
+        title = say("The executor refused the request")
+        hint = hint or _HINTS[code]
         return HsmRefusedError(title, detail, hint, code=code, sentence=str(detail))
     hint = next((known.act for known in Refusal if known == code), ON_THE_HOST)
     title = say("The executor's cluster refused the request")

@@ -77,8 +77,10 @@ class ExecutorSession:
         transcript: Transcript | None = None,
         remark: Callable[[Sentence], None] | None = None,
     ) -> None:
-        self._command, self._remark = tuple(command), remark
-        self._limits, self._transcript = limits or TimeLimits(), transcript or Transcript()
+        self._command = tuple(command)
+        self._remark = remark
+        self._limits = limits or TimeLimits()
+        self._transcript = transcript or Transcript()
         self._wake = InterruptibleWait(self._report_waiting, self._limits.sign_s)
         self._turn = threading.Lock()
         self._process: subprocess.Popen[bytes] | None = None
@@ -132,7 +134,8 @@ class ExecutorSession:
         return ExecutorUser(self._username, role, is_current=True, cluster_name=name)
 
     def _exchange(self, message: ExecutorRequest) -> object:
-        until_s, is_sent = time.monotonic() + self._limits.command_s, False
+        until_s = time.monotonic() + self._limits.command_s
+        is_sent = False
         self._transcript.typed(" ".join(filter(None, (message.ask, message.key))))
         try:
             self._write(protocol.encode(message), until_s)
@@ -223,7 +226,8 @@ class ExecutorSession:
         return HsmUnreachableError(say("No executor responded"), why, hint)
 
     def _write(self, line: bytes, until_s: float) -> None:
-        descriptor, rest = self._pipes[0].fileno(), memoryview(line)
+        descriptor = self._pipes[0].fileno()
+        rest = memoryview(line)
         while rest:
             if not self._wake.wait(descriptor, until_s, select.POLLOUT):
                 raise TimeoutError

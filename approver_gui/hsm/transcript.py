@@ -157,7 +157,8 @@ def render_plain(text: str) -> str:
     lines: list[str] = []
     row = ScreenLine()
     for piece in _PIECES.finditer(text):
-        command, number = piece["command"], piece["number"]
+        command = piece["command"]
+        number = piece["number"]
         if piece["text"]:
             row.show(piece["text"])
         elif piece[0] == "\n" or (command and command in _LEAVE_THE_ROW):

@@ -23,9 +23,12 @@ _BEGINNING = re.compile(
 )
 """Matches the start of an email, including an mbox "From" line or Apple Mail's length line."""
 _BEFORE = re.compile(r"(?:[0-9]{1,9} *\n)?(?:From [^\n]*\n)?")
-_ALWAYS, _MOSTLY = "from", {"to", "subject", "date", "message-id", "mime-version", "received"}
+_ALWAYS = "from"
+_MOSTLY = {"to", "subject", "date", "message-id", "mime-version", "received"}
 _PARAMETER = re.compile(r';\s*([A-Za-z0-9-]+)\*?(?:0\*?)?\s*=\s*(?:"([^"]*)"|([^\s;"]+))')
-_MOST_HEADER_BYTES, _MOST_PARTS, _MOST_LEVELS = 64 * 1024, 100, 4
+_MOST_HEADER_BYTES = 64 * 1024
+_MOST_PARTS = 100
+_MOST_LEVELS = 4
 _NO_FILES = ("application/pgp-signature", "application/pkcs7-signature", "text/calendar")
 """The types of attachment that email programs add automatically."""
 _SAVE = say("open it in your email program and save the attachment")
@@ -86,7 +89,8 @@ def _headers(text: str) -> tuple[dict[str, str], str]:
 def _parts(text: str, levels: int) -> Iterator[MailPart]:
     headers, body = _headers(text)
     content_type = headers.get("content-type", "text/plain")
-    kind, values = content_type.partition(";")[0].strip().lower(), _parameters(content_type)
+    kind = content_type.partition(";")[0].strip().lower()
+    values = _parameters(content_type)
     if kind.startswith("multipart/") and levels:
         boundary = f"--{values.get('boundary', '')}"
         for piece in f"\n{body}".split(f"\n{boundary}")[1 : _MOST_PARTS + 1]:

@@ -46,7 +46,8 @@ class RecordError(ValueError):
 
     def __init__(self, what: Sentence, where: str = "") -> None:
         super().__init__(f"{where}: {what}")
-        self.what, self.where = what, where
+        self.what = what
+        self.where = where
 
 
 # --- Annotations ---
@@ -205,7 +206,8 @@ def _annotations(hint: object) -> dict[type, Any]:
 
 
 def _form_of(hint: Any) -> Form:  # noqa: ANN401
-    origin, arguments = get_origin(hint), get_args(hint)
+    origin = get_origin(hint)
+    arguments = get_args(hint)
     if origin is None:
         return _USUAL.get(hint) or _form_of_class(hint)
     if origin in (Union, UnionType):
@@ -259,7 +261,8 @@ def _form_of_class(kind: type[Any]) -> Form:
 
 def _form_of_fields(kind: Any) -> Form:  # noqa: ANN401
     hints = get_type_hints(kind, include_extras=True)
-    rows, omitted = [], {}
+    rows = []
+    omitted = {}
     for item in fields(kind):
         marks = _annotations(hints[item.name])
         name = marks.get(Named, Named(item.name)).name

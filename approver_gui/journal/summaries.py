@@ -110,7 +110,8 @@ class SummaryReader(Generic[S]):
             self._digest.update(line)
 
     def _is_unchanged(self, file: BinaryIO) -> bool:
-        digest, remaining = hashlib.sha256(), self._length
+        digest = hashlib.sha256()
+        remaining = self._length
         while block := file.read(min(remaining, _BLOCK_BYTES)):
             digest.update(block)
             remaining -= len(block)

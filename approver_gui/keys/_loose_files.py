@@ -173,7 +173,8 @@ def _entry(fields: object) -> LooseSignature:
         raise ValueError("not a JSON entry")
     if "username" not in fields and not fields.keys() <= {"role", "signature"}:
         raise ValueError("not a JSON entry")
-    username, role = fields.get("username"), fields.get("role")
+    username = fields.get("username")
+    role = fields.get("role")
     for text in (username, role):
         if text is not None and not (
             isinstance(text, str) and len(text) <= MAX_TEXT_CHARACTERS
@@ -217,7 +218,8 @@ def approval_of(
     An entry keeps its user name. A bare signature belongs to the key that made it, or else to
     ``likely_name``. Returns None if it has neither.
     """
-    role, username = role_for(service_of(token)), loose.username
+    role = role_for(service_of(token))
+    username = loose.username
     if username is None:
         signer = signer_of(loose.signature, token, roster, likely_name)
         username = signer.username if signer else likely_name

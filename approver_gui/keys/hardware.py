@@ -29,8 +29,11 @@ from approver_gui.signing.rsa_key import EXPONENT, KEY_BITS
 REHEARSAL = "a rehearsal, not an HSM"
 _PLACE = ("O=Embedded cluster", "L=A file", "ST=Nowhere", "C=XX")
 _DAY = timedelta(days=1)
-_VERSION, _SERIAL_OF_HARDWARE, _EXTENSIONS = 0xA0, 1, 0xA3
-_SEQUENCE, _BIT_STRING = 0x30, 0x03
+_VERSION = 0xA0
+_SERIAL_OF_HARDWARE = 1
+_EXTENSIONS = 0xA3
+_SEQUENCE = 0x30
+_BIT_STRING = 0x03
 
 NewKey = Callable[[], RSAPrivateKey]
 
@@ -60,7 +63,10 @@ def make(
     With ``has_intermediate``, an intermediate CA issues the cloud's hardware certificate, and
     ``aws_hardware`` contains both certificates.
     """
-    manufacturer, cloud, hardware, partition = key(), key(), key(), key()
+    manufacturer = key()
+    cloud = key()
+    hardware = key()
+    partition = key()
     manufacturer_name = _name("Rehearsal manufacturer root of an embedded cluster")
     cloud_name = _name("Rehearsal cloud root of an embedded cluster")
     hardware_name = _name(f"HSM:{serial}, for a rehearsal", "+")
@@ -77,7 +83,9 @@ def make(
     root_1 = about(manufacturer_name, manufacturer_name, manufacturer, 20)
     root_2 = about(cloud_name, cloud_name, cloud, 20)
     hardware_1 = about(hardware_name, manufacturer_name, hardware, 15, _SERIAL_OF_HARDWARE)
-    issuer, issuer_name, intermediate_pem = cloud, cloud_name, b""
+    issuer = cloud
+    issuer_name = cloud_name
+    intermediate_pem = b""
     if has_intermediate:
         issuer, issuer_name = key(), _name("Rehearsal intermediate CA of an embedded cluster")
         intermediate = about(issuer_name, cloud_name, issuer, 18)

@@ -18,7 +18,9 @@ from approver_gui.keys.sealed import parse_code
 from approver_gui.signing.messages import Secret
 
 MAGIC = b"approver-gui/records/1\n"
-_ID_BYTES, _SALT_BYTES, _TAG_BYTES = 8, 32, 16
+_ID_BYTES = 8
+_SALT_BYTES = 32
+_TAG_BYTES = 16
 HEADER_BYTES = len(MAGIC) + _ID_BYTES + _SALT_BYTES
 
 
@@ -52,7 +54,8 @@ def decrypt(key: bytes, chunks: Iterator[bytes]) -> Iterator[bytes]:
     The first chunk must include the header. Raises ValueError if the file is damaged.
     """
     first = next(chunks, b"")
-    header, rest = first[:HEADER_BYTES], first[HEADER_BYTES:]
+    header = first[:HEADER_BYTES]
+    rest = first[HEADER_BYTES:]
     decryptor = _cipher(key, header).decryptor()
     decryptor.authenticate_additional_data(header)
     for chunk in chunks:

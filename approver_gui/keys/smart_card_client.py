@@ -49,7 +49,9 @@ class SmartCardClient:
     ) -> None:
         if find_spec("pkcs11") is None:
             raise ModuleNotFoundError("No module named 'pkcs11'", name="pkcs11")
-        self.module, self._answer_s, self._touch_s = module, answer_s, touch_s
+        self.module = module
+        self._answer_s = answer_s
+        self._touch_s = touch_s
         self._pcscd = pcscd
         self._process = subprocess.Popen(  # noqa: S603  our own module, a path as argument
             [sys.executable, "-m", "approver_gui.keys.smart_card_process", module],
@@ -160,7 +162,8 @@ class SmartCardClient:
         if not isinstance(response, dict):
             raise self._module_failed()
         if "trouble" in response:
-            code, detail = str(response["trouble"]), str(response.get("what", ""))
+            code = str(response["trouble"])
+            detail = str(response.get("what", ""))
             error = _card_error(code, detail, self.module)
             if warning := _pin_warning(response):
                 error = WrongPassphraseError(error.title, warning, error.hint)

@@ -80,7 +80,9 @@ class CardSigner:
     def __init__(
         self, link: "SmartCardClient", public: rsa_key.PublicKey, *, asks_each_time: bool
     ) -> None:
-        self._client, self.public, self.asks_each_time = link, public, asks_each_time
+        self._client = link
+        self.public = public
+        self.asks_each_time = asks_each_time
 
     def sign(self, digest: bytes) -> bytes:
         """Sign a pre-computed SHA-256 digest."""
@@ -101,7 +103,8 @@ class CardSigner:
         from cryptography import x509
 
         template = rsa_key.generate(self.public.bits).certify(builder)
-        body, whole = template.tbs_certificate_bytes, template.public_bytes(Encoding.DER)
+        body = template.tbs_certificate_bytes
+        whole = template.public_bytes(Encoding.DER)
         return x509.load_der_x509_certificate(self._replace_signature(body, whole))
 
     def ask(
@@ -114,7 +117,8 @@ class CardSigner:
         from cryptography import x509
 
         temporary = rsa_key.generate(self.public.bits)
-        template, keys = temporary.ask(builder), (temporary.public.spki, self.public.spki)
+        template = temporary.ask(builder)
+        keys = (temporary.public.spki, self.public.spki)
         body = template.tbs_certrequest_bytes.replace(*keys)
         whole = template.public_bytes(Encoding.DER).replace(*keys)
         return x509.load_der_x509_csr(self._replace_signature(body, whole))

@@ -91,7 +91,8 @@ class _Decoder:
         self.unread: list[Sentence] = []
         self.hidden_payments: list[Value] = []  # the places of unread values with payments
         self._read = read
-        self._bytes_left, self._values_left = MAX_DRAWN_BYTES, MAX_VALUES
+        self._bytes_left = MAX_DRAWN_BYTES
+        self._values_left = MAX_VALUES
         self._shown: set[bytes] = set()
 
     def add(self, value: EncodedValue) -> None:
@@ -202,7 +203,8 @@ def _combined(
     outer: PayloadPreview, decoded: Sequence[tuple[EncodedValue, PayloadPreview]]
 ) -> PayloadPreview:
     """Join the previews of decoded values to the payload's, with unique payment numbers."""
-    inner, offset = [], _last_number(outer)
+    inner = []
+    offset = _last_number(outer)
     for value, preview in decoded:
         inner.append(_placed(preview, value, offset))
         offset += _last_number(preview)

@@ -153,7 +153,8 @@ def tick_groups(payments: Iterable[Payment], marks: RowMarks) -> list[list[Payme
     ranks = urgency_ranks(marks)
 
     def order(payment: Payment) -> tuple[bool, int, int, Decimal]:
-        number, amount = payment.number, payment.amount or Decimal()
+        number = payment.number
+        amount = payment.amount or Decimal()
         return number not in ranks, ranks.get(number, 0), -len(marks[number]), -amount
 
     # Payments without a name, such as those of a transaction, are accepted one by one.

@@ -189,7 +189,8 @@ def _with_source_checks(
             checks += not_checked("payments", message)
     if format_of(preview).has_free_text:
         preview = _with_hex_records(preview, source)
-    doubts, notes = preview.doubts, preview.notes
+    doubts = preview.doubts
+    notes = preview.notes
     if preview.is_understood and source.decoded:
         doubts += (*source.decoded.doubts, *_line_endings(preview, source.decoded.text))
         notes += source.decoded.notes

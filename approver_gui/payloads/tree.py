@@ -117,7 +117,8 @@ def record_table(
         rows: Each record with its cells. Build the tables of child records first.
         whole_columns: The number of leading columns that must never be shortened.
     """
-    lines, others = [], []
+    lines = []
+    others = []
     for record, cells in rows:
         lines.append(cells)
         others.append(record.take_unclaimed())

@@ -57,7 +57,8 @@ def split_names(text: str) -> Iterator[tuple[NameType, str]]:
             first, _comma, after = rest.partition(",")
             name_type, value = _typed(first)
             if name_type is URI:
-                value, after = _typed(rest)[1], ""
+                value = _typed(rest)[1]
+                after = ""
             if first:
                 yield name_type, value
             rest = after

@@ -151,7 +151,8 @@ class CsrSummary:
 
 def read_csr(path: Path) -> CsrSummary:
     """Read and verify a CSR. Raises RefusedError or FileAccessError."""
-    title, hint = say("Cannot use this CSR"), say("Choose another file, or ask for a new CSR.")
+    title = say("Cannot use this CSR")
+    hint = say("Choose another file, or ask for a new CSR.")
     try:
         csr, key = read_holder(path)
     except ParseError as error:

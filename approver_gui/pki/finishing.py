@@ -37,7 +37,9 @@ from approver_gui.pki.drafts import (
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say
 
-_OCTET_STRING, _SET, _CONTEXT_0 = 0x04, 0x31, 0xA0
+_OCTET_STRING = 0x04
+_SET = 0x31
+_CONTEXT_0 = 0xA0
 _VERSION_1 = bytes.fromhex("020101")
 _DATA, _SIGNED_DATA = (bytes.fromhex(f"06092a864886f70d0107{n:02x}") for n in (1, 2))
 _CMS_DIGESTS = {  # Ed25519 and ML-DSA name SHA-512, although they sign the content itself.
@@ -97,7 +99,8 @@ class Finisher:
     """
 
     def __init__(self, public_pem: bytes, algorithm: Algorithm, certificate: bytes) -> None:
-        self._public_pem, self._algorithm = public_pem, algorithm
+        self._public_pem = public_pem
+        self._algorithm = algorithm
         self._chain = read_chain(certificate) if certificate else []
         mechanism, hash_name = algorithm
         known = [der for der, named in ALGORITHMS.items() if named == algorithm]

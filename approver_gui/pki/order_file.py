@@ -24,7 +24,9 @@ from approver_gui.pki.record import about, read_file
 from approver_gui.text import Sentence, is_one_line, say, verbatim
 
 _HINT = say("Correct the order file and try again. Nothing was written.")
-_FIRST_YEAR, _MOST_DAYS, _MAX_DNS_NAME = 1950, 36_525, 253
+_FIRST_YEAR = 1950
+_MOST_DAYS = 36_525
+_MAX_DNS_NAME = 253
 _LABEL = r"[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?"
 _DNS_NAME = re.compile(rf"(?:{_LABEL}\.)*(?![0-9]+\Z){_LABEL}", re.ASCII | re.IGNORECASE)
 _URL = re.compile(
@@ -127,7 +129,9 @@ class OrderTable:
     """The values of an order, or of one entry in it. Errors name the TOML key."""
 
     def __init__(self, values: Mapping[str, object], folder: Path, prefix: str = "") -> None:
-        self._values, self._folder, self._prefix = values, folder, prefix
+        self._values = values
+        self._folder = folder
+        self._prefix = prefix
 
     def __contains__(self, key: str) -> bool:
         return key in self._values
@@ -371,7 +375,8 @@ def _is_backwards(name: x509.Name) -> bool:
         items = list(name)  # any other attribute then identifies the holder, as CN does
     if len(name.rdns) == 1 or not items:
         return False
-    first, last = items[0], items[-1]
+    first = items[0]
+    last = items[-1]
     if first.oid == last.oid == NameOID.DOMAIN_COMPONENT:
         is_top = [bool(_TOP_LEVEL_DOMAIN.fullmatch(str(item.value))) for item in (first, last)]
         return is_top == [False, True]
@@ -386,7 +391,8 @@ def is_whole_subject(text: str) -> bool:
 
 def check_subject(name: x509.Name) -> x509.Name:
     for item in name:
-        value, attribute = item.value, item.rfc4514_attribute_name
+        value = item.value
+        attribute = item.rfc4514_attribute_name
         if not isinstance(value, str):
             continue
         if len(value) > _LONGEST.get(item.oid, len(value)):

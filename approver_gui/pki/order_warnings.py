@@ -37,7 +37,8 @@ def order_warnings(
     parsed = read_draft(draft)
     if parsed is None:
         return ()
-    order, new = OrderTable(values, folder), parsed.parsed
+    order = OrderTable(values, folder)
+    new = parsed.parsed
     messages: list[Sentence] = []
     with warnings.catch_warnings(action="ignore"):  # such as a negative serial number
         if isinstance(new, x509.CertificateRevocationList):

@@ -106,7 +106,8 @@ _SIGNING_USES = ("digital_signature", "content_commitment", "key_cert_sign", "cr
 _AGREEMENT_LIMITS = {"encipher_only", "decipher_only"}
 _PKI_DATA = bytes.fromhex("06082b06010505070c02")  # the OID id-cct-PKIData
 _CMC_HEADER_BYTES = 128
-_LEAST_RSA_BITS, _MOST_PATH_LENGTH = 2048, 255
+_LEAST_RSA_BITS = 2048
+_MOST_PATH_LENGTH = 255
 
 _Key = CertificatePublicKeyTypes
 _Chain = Sequence[x509.Certificate]
@@ -143,7 +144,8 @@ def _prepare(order: OrderTable, now: datetime) -> bytes:
     if kind == "root":
         return _root(order, now)
     if kind == "request":
-        key, name = order.file("public_key", _read_key), order.subject()
+        key = order.file("public_key", _read_key)
+        name = order.subject()
         csr = x509.CertificateSigningRequestBuilder(name)
         return _draft(order, csr, _profile(order, name, key, is_ca=order.flag("ca")), key)
     chain = order.file("issuer", read_issuer)
@@ -183,7 +185,8 @@ def _draft(
     for value, is_critical in extensions:
         builder = builder.add_extension(value, is_critical)
     builder.sign(cast("Any", StandInKey()), _hash(order, signer))
-    size, most = len(drafts[0]), Mechanism.ED25519.most_bytes
+    size = len(drafts[0])
+    most = Mechanism.ED25519.most_bytes
     if isinstance(signer, ed25519.Ed25519PublicKey) and size > most:
         message = say("the draft has {size} bytes, but an Ed25519 key signs at most {most}")
         raise order.error(signer_key, message.put(size=grouped(size), most=grouped(most)))
@@ -336,7 +339,8 @@ def _key_usage(order: OrderTable, key: _Key, *, is_ca: bool) -> x509.KeyUsage:
         return (
             key_usage("key_cert_sign", "crl_sign") if is_ca else key_usage("digital_signature")
         )
-    uses, possible = set(order.texts("key_usage", one_of(KEY_USES))), set(_SIGNING_USES)
+    uses = set(order.texts("key_usage", one_of(KEY_USES)))
+    possible = set(_SIGNING_USES)
     if isinstance(key, rsa.RSAPublicKey):
         possible |= {"key_encipherment", "data_encipherment"}
     elif isinstance(key, ec.EllipticCurvePublicKey):
@@ -372,7 +376,8 @@ def _root(order: OrderTable, now: datetime) -> bytes:
             raise order.error("subject", say("it differs from the root that is renewed"))
         name, identifier = old.subject, key_identifier(old)  # The name keeps its string types.
     else:
-        key, name = order.file("public_key", _read_key), order.subject()
+        key = order.file("public_key", _read_key)
+        name = order.subject()
         identifier = x509.SubjectKeyIdentifier.from_public_key(key)
     own = x509.AuthorityKeyIdentifier(identifier.digest, None, None)
     root = certificate_builder(name, name, key, order.validity(now), identifier=identifier)
@@ -391,7 +396,8 @@ def read_old_root(path: Path) -> tuple[x509.Certificate, _Key]:
 
 
 def _certificate(order: OrderTable, chain: _Chain, now: datetime) -> bytes:
-    issuer, is_ca = chain[0], order.flag("ca")
+    issuer = chain[0]
+    is_ca = order.flag("ca")
     holder, key = order.file("for", read_holder)
     name = _subject(order, holder)
     profile = list(_profile(order, name, key, is_ca=is_ca))
@@ -446,7 +452,8 @@ def _check_path_length(order: OrderTable, chain: _Chain) -> None:
     ]
     if not limits:
         return
-    most, wanted = min(limits), _path_length(order)
+    most = min(limits)
+    wanted = _path_length(order)
     if most < 0:
         raise order.error("ca", say("the issuer's path length does not allow subordinate CAs"))
     if wanted is None or wanted > most:
@@ -504,10 +511,8 @@ def _is_within(name: x509.GeneralName, tree: x509.GeneralName) -> bool:
     if isinstance(name, x509.IPAddress):
         return name.value in tree.value
     is_uri = isinstance(name, x509.UniformResourceIdentifier)
-    value, suffix = (
-        (_uri_host(name.value) if is_uri else name.value).lower(),
-        tree.value.lower(),
-    )
+    value = (_uri_host(name.value) if is_uri else name.value).lower()
+    suffix = tree.value.lower()
     if not suffix or suffix.startswith("."):
         return bool(value.endswith(suffix))
     separator = "." if isinstance(name, x509.DNSName) else "@"
@@ -544,7 +549,8 @@ def _crl(order: OrderTable, issuer: x509.Certificate, now: datetime) -> bytes:
                 raise order.error("not_before", message)
             hint = say("Correct this computer's clock, or wait until that time.")
             raise OrderError("", about(say("This Update"), message), hint)
-        entries, number = list(last), crl_number(last) + 1
+        entries = list(last)
+        number = crl_number(last) + 1
     elif not order.flag("first"):
         message = say(
             "the CA's record contains no CRL; add the newest CRL to the record's folder, or"

@@ -243,7 +243,9 @@ def _read_record(folder: Path, issuer: Path) -> CaRecord:
         title = say("Cannot use the issuer's certificate")
         raise RefusedError(title, about(issuer.name, error.what), hint) from error
     certificates, crls = _scan(folder, authority)
-    crl, revoked, lost = None, {}, []
+    crl = None
+    revoked = {}
+    lost = []
     if newest := _newest(crls):
         path, last = newest
         lost = [*lost_revocations(crls, last)]
@@ -253,7 +255,8 @@ def _read_record(folder: Path, issuer: Path) -> CaRecord:
         crl = NewestCrl(path, crl_number(last), *updates, len(revoked), der)
     rows = tuple(_row(*pair, authority, revoked) for pair in certificates)
     limits = extension(authority, x509.BasicConstraints)
-    subject, expiry = authority.subject.rfc4514_string(), authority.not_valid_after_utc
+    subject = authority.subject.rfc4514_string()
+    expiry = authority.not_valid_after_utc
     path_length = limits.path_length if limits else None
     return CaRecord(subject, expiry, rows, crl, path_length, tuple(lost))
 

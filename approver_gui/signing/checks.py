@@ -188,8 +188,10 @@ def _finding(
     return Finding(check_id, verdict, message.put(**values), is_note=is_note)
 
 
-good, note = partial(_finding, Verdict.GOOD, False), partial(_finding, Verdict.GOOD, True)
-doubt, stop = partial(_finding, Verdict.DOUBT, False), partial(_finding, Verdict.STOP, False)
+good = partial(_finding, Verdict.GOOD, False)
+note = partial(_finding, Verdict.GOOD, True)
+doubt = partial(_finding, Verdict.DOUBT, False)
+stop = partial(_finding, Verdict.STOP, False)
 
 
 def worst_verdict(findings: Iterable[Finding]) -> Verdict:
@@ -263,7 +265,8 @@ class RecordDifference(NamedTuple):
 
 
 def differences(records: Sequence[Record]) -> tuple[RecordDifference, ...]:
-    seconds, records = say("{seconds} s after 1970"), with_earliest_time(records)
+    seconds = say("{seconds} s after 1970")
+    records = with_earliest_time(records)
     times = [record.issued_at or seconds.put(seconds=record.issued_s) for record in records]
     compared = (
         (say("service"), [service_name(record.service_code) for record in records]),
@@ -333,7 +336,9 @@ def _service(claim: ServiceToken, record: Record) -> Finding:
 
 
 def _key(claim: ServiceToken, record: Record) -> Finding:
-    claimed, handle, service = claim.key_reference, record.key_handle, service_of(claim)
+    claimed = claim.key_reference
+    handle = record.key_handle
+    service = service_of(claim)
     values = {"claimed": claimed, "signed": key_name(handle), "service": service}
     is_number = claimed is not None and _KEY_REFERENCE.fullmatch(claimed)
     if claimed is not None and not (is_number and int(claimed, 16) == handle):
@@ -560,7 +565,8 @@ def registration(token: RegistrationToken) -> Iterator[Finding]:
                 " an operation."
             )
             first = entry.records[0]
-            code, requester = first.service_code, first.requester
+            code = first.service_code
+            requester = first.requester
             yield doubt("T4", message, number=entry.number, requester=requester, code=code)
 
 

@@ -22,7 +22,8 @@ _NO_KEY = "-"  # in the scope of an operation that signs nothing
 
 def content_fields(sheet: OperationRequest) -> tuple[tuple[str, ...], ...]:
     """Return the values of the six fields that make up an operation's content."""
-    key, payload = sheet.key, sheet.payload
+    key = sheet.key
+    payload = sheet.payload
     return (
         (sheet.cluster.name, sheet.cluster.ident),
         (key.reference, key.label, (key.fingerprint or b"").hex()) if key else (),
@@ -108,7 +109,8 @@ class RejectionScope:
 
     def joined(self, other: "RejectionScope") -> "RejectionScope":
         """Return the scope extended by that of another token or request for its content."""
-        key, fingerprint = self.key or other.key, self.fingerprint or other.fingerprint
+        key = self.key or other.key
+        fingerprint = self.fingerprint or other.fingerprint
         digests = self.digests | other.digests
         return replace(self, key=key, fingerprint=fingerprint, digests=digests)
 
@@ -119,7 +121,9 @@ def rejection_scope(sheet: OperationRequest, digests: Iterable[bytes] = ()) -> R
     ``digests`` are further digests that the key would sign, such as those of the other parts of
     a transaction.
     """
-    content, key, payload = content_digest(sheet), sheet.key, sheet.payload
+    content = content_digest(sheet)
+    key = sheet.key
+    payload = sheet.payload
     if key is None or payload is None:
         cluster = sheet.cluster
         arguments = [(k, v.lower() if k == "username" else v) for k, v in sheet.arguments]

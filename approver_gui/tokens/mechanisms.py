@@ -96,7 +96,8 @@ def signing_problem(arguments: Mapping[str, str], size: int) -> Sentence | None:
         return say("The sheet specifies an unknown hash function: {value}.").put(
             value=hash_name
         )
-    mechanism, hash_function = Mechanism(name), Hash(hash_name)
+    mechanism = Mechanism(name)
+    hash_function = Hash(hash_name)
     if hash_function not in mechanism.hashes:
         message = say("{mechanism} cannot be used with {hash}.")
         return message.put(mechanism=mechanism.words, hash=hash_function.words)

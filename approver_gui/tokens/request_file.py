@@ -86,7 +86,8 @@ def check_request(request: ReviewRequest, now: datetime) -> Iterator[Finding]:
             " request, Approver GUI cannot verify that the token is for that service."
         )
         yield note("T4", message, service=request.sheet.service)
-    made_at, until = request.sheet.made_at, request.sheet.valid_until
+    made_at = request.sheet.made_at
+    until = request.sheet.valid_until
     if until - made_at > LONGEST_REVIEW:
         message = say(
             "The request does not expire until {time}, but a request can be open for at most"

@@ -14,7 +14,8 @@ from approver_gui.signing.checks import ADMIN_SERVICES, KEY_SERVICES, known_serv
 from approver_gui.signing.token_file import MAX_USERS
 from approver_gui.text import Sentence
 
-ADMIN, CRYPTO_USER = "admin", "crypto-user"
+ADMIN = "admin"
+CRYPTO_USER = "crypto-user"
 MAX_TEXT_CHARACTERS = 255
 
 

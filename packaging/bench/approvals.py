@@ -26,7 +26,9 @@ from approver_gui.signing.approval import Decision
 from approver_gui.signing.messages import Secret
 from approver_gui.tokens.operation_file import dump, new
 
-TOKENS, EARLIER, SAMPLES = 200, 2_000, 11
+TOKENS = 200
+EARLIER = 2_000
+SAMPLES = 11
 _NOW = datetime(2026, 3, 2, 9, tzinfo=UTC)
 _PASSPHRASE = Secret("bench: four unrelated words")
 _DECISION = Decision("bench", "user2", "crypto-user", acknowledgement="bench")
@@ -80,7 +82,8 @@ def _approve(flow: ApproveFlow, path: Path) -> float:
 
 def _by_openssl(path: Path, key: Path) -> float:
     """Sign a token as the AWS CloudHSM User Guide does, and return the elapsed seconds."""
-    digest, signature = path.with_name("digest.bin"), path.with_name("signature.bin")
+    digest = path.with_name("digest.bin")
+    signature = path.with_name("signature.bin")
     begun = time.perf_counter()
     encoded = json.loads(path.read_bytes())["token"].encode()
     decode = subprocess.run(["base64", "-d"], input=encoded, capture_output=True, check=True)

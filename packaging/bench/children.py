@@ -46,7 +46,8 @@ def window(home: Path, *, of_coordinator: bool) -> None:
         owners = (top, top.controller.context)
         _end_when_usable(top, lambda: any(worker.is_busy for worker in workers_of(*owners)))
 
-    places, ports = AppFolders.under(home), dependencies.real_ports()
+    places = AppFolders.under(home)
+    ports = dependencies.real_ports()
     if of_coordinator:
         launcher.open_coordinator(None, places, ports, None, shown)
     else:
@@ -176,7 +177,9 @@ def _wait(is_done: Callable[[], bool]) -> None:
     """Process events without the rehearsal's driver, which would load further modules."""
     from PySide6.QtCore import QEventLoop, QTimer
 
-    loop, timer, deadline = QEventLoop(), QTimer(), QTimer()
+    loop = QEventLoop()
+    timer = QTimer()
+    deadline = QTimer()
     timer.timeout.connect(lambda: loop.quit() if is_done() else None)
     timer.start(5)
     deadline.timeout.connect(lambda: os._exit(1))
@@ -226,7 +229,8 @@ def payments(home: Path) -> None:
     heart = Heartbeat()
     rehearsal = Rehearsal(driver.app, home, lambda: datetime.now(UTC))
     driver.wait(lambda: rehearsal.controller.preloader.is_finished, "the views to be built")
-    window, panel = rehearsal.window, rehearsal.controller.approve.review.content
+    window = rehearsal.window
+    panel = rehearsal.controller.approve.review.content
     driver.look()
     stalls = []
 
@@ -272,13 +276,16 @@ def inbox(home: Path) -> None:
     from approver_gui.ui.approver.request_finder import POLL_MS
     from approver_gui.ui.rehearsal.window_driver import WindowDriver, offscreen_app
 
-    driver, drive = WindowDriver(offscreen_app(), patience_ms=600_000), home.with_name(DRIVE)
+    driver = WindowDriver(offscreen_app(), patience_ms=600_000)
+    drive = home.with_name(DRIVE)
     home.mkdir()
     new_folder = write_payment(home, OPERATIONS, datetime.now(UTC))
     rehearsal = Rehearsal(driver.app, home, lambda: datetime.now(UTC))
     rehearsal.make_key()
     driver.wait(lambda: rehearsal.controller.preloader.is_finished, "the views to be built")
-    requests, heart, stalls = rehearsal.controller.approve.blank.requests, Heartbeat(), []
+    requests = rehearsal.controller.approve.blank.requests
+    heart = Heartbeat()
+    stalls = []
 
     def finish_step() -> None:
         driver.look()
@@ -357,7 +364,8 @@ def idle(home: Path, *, of_coordinator: bool) -> None:
         sys.excepthook = fail  # The crash dialog would wait for a user.
         QTimer.singleShot(0, lambda: sample(top))
 
-    places, ports = AppFolders.under(home), dependencies.real_ports()
+    places = AppFolders.under(home)
+    ports = dependencies.real_ports()
     if of_coordinator:
         where = to_text(Embedded(home.parent / "bench.cluster")) if logs_in else None
         launcher.open_coordinator(where, places, ports, None, shown)
@@ -368,7 +376,8 @@ def idle(home: Path, *, of_coordinator: bool) -> None:
 def _pause(seconds: int) -> None:
     from PySide6.QtCore import QEventLoop, Qt, QTimer
 
-    loop, timer = QEventLoop(), QTimer(timerType=Qt.TimerType.PreciseTimer)
+    loop = QEventLoop()
+    timer = QTimer(timerType=Qt.TimerType.PreciseTimer)
     timer.timeout.connect(loop.quit)
     timer.start(seconds * 1000)
     loop.exec()
@@ -389,11 +398,10 @@ def coins(home: Path) -> None:
     from approver_gui.signing.approval import Decision
     from approver_gui.signing.messages import Secret
 
-    places, clock = AppFolders.under(home), partial(datetime.now, UTC)
-    store, passphrase = (
-        KeyStore(places.keys_folder, no_keyring, clock),
-        Secret("a bench key only"),
-    )
+    places = AppFolders.under(home)
+    clock = partial(datetime.now, UTC)
+    store = KeyStore(places.keys_folder, no_keyring, clock)
+    passphrase = Secret("a bench key only")
     store.create("bench", passphrase, Protection.PASSPHRASE_ONLY)
     flow = ApproveFlow(store, Journal(places.journal_file, clock), clock)
     flow.unlock("bench", passphrase)
@@ -505,7 +513,8 @@ def crowd(home: Path) -> None:
             AppFolders.under(home), dependencies.real_ports()
         ),
     )
-    pages, password = coordinator.controller, Secret(WORD)
+    pages = coordinator.controller
+    password = Secret(WORD)
     heart = Heartbeat()
 
     def choose_key() -> None:
@@ -701,8 +710,10 @@ def records(folder: Path, action: str) -> None:
     from approver_gui.settings import AppFolders
     from approver_gui.signing.messages import Secret
 
-    code, now = Secret((folder / "code").read_bytes()), datetime.now(UTC)
-    places, begun = AppFolders.under(folder / "home"), time.perf_counter()
+    code = Secret((folder / "code").read_bytes())
+    now = datetime.now(UTC)
+    places = AppFolders.under(folder / "home")
+    begun = time.perf_counter()
     if action == "backup":
         journal = Journal(places.journal_file, lambda: now)
         create_backup(places, journal, now, folder, code, remember=True)
@@ -721,7 +732,8 @@ def automatic(folder: Path) -> None:
     from approver_gui.journal import Act, Journal
     from approver_gui.settings import AppFolders
 
-    places, ports = AppFolders.under(folder / "home"), dependencies.real_ports()
+    places = AppFolders.under(folder / "home")
+    ports = dependencies.real_ports()
 
     def shown(top: "QWidget") -> None:
         from PySide6.QtCore import QDeadlineTimer
@@ -733,9 +745,11 @@ def automatic(folder: Path) -> None:
         def is_idle() -> bool:
             return not any(worker.is_busy for worker in workers)
 
-        driver, heart = WindowDriver(offscreen_app(), patience_ms=600_000), Heartbeat()
+        driver = WindowDriver(offscreen_app(), patience_ms=600_000)
+        heart = Heartbeat()
         driver.wait(lambda: heart.longest_ms > 0, "the first timer tick")
-        workers, (banner,) = workers_of(top), top.findChildren(BackupBanner)
+        workers = workers_of(top)
+        (banner,) = top.findChildren(BackupBanner)
         driver.wait(QDeadlineTimer(3_000).hasExpired, "the pages that are built after start-up")
         driver.wait(is_idle, "the start-up")
         earlier = Journal(places.journal_file, lambda: ports.clock() - timedelta(hours=1))

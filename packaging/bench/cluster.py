@@ -57,7 +57,9 @@ from tests.hsm.embedded.owned import owned_cluster
 WORD = "bench password 1"
 PAYLOAD = b"what is released\n"
 Line = Callable[[], str]
-ROUNDS, COMMANDS, SIGNATURES = 9, 8, 150
+ROUNDS = 9
+COMMANDS = 8
+SIGNATURES = 150
 PROMPT = b"aws-cloudhsm > "
 FREE = KeyFilter(label="free-key", key_class=KeyClass.PRIVATE)
 QUORUM = KeyFilter(label=rehearsal_cluster.LABEL, key_class=KeyClass.PRIVATE)
@@ -215,7 +217,9 @@ def _commands(bench: BenchCluster) -> None:
             lambda: "user list",
         ),
     )
-    driver, bare, script = bench.logged_in(), Bare(bench.file), Script(bench.file)
+    driver = bench.logged_in()
+    bare = Bare(bench.file)
+    script = Script(bench.file)
     bare.log_in()
 
     def enter_by_driver() -> None:  # Logging out deletes the tokens that this login requested.

@@ -7,7 +7,8 @@ from pathlib import Path
 from bench.figures import child, say
 from tooling.sample_transaction import write_bitcoin
 
-INPUTS, RUNS = 100, 5
+INPUTS = 100
+RUNS = 5
 
 
 def measure_coins(folder: Path) -> None:

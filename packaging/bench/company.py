@@ -16,16 +16,26 @@ from random import Random
 
 from bench.payment_files import TransferRow, as_csv, as_pain_001, iban
 
-BASELINE_START, YEAR_START, YEAR_END = date(2026, 10, 1), date(2027, 1, 1), date(2028, 1, 1)
-EMPLOYEES, SUPPLIERS = 60, 70
+BASELINE_START = date(2026, 10, 1)
+YEAR_START = date(2027, 1, 1)
+YEAR_END = date(2028, 1, 1)
+EMPLOYEES = 60
+SUPPLIERS = 70
 
 # The chance of each event in a month, for one employee or supplier.
 _LEAVES, _PROMOTED, _MARRIES, _EMPLOYEE_MOVES_BANK = 0.01, 0.006, 0.002, 0.004
-_SUPPLIER_MOVES_BANK, _SUPPLIER_RENAMED, _PRICE_RISES = 0.003, 0.002, 0.05
-_CLAIMS, _TRAVELLER_CLAIMS = 0.08, 0.8
-_NEW_SUPPLIER_PER_WEEK, _CREDIT_NOTE_PER_INVOICE = 0.3, 0.015
-_PAYDAY, _EXPENSES_DAY, _SUPPLIER_WEEKDAY = 26, 12, 3
-_PAY_ROUND_MONTH, _THIRTEENTH_MONTH = 4, 11
+_SUPPLIER_MOVES_BANK = 0.003
+_SUPPLIER_RENAMED = 0.002
+_PRICE_RISES = 0.05
+_CLAIMS = 0.08
+_TRAVELLER_CLAIMS = 0.8
+_NEW_SUPPLIER_PER_WEEK = 0.3
+_CREDIT_NOTE_PER_INVOICE = 0.015
+_PAYDAY = 26
+_EXPENSES_DAY = 12
+_SUPPLIER_WEEKDAY = 3
+_PAY_ROUND_MONTH = 4
+_THIRTEENTH_MONTH = 11
 
 _GIVEN = (
     "Anna Ben Clara David Elif Felix Greta Hannes Ines Jonas Katrin Lukas Marta Nils Olga Paul"
@@ -202,13 +212,15 @@ class _Company:
 
     def _new_employee(self) -> _Employee:
         net_cents = 2900_00 * self.dice.lognormvariate(0, 0.3)
-        has_overtime, travels = self._happens(0.25), self._happens(0.15)
+        has_overtime = self._happens(0.25)
+        travels = self._happens(0.15)
         return _Employee(
             self._people.pop(), self.new_account(), net_cents, has_overtime, travels
         )
 
     def _new_supplier(self) -> _Supplier:
-        dice, is_fixed = self.dice, self._happens(0.25)
+        dice = self.dice
+        is_fixed = self._happens(0.25)
         return _Supplier(
             name=self.new_firm(),
             account=self.new_account(),
@@ -272,7 +284,8 @@ class _Company:
                 )
 
     def _invoices(self, day: date) -> Iterator[TransferRow]:
-        week, newcomer = [day + timedelta(days=ahead) for ahead in range(7)], None
+        week = [day + timedelta(days=ahead) for ahead in range(7)]
+        newcomer = None
         if self._happens(_NEW_SUPPLIER_PER_WEEK):
             self.suppliers.append(newcomer := self._new_supplier())
         for supplier in self.suppliers:
@@ -313,7 +326,8 @@ def _plant_frauds(company: _Company, runs: Sequence[SimulatedRun]) -> Iterator[P
     for kind, (count, run_kinds) in _PLANTED.items():
         suitable = [(run, index) for run, index in victims if run.kind in run_kinds]
         for run, index in company.dice.sample(suitable, count):
-            rows, day = list(run.rows), run.day
+            rows = list(run.rows)
+            day = run.day
             row = rows[index]
             match kind:
                 case FraudKind.ACCOUNT_CHANGED | FraudKind.ENCODED:

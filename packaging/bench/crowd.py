@@ -23,7 +23,9 @@ from approver_gui.journal import Act, Fact
 from approver_gui.journal.entry import NO_SEAL, line_of, with_hash
 from approver_gui.settings import AppFolders
 
-USERS, KEYS, ENTRIES = 1_000, 3_000, 1_000_000
+USERS = 1_000
+KEYS = 3_000
+ENTRIES = 1_000_000
 APPROVERS = 8
 """The number of users that every third key is shared with."""
 STEPS = (
@@ -114,7 +116,8 @@ def _crowded(state: ClusterData) -> ClusterData:
 
 def long_journal(path: Path) -> None:
     """Write a journal with 1,000,000 entries that covers 40,000 ceremonies."""
-    at, ceremony_id = datetime(2020, 1, 1, tzinfo=UTC), ""
+    at = datetime(2020, 1, 1, tzinfo=UTC)
+    ceremony_id = ""
     entry = with_hash(1, at, Act.JOURNAL_BEGUN, {}, NO_SEAL)
     with path.open("wb") as file:
         file.write(line_of(entry))

@@ -31,7 +31,8 @@ from approver_gui.signing import rsa_key
 from approver_gui.signing.token_file import Approval, ServiceToken, dump, parse
 from approver_gui.tokens import operation_file
 
-ROUNDS, BATCH = 7, 11
+ROUNDS = 7
+BATCH = 11
 
 
 def measure_executor(home: Path) -> None:
@@ -64,7 +65,8 @@ class ExecutorBench:
     """An embedded cluster with an executor, and approvers who sign instantly."""
 
     def __init__(self, home: Path) -> None:
-        self._home, self._numbers = home / "coordinator", count()
+        self._home = home / "coordinator"
+        self._numbers = count()
         self._keys = {name: rsa_key.generate() for name in (*USERS, *ADMINS)}
         self.cluster = cluster = RehearsalCluster(home, self._home, cost=REHEARSAL_COST)
         for step in (cluster.own, cluster.activate, cluster.create_users, cluster.add_admin):

@@ -56,7 +56,8 @@ def _execute_operations(home: Path) -> None:
     share = home / "share"
     share.mkdir()
     places = {name: AppFolders.under(home / name) for name in USERS}
-    keys, approvers = {}, {}
+    keys = {}
+    approvers = {}
     for name, folders in places.items():
         store = KeyStore(folders.keys_folder, no_keyring, _now, Argon2Parameters(64, 1, 1))
         store.create(name, Secret(_KEY_WORDS), Protection.PASSPHRASE_ONLY)
@@ -67,8 +68,10 @@ def _execute_operations(home: Path) -> None:
             save(folders.settings_file, Settings(inbox_folder=str(share)))
     save(places[USERS[0]].settings_file, Settings(hand_over_folder=str(share)))
 
-    cluster, recognition = BenchCluster(home, keys), ClusterRecognition(places[USERS[0]], _now)
-    journal, keeper = recognition.journal, recognition.keeper
+    cluster = BenchCluster(home, keys)
+    recognition = ClusterRecognition(places[USERS[0]], _now)
+    journal = recognition.journal
+    keeper = recognition.keeper
     members = tuple(
         RosterUser(name, Role.CRYPTO_USER, name, keys[name].public) for name in USERS
     )

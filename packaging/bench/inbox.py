@@ -9,7 +9,9 @@ from tooling.sample_operation import add_token, supplier_payment, write_operatio
 
 from approver_gui.settings import AppFolders, Settings, save
 
-DRIVE, OPERATIONS, RUNS = "APPROVALS", 1_000, 3
+DRIVE = "APPROVALS"
+OPERATIONS = 1_000
+RUNS = 3
 STEPS = ("listing", "polling", "a new operation", "showing more rows")
 _TOKEN_OPERATIONS = 300
 _TOKEN_RUNS = 7

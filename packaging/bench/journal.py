@@ -17,7 +17,9 @@ from tooling.sample_operation import supplier_payment
 from approver_gui.journal import summarise
 from approver_gui.settings import AppFolders
 
-ENTRIES, MANY, FEW = 1_000_000, 100_000, 20_000
+ENTRIES = 1_000_000
+MANY = 100_000
+FEW = 20_000
 FIVE_YEARS, OPERATION_ENTRIES = 1_250, 15
 """The number of operations, at one for each working day, and the journal entries of each."""
 ROOT = Path(__file__).resolve().parents[2]
@@ -31,7 +33,9 @@ def journals(home: Path) -> None:
     A long journal is compared with a short one, and Approver GUI's verification with the short
     Python script in the manual.
     """
-    short, usual, long = home / "short", home / "usual", home / "long"
+    short = home / "short"
+    usual = home / "usual"
+    long = home / "long"
     for folder, entries in ((short, FEW), (usual, MANY), (long, ENTRIES)):
         write_journal(AppFolders.under(folder).journal_file, entries)
     (few_mib,), (many_mib,) = (

@@ -46,7 +46,10 @@ from approver_gui.tokens.codec import parse
 from approver_gui.tokens.statements import check
 
 ROOT = Path(__file__).resolve().parents[2]
-STARTS, JOURNEYS, SIGNATURES, FILES = 15, 5, 1500, 10_000
+STARTS = 15
+JOURNEYS = 5
+SIGNATURES = 1500
+FILES = 10_000
 RETURNING_ENTRIES = 2_000
 """The journal of an approver who has decided on two requests a day for a year."""
 SAMPLE = ROOT / "resources" / "samples" / "user-service.unsigned.json"
@@ -91,7 +94,8 @@ def main() -> int:
 
 def _window_starts(home: Path) -> None:
     """Time both windows on their first start, and with the data of a returning user."""
-    first, returning = home / "first", home / "returning"
+    first = home / "first"
+    returning = home / "returning"
     write_returning_home(returning)
     starts = {
         "blank window": ("blank", first),

@@ -20,7 +20,8 @@ from approver_gui.tokens.voters import Approver, Policy
 
 ROOT = Path(__file__).resolve().parents[2]
 SAMPLE = ROOT / "resources" / "samples" / "user-service.unsigned.json"
-FILES, USERS = 10_000, 1024
+FILES = 10_000
+USERS = 1024
 
 
 def merging() -> None:
@@ -85,7 +86,8 @@ def many_keys(digest: bytes) -> list[tuple[raw_rsa.RSAPublicKey, bytes]]:
     keys: list[tuple[raw_rsa.RSAPublicKey, bytes]] = []
     while len(keys) < FILES:
         numbers = raw_rsa.generate_private_key(65537, 2048).private_numbers()
-        p, q = numbers.p, numbers.q
+        p = numbers.p
+        q = numbers.q
         for exponent in _primes(65537, 131071):
             if len(keys) == FILES:
                 break

@@ -13,7 +13,9 @@ from bench.figures import child, say
 from bench.payment_files import KEY, TransferRow, as_pain_001, iban, write_request
 
 ROOT = Path(__file__).resolve().parents[2]
-PAYMENTS, INSPECT_RUNS, WINDOW_RUNS = 10_000, 7, 3
+PAYMENTS = 10_000
+INSPECT_RUNS = 7
+WINDOW_RUNS = 3
 _STEPS = ("opening", "scrolling", "raw content")
 _PARSE_ONLY = "import sys, xml.etree.ElementTree as tree; tree.parse(sys.argv[1])"
 
@@ -21,7 +23,8 @@ _PARSE_ONLY = "import sys, xml.etree.ElementTree as tree; tree.parse(sys.argv[1]
 def measure_payments(folder: Path) -> None:
     """Print the cost of ``inspect`` and the window's stalls, without and with a baseline."""
     now = datetime.now(UTC).replace(microsecond=0)
-    baseline, learned = folder / "baseline.xml", folder / "learned"
+    baseline = folder / "baseline.xml"
+    learned = folder / "learned"
     baseline.write_bytes(_payment_order(now.date() - timedelta(days=31)))
     program = ["-m", "approver_gui", "--home"]
     _cpu_seconds(

@@ -33,7 +33,8 @@ from approver_gui.keys.store import no_keyring
 from approver_gui.signing.key_file import Argon2Parameters
 
 SEEDS = (1, 2, 3)
-LIMIT, CAP = 5_000, 15_000
+LIMIT = 5_000
+CAP = 15_000
 _FRAUD_GOALS = {FraudKind.SALARY_DOUBLED: ">= 75%", FraudKind.AMOUNT_TENFOLD: ">= 55%"}
 _CHEAP_KEY = Argon2Parameters(memory_kib=8, iterations=1, lanes=1)
 _PASSPHRASE = "bench: four unrelated words"  # noqa: S105  # protects a temporary key
@@ -103,7 +104,8 @@ def review_year(
     Raises:
         RuntimeError: A command failed.
     """
-    approver, known = _SimulatedApprover(folder), set[tuple[str, str]]()
+    approver = _SimulatedApprover(folder)
+    known = set[tuple[str, str]]()
     if has_profile:
         approver.load_baseline(year)
         known.update(year.payee_list, *(run.payees for run in year.baseline))
@@ -139,7 +141,8 @@ class _SimulatedApprover:
     """Runs the commands of an approver who has a new key."""
 
     def __init__(self, folder: Path) -> None:
-        self._folder, self._numbers = folder, count()
+        self._folder = folder
+        self._numbers = count()
         self._now = datetime.combine(YEAR_START, time(8), UTC)
         self._run("keys", "create", "bench", "--passphrase-only")
 
@@ -172,7 +175,8 @@ class _SimulatedApprover:
         self._run("sign", token, *signer, *accept, "--out", token.with_name("signed.json"))
 
     def _run(self, *arguments: object) -> str:
-        out, err = io.StringIO(), io.StringIO()
+        out = io.StringIO()
+        err = io.StringIO()
         terminal = Terminal(out, err, lambda _question: "", lambda _question: _PASSPHRASE)
         ports = Ports(terminal, {}, lambda: self._now, no_keyring, _CHEAP_KEY, self._now)
         argv = ["--home", str(self._folder / "home"), *map(str, arguments)]

@@ -17,11 +17,13 @@ from pathlib import Path
 
 HANDED = Path("/root/handed")
 PACKAGE = "approver-gui"
-PERSON, HOME = "ann", Path("/home/ann")
+PERSON = "ann"
+HOME = Path("/home/ann")
 TREE = Path("/usr/lib/approver-gui/approver_gui")
 SAMPLE = TREE / "_resources/samples/user-service.unsigned.json"
 APPROVER = "/usr/libexec/approver-gui/approver"
-PAGE_CHECK, SAMPLE_TRANSACTION = "/opt/page_check.py", "/opt/sample_transaction.py"
+PAGE_CHECK = "/opt/page_check.py"
+SAMPLE_TRANSACTION = "/opt/sample_transaction.py"
 SENDERS = {
     "bitcoin": "bc1qe5k8nyv4a3l4evgufa4tza2y04mfgrhdmpqlaq",
     "ethereum": "0xc5e58a7ce7FaE112685bf1D1989579e0d4a5b74F",
@@ -137,7 +139,8 @@ def installed_is_what_was_verified() -> str:
 
 def sign_a_token() -> str:
     """Sign a token with the key that was generated before the upgrade."""
-    token, out = HOME / "token.unsigned.json", HOME / "token.signed.json"
+    token = HOME / "token.unsigned.json"
+    out = HOME / "token.signed.json"
     token.write_bytes(SAMPLE.read_bytes())
     token.chmod(0o644)
     args = ("--key", "ann", "--as", "ann", "--role", "crypto-user", "--passphrase-fd", "0")
@@ -308,7 +311,8 @@ def _window(
     filtered: bool = True,
 ) -> str:
     """Open a window, wait until it has loaded, and check its seccomp status."""
-    argv, log_path = _user_command(program), Path("/root/window.txt")
+    argv = _user_command(program)
+    log_path = Path("/root/window.txt")
     begun = time.monotonic()
     with (
         log_path.open("wb") as log,

@@ -50,7 +50,8 @@ def commands(
 
 def manual(day: date) -> str:
     """Return the manual page in roff format."""
-    window, command = window_parser(), command_parser()
+    window = window_parser()
+    command = command_parser()
     summaries = {row.name: row.words for row in COMMANDS}
     overview = format_commands(summaries, _WIDTH, is_windows=False)
     codes = format_exit_codes(_WIDTH).removeprefix(_EXIT_CODES)
@@ -77,7 +78,8 @@ def manual(day: date) -> str:
 
 def completion() -> str:
     """Return the bash completion script for both launchers."""
-    window, command = window_parser(), command_parser()
+    window = window_parser()
+    command = command_parser()
     places = {
         "": [*_options(window), *(word for (word, *more), _ in commands(command) if not more)]
     }

@@ -28,7 +28,8 @@ SHARED_LIBRARIES = (
     *("libxcb-keysyms.so.1", "libxcb-render-util.so.0", "libxcb-util.so.1"),
 )
 """Libraries that stock desktops lack, which are copied from the build machine."""
-_DOC, _MENUS = f"usr/share/doc/{PROGRAM}", "usr/share/applications"
+_DOC = f"usr/share/doc/{PROGRAM}"
+_MENUS = "usr/share/applications"
 _PLACES: Mapping[str, str] = {
     "approver-gui.desktop": f"{_MENUS}/approver-gui.desktop",
     "approver-gui-coordinator.desktop": f"{_MENUS}/approver-gui-coordinator.desktop",
@@ -45,7 +46,9 @@ _STARTS: Mapping[str, str] = {
 }
 """The launchers, and the arguments that each inserts before the user's."""
 _SCRIPTS = ("postinst", "prerm")
-_FOLDER, _FILE, _PROGRAM_FILE = 0o755, 0o644, 0o755
+_FOLDER = 0o755
+_FILE = 0o644
+_PROGRAM_FILE = 0o755
 
 
 @dataclass(frozen=True)

@@ -206,7 +206,8 @@ def write_disc(disc: Path, firmware: Path, tools: DebianRoot, made_at: int, iso:
     (disc / "boot/approver").write_text("")
     menu = _MENU.replace("KERNEL_WORDS", KERNEL_WORDS)
     (disc / "boot/grub/grub.cfg").write_text(menu)
-    work, grub = disc.parent, tools.folder / "usr/lib/grub/i386-pc"
+    work = disc.parent
+    grub = tools.folder / "usr/lib/grub/i386-pc"
     (work / "find.cfg").write_text(_FIND)
     tools.run(
         "usr/bin/grub-mkimage",
@@ -234,7 +235,8 @@ def _firmware_partition(work: Path, firmware: Path, tools: DebianRoot, made_at: 
         "EFI/BOOT/BOOTX64.EFI": "usr/lib/shim/shimx64.efi.signed",
         "EFI/BOOT/grubx64.efi": "usr/lib/grub/x86_64-efi-signed/gcdx64.efi.signed",
     }
-    folder, image = work / "partition", work / "efi.img"
+    folder = work / "partition"
+    image = work / "efi.img"
     for place, source in files.items():
         (folder / place).parent.mkdir(parents=True, exist_ok=True)
         shutil.copyfile(firmware / source, folder / place)

@@ -64,7 +64,8 @@ KEYBOARDS = (
 )
 _LANGUAGE_DEFAULTS = {"de": ("de", "Europe/Berlin"), "en": ("us", "UTC")}
 """The default keyboard layout and time zone for each language."""
-_TICK_MS, _WIDTH = 1000, 80
+_TICK_MS = 1000
+_WIDTH = 80
 
 
 def zones(table: Path = ZONES) -> list[tuple[str, str]]:
@@ -100,17 +101,26 @@ class FirstPage(QWidget):
     ) -> None:
         super().__init__()
         self.setObjectName("page")
-        self._answer, self._choose_keyboard = answer, choose_keyboard
-        self._media, self._now, self._refused = media, clock, begun.refused
+        self._answer = answer
+        self._choose_keyboard = choose_keyboard
+        self._media = media
+        self._now = clock
+        self._refused = begun.refused
         self._drives: list[str] = []
         # this drive's preferences have already been applied
         self._preferences_drive = begun.stick
         self.keys_note = Label(role="doubt", wrap=True)
-        self.title, self.intro = Label(role="headline"), Label(role="muted", wrap=True)
-        self.language, self.keyboard = SearchableComboBox(), SearchableComboBox()
-        self.letters, self.zone = SearchableComboBox(), SearchableComboBox()
-        self.trial, self.clock, self.keys = QLineEdit(), QDateTimeEdit(), SearchableComboBox()
-        self.journal, self.note = CheckBox(""), Label(role="muted", wrap=True)
+        self.title = Label(role="headline")
+        self.intro = Label(role="muted", wrap=True)
+        self.language = SearchableComboBox()
+        self.keyboard = SearchableComboBox()
+        self.letters = SearchableComboBox()
+        self.zone = SearchableComboBox()
+        self.trial = QLineEdit()
+        self.clock = QDateTimeEdit()
+        self.keys = SearchableComboBox()
+        self.journal = CheckBox("")
+        self.note = Label(role="muted", wrap=True)
         self.off, self.start = (
             button("", self._switch_off),
             button("", self._start, role="primary"),
@@ -158,7 +168,8 @@ class FirstPage(QWidget):
             form.addWidget(entry, row, 1)
         form.addWidget(self.keys_note, len(self.fields), 1)
         form.addWidget(self.journal, len(self.fields) + 1, 1)
-        content, column = QWidget(), QWidget()
+        content = QWidget()
+        column = QWidget()
         column.setFixedWidth(_WIDTH * self.fontMetrics().averageCharWidth())
         buttons = hbox(self.off, None, self.start)
         vbox(column, None, self.title, self.intro, form, self.note, buttons, None, spacing=16)
@@ -224,7 +235,8 @@ class FirstPage(QWidget):
         intended for either keys or tokens. The default selection is then cleared, so that the
         user has to choose.
         """
-        drives, selected = self._list_drives(), self.keys.thing()
+        drives = self._list_drives()
+        selected = self.keys.thing()
         inserted = [name for name in drives if name not in self._drives]
         if selected not in drives and (drives != self._drives or not drives):
             with_keys = (name for name in inserted if self._has_keys(name))
@@ -257,7 +269,8 @@ class FirstPage(QWidget):
             self.zone.choose(preferences.zone)
 
     def _render_keys(self) -> None:
-        selected, note = self.keys.thing(), ""
+        selected = self.keys.thing()
+        note = ""
         if selected is None:
             note = tr("A USB drive is inserted. If it is for your keys, choose it above.")
         elif not selected:

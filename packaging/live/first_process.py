@@ -35,7 +35,9 @@ from live.sticks import (
     mount,
 )
 
-HOME, COOKIE, ASKED = Path("/home/approver"), Path("/run/xauthority"), Path("/run/approver")
+HOME = Path("/home/approver")
+COOKIE = Path("/run/xauthority")
+ASKED = Path("/run/approver")
 SCREEN = Path("/sys/class/graphics/fb0")
 LEAST_MIB = 900
 """The minimum memory in MiB, as the kernel reports it on a computer with 1 GB."""
@@ -48,7 +50,8 @@ _VIDEO = 44  # the group that may use cameras
 _OFF = 0x4321FEDC  # LINUX_REBOOT_CMD_POWER_OFF
 _SCALES = ((3200, 2.0), (2400, 1.5), (0, 1.0))
 """Pairs of minimum screen width in pixels and display scale factor."""
-_MOST_QUESTION, _MOST_FAILURES = 4096, 3
+_MOST_QUESTION = 4096
+_MOST_FAILURES = 3
 _SYSTEM = (
     ("proc", "/proc", NOSUID | NODEV | NOEXEC, ""),
     ("sysfs", "/sys", NOSUID | NODEV | NOEXEC, ""),
@@ -100,7 +103,8 @@ def memory() -> dict[str, int]:
 
 
 def measure(what: str) -> None:
-    up, now = Path("/proc/uptime").read_text().split()[0], memory()
+    up = Path("/proc/uptime").read_text().split()[0]
+    now = memory()
     say(f"{what} after {up} s; {now['MemAvailable']} of {now['MemTotal']} MiB available")
 
 
@@ -232,7 +236,9 @@ class Questions:
         """Handle drive requests and detect drive changes until ``process`` exits."""
         if sys.platform != "linux":  # mypy also checks this file on macOS
             raise OSError("The live system requires Linux.")
-        end, least, seen = os.pidfd_open(process.pid), memory()["MemAvailable"], 0
+        end = os.pidfd_open(process.pid)
+        least = memory()["MemAvailable"]
+        seen = 0
         while process.poll() is None:
             self.answer_next(EVERY_MS, end)
             # udev updates this whenever a device is added or removed
@@ -364,7 +370,8 @@ def home_of(choices: Choices, sticks: Sticks) -> Path:
     Raises:
         StickError: If the drive cannot be written.
     """
-    keys, journal = HOME / "keys", HOME / "journal"
+    keys = HOME / "keys"
+    journal = HOME / "journal"
     if not choices.stick:
         return keys
     journal.mkdir(mode=0o700, exist_ok=True)
@@ -385,7 +392,8 @@ def approve(sticks: Sticks) -> None:
     questions = Questions(sticks)
     without_titles = ("-use_titlebar", "no", "-use_cursor", "yes")
     start(Choices(), "/usr/bin/matchbox-window-manager", *without_titles)
-    choices, home = Choices(), None
+    choices = Choices()
+    home = None
     while home is None:
         choices = ask(questions, choices)
         if choices.act != "start":
@@ -414,7 +422,9 @@ def explain(message: str) -> None:
 
 def run() -> None:
     """Run the init process, then power off the computer."""
-    sticks, problem, screen = Sticks(say), "", None
+    sticks = Sticks(say)
+    problem = ""
+    screen = None
     try:
         prepare()
         screen = start_screen()

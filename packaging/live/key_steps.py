@@ -97,7 +97,8 @@ def _read_recovery_code(machine: VirtualMachine) -> str:
     """
     line = "-".join(["X" * GROUP_CHARACTERS] * 3)
     for encoding in ("utf-16-le", "ascii"):  # Qt's copy, then Python's
-        marker, margin = "-\n".encode(encoding), len(line.encode(encoding))
+        marker = "-\n".encode(encoding)
+        margin = len(line.encode(encoding))
         for excerpt in machine.find_in_memory(marker, margin):
             code = excerpt.decode(encoding, "replace").replace("\n", "")
             if is_code(Secret(code)):

@@ -135,7 +135,8 @@ def start_words(iso: Path, folder: Path) -> list[str]:
     files = folder / "boot"
     args = ["-osirrox", "on", "-indev", str(iso), "-extract", "/boot", str(files)]
     subprocess.run(["xorriso", *args], check=True, stderr=subprocess.DEVNULL)
-    more, whole = folder / "more", folder / "initrd"
+    more = folder / "more"
+    whole = folder / "initrd"
     more.mkdir()
     shutil.copyfile(_CONSOLE, more / "init")
     (more / "init").chmod(0o755)

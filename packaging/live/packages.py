@@ -27,7 +27,9 @@ from tooling.machine import APT_UPDATE, SetUpError, apt_get, apt_mirrors, as_roo
 LOCK = Path(__file__).with_name("packages.lock")
 KEYRING = Path("/usr/share/keyrings/debian-archive-keyring.gpg")
 RELEASE = "bookworm"
-SYSTEM, FIRMWARE, TOOLS = "system", "firmware", "tools"
+SYSTEM = "system"
+FIRMWARE = "firmware"
+TOOLS = "tools"
 _WANTED: Mapping[str, Sequence[str]] = {
     SYSTEM: (
         # Debian maintains this kernel in its security archive. Unlike the release's default

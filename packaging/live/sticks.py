@@ -19,10 +19,18 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 USER = 1000
-MEDIA, HIDDEN = Path("/media/approver"), Path("/run/sticks")
+MEDIA = Path("/media/approver")
+HIDDEN = Path("/run/sticks")
 UDEV = Path("/run/udev/data")
-READ_ONLY, NOSUID, NODEV, NOEXEC, SYNCHRONOUS, REMOUNT = 1, 2, 4, 8, 16, 32
-DIRSYNC, NOSYMFOLLOW, BIND = 128, 256, 4096
+READ_ONLY = 1
+NOSUID = 2
+NODEV = 4
+NOEXEC = 8
+SYNCHRONOUS = 16
+REMOUNT = 32
+DIRSYNC = 128
+NOSYMFOLLOW = 256
+BIND = 4096
 SAFE = NOSUID | NODEV | NOEXEC | NOSYMFOLLOW
 _DETACH = 2
 _OWNED = f"uid={USER},gid={USER},fmask=0177,dmask=0077"
@@ -38,9 +46,15 @@ _KINDS: Mapping[str, tuple[str, str]] = {
     "udf": ("udf", f"uid={USER},gid={USER}"),
 }
 _ONLY_READ = ("iso9660", "udf")
-_NEW_USERS, _HERE, _CLONE, _MAPPED = 0x10000000, -100, 0x80001, 0x100000
-_OPEN_TREE, _MOVE_MOUNT, _SET_ATTRIBUTES = 428, 429, 442
-_THE_DESCRIPTOR, _FROM_THE_DESCRIPTOR = 0x1000, 4
+_NEW_USERS = 0x10000000
+_HERE = -100
+_CLONE = 0x80001
+_MAPPED = 0x100000
+_OPEN_TREE = 428
+_MOVE_MOUNT = 429
+_SET_ATTRIBUTES = 442
+_THE_DESCRIPTOR = 0x1000
+_FROM_THE_DESCRIPTOR = 4
 _libc = ctypes.CDLL(None, use_errno=True)
 
 
@@ -140,7 +154,8 @@ def volumes(sys: Path = Path("/sys"), udev: Path = UDEV) -> Iterator[Volume]:
         is_card = disk.name.startswith("mmcblk") and _text(disk / "device/type") == "SD"
         is_ours = _properties(disk, udev).get("ID_FS_LABEL") == "APPROVER"
         if (known.get("ID_BUS") == "usb" or is_card) and not is_ours:
-            kind, label = known.get("ID_FS_TYPE", ""), known.get("ID_FS_LABEL", "")
+            kind = known.get("ID_FS_TYPE", "")
+            label = known.get("ID_FS_LABEL", "")
             if kind in _KINDS:
                 yield Volume(device.name, disk.name, _text(disk / "diskseq"), kind, label)
 
@@ -190,7 +205,8 @@ class Sticks:
     ) -> None:
         self.home: Path | None = None  # the folder for keys and settings, if on a drive
         self._journal: Path | None = None  # the journal folder, if not in ``home``
-        self._log, self._look = tell, look
+        self._log = tell
+        self._look = look
         self._mounted: dict[Volume, Mounted] = {}
         self._ignored: set[Volume] = set()  # released or unusable volumes
 

@@ -255,7 +255,8 @@ def complaints(tree: Path) -> Iterator[str]:
 
 def missing_libraries(tree: Path, kept: Sequence[str] = ()) -> set[str]:
     """Return the shared libraries that are required but missing from the tree."""
-    system, missing = DebianRoot(tree), set()
+    system = DebianRoot(tree)
+    missing = set()
     loader, *_args = system.command("")
     for path in sorted(tree.rglob("*")):
         if not path.is_file() or path.is_symlink() or path.suffix == ".ko":

@@ -37,7 +37,8 @@ _KEY_S, _LOOK_S, _STILL = 0.12, 1.0, 3
 
 The screen counts as settled once it is unchanged for that many further screenshots.
 """
-_MIDDLE, _ONE_COLOUR = 128, 0.98
+_MIDDLE = 128
+_ONE_COLOUR = 0.98
 _ALIKE = 0.002
 """The fraction of the screen that a blinking cursor and a clock stay below."""
 
@@ -105,7 +106,10 @@ class VirtualMachine:
         Raises:
             SetUpError: On timeout. The last screenshot is saved in the folder.
         """
-        end, before, last, still = time.monotonic() + patience_s, self._seen, b"", 0
+        end = time.monotonic() + patience_s
+        before = self._seen
+        last = b""
+        still = 0
         while time.monotonic() < end and self.is_on:
             now = self._pixels()
             still = still + self._is_idle() if _alike(now, last) else 0
@@ -130,7 +134,8 @@ class VirtualMachine:
     def find_in_memory(self, marker: bytes, margin: int) -> set[bytes]:
         """Return each occurrence of ``marker`` in RAM, with ``margin`` bytes on each side."""
         size = self._reply("query-memory-size-summary")["return"]["base-memory"]
-        path, excerpts = self.folder / "memory", set()
+        path = self.folder / "memory"
+        excerpts = set()
         self.ask("pmemsave", {"val": 0, "size": size, "filename": str(path)})
         with path.open("rb") as file, mmap.mmap(file.fileno(), 0, prot=mmap.PROT_READ) as ram:
             path.unlink()

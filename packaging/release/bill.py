@@ -57,7 +57,8 @@ def _distributions(tree: Path) -> Iterator[dict[str, Any]]:
     """Yield an SBOM component for each wheel, based on its metadata."""
     for path in sorted(tree.rglob("*.dist-info/METADATA")):
         metadata = HeaderParser().parsestr(path.read_text("utf-8"))
-        name, version = str(metadata["Name"]), str(metadata["Version"])
+        name = str(metadata["Name"])
+        version = str(metadata["Version"])
         if name != OWN:
             purl = f"pkg:pypi/{name.lower().replace('_', '-')}@{version}"
             licence = (

@@ -49,7 +49,8 @@ def shrink(library: Path, work: Path) -> None:
         raise SetUpError(
             f"Cannot find the ICU data in {library.name}.", "See packaging/release/icu.py."
         )
-    start, size = int(match[1], 16), int(match[2], 16)
+    start = int(match[1], 16)
+    size = int(match[2], 16)
     whole = work / f"icudt{match[4]}l.dat"  # icupkg interprets the file name
     whole.write_bytes(library.read_bytes()[start : start + size])
     items = _output_of("icupkg", "-l", str(whole)).split()
@@ -59,7 +60,8 @@ def shrink(library: Path, work: Path) -> None:
     (work / "kept").mkdir()
     kept = work / "kept" / whole.name
     _output_of("icupkg", "-r", str(work / "remove.txt"), str(whole), str(kept))
-    source, compiled = work / "data.s", work / "data.o"
+    source = work / "data.s"
+    compiled = work / "data.o"
     source.write_text(_SOURCE.format(symbol=match[3], data=kept))
     _output_of("as", "-o", str(compiled), str(source))
     named = (

@@ -38,7 +38,8 @@ from approver_gui.headless.missing_packages import X11_LIBRARIES
 
 DIST = ROOT / "dist"
 MAINTAINER = "Approver GUI <approver-gui@localhost>"
-_LOCK, _BUILD_LOCK = "requirements.lock", "requirements-package.lock"
+_LOCK = "requirements.lock"
+_BUILD_LOCK = "requirements-package.lock"
 
 
 def main(arguments: Sequence[str]) -> int:
@@ -210,7 +211,8 @@ def _architecture() -> str:
 
 def _maintainer(environ: Mapping[str, str]) -> str:
     """Return the maintainer from DEBFULLNAME and DEBEMAIL, or the default."""
-    name, address = environ.get("DEBFULLNAME"), environ.get("DEBEMAIL")
+    name = environ.get("DEBFULLNAME")
+    address = environ.get("DEBEMAIL")
     return f"{name} <{address}>" if name and address else MAINTAINER
 
 

@@ -60,11 +60,13 @@ def install(folder: Path) -> Path:
     base = base_interpreter()
     locks = [lock.read_text("utf-8") for lock in (npm_source.LOCK, LOCK, BUILD_LOCK)]
     inputs = (str(folder), str(base), sys.version, *_FROM_NPM, *locks)
-    digest, stamp = hashlib.sha256("\n".join(inputs).encode()).hexdigest(), folder / "stamp"
+    digest = hashlib.sha256("\n".join(inputs).encode()).hexdigest()
+    stamp = folder / "stamp"
     if stamp.exists() and stamp.read_text("utf-8") == digest:
         return folder
     tell(f"installing the Bitcoin and Ethereum tools into {folder}")
-    packages, cache = npm_source.locked(locks[0]), ROOT / "build/npm"
+    packages = npm_source.locked(locks[0])
+    cache = ROOT / "build/npm"
     npm_source.download(packages, cache)
     shutil.rmtree(folder, ignore_errors=True)
     _install_python_packages(base, folder)
@@ -79,7 +81,8 @@ def install(folder: Path) -> Path:
 
 def _install_python_packages(base: Path, folder: Path) -> None:
     """Install the packages in ``folder/packages``, building embit with the locked tools."""
-    pip, scratch = obtain(base, ROOT / "build"), folder / "scratch"
+    pip = obtain(base, ROOT / "build")
+    scratch = folder / "scratch"
     (scratch / "tmp").mkdir(parents=True)
     create_empty(base, scratch / "builder")
     python = scratch / "builder/bin/python"

@@ -25,8 +25,10 @@ HEADER = """\
 
 def open_icu(library: str) -> tuple[Callable[[str], str], str]:
     """Return ICU's UTS #39 skeleton function and the header for the data file."""
-    icu, major = ctypes.CDLL(library), library.rpartition(".so.")[2].partition(".")[0]
-    status, version = ctypes.c_int(0), (ctypes.c_uint8 * 4)()
+    icu = ctypes.CDLL(library)
+    major = library.rpartition(".so.")[2].partition(".")[0]
+    status = ctypes.c_int(0)
+    version = (ctypes.c_uint8 * 4)()
     icu[f"u_getUnicodeVersion_{major}"](version)
     open_checker = icu[f"uspoof_open_{major}"]
     open_checker.restype = ctypes.c_void_p

@@ -233,8 +233,10 @@ def newest(root: Path, base: Path) -> Path:
         SetUpError: If the environment cannot be created.
     """
     build = root / "build"
-    place, wheels = build / "newest", build / "wheels"
-    pip, python = obtain(base, build), place / "bin" / "python"
+    place = build / "newest"
+    wheels = build / "wheels"
+    pip = obtain(base, build)
+    python = place / "bin" / "python"
     if not python.exists():
         create_empty(base, place)
     (wheels / "tmp").mkdir(parents=True, exist_ok=True)

@@ -31,7 +31,9 @@ def install(folder: Path) -> Path:
     Raises:
         SetUpError: If a package cannot be downloaded or does not match its pinned hash.
     """
-    base, python, stamp = base_interpreter(), folder / "bin/python", folder / "stamp"
+    base = base_interpreter()
+    python = folder / "bin/python"
+    stamp = folder / "stamp"
     inputs = (str(folder.resolve()), str(base), sys.version, LOCK.read_text("utf-8"))
     digest = hashlib.sha256("\n".join(inputs).encode()).hexdigest()
     if stamp.exists() and stamp.read_text("utf-8") == digest:

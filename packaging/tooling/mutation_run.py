@@ -39,7 +39,9 @@ _PLUGINS = ("pytestqt.plugin", "_hypothesis_pytestplugin")
 _LIBRARIES = ("cryptography.x509", "hypothesis.strategies", "PySide6.QtTest", *_PLUGINS)
 _OPTIONS = ("-xq", "--assert=plain", "-pno:cacheprovider", *(f"-p{name}" for name in _PLUGINS))
 _MAX_MEMORY_BYTES = 4 << 30
-_BASELINE_TIMEOUT_S, _LEAST_TIMEOUT_S, _TIMEOUT_FACTOR = 1800, 30, 5
+_BASELINE_TIMEOUT_S = 1800
+_LEAST_TIMEOUT_S = 30
+_TIMEOUT_FACTOR = 5
 
 
 class BaselineError(Exception):
@@ -246,7 +248,8 @@ def _merge(parts: Iterable[BaselineRun]) -> BaselineRun:
 
 def _test_sample(source: Path, mutants: Sequence[Mutant], jobs: int) -> Counter[MutantResult]:
     """Print each mutant that is not caught, and return the number of each result."""
-    nearest, results = nearest_tests(source), Counter[MutantResult]()
+    nearest = nearest_tests(source)
+    results = Counter[MutantResult]()
     sources = sorted({mutant.file for mutant in mutants})
     files = sorted({file for name in sources for file in nearest[name]})
     pool = ProcessPoolExecutor(jobs, multiprocessing.get_context("fork"))
@@ -258,7 +261,8 @@ def _test_sample(source: Path, mutants: Sequence[Mutant], jobs: int) -> Counter[
         print(f"running {len(files)} test files without a mutant", flush=True)
         parts = [files[start::jobs] for start in range(min(jobs, len(files)))]
         started = [submit(_baseline_part, sources, part) for part in parts]
-        baseline, runs = _merge(future.result() for future in started), []
+        baseline = _merge(future.result() for future in started)
+        runs = []
         for mutant in mutants:
             line, diff = mutant.change((source / mutant.file).read_text("utf-8"))
             lines = (mutant.statement_line, line)

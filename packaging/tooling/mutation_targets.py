@@ -3,7 +3,8 @@
 
 from collections.abc import Mapping
 
-_APPROVING, _CEREMONY = "flows/approving/test_", "flows/ceremony/test_"
+_APPROVING = "flows/approving/test_"
+_CEREMONY = "flows/ceremony/test_"
 _RECEIPTS = ("flows/evidence/test_receipt*", f"{_APPROVING}*receipt*", "test_verify")
 _TRANSACTIONS = ("coins/test_*", f"{_APPROVING}transaction_checks")
 _EXECUTOR = ("flows/executor/test_s*", "flows/executor/test_rejections")

@@ -33,8 +33,10 @@ class PipProgress:
     """A display with one changing line at a terminal, or one line per activity in a log."""
 
     def __init__(self, output: TextIO) -> None:
-        self._output, self._is_terminal = output, output.isatty()
-        self._activity, self._logged_s = "starting pip", 0.0
+        self._output = output
+        self._is_terminal = output.isatty()
+        self._activity = "starting pip"
+        self._logged_s = 0.0
 
     def follow(self, pip_lines: Iterable[str]) -> None:
         """Show the progress until pip's output ends."""

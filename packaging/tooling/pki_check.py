@@ -42,7 +42,8 @@ def install(folder: Path) -> Path:
             "test --pki needs Linux on x86_64, the platform that its OpenSSL is locked for.",
             "Run it on such a computer.",
         )
-    base, openssl_lock = base_interpreter(), conda_source.OPENSSL_LOCK.read_text("utf-8")
+    base = base_interpreter()
+    openssl_lock = conda_source.OPENSSL_LOCK.read_text("utf-8")
     inputs = (
         str(folder),
         str(base),
@@ -50,12 +51,14 @@ def install(folder: Path) -> Path:
         openssl_lock,
         PKILINT_LOCK.read_text("utf-8"),
     )
-    digest, stamp = hashlib.sha256("\n".join(inputs).encode()).hexdigest(), folder / "stamp"
+    digest = hashlib.sha256("\n".join(inputs).encode()).hexdigest()
+    stamp = folder / "stamp"
     if stamp.exists() and stamp.read_text("utf-8") == digest:
         return folder
     tell(f"installing pkilint and OpenSSL into {folder}")
     shutil.rmtree(folder, ignore_errors=True)
-    pip, scratch = obtain(base, ROOT / "build"), folder / "scratch"
+    pip = obtain(base, ROOT / "build")
+    scratch = folder / "scratch"
     (scratch / "tmp").mkdir(parents=True)
     create_empty(base, folder / "pkilint")
     arguments = ["install", *LOCKED_ONLY, "--no-warn-script-location", "-r", str(PKILINT_LOCK)]

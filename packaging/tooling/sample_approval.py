@@ -40,7 +40,8 @@ class Rehearsal:
     """
 
     def __init__(self, app: QApplication, home: Path, clock: Callable[[], datetime]) -> None:
-        self.app, self.home = app, home
+        self.app = app
+        self.home = home
         self.hand = WindowDriver(app)
         self.clock = clock
         self.places = AppFolders.under(home)

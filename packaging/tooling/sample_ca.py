@@ -10,7 +10,8 @@ from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.serialization import Encoding
 from cryptography.x509.oid import ExtendedKeyUsageOID
 
-_ROOT, _REVOKED = "Example GmbH Root CA", "test.example.com"
+_ROOT = "Example GmbH Root CA"
+_REVOKED = "test.example.com"
 _DAYS_LEFT = {
     _ROOT: 7100,
     "Example GmbH Issuing CA": 1640,
@@ -26,10 +27,12 @@ _DAYS_LEFT = {
 def write_ca_folder(folder: Path, now: datetime) -> None:
     """Write a root, its certificates, and a CRL that revokes one of them."""
     folder.mkdir()
-    root_key, serials = ec.generate_private_key(ec.SECP256R1()), {}
+    root_key = ec.generate_private_key(ec.SECP256R1())
+    serials = {}
     for name, days in _DAYS_LEFT.items():
         key = root_key if name == _ROOT else ec.generate_private_key(ec.SECP256R1())
-        is_ca, expiry = name.endswith(" CA"), now + timedelta(days=days, hours=1)
+        is_ca = name.endswith(" CA")
+        expiry = now + timedelta(days=days, hours=1)
         serials[name] = x509.random_serial_number()
         start = now - timedelta(days=400) if is_ca else expiry - timedelta(days=365)
         builder = x509.CertificateBuilder(

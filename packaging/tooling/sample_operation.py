@@ -17,7 +17,8 @@ from approver_gui.flows.exchange.operation_names import (
 from approver_gui.tokens import operation_file, request_file
 from approver_gui.tokens.sheet import OperationRequest, SheetCluster, SheetKey, SheetPayload
 
-_REVIEW_PERIOD, _TOKEN_LIFE = timedelta(days=7), timedelta(minutes=10)
+_REVIEW_PERIOD = timedelta(days=7)
+_TOKEN_LIFE = timedelta(minutes=10)
 
 
 def supplier_payment(number: int) -> bytes:

@@ -27,7 +27,8 @@ _OWN_SCRIPT = bytes.fromhex("0014cd2c799195ec7f5cb11c4f6ab175447d76940eed")
 _ETHEREUM_PAYMENT = (  # 0.25 ETH in a transaction of type 2
     b"02f00103843b9aca008504a817c80082520894" + b"42" * 20 + b"8803782dace9d9000080c0"
 )
-_COIN, _FEE = 10**8, 10_000
+_COIN = 10**8
+_FEE = 10_000
 
 
 def write_bitcoin(folder: Path, inputs: int) -> Path:
@@ -40,7 +41,8 @@ def write_bitcoin(folder: Path, inputs: int) -> Path:
         for number in range(inputs)
     ]
     txids = [hashlib.sha256(hashlib.sha256(raw).digest()).digest() for raw in previous]
-    half, payee = inputs * _COIN // 2, b"\0\x14" + b"\x35" * 20
+    half = inputs * _COIN // 2
+    payee = b"\0\x14" + b"\x35" * 20
     unsigned = _transaction(txids, [(half, payee), (half - _FEE, _OWN_SCRIPT)])
     maps = (b"\1\0" + _sized(raw) + b"\0" for raw in (unsigned, *previous))
     return _write(folder, "payment.psbt", b"psbt\xff" + b"".join(maps) + b"\0\0", "bitcoin")

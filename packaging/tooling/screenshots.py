@@ -222,7 +222,8 @@ def show_welcome(camera: Camera, folder: Path, settings: Settings) -> None:
     camera.driver.wait(lambda: isinstance(controller.approve.state, TokenOpened), "the token")
     camera.take("stop", window)
     controller.at_keys().make_key()
-    dialog, passphrase = camera.driver.dialog(window, NewKeyDialog), secrets.token_urlsafe()
+    dialog = camera.driver.dialog(window, NewKeyDialog)
+    passphrase = secrets.token_urlsafe()
     dialog.name.setText("alex")
     dialog.passphrase.first.setText(passphrase)
     dialog.passphrase.again.setText(passphrase)
@@ -295,7 +296,9 @@ class CeremonyTour:
     def __init__(
         self, camera: Camera, session: ClusterPracticeSession, settings: Settings
     ) -> None:
-        self.camera, self.driver, self.session = camera, camera.driver, session
+        self.camera = camera
+        self.driver = camera.driver
+        self.session = session
         user = session.user
         context = ApproverContext(
             places=user.places,
@@ -306,7 +309,8 @@ class CeremonyTour:
         )
         self.context = context
         self.approver, controller = _open_approver(context, user.journal)
-        self.page, self.passphrase = controller.approve, user.passphrase().reveal().decode()
+        self.page = controller.approve
+        self.passphrase = user.passphrase().reveal().decode()
         self.guide = LockedKeyGuide(session, self.approver, context, settings)
         self.coordinator = self.guide.coordinator
         for window in (self.approver, self.coordinator):
@@ -357,7 +361,8 @@ class CeremonyTour:
 
     def show_inbox(self) -> None:
         """Add a drive with operations at the other stages to the finished one."""
-        drive, now = self.session.folder / "media" / "APPROVALS", _now().replace(microsecond=0)
+        drive = self.session.folder / "media" / "APPROVALS"
+        now = _now().replace(microsecond=0)
         payloads = (
             (f"suppliers-{now:%Y-%m}.csv", supplier_payment(1)),
             (f"expenses-{now:%Y-%m}.csv", supplier_payment(2)),
@@ -368,7 +373,8 @@ class CeremonyTour:
             write_operation(drive, name, data, now - timedelta(days=days), REQUESTER)
             for days, (name, data) in enumerate(payloads)
         )
-        user, flow = self.session.user, self.session.user.flow
+        user = self.session.user
+        flow = self.session.user.flow
         decision = Decision(user.name, user.name, CRYPTO_USER, NOTES[self.camera.language])
         for path in (add_token(approved, now), accepted):
             opened = flow.open(path)
@@ -381,7 +387,8 @@ class CeremonyTour:
         self.camera.take("inbox", self.approver)
 
     def show_other_pages(self) -> None:
-        controller, file = self.guide.controller, changed_salaries(_now().date())
+        controller = self.guide.controller
+        file = changed_salaries(_now().date())
         controller.turn_to(CLUSTER)
         self.camera.take("cluster", self.coordinator)
         write_ca_folder(ca_folder := self.session.folder / "example-root-ca", _now())
@@ -472,7 +479,8 @@ def main() -> int:
     app = offscreen_app()
     install_translations(app, settings.language)
     set_text_size(app, settings.text_size)
-    sizes, schemes = options.size or [DEFAULT_SIZE], options.schemes or ["light", "dark"]
+    sizes = options.size or [DEFAULT_SIZE]
+    schemes = options.schemes or ["light", "dark"]
     camera = Camera(
         WindowDriver(app), settings.language, options.out, sizes, schemes, options.only
     )

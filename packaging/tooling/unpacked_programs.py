@@ -64,7 +64,8 @@ def unpack(packages: Sequence[str], folder: Path, *, with_libraries: bool = Fals
 
 
 def _with_own_lists(download: Callable[..., str], scratch: Path) -> str:
-    lists, cache = scratch / "lists", scratch / "cache"
+    lists = scratch / "lists"
+    cache = scratch / "cache"
     for folder in (lists, cache / "archives"):
         (folder / "partial").mkdir(parents=True)
     options = ("-o", f"Dir::State::Lists={lists}", "-o", f"Dir::Cache={cache}")

@@ -30,7 +30,8 @@ from tooling.processes import ROOT
 LOCK = ROOT / "packaging/windows/python.lock"
 TESTS_LOCK = ROOT / "packaging/windows/tests.lock"
 OPENSSL_LOCK = ROOT / "packaging/locks/openssl.lock"
-WINDOWS, LINUX = "win-64", "linux-64"
+WINDOWS = "win-64"
+LINUX = "linux-64"
 _CLIENT_LOCK = ROOT / "packaging/locks/requirements-conda.lock"
 _WANTED: Mapping[Path, Sequence[str]] = {
     LOCK: ("bzip2", "libexpat", "libffi", "liblzma", "libzlib", "python=3.11", "vc14_runtime"),

@@ -88,7 +88,8 @@ class Windows:
         require(
             packages_of_missing_programs(PROGRAMS), "Wine is needed to run Windows programs."
         )
-        stamp, wanted = self.place / "stamp", self._expected_stamp()
+        stamp = self.place / "stamp"
+        wanted = self._expected_stamp()
         if stamp.exists() and stamp.read_text("utf-8") == wanted:
             return
         shutil.rmtree(self.place, ignore_errors=True)
@@ -162,7 +163,8 @@ class Windows:
     def _build_forwarder(self, library: Path, calls: Mapping[str, str]) -> None:
         """Build a DLL that forwards its functions to other libraries."""
         lines = [f"{name} = {target}\n" for name, target in sorted(calls.items())]
-        listed, empty = self.place / f"{library.stem}.def", self.place / "nothing.o"
+        listed = self.place / f"{library.stem}.def"
+        empty = self.place / "nothing.o"
         listed.write_text(f"LIBRARY {library.name}\nEXPORTS\n{''.join(lines)}", "utf-8")
         subprocess.run(["x86_64-w64-mingw32-as", os.devnull, "-o", empty], check=True)
         link = ("x86_64-w64-mingw32-ld", "-shared", "--dll", "-e", "0")

@@ -13,7 +13,9 @@ import sys
 import time
 
 _TITLE, _DIALOG_CLASS = "Approver GUI", "#32770"
-_TEXT_CONTROL, _WM_GETTEXT, _WM_CLOSE = 0xFFFF, 0x0D, 0x10
+_TEXT_CONTROL = 0xFFFF
+_WM_GETTEXT = 0x0D
+_WM_CLOSE = 0x10
 _TIMEOUT_S = 120
 
 if sys.platform == "win32":
@@ -25,7 +27,8 @@ if sys.platform == "win32":
         return str(buffer.value)
 
     def _find_window() -> int:
-        window, title = 0, ctypes.create_unicode_buffer(256)
+        window = 0
+        title = ctypes.create_unicode_buffer(256)
         while window := _USER.FindWindowExW(None, window, None, None):
             _USER.GetWindowTextW(window, title, len(title))
             if _USER.IsWindowVisible(window) and _TITLE in title.value:

@@ -29,7 +29,9 @@ BEFORE = set((DRIVE / "users").glob(OF_A_PERSON))
 REMOVAL = r"Software\Microsoft\Windows\CurrentVersion\Uninstall\approver-gui"
 KEY = f"check-{secrets.token_hex(4)}"
 PASSPHRASE = secrets.token_urlsafe(16)
-ABORTED, RUNNING, FILES_LEFT = 2, 4, 6
+ABORTED = 2
+RUNNING = 4
+FILES_LEFT = 6
 MENU = r"Software\Classes\SystemFileAssociations\.json\shell\approver-gui"
 QT = "program/packages/PySide6"
 START_FAILURES = (
@@ -156,7 +158,8 @@ def read_transactions() -> str:
 def carry_it_as_a_picture() -> str:
     """Encode a token as a QR code and decode it again in a separate process."""
     with TemporaryDirectory() as scratch:
-        program, folder = _own() / "approver-gui.exe", f"Z:{scratch}"
+        program = _own() / "approver-gui.exe"
+        folder = f"Z:{scratch}"
         _wine(program, "code", "show", f"Z:{TOKEN}", "--out", folder)
         (image,) = Path(scratch).glob("*.png")
         _wine(program, "code", "read", f"Z:{image}", "--out", folder)

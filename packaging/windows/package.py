@@ -35,7 +35,8 @@ from windows.environment import Windows
 
 DIST = ROOT / "dist-windows"
 TEMPLATES = Path(__file__).parent
-PYTHON, LIBRARY = "3.11", "python311"
+PYTHON = "3.11"
+LIBRARY = "python311"
 STARTERS: Mapping[str, Sequence[str]] = {
     "approver-gui.exe": (),
     "Approver GUI.exe": ("-mwindows", "-DWINDOWED"),
@@ -298,7 +299,8 @@ def icon(drawing: Path) -> bytes:
         _output_of("rsvg-convert", "-w", str(size), "-h", str(size), str(drawing))
         for size in _ICON_SIZES
     ]
-    head, place = struct.pack("<HHH", 0, 1, len(images)), 6 + 16 * len(images)
+    head = struct.pack("<HHH", 0, 1, len(images))
+    place = 6 + 16 * len(images)
     for size, image in zip(_ICON_SIZES, images, strict=True):
         head += struct.pack("<BBBBHHII", *(size % 256,) * 2, 0, 0, 1, 32, len(image), place)
         place += len(image)
@@ -327,7 +329,8 @@ def _pack(files: Sequence[Path], root: Path, target: Path, about: Release) -> No
     with zipfile.ZipFile(target, "w", zipfile.ZIP_DEFLATED, compresslevel=9) as archive:
         for path in files:
             entry = zipfile.ZipInfo(path.relative_to(root).as_posix(), moment)
-            entry.compress_type, entry.create_system = zipfile.ZIP_DEFLATED, 0
+            entry.compress_type = zipfile.ZIP_DEFLATED
+            entry.create_system = 0
             archive.writestr(entry, path.read_bytes())
 
 

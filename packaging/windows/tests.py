@@ -53,7 +53,8 @@ _PYTEST = ("-m", "pytest", "--long", "-q", "-rfEs", "--no-header")
 _PYTEST_FAILURE_CODES = range(1, 6)  # pytest's own failure codes; any other status is from Wine
 _FAILED = 3  # this script's exit status on failure; Python uses 1 for a crash
 _SETUP = ("packaging/windows/package.py", "--windows", "--check")
-_PATIENCE_S, GATE_S = 3600, 900
+_PATIENCE_S = 3600
+GATE_S = 900
 
 
 def check_in_time(script: Sequence[str], patience_s: float = GATE_S) -> list[str]:

@@ -29,6 +29,7 @@ def signature_file(signed: TokenSigned) -> bytes:
 
 def json_entry(signed: TokenSigned) -> str:
     """Return the item for the token file's ``signatures`` list, or "" if there is none."""
-    decision, signature = signed.decision, own_signature(signed)
+    decision = signed.decision
+    signature = own_signature(signed)
     entry = {"username": decision.username, "role": decision.role, "signature": signature}
     return json.dumps(entry, indent=2) if signature else ""

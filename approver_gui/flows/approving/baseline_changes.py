@@ -74,12 +74,15 @@ def compare_baseline(
         rank = ranks[entry.heading.content]
         runs += ((plan.salt, run) for run in entry.ranked(*rank).payments.runs or ())
     salted = [(history.salt, history.payments) for history in plan.approved]
-    older, compared = OlderPayments(salted, lambda: EarlierPayees(())), []
+    older = OlderPayments(salted, lambda: EarlierPayees(()))
+    compared = []
     stored = {digest: entry.heading for digest, entry in plan.kept.items()}
     earlier = {heading.content: heading for heading in profiles.learned(key)}
     for file in files:
-        changes, notes = list[BaselineChange](), [*file.notes]
-        renewed, again = earlier.get(file.sha256) if file.sha256 in plan.renewed else None, []
+        changes = list[BaselineChange]()
+        notes = [*file.notes]
+        renewed = earlier.get(file.sha256) if file.sha256 in plan.renewed else None
+        again = []
         if loaded := stored.get(file.sha256):
             message = say("You loaded this file on {date} as {file}. It is not loaded again.")
             notes.append(message.put(date=_day(loaded.at), file=loaded.name))
@@ -169,7 +172,8 @@ def _payee_changes(
 ) -> Iterator[BaselineChange]:
     listed = file.payee_list
     payments = listed.payments if listed else payments_of(file.preview.traits)
-    payees, forms = by_payee(payments), [(salt, run.forms) for salt, run in earlier]
+    payees = by_payee(payments)
+    forms = [(salt, run.forms) for salt, run in earlier]
     notations = Notations((payment.payee for payment in payments), forms)
     earlier = [(salt, run.in_notations(salt, notations)) for salt, run in earlier]
     aliases, holders = (listed.aliases, listed.holders) if listed else ((), ())
@@ -194,7 +198,8 @@ def _payee_changes(
                 yield BaselineChange(kind, name, shown)
             continue
         runs = {index: earlier[index][1] for index in known[at]}
-        unknown, replaced = {*written}, dict[Value, None]()
+        unknown = {*written}
+        replaced = dict[Value, None]()
         for index in standing_runs(runs):
             salt, run = earlier[index]
             own = {salted_hash(salt, account): account for account in written}

@@ -54,7 +54,8 @@ def open_confirmable(
     """
     if first.unnoted:
         return (first,)
-    tokens, covered = [first], set(first.related.all_digests)
+    tokens = [first]
+    covered = set(first.related.all_digests)
     for path in others:
         with suppress(ApproverError):  # reported when the file is opened on its own
             digest = service_digest(read_file(path, MAX_FILE_BYTES))

@@ -236,14 +236,17 @@ def pack_with_payloads(
     Raises:
         RefusedError: If ``pack_files`` refuses the files even without any payload.
     """
-    packed, included, left_out = pack_files(files), [], []
+    packed = pack_files(files)
+    included = []
+    left_out = []
     # All tokens of a transaction have the same payload.
     distinct = {(payload.name, payload.data): payload for payload in reversed(payloads)}
     unique = (
         payload for payload in payloads if distinct[payload.name, payload.data] is payload
     )
     for payload in sorted(unique, key=lambda payload: len(payload.data or b"")):
-        name, data = payload.name, payload.data
+        name = payload.name
+        data = payload.data
         if data is None or len(data) > parcel.MAX_BYTES:
             left_out.append(payload.name)
             continue
@@ -315,14 +318,17 @@ def _pack_answers(answers: Sequence[SignedAnswer | None]) -> bytes | None:
 
 
 def _own_answer(signed: "TokenSigned") -> SignedAnswer | None:
-    token, sheet, public = signed.token, signed.sheet, signed.card.public
+    token = signed.token
+    sheet = signed.sheet
+    public = signed.card.public
     if isinstance(token, ReviewRequest):
         own = [
             entry.signature
             for entry in token.signatures
             if public.verify_sheet(encoding(token.body), entry.signature)
         ]
-        named, decision = token.digest[: parcel.NAMED_BY], signed.decision
+        named = token.digest[: parcel.NAMED_BY]
+        decision = signed.decision
         return SignedAnswer(named, decision.username, decision.role, (own[-1],))
     if not isinstance(token, ServiceToken):
         return None

@@ -74,7 +74,8 @@ def with_chosen_columns(related: RelatedFiles, profile: KeyProfile | None) -> Re
     A column that was left out of a baseline is still checked. The same object is returned if
     the profile's choices have not changed.
     """
-    attached, saved = related.enclosed, (profile.columns if profile else None) or ()
+    attached = related.enclosed
+    saved = (profile.columns if profile else None) or ()
     if attached is None or attached.picture is None or saved == attached.saved_columns:
         return related
     preview = attached.picture

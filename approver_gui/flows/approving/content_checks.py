@@ -91,7 +91,8 @@ def _passed_checks(preview: PayloadPreview) -> Sentence | None:
 
 def _matches_extension(payload: SheetPayload, preview: PayloadPreview) -> bool:
     """Return whether a payload's content is consistent with its file extension."""
-    kind, magic = preview.traits.kind, _KINDS.get(PurePath(payload.name).suffix.lower())
+    kind = preview.traits.kind
+    magic = _KINDS.get(PurePath(payload.name).suffix.lower())
     if magic is None or not format_of(preview).is_binary:
         return True  # a document's digest is signed under the document's name
     if magic:
@@ -100,7 +101,8 @@ def _matches_extension(payload: SheetPayload, preview: PayloadPreview) -> bool:
 
 
 def _check_texts(sheet: OperationRequest) -> Iterator[Finding]:
-    user, arguments = say("the user name"), say("the operation's arguments")
+    user = say("the user name")
+    arguments = say("the operation's arguments")
     for what, text in (
         (say("the reason"), sheet.reason),
         (say("the cluster name"), f"{sheet.cluster.name} {sheet.cluster.ident}"),

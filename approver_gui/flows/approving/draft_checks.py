@@ -36,7 +36,8 @@ class CheckedDraft:
 
 def checked_draft(enclosed: AttachedSheet) -> CheckedDraft | None:
     """Run K1 to K3. Returns None if the payload is missing or is not a readable draft."""
-    sheet, preview = enclosed.file.sheet, enclosed.picture
+    sheet = enclosed.file.sheet
+    preview = enclosed.picture
     if preview is None or len(preview.raw) != preview.size:
         return None
     # DER that the preview cannot show may still be a draft that other programs accept.
@@ -81,7 +82,8 @@ def check_draft_payload(enclosed: AttachedSheet) -> Iterator[Finding]:
 
 def _starts_like_crl(untrusted: bytes) -> bool:
     """Return whether data begins like the draft of a CRL. The rest may be missing."""
-    header, tags = _SEQUENCE_HEADER.match(untrusted), bytearray()
+    header = _SEQUENCE_HEADER.match(untrusted)
+    tags = bytearray()
     if header is None:
         return False
     with suppress(ValueError):
@@ -116,7 +118,8 @@ def new_revocations(attached: AttachedSheet) -> frozenset[str] | None:
 
     Returns None if there is no other CRL to compare with.
     """
-    crl, last = attached.crl, attached.last_crl
+    crl = attached.crl
+    last = attached.last_crl
     if crl is None or not isinstance(last, ApprovedCrl) or attached.is_last_crl:
         return None
     return crl.serials.difference(last.serials.split())

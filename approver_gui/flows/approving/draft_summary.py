@@ -54,7 +54,8 @@ class DraftSummary:
 
 def summarise_draft(enclosed: AttachedSheet) -> DraftSummary | None:
     """Describe a sheet's payload. Returns None if it is not a readable draft."""
-    preview, checked = enclosed.picture, checked_draft(enclosed)
+    preview = enclosed.picture
+    checked = checked_draft(enclosed)
     if preview is None or preview.draft is None or checked is None:
         return None
     draft = preview.draft
@@ -139,10 +140,12 @@ def _summarise_crl(draft: DraftFacts, crl: CrlFacts, new: int | None) -> DraftSu
 
 def preview_with_names(attached: AttachedSheet) -> PayloadPreview | None:
     """Return a sheet's preview. A CRL's table also names the certificates approved here."""
-    preview, compared = attached.picture, attached.compared
+    preview = attached.picture
+    compared = attached.compared
     if not (preview and compared and compared.revoked_names and preview.traits.kind == "crl"):
         return preview
-    names, (table, *rest) = compared.revoked_names, preview.parts
+    names = compared.revoked_names
+    (table, *rest) = preview.parts
     lines = ((serial, names.get(str(serial), "-"), *cells) for serial, *cells in table.lines)
     columns = (table.columns[0], say("Subject"), *table.columns[1:])
     return replace(preview, parts=(replace(table, columns=columns, lines=tuple(lines)), *rest))

@@ -13,7 +13,8 @@ from approver_gui.flows.files import portable_file_name
 from approver_gui.payloads.preview import PayloadPreview
 from approver_gui.text import Sentence, say
 
-_CERTIFICATE, _CRL = say("Certificate for {name}"), say("CRL {number}")
+_CERTIFICATE = say("Certificate for {name}")
+_CRL = say("CRL {number}")
 _CLAIMED = say("{title} (unverified)")
 _FILE_NAME = re.compile(r"(?:Certificate for (?P<name>.+)|CRL (?P<number>[0-9]{1,49}))\.der")
 _MAX_STEM_BYTES = 120

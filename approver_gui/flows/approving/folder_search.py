@@ -122,7 +122,8 @@ def sheets(files: Sequence[Path]) -> Iterator[tuple[Path, SignedOperationRequest
 
     The number of files read is limited. The limit is higher if a transaction's sheet is found.
     """
-    parser, has_transaction = operation_file.SheetParser(), False
+    parser = operation_file.SheetParser()
+    has_transaction = False
     for some in (files[:MOST_READ], files[MOST_READ:MOST_READ_FOR_TRANSACTION]):
         for path, untrusted in objects(some, len(some)):
             if operation_file.is_sheet(untrusted):
@@ -247,7 +248,8 @@ def find_related_files(path: Path) -> Reading:
         strays = _strays(listing, token_path, others, known)
         # ``files`` lacks a sheet that is too large or beyond the folder's limits.
         candidates = (token_path.with_name(name) for name in sheet_names)
-        misfit, why = next(filter(os.path.isfile, candidates), None), None
+        misfit = next(filter(os.path.isfile, candidates), None)
+        why = None
         if misfit is None:
             claims = _rejections(token_path, {digest}, None, files, contents)
             return RelatedFiles(
@@ -328,7 +330,8 @@ def rejected_operation(
     if not matches:
         return None
     where, file = matches[0]
-    sheet, attached = file.sheet, AttachedSheet(where, file, PayloadFacts.ABSENT)
+    sheet = file.sheet
+    attached = AttachedSheet(where, file, PayloadFacts.ABSENT)
     if sheet.payload and sheet.payload.size <= MAX_DRAWN_BYTES:  # It may determine the scope.
         payload, seen, preview = _finished(_payload(listing, where, sheet, None))
         attached = AttachedSheet(where, file, seen, payload, preview)
@@ -370,7 +373,8 @@ def _with_other_parts(
             elif isinstance(token := parse(untrusted), ServiceToken):
                 digest = hashlib.sha256(token.approval_data).digest()
                 tokens.setdefault(digest, []).append((path, token))
-    sheet, signers = attached.file.sheet, _signers(own)
+    sheet = attached.file.sheet
+    signers = _signers(own)
     own_sheets = sheets_by_token.pop(sheet.token, ())
     candidates = []
     for digest, copies in sheets_by_token.items():
@@ -406,7 +410,8 @@ def _signers(token: ServiceToken) -> set[str]:
 def _with_request_payload(
     path: Path, request: ReviewRequest, hashed: HashedFile | None
 ) -> Reading:
-    wanted, listing = request.sheet.payload, list_folder(path.parent, MOST_NAMES)
+    wanted = request.sheet.payload
+    listing = list_folder(path.parent, MOST_NAMES)
     payload, seen, preview = yield from _payload(listing, path, request.sheet, hashed)
     limits = tuple(_hashing_limit(path, wanted)) if wanted and payload is None else ()
     attached = AttachedSheet(path, request.as_sheet, seen, payload, preview)

@@ -225,7 +225,8 @@ class KeyEntries:
         count = max(0, len(entries) // _CHUNK - 1) * _CHUNK
         known, start = self._settled
         if entries[: len(known)] != known:
-            known, start = [], []
+            known = []
+            start = []
         if len(known) < count:
             more = (entry.ranked() for entry in entries[len(known) : count])
             self._settled = known, start = (
@@ -321,7 +322,8 @@ class HistoryLog:
         self._seen, self.version = seen, self.version + 1
 
     def _add(self, entry: HistoryEntry) -> None:
-        heading, key = entry.heading, entry.heading.key
+        heading = entry.heading
+        key = entry.heading.key
         known = self._by_identity.get((key, key.cluster_name))
         if known is None:
             known = max(
@@ -342,7 +344,8 @@ class HistoryLog:
 
     def put(self, entry: HistoryEntry) -> None:
         """Add or replace an entry. Raises OSError."""
-        line, is_whole = entry.line(), self._seen[:1] == (self._length,)
+        line = entry.line()
+        is_whole = self._seen[:1] == (self._length,)
         payments = entry.heading.payments and sum(
             other.heading.payments
             for key in self.of_key(entry.heading.key)
@@ -401,7 +404,9 @@ def _pruned(entries: Sequence[HistoryEntry]) -> list[HistoryEntry]:
         for kind in {entry.heading.kind for entry in entries}
         for entry in latest_of_each_series(entries, kind)
     }
-    kept, approved, payments = [], Counter[str](), 0
+    kept = []
+    approved = Counter[str]()
+    payments = 0
     for entry in reversed(entries):
         heading = entry.heading
         # The facts of two approvals are kept, because a retry leaves out the later one.

@@ -312,8 +312,10 @@ class _InboxBuilder:
         shown: Sequence[Entry],
     ) -> None:
         self._shown = {decision.number for decision in shown}
-        self._records, self._now = records, now
-        self._verdicts, self._replies = verdicts, replies
+        self._records = records
+        self._now = now
+        self._verdicts = verdicts
+        self._replies = replies
         self._pending = {item.digest for item in records.pending(only_expected=True)}
         self.operations: dict[tuple[str, str], _ListedOperation] = {}
         self.keys: dict[str, tuple[str, str]] = {}  # by request or token digest
@@ -358,7 +360,8 @@ class _InboxBuilder:
         events |= {it.number: it for d in older for it in records.about_token(d, *_EVENTS)}
         for _number, entry in sorted(events.items()):
             if digests := entry.texts("digests"):
-                content, label = entry.text("content"), _recorded_id(entry)
+                content = entry.text("content")
+                label = _recorded_id(entry)
                 self._operation(digests, content, label, entry.act).events.append(entry)
         for kind, entry in reminders:
             operation = self._operation(entry.texts("digests"), "", "")
@@ -378,7 +381,8 @@ class _InboxBuilder:
         candidates = [row for row in (*files, *queued) if row.digest]
         # Of several copies, the one with a sheet and with all of its transaction is listed.
         candidates.sort(key=lambda row: (not row.content, -len(row.other_digests)))
-        unique, seen = [], set[str]()
+        unique = []
+        seen = set[str]()
         for row in candidates:
             if row.digest not in seen:
                 seen.update((row.digest, *row.other_digests))
@@ -415,7 +419,8 @@ class _InboxBuilder:
             " has no approval of it. To check it, open it from the File menu."
         )
         for receipt in receipts:
-            digest, scope = receipt.digest, receipt.scope
+            digest = receipt.digest
+            scope = receipt.scope
             if digest not in self.keys and self._records.about_token(digest, *_RECEIPTS):
                 continue  # Its operation is too old to be listed.
             if (
@@ -574,7 +579,8 @@ class _InboxBuilder:
 
     def _unrecorded_rows(self, base: InboxRow, operation: _ListedOperation) -> list[InboxRow]:
         """Return a row for a receipt whose result could not be written to the journal."""
-        rows, about = {}, self._records.about_token
+        rows = {}
+        about = self._records.about_token
         for receipt in operation.receipts:
             verdict = self._verdicts.get(receipt, Verdict.GOOD)
             if verdict is Verdict.STOP and not about(receipt.digest, Act.RECEIPT_MISMATCHED):
@@ -585,7 +591,8 @@ class _InboxBuilder:
         return [replace(row, note=note, receipt=path) for note, path in rows.items()]
 
     def _recorded_row(self, base: InboxRow, operation: _ListedOperation) -> InboxRow:
-        events, receipts = operation.events, operation.receipts
+        events = operation.events
+        receipts = operation.receipts
         accepted = [entry for entry in events if entry.act == Act.REQUEST_ACCEPTED]
         record = self._records.of(accepted[-1].text("content") if accepted else "")
         review = next((it for it in record.acceptances if it.entry is accepted[-1]), None)
@@ -608,7 +615,8 @@ class _InboxBuilder:
         ):
             note = InboxNote.DISMISSED
         elif review and review.entry is last and review.until <= self._now:
-            note, row = InboxNote.EXPIRED, replace(row, at=review.until)
+            note = InboxNote.EXPIRED
+            row = replace(row, at=review.until)
         return replace(row, note=note)
 
     def _reason_to_wait(
@@ -633,13 +641,16 @@ class _InboxBuilder:
 
     def _with_drive(self, row: InboxRow, operation: _ListedOperation) -> InboxRow:
         """Name the drive that has the latest reply, if the coordinator may still need it."""
-        latest, last = operation.files[-1] if operation.files else None, operation.events[-1]
+        latest = operation.files[-1] if operation.files else None
+        last = operation.events[-1]
         if latest is None or latest.digest not in self._replies:
             return row
         is_reply = last.act in _DECISIONS and last.act != Act.ACCEPTANCE_WITHDRAWN
-        until, deadline = latest.expires or _NEVER, _deadline(latest)
+        until = latest.expires or _NEVER
+        deadline = _deadline(latest)
         if last.act == Act.TOKEN_SIGNED and until <= last.at:  # The clock may be fast.
-            until, deadline = last.at + TOKEN_LIFE, None
+            until = last.at + TOKEN_LIFE
+            deadline = None
         if self._now >= until or not is_reply:
             return row
         return replace(

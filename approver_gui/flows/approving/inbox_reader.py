@@ -42,7 +42,10 @@ class InboxReader:
         keys: Callable[[], Sequence[KeyInfo]],
         received: Path,
     ) -> None:
-        self._journal, self._clock, self._keys, self._received = journal, clock, keys, received
+        self._journal = journal
+        self._clock = clock
+        self._keys = keys
+        self._received = received
         self._replies = ReplyStore(journal, received)
         self._verdicts: dict[ReceiptOnDrive, Verdict | None] = {}
         self._tried: set[tuple[Path, RejectionFile]] = set()

@@ -132,9 +132,13 @@ class InboxScanner:
         """
         self._scans += 1
         scans = latest_scans(received)
-        always, older, problems = [*places, *scans], dict[Path, int](), list[Sentence]()
+        always = [*places, *scans]
+        older = dict[Path, int]()
+        problems = list[Sentence]()
         unfinished: set[Path] = set()
-        self._stamps, self._skipped, self._watched = None, 0, {}
+        self._stamps = None
+        self._skipped = 0
+        self._watched = {}
         for place in places:
             try:
                 folders, unlisted = time_limited(place, partial(_list_place, place, places))
@@ -224,7 +228,8 @@ class InboxScanner:
         links = _link_names(listing)
         inner = () if is_place else tuple(filter(folder_id, _subfolders(listing)))
         is_changed |= (links, inner) != (folder.links, folder.inner)
-        folder.links, folder.inner = links, inner
+        folder.links = links
+        folder.inner = inner
         # Set last, so that the files are read again if the scan is abandoned at a ``yield``.
         folder.watch, folder.parsed, folder.changed_ns = watch, parsed, changed_ns
         if is_changed := is_changed or watch.state is not before.state:
@@ -299,7 +304,8 @@ def _unlisted_folders(top: FolderListing, places: Collection[Path]) -> Iterator[
 
     The search is breadth-first, limited, and reads only names. It does not enter ``places``.
     """
-    place, others = top.folder, [name for name in _subfolders(top) if not folder_id(name)]
+    place = top.folder
+    others = [name for name in _subfolders(top) if not folder_id(name)]
     folders = [place / name for name in others[:_MAX_OTHER_FOLDERS]]
     for folder in folders:  # grows up to the limit
         entries = (
@@ -406,7 +412,8 @@ def _listing(folder: _ScannedFolder, *, is_place: bool) -> InboxFiles:
         known = copies.setdefault(copy.row.digest, copy)
         if copy.signatures < known.signatures:
             copies[copy.row.digest] = copy
-    rows, parts = [], []
+    rows = []
+    parts = []
     for digest, copy in copies.items():
         sheet = None if copy.sheet else sheets.get(digest)
         if sheet and sheet.is_transaction:
@@ -416,7 +423,8 @@ def _listing(folder: _ScannedFolder, *, is_place: bool) -> InboxFiles:
     rows += joined_transactions(parts)
     operations = (*sheets.values(), *(copy.sheet for copy in copies.values() if copy.sheet))
     payloads = {portable_file_name(it.payload.name) for it in operations if it.payload}
-    contents, problems = {row.content for row in rows}, []
+    contents = {row.content for row in rows}
+    problems = []
     for name, item in items.items():
         file = name if is_place else f"{folder.watch.name}{os.sep}{name}"
         if isinstance(item, ApproverError) and name not in payloads:

@@ -114,7 +114,8 @@ def inspect_key_or_backup(path: Path) -> GivenKey | GivenBackup | None:
 
 def _other_backup(path: Path) -> Path | None:
     """Return the newest other backup of the same key in a backup's folder, or None."""
-    fingerprint, others = inspect_backup(path).fingerprint, []
+    fingerprint = inspect_backup(path).fingerprint
+    others = []
     for other in path.parent.glob("*.json"):
         with suppress(OSError, FileAccessError, KeyStoreError):
             if other != path and inspect_backup(other).fingerprint == fingerprint:
@@ -365,7 +366,8 @@ class KeyManager:
         added = self._journal.find(*_NEW_KEY, Act.KEY_RESTORED)
         recorded = {entry.text("key"): entry.text("fingerprint") for entry in added}
         for key in self._store.cards():
-            last, known = backups.get(key.name), recorded.get(key.name)
+            last = backups.get(key.name)
+            known = recorded.get(key.name)
             if last and (known != key.fingerprint.hex() if known else last.at < key.made_at):
                 del backups[key.name]
         return backups
@@ -573,7 +575,8 @@ class KeyManager:
         return remark
 
     def _done(self, event: Act, key_info: KeyInfo, **facts: Fact) -> KeyInfo:
-        finger, protection = key_info.fingerprint.hex(), key_info.protection.value
+        finger = key_info.fingerprint.hex()
+        protection = key_info.protection.value
         self._journal.record(
             event, key=key_info.name, fingerprint=finger, protection=protection, **facts
         )

@@ -25,8 +25,10 @@ from approver_gui.tokens.statements import requester_statements
 
 _MOST_VALUES = 3
 """The maximum number of values per key fact, and of currencies in a headline."""
-_VALUE, _PAIR = Sentence("{value}"), Sentence("{first} \u00b7 {second}")
-_USER, _ROLE = Sentence("{username}"), say("Role: {role}")
+_VALUE = Sentence("{value}")
+_PAIR = Sentence("{first} \u00b7 {second}")
+_USER = Sentence("{username}")
+_ROLE = say("Role: {role}")
 _OPERATIONS = {
     "share-key": (say("Share a key"), _USER, say("will be able to use key {key}")),
     "unshare-key": (say("Stop sharing a key"), _USER, say("will lose access to key {key}")),
@@ -92,7 +94,8 @@ class OperationOverview:
 
 def overview(enclosed: AttachedSheet) -> OperationOverview:
     """Summarise a sheet's operation and its payload."""
-    sheet, preview = enclosed.file.sheet, enclosed.picture
+    sheet = enclosed.file.sheet
+    preview = enclosed.picture
     if sheet.payload is None:
         return _operation(sheet, enclosed.key_name)
     kicker = say("Sign file \u00b7 {name}").put(name=sheet.payload.name)
@@ -155,7 +158,8 @@ def _transaction(preview: PayloadPreview, name: str) -> OperationOverview:
 
 
 def _document(preview: PayloadPreview, kicker: Sentence, size: Sentence) -> OperationOverview:
-    facts, kind = dict(preview.traits.facts), _PAIR.put(first=preview.kind, second=size)
+    facts = dict(preview.traits.facts)
+    kind = _PAIR.put(first=preview.kind, second=size)
     if len(preview.traits.certificates) == 1 and facts.get("subject"):
         (certificate,) = preview.traits.certificates
         key_facts = (
@@ -221,7 +225,8 @@ def _payments(attached: AttachedSheet, preview: PayloadPreview, name: str) -> Op
     if is_debit:
         kicker = say("Sign direct debit file \u00b7 {name}")
         count = say("one direct debit") if len(payments) == 1 else say("{count} direct debits")
-    kicker, count = kicker.put(name=name), count.put(count=grouped(len(payments)))
+    kicker = kicker.put(name=name)
+    count = count.put(count=grouped(len(payments)))
     accounts = dict.fromkeys(payment.own_account for payment in payments)
     owner = dict(preview.traits.facts).get("who pays", "")
     facts = (
@@ -275,5 +280,6 @@ def _fact(label: Sentence, values: Iterable[str]) -> Iterator[LabelledValue]:
 
 
 def _first(values: Sequence[Value]) -> tuple[Value, ...]:
-    shown, rest = tuple(values[:_MOST_VALUES]), len(values) - _MOST_VALUES
+    shown = tuple(values[:_MOST_VALUES])
+    rest = len(values) - _MOST_VALUES
     return (*shown, say("and {count} more").put(count=rest)) if rest > 0 else shown

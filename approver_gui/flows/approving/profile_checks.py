@@ -67,7 +67,8 @@ def check_profile(
 def signed_requester(related: RelatedFiles) -> str:
     """Return the requester in the signed data of a token for one HSM key, or ""."""
     facts = asked_facts(related.token) if isinstance(related.token, ServiceToken) else {}
-    key, requester = key_of(related), facts.get("requester")
+    key = key_of(related)
+    requester = facts.get("requester")
     is_for_key = key is not None and facts.get("hsm_key") == key.reference
     return requester if is_for_key and isinstance(requester, str) else ""
 
@@ -80,7 +81,8 @@ def _check_requester(
     A sheet may be false, so the profiles are chosen by the key reference in the signed data.
     """
     facts = asked_facts(related.token)
-    named, references = values_of(facts.get("requester")), values_of(facts.get("hsm_key"))
+    named = values_of(facts.get("requester"))
+    references = values_of(facts.get("hsm_key"))
     if not references and (named or not isinstance(related.token, ServiceToken)):
         return
     profiles = [profile for profile in store.read()[0].values() if profile.requester]
@@ -145,7 +147,8 @@ def _unexpected(names: Sequence[str], profiles: Sequence[KeyProfile]) -> tuple[s
 
 
 def _check_purpose(attached: AttachedSheet, profile: KeyProfile) -> Iterator[Finding]:
-    expected, actual = profile.purpose, purpose_of_operation(attached)
+    expected = profile.purpose
+    actual = purpose_of_operation(attached)
     is_bare = actual is None and attached.seen.is_unverified
     if is_bare:
         actual = format_of_family(OPAQUE).purpose

@@ -27,7 +27,8 @@ PURPOSE_LABELS = {
 }
 _MOST_NAMED = 200
 _AMOUNT = re.compile(r"[0-9]{1,15}(\.[0-9]{1,2})?|[1-9][0-9]{0,2}(,[0-9]{3}){1,4}\.[0-9]{1,2}")
-_ID, _SYMBOL = r"\s*([1-9][0-9]{0,17})\s*", r"\s*([^\s,=]{1,16})\s*"
+_ID = r"\s*([1-9][0-9]{0,17})\s*"
+_SYMBOL = r"\s*([^\s,=]{1,16})\s*"
 _CHAIN = re.compile(rf"{_ID}=\s*([^,\s][^,]{{0,39}}),{_SYMBOL}")
 _TOKEN = re.compile(rf"{_ID}:\s*0x([0-9a-fA-F]{{40}})\s*={_SYMBOL},\s*([0-9]{{1,2}})\s*")
 
@@ -167,7 +168,8 @@ def _token(untrusted: str) -> NamedToken:
             " {count} decimals."
         )
         raise ProfileOptionError(message.put(value=untrusted, count=MAX_DECIMALS))
-    digits, address = match[2], checksum_address(bytes.fromhex(match[2]))
+    digits = match[2]
+    address = checksum_address(bytes.fromhex(match[2]))
     if digits not in (digits.lower(), digits.upper(), address[2:]):
         message = say("The address in {path} has a wrong checksum, so it may be mistyped.")
         raise ProfileOptionError(message.put(path=untrusted))

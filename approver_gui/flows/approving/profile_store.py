@@ -129,7 +129,8 @@ class ProfileStore:
             names = {path.name for path in self.folder.iterdir()}
         except OSError:
             return {}, (self.folder,) if os.path.lexists(self.folder) else ()
-        profiles, damaged = {}, []
+        profiles = {}
+        damaged = []
         for name in filter(None, map(_NAME.fullmatch, sorted(names))):
             path = self.folder / name[0]
             if path.suffix == ".json":

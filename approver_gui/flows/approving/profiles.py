@@ -149,11 +149,14 @@ def _read_baseline_file(path: Path, choose: ColumnChooser | None) -> BaselineFil
     from approver_gui.payloads.history.baseline_tables import read_baseline
 
     data = read_file(path, MAX_DRAWN_BYTES)
-    reading, choice = read_baseline(data), None
+    reading = read_baseline(data)
+    choice = None
     if choose and reading.headings and (choice := choose(TableLayout(reading.headings))):
         reading = read_baseline(data, choice)
-    preview, day = reading.preview, due_day(reading.preview.traits.payments)
-    digest, due = hashlib.sha256(data).hexdigest(), date.fromordinal(day) if day else None
+    preview = reading.preview
+    day = due_day(reading.preview.traits.payments)
+    digest = hashlib.sha256(data).hexdigest()
+    due = date.fromordinal(day) if day else None
     # A list whose accounts are all blocked is useful too.
     listed = reading.payee_list
     problem = None if listed and listed.skipped else _problem(path, preview)
@@ -471,7 +474,8 @@ def _overruled_lists(
         listed = {its: file.as_run(its).accounts for its in {its for its, _run in later}}
         for its, run in later:
             for payee in run.accounts.keys() & listed[its].keys():
-                own, other = {*listed[its][payee].split()}, {*run.accounts[payee].split()}
+                own = {*listed[its][payee].split()}
+                other = {*run.accounts[payee].split()}
                 if other - own or (run.is_payee_list and own - other):
                     overruled.add(file.sha256)
     return overruled
@@ -525,7 +529,8 @@ def _baseline_heading(file: BaselineFile, key: ClusterKey, now: datetime) -> Ent
 
 def _baseline_entry(file: BaselineFile, heading: EntryHeading, salt: bytes) -> HistoryEntry:
     history = _learned_history(file, salt, heading.at)
-    payees, names = file.preview.traits.payees, dict(history.names or {})
+    payees = file.preview.traits.payees
+    names = dict(history.names or {})
     for start in range(0, 0 if names else len(payees), MOST_PAYEES):  # too many for one call
         names.update(remembered(payees[start : start + MOST_PAYEES], salt) or {})
     return HistoryEntry.of(heading, replace(history, names=names or None), None, None)

@@ -145,7 +145,8 @@ def match_receipt(
         TokenFileError: The file is not a receipt, or ``payload`` is not the one on its sheet.
     """
     untrusted = read_file(path, MAX_FILE_BYTES)
-    receipt, file_digest = parse(untrusted), sha256(untrusted).hexdigest()
+    receipt = parse(untrusted)
+    file_digest = sha256(untrusted).hexdigest()
     seen = read_signed_file(payload, receipt) if payload else None
     expected = receipt.sheet.sheet.payload
     if payload and seen and (expected is None or seen.sha256 != expected.sha256):
@@ -157,7 +158,8 @@ def match_receipt(
             ),
             say("Choose the file that you approved."),
         )
-    digest, sheet_digest = receipt.token.digest.hex(), sha256(receipt.sheet.body).hexdigest()
+    digest = receipt.token.digest.hex()
+    sheet_digest = sha256(receipt.sheet.body).hexdigest()
     records = records_of(journal) if journal else OperationRecords()
     approvals = records.about_token(digest, Act.TOKEN_SIGNED)
     same_sheet = [entry for entry in approvals if entry.facts.get("sheet") == sheet_digest]
@@ -219,7 +221,8 @@ def record_match(
 
 
 def _receipt_facts(match: ReceiptMatch, records: OperationRecords) -> dict[str, Fact]:
-    sheet, digest = match.receipt.sheet.sheet, match.receipt.token.digest.hex()
+    sheet = match.receipt.sheet.sheet
+    digest = match.receipt.token.digest.hex()
     facts: dict[str, Fact] = {
         "file": str(match.path),
         "sha256": match.sha256,
@@ -345,7 +348,9 @@ def _own_signature_finding(
             " cannot be verified."
         )
         return doubt("J3", message)
-    token, sheet, encoded = receipt.token, receipt.sheet, encoding(receipt.sheet.body)
+    token = receipt.token
+    sheet = receipt.sheet
+    encoded = encoding(receipt.sheet.body)
     for key in used_keys:
         on_token = (key.public.verify(token.digest, item.signature) for item in token.approvals)
         on_sheet = (

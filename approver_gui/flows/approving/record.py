@@ -302,7 +302,8 @@ class OperationRecords:
         With ``only_expected``, a token that was signed without a sheet is left out, unless a
         receipt for it has arrived.
         """
-        items, ends = tuple(self._pending.values()), (Act.RECEIPT_MATCHED, Act.APPROVAL_CLOSED)
+        items = tuple(self._pending.values())
+        ends = (Act.RECEIPT_MATCHED, Act.APPROVAL_CLOSED)
         return tuple(
             it
             for it in items
@@ -441,7 +442,8 @@ class OperationRecords:
         self._update_replies(entry)
         if entry.act in (Act.SIGNED_FILE_SAVED, Act.REPLY_SHOWN, Act.REMINDER_CLOSED):
             return
-        content, payload = entry.text("content"), entry.text("payload_digest")
+        content = entry.text("content")
+        payload = entry.text("payload_digest")
         keys: list[Hashable] = [("token", digest) for digest in entry.texts("digests")]
         links = [("payload", it) for it in {payload, *entry.texts("signing_digests")}]
         links.append(("result", entry.text("result_id")))
@@ -468,7 +470,8 @@ class OperationRecords:
     def _update_origin(self, entry: Entry) -> None:
         """Note whether a restored key has a past that this journal lacks."""
         if entry.act == Act.RECORDS_RESTORED or "continues" in entry.facts:
-            self._has_past, self.missing_before = True, None
+            self._has_past = True
+            self.missing_before = None
         elif (fingerprint := entry.text("fingerprint")) not in self._own_keys:
             self._own_keys.add(fingerprint)
             if entry.act == Act.KEY_RESTORED and not self._has_past:
@@ -488,7 +491,8 @@ class OperationRecords:
 
         The exception is a stop. In their entries, a receipt that matches later ends it.
         """
-        facts, digests = entry.facts, entry.texts("digests")
+        facts = entry.facts
+        digests = entry.texts("digests")
         started: list[InboxReminder] = (
             [InboxReminder.OVERRIDDEN] if "despite_rejection" in facts else []
         )

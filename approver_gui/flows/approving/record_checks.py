@@ -135,7 +135,8 @@ def check_recent_approvals(
     allowed the operation twice. A token with a sheet is compared only with approvals of the
     same content. ``together`` has the digests of a transaction's tokens.
     """
-    asked, this = asked_facts(token), operation or {}
+    asked = asked_facts(token)
+    this = operation or {}
     asked.pop("issued_at", None)
     if not isinstance(token, ServiceToken) or "requester" not in asked:
         return
@@ -147,7 +148,9 @@ def check_recent_approvals(
         pairs = ((entry.facts.get(name), this.get(name)) for name in names)
         return next((before != now_ for before, now_ in pairs if before and now_), bool(this))
 
-    known, scope, payload = records_of(journal), _scope(asked), this.get("payload_digest")
+    known = records_of(journal)
+    scope = _scope(asked)
+    payload = this.get("payload_digest")
     # An approval of another payload is never the same request.
     lists = [known.latest_approvals(scope, has_payload=False if payload else None)]
     lists.append(reversed(known.about_payload(str(payload), Act.TOKEN_SIGNED)))
@@ -175,7 +178,8 @@ def _scope(asked: Mapping[str, Fact]) -> str:
 
 def _already_signed(signed: Entry, key_name: str, *, is_service: bool) -> Finding:
     """Return the warning about an earlier signature. Several people may share a computer."""
-    key, user = signed.text("key"), signed.text("username")
+    key = signed.text("key")
+    user = signed.text("username")
     if key == key_name:
         approval = say(
             "You already approved this request at {when}, with key {key}, as {user}."
@@ -200,7 +204,8 @@ def check_earlier_entries(
     ``key_name`` is the key that is about to sign, if one has been chosen.
     """
     is_service = isinstance(token, ServiceToken)
-    known, events = records_of(journal), (Act.TOKEN_SIGNED, Act.TOKEN_REJECTED)
+    known = records_of(journal)
+    events = (Act.TOKEN_SIGNED, Act.TOKEN_REJECTED)
     about = (known.about_token(digest.hex(), *events) for digest in digests(token))
     entries = sorted(chain.from_iterable(about), key=lambda entry: entry.number)
     last = {entry.act: entry for entry in entries}
@@ -225,7 +230,8 @@ def check_policy_is_current(journal: Journal, token: Token) -> Iterator[Finding]
     if not isinstance(token, PolicyToken):
         return
     change = change_of(token)
-    facts, digest = change_facts(change), hashlib.sha256(token.body).hexdigest()
+    facts = change_facts(change)
+    digest = hashlib.sha256(token.body).hexdigest()
 
     def is_for_cluster(entry: Entry) -> bool:
         cluster = SheetCluster("", entry.text("cluster"), entry.texts("hsms"))
@@ -296,7 +302,8 @@ def operation_facts(enclosed: AttachedSheet | None) -> dict[str, Fact]:
 
 def inbox_facts(related: RelatedFiles) -> dict[str, Fact]:
     """Return the labels that let the inbox list a decision without its files."""
-    attached, facts = related.enclosed, dict[str, Fact]()
+    attached = related.enclosed
+    facts = dict[str, Fact]()
     if label := labelled_id(related.path):
         facts["operation_id"] = label
     if isinstance(related.token, RegistrationToken):
@@ -376,7 +383,8 @@ def _is_setup_test(entry: Entry) -> bool:
 
 def _uses_in_cluster(sheet: OperationRequest, earlier: Sequence[KeyUse]) -> list[KeyUse]:
     """Return the earlier approvals for the sheet's cluster, matched by ID or name."""
-    name, known = sheet.cluster.name, sheet.cluster.known_as
+    name = sheet.cluster.name
+    known = sheet.cluster.known_as
     return [
         use for use in earlier if use.cluster == known or use.cluster == use.names[0] == name
     ]
@@ -455,7 +463,8 @@ def check_ordinary_signing(
 def _changes(sheet: OperationRequest, uses: Sequence[KeyUse]) -> Iterator[tuple[str, Sentence]]:
     """Yield the subject and message of each change to the key or cluster."""
     last = uses[-1]
-    key, (cluster_name, key_name) = sheet.key, last.names
+    key = sheet.key
+    (cluster_name, key_name) = last.names
     names = [(say("cluster"), cluster_name, sheet.cluster.name)]
     if key:
         names.append((say("key"), key_name, key.label))
@@ -492,7 +501,8 @@ def _changes(sheet: OperationRequest, uses: Sequence[KeyUse]) -> Iterator[tuple[
 
 def check_missing(related: RelatedFiles, earlier: Sequence[KeyUse]) -> Iterator[Finding]:
     """Yield findings about a missing sheet or payload, and about unrelated files."""
-    attached, is_missing = related.enclosed, False
+    attached = related.enclosed
+    is_missing = False
     with_sheet = [use for use in earlier if use.cluster]
     with_payload = [use for use in earlier if use.has_payload]
     if attached is None and not related.misfit and with_sheet:
@@ -532,7 +542,8 @@ def check_missing(related: RelatedFiles, earlier: Sequence[KeyUse]) -> Iterator[
     has_namesake = name in related.strays
     if related.strays and (is_missing or has_namesake or len(related.strays) <= MANY_FILES):
         strays = sorted(related.strays, key=lambda stray: stray != name)
-        shown, more = tuple(strays[:MOST_NAMED]), len(related.strays) - MOST_NAMED
+        shown = tuple(strays[:MOST_NAMED])
+        more = len(related.strays) - MOST_NAMED
         message = say("Unrelated files in the same folder: {files}.")
         if more > 0:
             message = say("Unrelated files in the same folder: {files} and {count} more.")
@@ -549,12 +560,14 @@ def known_operations(
     """
     if not found.enclosed:
         return
-    sheet, known = found.enclosed.file.sheet, records_of(journal)
+    sheet = found.enclosed.file.sheet
+    known = records_of(journal)
     if known.has_approved_as(sheet.requester):
         yield own_request(sheet.requester)
     if not sheet.payload or not sheet.key:
         return
-    own, key = set(found.all_digests), sheet.key.reference
+    own = set(found.all_digests)
+    key = sheet.key.reference
 
     def latest(entries: Iterable[Entry]) -> Entry | None:
         others = (entry for entry in entries if own.isdisjoint(entry.texts("digests")))

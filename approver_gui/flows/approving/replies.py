@@ -99,7 +99,8 @@ class ReplyStore:
     """
 
     def __init__(self, journal: Journal, received: Path | None = None) -> None:
-        self._journal, self._received = journal, received
+        self._journal = journal
+        self._received = received
         self._folder = journal.path.with_name("replies")
 
     def keep(
@@ -168,7 +169,8 @@ class ReplyStore:
     def save(self, decision: Entry, folder: Path) -> Path:
         """Save a reply in a folder and return its last file's path. Raises ApproverError."""
         require_response(folder)
-        path, data = folder, b""
+        path = folder
+        data = b""
         for name, data in self.files(decision).items():
             stem, dot, ending = name.partition(".")
             for path in names_in(folder, stem, dot + ending):

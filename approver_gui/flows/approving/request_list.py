@@ -139,7 +139,8 @@ def _sheet_name(sheet: OperationRequest) -> Sentence | str:
 
 def with_sheet(row: ListedRequest, sheet: OperationRequest) -> ListedRequest:
     """Return a token's row with the name, sender and content digest from its sheet."""
-    name, content = _sheet_name(sheet), content_digest(sheet)
+    name = _sheet_name(sheet)
+    content = content_digest(sheet)
     return replace(
         row, name=name, sender=sheet.requester, content=content, made_at=sheet.made_at
     )
@@ -191,7 +192,8 @@ def list_files(
     once, under the token with the lowest part number.
     """
     folders: dict[Path, _Sheets] = {}
-    rows, companions = [], set[Path]()
+    rows = []
+    companions = set[Path]()
     parts: list[tuple[ListedRequest, OperationRequest]] = []
     for path in paths:
         try:

@@ -114,7 +114,8 @@ def acceptance_facts(
 
 def scope_of(attached: AttachedSheet) -> RejectionScope:
     """Return an operation's scope, with the signing digests that its payload determines."""
-    sheet, preview = attached.file.sheet, attached.picture
+    sheet = attached.file.sheet
+    preview = attached.picture
     review = transaction_review(attached) if sheet.is_transaction else None
     digests = review.digests if review else ()
     if (
@@ -199,14 +200,13 @@ def check_reviews(
 
     If ``key_name`` is given, only the reviews that were signed with that key count.
     """
-    token, attached = related.token, related.enclosed
+    token = related.token
+    attached = related.enclosed
     if attached is None or not isinstance(token, ServiceToken | ReviewRequest):
         return ReviewResult()
-    sheet, records, own = (
-        attached.file.sheet,
-        records_of(journal),
-        frozenset(related.all_digests),
-    )
+    sheet = attached.file.sheet
+    records = records_of(journal)
+    own = frozenset(related.all_digests)
     record = records.of(content_digest(sheet))
     same = [
         review
@@ -228,7 +228,8 @@ def check_reviews(
         ]
         differences = _check_differences(records, sheet, unexpired, now)
         result = ReviewResult(findings=differences or _check_expired(same, now))
-    scope, is_request = scope_of(attached), isinstance(token, ReviewRequest)
+    scope = scope_of(attached)
+    is_request = isinstance(token, ReviewRequest)
     repeats = tuple(_check_repeats(records, scope, sheet.requester, own, is_request=is_request))
     rejections = _check_rejections(records, scope, own, review, now)
     findings = tuple(map(featured, (*repeats, *rejections, *result.findings)))
@@ -315,7 +316,8 @@ def _check_match(review: AcceptedRequest, sheet: OperationRequest) -> Iterator[F
     """
     message = say("The operation is identical to the request that you reviewed at {when}.")
     yield good("V2", message, when=review.at)
-    facts, nothing = review.entry.facts, say("none")
+    facts = review.entry.facts
+    nothing = say("none")
     message = say("Changed since your review: the {what} is now {now} instead of {before}.")
     for what, before, now in (
         (say("reason"), facts.get("requester_reason", ""), sheet.reason),
@@ -350,11 +352,9 @@ def _check_same_checks_ran(
     review: AcceptedRequest, attached: AttachedSheet
 ) -> Iterator[Finding]:
     """Yield a warning if checks that ran at the review cannot run now."""
-    facts, payload, compared = (
-        review.entry.facts,
-        attached.file.sheet.payload,
-        attached.compared,
-    )
+    facts = review.entry.facts
+    payload = attached.file.sheet.payload
+    compared = attached.compared
     if payload is None or payload.size > MAX_DRAWN_BYTES:  # The content was never checked.
         return
     if "payload_kind" in facts and attached.seen in _NOT_HERE:

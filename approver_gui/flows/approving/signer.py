@@ -164,7 +164,8 @@ def require_any_key(token: Token, cards: Sequence[KeyInfo]) -> None:
     """Raise KeyStoreError if there are no keys, with a hint on how to get one."""
     if cards:
         return
-    lack, step = missing_key_kind(token), say("Generate a key: approver-gui keys create NAME")
+    lack = missing_key_kind(token)
+    step = say("Generate a key: approver-gui keys create NAME")
     if lack is MissingKey.KNOWN_KEY:
         step = say(
             "Import your key with approver-gui keys import NAME FILE, or restore its backup"

@@ -120,7 +120,8 @@ class ReviewedPayloads:
     """
 
     def __init__(self, folder: Path, received: Path | None = None) -> None:
-        self._folder, self._received = folder, received
+        self._folder = folder
+        self._received = received
 
     @classmethod
     def beside(cls, journal: Path, received: Path | None = None) -> "ReviewedPayloads":

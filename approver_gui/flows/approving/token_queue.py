@@ -79,7 +79,8 @@ class TokenQueue:
         def others(items: Iterable[QueuedFile]) -> list[QueuedFile]:
             return [item for item in items if item not in decided]
 
-        before, current = others(self.items[: self.current]), self.items[self.current]
+        before = others(self.items[: self.current])
+        current = self.items[self.current]
         after = others(self.items[self.current + 1 :])
         return TokenQueue((*before, replace(current, path=token), *after), len(before))
 

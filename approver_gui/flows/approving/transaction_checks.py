@@ -50,7 +50,8 @@ def transaction_review(enclosed: AttachedSheet) -> "TransactionReview | None":
     from approver_gui.coins.secp256k1 import parse_public_key
     from approver_gui.coins.transactions import read_transaction
 
-    sheet, preview = enclosed.file.sheet, enclosed.picture
+    sheet = enclosed.file.sheet
+    preview = enclosed.picture
     if preview and preview.transaction:
         with suppress(TransactionError):  # check_transaction reports it
             public_key = parse_public_key(sheet.argument("public_key"))
@@ -67,7 +68,8 @@ def check_transaction(enclosed: AttachedSheet | None) -> Iterator[Finding]:
     from approver_gui.coins.secp256k1 import has_fingerprint, parse_public_key
     from approver_gui.coins.transactions import read_transaction, require_size
 
-    sheet, preview = enclosed.file.sheet, enclosed.picture
+    sheet = enclosed.file.sheet
+    preview = enclosed.picture
     if preview is None:
         message = say(
             "The digest cannot be verified without the transaction file. Your approval could"
@@ -144,7 +146,9 @@ def check_payees(enclosed: AttachedSheet | None) -> Iterator[Finding]:
         return
     from approver_gui.payloads.history.comparing import PayeeState
 
-    states, look_alikes, new = enclosed.compared.addresses, [], []
+    states = enclosed.compared.addresses
+    look_alikes = []
+    new = []
     for use in facts.addresses:
         state = states.get(use.address, PayeeState.NEW)
         if state is PayeeState.OTHER_ACCOUNT:

@@ -118,7 +118,8 @@ def back_up_with_keys(
         require_current_code(places, code)
     key_files: dict[str, Path] = {}
     digests: dict[str, str] = {}
-    made_at, journalled = f"{now.astimezone(UTC):%Y-%m-%dT%H:%M:%SZ}", []
+    made_at = f"{now.astimezone(UTC):%Y-%m-%dT%H:%M:%SZ}"
+    journalled = []
     with ExitStack() as tasks, ExitStack() as undo:
         for name, passphrase in passphrases.items():
             try:
@@ -218,7 +219,8 @@ def missing_keys(place: Path, store: KeyStore) -> list[tuple[GivenBackup, ...]]:
 
 def preselected_keys(place: Path, chosen: Path | None) -> set[bytes]:
     """Return the fingerprint of the chosen key file, or else those of the newest backup."""
-    backups, times = _key_backups(place), {}
+    backups = _key_backups(place)
+    times = {}
     if wanted := {backup.fingerprint for backup in backups if backup.path == chosen}:
         return wanted
     for backup in reversed(backups):
@@ -283,14 +285,16 @@ def _open_latest(folder: Path, code: Secret) -> tuple[OpenedBackup, list[Sentenc
     signature = records_cipher.signature_of(records_cipher.key_of(code))
     own = [path for path in paths if header_of(path).startswith(signature)]
     latest = open_backup((own or paths)[0], code)
-    seals, others = _short_seals(latest), []
+    seals = _short_seals(latest)
+    others = []
     for path in own[1:]:  # The clock may have been wrong, so the journals decide.
         if path.stem.rpartition("-")[2] not in seals:
             with suppress(FileAccessError):
                 other = open_backup(path, code)
                 others.append(other.backup)
                 if latest.backup.last_seal[:_SEAL_DIGITS] in (theirs := _short_seals(other)):
-                    latest, seals = other, theirs
+                    latest = other
+                    seals = theirs
     message = say("{path} has other records, perhaps of another computer. It was not restored.")
     diverging = [it.file for it in others if it.last_seal[:_SEAL_DIGITS] not in seals]
     notes = [message.put(path=str(path)) for path in diverging[:1]]

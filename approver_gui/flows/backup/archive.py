@@ -22,7 +22,9 @@ CHUNK_BYTES = 256 * 1024
 _MANIFEST = "manifest.json"
 _MAX_LIST_BYTES = 8 * 1024
 _MIB = 1024 * 1024
-_MAX_FILE_BYTES, _MAX_UNPACKED_BYTES, _MAX_FILES = 2048 * _MIB, 4096 * _MIB, 1_000_000
+_MAX_FILE_BYTES = 2048 * _MIB
+_MAX_UNPACKED_BYTES = 4096 * _MIB
+_MAX_FILES = 1_000_000
 _ALWAYS_UNPACKED_BYTES, _MAX_RATIO = 256 * _MIB, 50  # Records shrink to about a half.
 _DAMAGE = (BadZipFile, zlib.error, EOFError, RuntimeError, ValueError, KeyError, TypeError)
 _TOO_LARGE = say("The records exceed the size limits of a backup.")
@@ -63,7 +65,8 @@ class _Pipe(io.RawIOBase):
     """An unseekable file that keeps what is written until it is taken."""
 
     def __init__(self) -> None:
-        self.pending, self.size = bytearray(), 0
+        self.pending = bytearray()
+        self.size = 0
 
     def write(self, data: bytes) -> int:  # type: ignore[override]
         self.pending += data
@@ -85,7 +88,8 @@ def packed(
 
     ``_left_out`` is read after ``files``, which may add to it.
     """
-    pipe, made_at = _Pipe(), f"{backup.made_at:%Y-%m-%dT%H:%M:%SZ}"
+    pipe = _Pipe()
+    made_at = f"{backup.made_at:%Y-%m-%dT%H:%M:%SZ}"
     manifest = {"made_at": made_at, "last_seal": backup.last_seal, "holds": backup.holds}
     with ZipFile(pipe, "w", ZIP_DEFLATED, compresslevel=1) as archive:
         for name, chunks in files:
@@ -165,7 +169,8 @@ def open_backup(path: Path, code: Secret) -> OpenedBackup:
     Raises WrongPassphraseError for a wrong code, and FileAccessError for an unusable file.
     """
     require_records_backup(path)
-    key, content = records_cipher.key_of(code), io.BytesIO()
+    key = records_cipher.key_of(code)
+    content = io.BytesIO()
     if not header_of(path).startswith(records_cipher.signature_of(key)):
         raise WrongPassphraseError(
             say("The recovery code belongs to another backup"),
@@ -187,7 +192,8 @@ def open_backup(path: Path, code: Secret) -> OpenedBackup:
         archive.getinfo(JOURNAL)
         names = tuple(name for name in archive.namelist() if name != _MANIFEST)
         made_at = datetime.strptime(manifest["made_at"], "%Y-%m-%dT%H:%M:%S%z")
-        seal, holds = bytes.fromhex(manifest["last_seal"]).hex(), manifest["holds"] is True
+        seal = bytes.fromhex(manifest["last_seal"]).hex()
+        holds = manifest["holds"] is True
         left_out = tuple(map(Path, manifest.get("not_included", ())))
     except _DAMAGE as error:
         raise _unusable(path) from error

@@ -33,7 +33,8 @@ _EXCLUDED = (
     ),
 )
 _is_excluded = re.compile("|".join(map(fnmatch.translate, _EXCLUDED)), re.IGNORECASE).match
-_MAX_NAME_BYTES, _MAX_PART_BYTES = 1024, 255
+_MAX_NAME_BYTES = 1024
+_MAX_PART_BYTES = 255
 _NOTHING = "\uf000"
 _FORBIDDEN = re.compile(r'[\x00-\x1f<>:"\\|?*\udc80-\udcff]|~(?=[0-9])')  # ~1: a short name
 _ORIGINALS = {0xF000: ""} | {
@@ -57,7 +58,8 @@ def _files_in(parent: str, folder: str) -> Iterator[tuple[str, os.DirEntry[str]]
         return
     taken = set()
     for original in sorted(entries, reverse=True):  # Lower case keeps its name.
-        entry, part = entries.pop(original), _portable(original)
+        entry = entries.pop(original)
+        part = _portable(original)
         if _is_excluded(f"{parent}/{original}"):
             continue
         while part.upper() in taken:
@@ -96,10 +98,12 @@ def invalid_name(untrusted: Collection[str]) -> str | None:
         if path not in ("data", "state") or not parts or len(name) > _MAX_NAME_BYTES:
             return name
         for depth, part in enumerate(parts, 1):
-            path, is_folder = f"{path}/{part}", depth < len(parts)
+            path = f"{path}/{part}"
+            is_folder = depth < len(parts)
             if is_folder and seen.get(path.upper()) == (path, True):
                 continue
-            plain, spellings = _original(part), {path.upper(), _original(path)}
+            plain = _original(part)
+            spellings = {path.upper(), _original(path)}
             if (
                 plain in ("", ".", "..")
                 or part != _portable(part)

@@ -185,10 +185,8 @@ def back_up_automatically(places: AppFolders, journal: Journal, now: datetime) -
 
 def _pruned(config: BackupConfig, journal: Journal) -> BackupConfig:
     """Delete old automatic backups, but none with another key or from a diverging journal."""
-    folder, signature = (
-        Path(config.folder),
-        records_cipher.signature_of(bytes.fromhex(config.key)),
-    )
+    folder = Path(config.folder)
+    signature = records_cipher.signature_of(bytes.fromhex(config.key))
     names = [name for name in config.automatic_backups if (folder / name).is_file()]
     for name in superseded(names):
         path = folder / name[0]

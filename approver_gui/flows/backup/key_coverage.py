@@ -60,7 +60,8 @@ class KeyCoverage:
     """This computer's keys, except smart card keys, and their recorded backups."""
 
     def __init__(self, places: AppFolders, journal: Journal) -> None:
-        self._places, self._journal = places, journal
+        self._places = places
+        self._journal = journal
         self._config = config = BackupConfig.load(places)
         self._code_id = code_id(bytes.fromhex(config.key)) if config.key else ""
         self._store = KeyStore(places.keys_folder, no_keyring, datetime.now)
@@ -81,7 +82,8 @@ class KeyCoverage:
         """
         if not self.keys:
             return {}
-        content, gaps = in_folder(folder, lambda: find_backups(folder)), {}
+        content = in_folder(folder, lambda: find_backups(folder))
+        gaps = {}
         code = code_id(records_key) if records_key else self._code_id
         for name, fingerprint in self.keys.items():
             problems = [

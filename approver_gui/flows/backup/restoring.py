@@ -44,7 +44,8 @@ from approver_gui.text import Sentence, say, utc
 from approver_gui.tokens.request_file import LONGEST_REVIEW
 
 _STAGE = f"{files.TEMPORARY_PREFIX}restore{files.TEMPORARY_SUFFIX}"
-_CONFIG, _CLUSTERS = "config/backup.json", "data/clusters.json"
+_CONFIG = "config/backup.json"
+_CLUSTERS = "data/clusters.json"
 _EMBEDDED = re.compile(rb'"embedded:(?:[^"\\]|\\.)*/setups/([\w./ -]+)"')
 _MARKER = re.compile(r"(before-restore-[0-9TZ-]{16,24})(?: (.+))?")
 _JOURNALS = re.compile(r"state/journal(\.set-aside-[^/]*)?\.jsonl")
@@ -109,7 +110,8 @@ def restore_backup(
         finally:
             for stage in stages:
                 shutil.rmtree(stage, ignore_errors=True)
-    kept, policies = places.state / restore.kept, tuple(_policies(opened))
+    kept = places.state / restore.kept
+    policies = tuple(_policies(opened))
     result = RestoredRecords(opened.backup, kept if kept.exists() else None, policies, ())
     notes = list(_notes(result, opened, places, now))
     if newer:
@@ -130,7 +132,8 @@ def _count_lost_requests(places: AppFolders, now: datetime) -> int:
         Act.EXECUTION_BEGUN,
     )
     closed = {path.stem for path in places.data.glob("open-requests/*/*.json")}
-    executed, count = set[str](), 0
+    executed = set[str]()
+    count = 0
     for entry in Journal(places.journal_file, lambda: now).find_latest_first(*acts):
         request = entry.text("review_request")
         if entry.at < now - LONGEST_REVIEW:
@@ -201,7 +204,10 @@ class _Restore:
     def __init__(
         self, places: AppFolders, opened: OpenedBackup, now: datetime, newer: list[datetime]
     ) -> None:
-        self._places, self._opened, self._now, self._newer = places, opened, now, newer
+        self._places = places
+        self._opened = opened
+        self._now = now
+        self._newer = newer
         self._moves: list[tuple[Path, str]] = []  # each temporary file, and its final name
         self._obsolete: list[Path] = []
         used = {name.split("/")[1] for name in opened.names}
@@ -214,7 +220,8 @@ class _Restore:
         folders = {name[: at.start()] for name in wanted for at in re.finditer("/", name)}
         link: dict[str, Fact] = {}
         for name, entry in local_files(self._places):
-            path, new = Path(entry.path), wanted.get(local_name(name))
+            path = Path(entry.path)
+            new = wanted.get(local_name(name))
             if not entry.is_file(follow_symlinks=False):
                 if new or local_name(name) in folders:
                     raise _in_the_way(path)

@@ -15,7 +15,8 @@ from approver_gui.journal import Journal
 from approver_gui.settings import AppFolders
 from approver_gui.text import Sentence
 
-_DELAY, _RETRY_DELAY = timedelta(minutes=1), timedelta(minutes=10)
+_DELAY = timedelta(minutes=1)
+_RETRY_DELAY = timedelta(minutes=10)
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,7 +39,9 @@ class BackupSchedule:
     def __init__(
         self, places: AppFolders, journal: Journal, clock: Callable[[], datetime]
     ) -> None:
-        self._places, self._journal, self._clock = places, journal, clock
+        self._places = places
+        self._journal = journal
+        self._clock = clock
         self._attempt: object = None  # the decision and folder of the last attempt
         self._attempted_at: datetime | None = None  # None if repeating it cannot help
         self._failure: tuple[Sentence, ...] = ()
@@ -53,15 +56,18 @@ class BackupSchedule:
                 stamps.append((stat.st_ino, stat.st_size, stat.st_mtime_ns))
         try:
             status = self._status(is_closing, *stamps)
-            decision, folder = status.last_unsaved, status.folder
+            decision = status.last_unsaved
+            folder = status.folder
             if decision and folder and (is_closing or self._has_passed(_DELAY, decision.at)):
                 self._back_up(folder, decision.seal, is_closing=is_closing)
                 status = backup_status(self._places)
         except ApproverError as error:
             return BackupOutlook(False, (error.detail, error.hint))
-        first, left_out = status.first_unsaved, status.not_included
+        first = status.first_unsaved
+        left_out = status.not_included
         if first is None:
-            self._attempt, self._failure = None, ()
+            self._attempt = None
+            self._failure = ()
         since = first.at if first and status.is_overdue(self._clock()) else None
         return BackupOutlook(
             folder is not None, self._failure, since, status.has_code, left_out
@@ -79,7 +85,8 @@ class BackupSchedule:
         except SilentFolderError as error:
             why = (error.detail, error.hint)
         if why:
-            self._attempt, self._failure = None, why
+            self._attempt = None
+            self._failure = why
             return
         delay = timedelta(0) if is_closing else _RETRY_DELAY
         if self._attempt == (seal, folder) and not self._has_passed(delay, self._attempted_at):

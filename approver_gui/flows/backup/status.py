@@ -21,7 +21,8 @@ from approver_gui.settings import AppFolders
 
 _REMINDER_AFTER = timedelta(days=7)
 _DECISION = re.compile(b'{"act":"(?:%b)".*' % "|".join(sorted(DECISIONS)).encode())
-_MAX_FILE_BYTES, _LINE_END_BYTES = 1024 * 1024, 80
+_MAX_FILE_BYTES = 1024 * 1024
+_LINE_END_BYTES = 80
 _STORED_AS = {  # the keys in backup.json that differ from their field's name
     "first_backup": "_chosen_with",
     "automatic_backups": "_automatic",
@@ -87,7 +88,8 @@ class BackupStatus:
 
 def backup_status(places: AppFolders) -> BackupStatus:
     """Return the status, quickly and without a lock. Raises JournalError."""
-    config, last = BackupConfig.load(places), None
+    config = BackupConfig.load(places)
+    last = None
     with reading(places.journal_file) as file:
         file.seek(max(0, config.length - _LINE_END_BYTES))
         if not (config.seal and config.seal.encode() in file.read(_LINE_END_BYTES)):

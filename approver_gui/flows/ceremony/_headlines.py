@@ -149,7 +149,9 @@ def deciding_part(status: BatchStatus) -> Execution | None:
 
 
 def _transaction_headline(status: BatchStatus, *, is_acting: bool) -> Sentence:
-    part, count, asked = deciding_part(status), len(status.places), status.batch.next
+    part = deciding_part(status)
+    count = len(status.places)
+    asked = status.batch.next
     if is_acting and status.signed < count and (status.batch.at_once or asked is None):
         return say("Signing: {done} of {count}").put(done=status.signed, count=count)
     if is_acting and asked is not None:
@@ -172,7 +174,9 @@ def headline_of(found: BatchStatus, *, is_acting: bool) -> Sentence:
 
 
 def _files_headline(found: BatchStatus, *, is_acting: bool) -> Sentence:
-    count, ready, live = len(found.places), len(found.ready), len(found.live)
+    count = len(found.places)
+    ready = len(found.ready)
+    live = len(found.live)
     if is_acting and found.can_request:
         message = say("Requesting tokens: {done} of {count}")
         return message.put(done=found.batch.next, count=count)

@@ -142,7 +142,8 @@ def late_in_record(
     overridden = {name for part in parts for name in part.overridden}
     late = []
     for rejection in rejections:
-        since, ids = rejection.request_position, rejection.all_ids
+        since = rejection.request_position
+        ids = rejection.all_ids
         if 0 < since < begun < rejection.added.number and overridden.isdisjoint(ids):
             closed = next((it for it in closings if it.text("rejection") in ids), None)
             late.append(
@@ -178,7 +179,8 @@ def late_rejections(journal: Journal) -> tuple[LateRejection, ...]:
     Raises JournalError.
     """
     summary = journal.summary(ExecutionEntries)
-    count, (cached_count, late) = summary.count, summary.cached
+    count = summary.count
+    (cached_count, late) = summary.cached
     if count != cached_count:
         index = index_of(journal)
         late = tuple(
@@ -230,7 +232,8 @@ class RecentFolders:
     """
 
     def __init__(self, journal: Journal) -> None:
-        self._journal, self._store = journal, RejectionStore(journal)
+        self._journal = journal
+        self._store = RejectionStore(journal)
         self._reader: tuple[Sequence[Path], FinalReader] | None = None  # with its roots
         self._found: set[RejectionFile] = set()  # may also be about waiting operations
         self._recorded: set[RejectionFile] = set()
@@ -248,7 +251,8 @@ class RecentFolders:
         Only the journal, the roots, the drives and the latest executions' folders are compared,
         so the cost does not depend on the number of operations.
         """
-        index, executions = index_of(self._journal), self._journal.summary(ExecutionEntries)
+        index = index_of(self._journal)
+        executions = self._journal.summary(ExecutionEntries)
         folders: dict[Path, list[Path]] = {root: [root] for root in (*roots, *drives)}
         for name in [*executions.entries][-_WATCHED_EXECUTIONS:]:
             folder = index.folder_of(index.operation_id_of(name))
@@ -267,7 +271,8 @@ class RecentFolders:
 
     def scan(self, roots: Sequence[Path], drives: Sequence[Path], now: datetime) -> bool:
         """Read the places, and return whether there are rejections for :meth:`record`."""
-        index, executions = index_of(self._journal), self._journal.summary(ExecutionEntries)
+        index = index_of(self._journal)
+        executions = self._journal.summary(ExecutionEntries)
         begun: dict[str, int] = {}  # journal positions, by operation ID
         passed: set[str] = set()  # the findings that were shown before the executions
         settled = {it.recorded.id for it in late_rejections(self._journal) if it.closed}

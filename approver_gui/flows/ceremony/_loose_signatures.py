@@ -48,7 +48,8 @@ def ceremonies_signed(data: bytes, live: Sequence[Ceremony], roster: Roster) -> 
 def _ceremony_of(
     loose: LooseSignature, live: Sequence[Ceremony], roster: Roster
 ) -> Ceremony | None:
-    first, signature = live[0].token, loose.signature
+    first = live[0].token
+    signature = loose.signature
     if (signer := signer_of(signature, first, roster)) is None:
         return None
     mistake = roster.diagnose(signer, first.digest, signature)
@@ -94,7 +95,8 @@ def is_meant_as_approval(file: File, live: Sequence[Ceremony], roster: Roster) -
     The folder may also contain a digest, the payload and signatures that the cluster made.
     """
     name, data = file
-    size, digest = wrong_size(data), sha256(data).digest()
+    size = wrong_size(data)
+    digest = sha256(data).digest()
     if size == DIGEST_BYTES or (
         size and size <= 2 * DIGEST_BYTES and "sig" not in name.lower()
     ):
@@ -114,7 +116,9 @@ def split_loose(
     files: Iterable[File], ceremony: Ceremony, live: Sequence[Ceremony], roster: Roster
 ) -> tuple[list[File], list[HandedIn]]:
     """Return the other files, and each file of loose signatures as a signed token."""
-    others, signed, token = list[File](), list[HandedIn](), ceremony.token
+    others = list[File]()
+    signed = list[HandedIn]()
+    token = ceremony.token
     for name, data in files:
         own = read_signatures(data)
         if len(own) > 1 and len(live) > 1:  # the entries may be for several tokens of a batch

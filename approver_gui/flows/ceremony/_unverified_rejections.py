@@ -62,7 +62,8 @@ def keep_unverified(store: _Store, file: RejectionFile, rejected: RejectedFile) 
             make_private_folder(store.folder)
             write_atomically(path, as_typed(file).data, replace=True)
     if path.exists() and unverified_id(file) not in store.index.unverified_rejections:
-        facts, scope = as_typed(file).rejection, rejection_scope(rejected.statement.sheet)
+        facts = as_typed(file).rejection
+        scope = rejection_scope(rejected.statement.sheet)
         store.journal.record(
             Act.REJECTION_UNVERIFIED,
             content=scope.content,

@@ -117,7 +117,8 @@ def finish_receipt(
 
     The approvals are not verified. Raises RefusedError or FileAccessError.
     """
-    sheet, source = receipt.sheet.sheet, read_approved_file(receipt, file)
+    sheet = receipt.sheet.sheet
+    source = read_approved_file(receipt, file)
     for finding in receipts.check_execution(receipt, receipts.read_signed_file(file, receipt)):
         if finding.check_id in ("Q3", "Q4") and finding.verdict is not Verdict.GOOD:
             raise _unusable(finding.words)
@@ -129,7 +130,8 @@ def finish_receipt(
 
 def read_approved_file(receipt: receipt_file.ReceiptFile, file: Path) -> FileSource:
     """Read the file that was signed. Raises RefusedError if it is not the receipt's payload."""
-    payload, source = receipt.sheet.sheet.payload, read_source(file)
+    payload = receipt.sheet.sheet.payload
+    source = read_source(file)
     if payload is None:
         raise _unusable(say("Nothing was signed in this operation."))
     if (source.sha256, source.size) != (payload.sha256, payload.size):

@@ -119,11 +119,14 @@ def consequences(
         isinstance(it, CostlyOperation) or not isinstance(it, Operation) for it in changes
     ):
         return ()
-    before, found = _Team.of(cluster_state, known_keys, roster), list[Consequence]()
+    before = _Team.of(cluster_state, known_keys, roster)
+    found = list[Consequence]()
     listed = {key.reference for key in KnownKeys().seen(cluster_state).keys}
     for step, change in enumerate(changes):
-        after, affected = before.after(change), _affected_keys(change, before.known)
-        old, new = before.with_only(affected), after.with_only(affected)
+        after = before.after(change)
+        affected = _affected_keys(change, before.known)
+        old = before.with_only(affected)
+        new = after.with_only(affected)
         items = (
             *_quorum_effects(change, old, new, listed),
             *_key_effects(change, before, after),
@@ -238,10 +241,8 @@ class _Team:
                 terms = next_terms(policy, roster, self.known.highest_quorum(self.cluster))
                 team = replace(self, terms=terms, replaced=frozenset())
             case KeyRegistration(name, role, key):
-                members, new = (
-                    {it.ident: it for it in self.roster.members},
-                    RosterUser(name, role),
-                )
+                members = {it.ident: it for it in self.roster.members}
+                new = RosterUser(name, role)
                 old = members.get(new.ident, new)
                 members[new.ident] = replace(old, key=key or old.key)
                 team = replace(
@@ -301,7 +302,8 @@ class _Team:
 
     def quorums(self) -> dict[tuple[QuorumSubject, str], Consequence]:
         """Count the approvers, by subject and by service or key reference."""
-        counts, registered = {}, registered_users(self.cluster.users)
+        counts = {}
+        registered = registered_users(self.cluster.users)
         for service, value in self.cluster.quorum_values:
             admins = self.cluster.able_admins() if value > 1 else self.names(Role.ADMIN)
             subject = QuorumSubject.ADMIN_SERVICE
@@ -346,13 +348,17 @@ def _count(
     needed: int,
     key: KeyRecord | None = None,
 ) -> Consequence:
-    what, verdict = _what(name, key), Verdict.GOOD
+    what = _what(name, key)
+    verdict = Verdict.GOOD
     words = _ENOUGH.put(what=what, able=len(able), needed=needed)
     if warning := low_reserve_warning(what, len(able), needed):
-        verdict, words = Verdict.DOUBT, warning
+        verdict = Verdict.DOUBT
+        words = warning
     elif needed == len(able) == 1:
-        verdict, words = Verdict.DOUBT, _ONE_ADMIN
-    names, at = tuple(sorted(able)), key.listed_at if key else None
+        verdict = Verdict.DOUBT
+        words = _ONE_ADMIN
+    names = tuple(sorted(able))
+    at = key.listed_at if key else None
     return Consequence(subject, verdict, words, name, names, needed, key, at)
 
 
@@ -366,10 +372,12 @@ def _quorum_effects(
     change: Change, before: _Team, after: _Team, listed: Collection[str]
 ) -> Iterator[Consequence]:
     """Yield the count of each affected quorum. ``listed`` has the session's own keys."""
-    earlier, users = before.quorums(), before.names(Role.CRYPTO_USER)
+    earlier = before.quorums()
+    users = before.names(Role.CRYPTO_USER)
     loses_admin = after.names(Role.ADMIN) < before.names(Role.ADMIN)
     for ident, new in after.quorums().items():
-        old, key = earlier.get(ident, new), new.key
+        old = earlier.get(ident, new)
+        key = new.key
         old_users = old.key.users & users if old.key else frozenset()
         new_users = key.users & users if key else frozenset()
         is_target = (isinstance(change, SetQuorum) and ident[1] == change.target) or (
@@ -406,7 +414,8 @@ def _key_effects(change: Change, before: _Team, after: _Team) -> Iterator[Conseq
     """Yield the effects on keys that are not a count, and the limits of the knowledge."""
 
     def about(key: KeyRecord, words: Sentence, verdict: Verdict = Verdict.DOUBT) -> Consequence:
-        words, at = words.put(label=key.name), key.listed_at
+        words = words.put(label=key.name)
+        at = key.listed_at
         return Consequence(
             QuorumSubject.KEY_USE, verdict, words, key.name, key=key, known_at=at
         )
@@ -438,7 +447,8 @@ def _key_effects(change: Change, before: _Team, after: _Team) -> Iterator[Conseq
 
 def _coverage(deletion: DeleteUserOperation, team: _Team) -> Consequence:
     """Return a note or warning about the keys against which a deletion was checked."""
-    subject, user = QuorumSubject.KEY_USE, deletion.username.lower()
+    subject = QuorumSubject.KEY_USE
+    user = deletion.username.lower()
     at = team.known.covered_at(user, team.cluster)
     if note := listed_keys_note(deletion, team.known):
         return Consequence(subject, Verdict.GOOD, note, known_at=at)
@@ -476,7 +486,9 @@ def _shortfall(
 
 
 def _policy_problems(team: _Team) -> Iterator[tuple[object, Consequence]]:
-    terms, policy, members = team.terms, team.terms.policy, list(team.members())
+    terms = team.terms
+    policy = team.terms.policy
+    members = list(team.members())
     persons = {it.fingerprint: it.person for it in terms.people if it.person}
     by_key = [(it.key.fingerprint(), it) for it in members if it.key]
     reserved = policy.required_persons.intersection(persons.values())
@@ -513,10 +525,8 @@ def _policy_problems(team: _Team) -> Iterator[tuple[object, Consequence]]:
         staying = [it for it in terms.people if it.fingerprint in present]
         names = _shortfall([*{it.fingerprint: it for it in staying}.values()], policy)[0]
         missing = _shortfall(staying, policy)[1]  # A shared key has one vote, for any owner.
-        needed, subject = (
-            terms.to_change + policy.excludes_requester,
-            QuorumSubject.POLICY_CHANGE,
-        )
+        needed = terms.to_change + policy.excludes_requester
+        subject = QuorumSubject.POLICY_CHANGE
         gone = sorted({it.username for it in terms.people if it.fingerprint not in present})
         words = _CHANGE_AT_RISK.put(needed=needed, users=join_names(names) or "-")
         if gone and (missing or len(names) < needed):

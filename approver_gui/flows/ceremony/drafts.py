@@ -89,7 +89,8 @@ def draft_of(
 
 def preview_draft(draft: OperationDraft) -> DraftPreview:
     """Parse and check a draft's payload. This can take seconds for a large file."""
-    seen, content = PayloadFacts.NONE, None
+    seen = PayloadFacts.NONE
+    content = None
     if draft.payload:
         content = draft.payload.preview()
         seen = PayloadFacts.SAME if content else PayloadFacts.HASHED

@@ -86,7 +86,8 @@ class DriveCopies:
         self, state: CeremonyPageState, found: FoundFolders | None = None
     ) -> tuple[set[str], set[str]]:
         """Return the IDs of the live operations, and of those that still need a receipt."""
-        live, unsaved = set[str](), set[str]()
+        live = set[str]()
+        unsaved = set[str]()
         for _target_id, group in folder_groups(state):
             if any(ceremony.is_live for ceremony in group):
                 live |= {ceremony.operation_id for ceremony in group}
@@ -164,7 +165,8 @@ class DriveCopies:
     def _receipt_state(self, group: FolderGroup, found: FoundFolders) -> HandOverState:
         if not (executed := with_receipts(group)):
             return HandOverState()
-        absent, unsaved = without_receipt(group, found), self._unsaved(group)
+        absent = without_receipt(group, found)
+        unsaved = self._unsaved(group)
         name = self._name(absent[-1], found) if absent else ""
         label = self._name_of(absent[-1].root) if absent else ""
         if unsaved:

@@ -126,7 +126,8 @@ class NewEvents:
 def new_events(
     before: ApprovalCount, after: ApprovalCount, names: Collection[str], at: datetime
 ) -> NewEvents:
-    old_findings, new = set(before.findings), set(names)
+    old_findings = set(before.findings)
+    new = set(names)
     message = say("{file}: {words}")
     more = [
         CeremonyEvent(
@@ -158,7 +159,8 @@ def error_event(name: str, error: ApproverError, at: datetime) -> CeremonyEvent:
 
 
 def first_events(execution: Ceremony | DirectOperation) -> CeremonyEventLog:
-    at, log = execution.requested_at, CeremonyEventLog()
+    at = execution.requested_at
+    log = CeremonyEventLog()
     if isinstance(execution, DirectOperation):
         log = log.tell(at, None, say("Started immediately: no approvals are needed."))
     else:
@@ -186,7 +188,8 @@ def reply_events(reply: AddedReply, now: datetime) -> Iterator[CeremonyEvent]:
     if reply.warning:
         yield CeremonyEvent(now, Verdict.STOP, reply.warning)
     elif not (reply.changed or file.is_found):
-        verdict, message = None, say("{file} was already added; nothing changed.")
+        verdict = None
+        message = say("{file} was already added; nothing changed.")
         if file.data == unsigned_file(reply.request):
             verdict = Verdict.DOUBT
             message = UNSIGNED_REQUEST

@@ -136,7 +136,8 @@ class BatchRun:
     def take_step(self, flow: CoordinateFlow, batch: Batch) -> BatchStep:
         if not self.ready:
             return request_next_token(flow, batch)
-        at, reader = self.ready[0], self.reader
+        at = self.ready[0]
+        reader = self.reader
         return execute_one(flow, batch, at, acknowledged=self.acknowledged, reader=reader)
 
     def after_step(self) -> "BatchRun":

@@ -53,7 +53,8 @@ def not_delivered(
         "The executor has not recorded {name}'s rejection of {file}, so it does not stop other"
         " coordinators. {why}"
     )
-    rejected, file = store.rejected_file(rejection.rejected), rejection.rejected[:8]
+    rejected = store.rejected_file(rejection.rejected)
+    file = rejection.rejected[:8]
     if rejected and rejected.statement.sheet.payload:
         file = rejected.statement.sheet.payload.name
     return message.put(name=rejection.username, file=file, why=why)
@@ -98,7 +99,9 @@ class ExecutorRejections:
     """The exchange of rejections in one session with an executor."""
 
     def __init__(self, ask: CanAsk, journal: Journal) -> None:
-        self._ask, self._journal, self._store = ask, journal, RejectionStore(journal)
+        self._ask = ask
+        self._journal = journal
+        self._store = RejectionStore(journal)
         self._sent: set[tuple[str, RejectionScope]] = set()  # IDs and scopes
         self._offered: set[RejectionFile] = set()  # the unverified ones that were sent
         self._refused: dict[str, Sentence] = {}  # warnings by rejection ID

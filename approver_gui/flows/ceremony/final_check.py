@@ -185,7 +185,9 @@ class FinalReader:
         self._watches = [*([watch] if watch else []), *others]
         self._watched = (*([watch.folder] if watch else []), *watched)
         self._nearby = tuple(nearby)
-        self._is_importing, self._drives, self._names = is_importing, drives, names or {}
+        self._is_importing = is_importing
+        self._drives = drives
+        self._names = names or {}
         self._other_files: set[tuple[str, int, int, int]] = set()  # path and status
         self._recorded: set[RejectionFile] = set()
         self._unverified: list[RejectionFile] = []  # those in the scopes that were last read
@@ -212,7 +214,8 @@ class FinalReader:
         sheets = [ceremony.sheet.sheet for ceremony in ceremonies if ceremony.sheet]
         places = self._places(flow.rejections, sheets)
         unreadable = self.record(flow.rejections, flow.require_login().roster, sheets, places)
-        state, index = flow.refresh_rejections(), flow.rejections.index
+        state = flow.refresh_rejections()
+        index = flow.rejections.index
         store = flow.rejections
         self._unverified += unverified_in(store, [*map(rejection_scope, sheets)])
         unverified = tuple(
@@ -316,7 +319,8 @@ class FinalReader:
     def read_rejections(
         self, places: ReplyPlaces, scopes: Sequence[RejectionScope]
     ) -> tuple[list[tuple[RejectionFile, FolderListing]], tuple[Path, ...]]:
-        complete, others = dict.fromkeys(places.folders), dict.fromkeys(places.other_folders())
+        complete = dict.fromkeys(places.folders)
+        others = dict.fromkeys(places.other_folders())
         silent = [*places.silent, *(root for root in places.roots if root in others)]
         read = partial(self._read_folders, complete=complete, scopes=scopes)
         folders = [*(complete | others)]
@@ -344,7 +348,8 @@ class FinalReader:
         complete: Collection[Path],
         scopes: Sequence[RejectionScope],
     ) -> tuple[list[tuple[RejectionFile, FolderListing]], list[Path]]:
-        rejections, unreadable = [], list[Path]()
+        rejections = []
+        unreadable = list[Path]()
         for folder in folders:
             listing = list_folder(folder)
             files, damaged = self._rejections_in(listing, is_complete=folder in complete)
@@ -366,7 +371,8 @@ class FinalReader:
             with suppress(OSError):  # It was removed after it was listed.
                 if entry.name not in named and self._is_renamed_rejection(entry):
                     paths.add(Path(entry))
-        files, damaged = {}, []
+        files = {}
+        damaged = []
         for path in sorted(paths):
             try:
                 untrusted = in_folder(path, partial(read_file, path, MAX_FILE_BYTES))

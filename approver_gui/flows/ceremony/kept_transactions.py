@@ -67,12 +67,15 @@ def recover_transaction(
     Raises RefusedError if ``file`` is not the file that was signed, or if a signature is
     missing or invalid.
     """
-    source, title = read_source(file), say("Cannot save the signed transaction")
+    source = read_source(file)
+    title = say("Cannot save the signed transaction")
     if source.sha256.hex() != kept.sha256:
         message = say("The file is not the one that was signed as {name}.")
         hint = say("Choose the unsigned file that the wallet created.")
         raise RefusedError(title, message.put(name=kept.file), hint)
-    data, public_key, network = source.data or b"", public_key_of(kept.public_pem), "bitcoin"
+    data = source.data or b""
+    public_key = public_key_of(kept.public_pem)
+    network = "bitcoin"
     try:
         digests = read_transaction(data, public_key, network).digests
     except TransactionError:

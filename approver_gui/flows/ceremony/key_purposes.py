@@ -104,7 +104,8 @@ class _KeyUseIndex:
             if use := self.uses.get(entry.text("ceremony")):
                 self.uses[entry.text("ceremony")] = replace(use, is_executed=True)
             return
-        key, purpose = number_in(entry.text("key")), _recorded_purpose(entry)
+        key = number_in(entry.text("key"))
+        purpose = _recorded_purpose(entry)
         if key is None or purpose is None:
             return
         use = SigningUse(entry.text(CLUSTER), key, purpose)

@@ -16,7 +16,8 @@ def last_login(journal: Journal, cluster: KnownCluster | None) -> UserRef | None
     People also log in briefly during a set-up or to register a key. Those logins do not count.
     Returns None if there was no other login. Raises JournalError.
     """
-    login, is_brief = None, False
+    login = None
+    is_brief = False
     for entry in _session_entries(journal, cluster):
         if entry.act == Act.SESSION_OPENED and login:
             return login

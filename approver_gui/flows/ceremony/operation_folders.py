@@ -74,7 +74,8 @@ def send_requests(
     reviews: ReviewRequests, requests: Sequence[StoredRequest], root: Path, journal: Journal
 ) -> WrittenFiles:
     """Write a request, or the requests of a batch, and the payloads to one folder."""
-    sheet, ids = requests[0].sheet, [stored.operation_id for stored in requests]
+    sheet = requests[0].sheet
+    ids = [stored.operation_id for stored in requests]
     folder = _make_folder(root, ids, sheet.service, _subject(sheet, len(ids)), journal)
     paths = reviews.write(requests, folder, by_id=True)
     return [*zip(paths, map(unsigned_file, requests), strict=True)]
@@ -121,7 +122,8 @@ def write_receipts(
     destination = destination_facts(folder)
     written = []
     for receipt in receipts:
-        data, name = receipt.data, receipt_name(receipt.operation_id, receipt.part)
+        data = receipt.data
+        name = receipt_name(receipt.operation_id, receipt.part)
         path, exists = place_for(folder, name, data, ENDING)
         if not exists:
             write_file(path, data)
@@ -183,7 +185,8 @@ def _subject(sheet: OperationRequest, count: int) -> str:
 
 
 def _folder_for(ceremonies: Sequence[Ceremony], root: Path, journal: Journal) -> Path:
-    first, ids = ceremonies[0], [*dict.fromkeys(c.operation_id for c in ceremonies)]
+    first = ceremonies[0]
+    ids = [*dict.fromkeys(c.operation_id for c in ceremonies)]
     subject = _subject(first.sheet.sheet, len(ids)) if first.sheet else "drill"
     return _make_folder(root, ids, service_of(first.token) or "", subject, journal)
 
@@ -229,7 +232,8 @@ class FoundFolders:
 
         The journal is not enough, because a file manager copies a folder together with its ID.
         """
-        op_id, key = ceremony.operation_id, self.places.ids.get(folder, "")
+        op_id = ceremony.operation_id
+        key = self.places.ids.get(folder, "")
         if isinstance(ceremony, WaitingReceipt):
             ceremony_id, name = ceremony.ceremony, receipt_name(op_id, ceremony.part)
         elif is_receipt:

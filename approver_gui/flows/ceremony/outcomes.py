@@ -175,10 +175,8 @@ def result_detail(operation: Operation | Drill, receipt: Receipt) -> Sentence | 
 
 
 def _signature_verifies(payload: Payload, public_pem: bytes, signature: bytes) -> bool:
-    algorithm, salt_bytes = (
-        (payload.mechanism.value, payload.hash_function.value),
-        payload.salt_bytes,
-    )
+    algorithm = (payload.mechanism.value, payload.hash_function.value)
+    salt_bytes = payload.salt_bytes
     signed = (*algorithm, payload.content, signature)
     try:
         return verifies(public_pem, *signed, is_digest=payload.is_digest, salt_bytes=salt_bytes)

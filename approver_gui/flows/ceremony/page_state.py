@@ -248,7 +248,8 @@ class CeremonyPageState:
 
         A transaction's only result is attributed to the execution of its first signature.
         """
-        execution, batch = self.find(execution_id), self.batch_of(execution_id)
+        execution = self.find(execution_id)
+        batch = self.batch_of(execution_id)
         if execution is None or not isinstance(execution.stage, Executed):
             return False
         if batch and batch.transaction:

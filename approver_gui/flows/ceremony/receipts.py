@@ -33,7 +33,8 @@ def receipt_of(deed: Ceremony | DirectOperation) -> ReceiptFile | None:
         return None
     if deed.sheet is None:
         return None
-    result, operation = deed.stage.receipt, deed.operation
+    result = deed.stage.receipt
+    operation = deed.operation
     receipt = ReceiptFile(
         sheet=deed.sheet,
         token=merged(deed.tally, at_most_needed=False, is_partial=True),
@@ -41,7 +42,8 @@ def receipt_of(deed: Ceremony | DirectOperation) -> ReceiptFile | None:
         result=str(result.words)[:MAX_TEXT_CHARACTERS],
     )
     if result.forms is not None and isinstance(operation, SignPayload):
-        pem, digest = deed.public_pem or b"", operation.payload.digest
+        pem = deed.public_pem or b""
+        digest = operation.payload.digest
         receipt = replace(receipt, signature=result.forms.raw, public_pem=pem, digest=digest)
     return with_rejections(
         receipt, deed.verified_rejections, deed.rejected_files, deed.override_reason or ""
@@ -55,7 +57,8 @@ def recorded_quorum(receipt: ReceiptFile, roster: Roster, journal: Journal) -> i
     the receipt's token with exactly this sheet: a forged sheet could otherwise name the token
     of an operation with a lower quorum. Raises JournalError.
     """
-    digest, sheet = receipt.sheet.sheet.token.hex(), sha256(receipt.sheet.body).hexdigest()
+    digest = receipt.sheet.sheet.token.hex()
+    sheet = sha256(receipt.sheet.body).hexdigest()
     for token in index_of(journal).record_of(digest).tokens:
         if token.needed and token.issued.text("sheet") == sheet:
             return max(token.needed, roster.policy.needed or 0)

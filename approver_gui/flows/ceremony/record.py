@@ -219,7 +219,8 @@ class CoordinatorIndex:
 
     def record_for(self, scope: RejectionScope) -> CoordinatorRecord:
         """Return the record for a scope's content, which need not be in the journal yet."""
-        record, related = self._own(scope.content), self._related(scope)
+        record = self._own(scope.content)
+        related = self._related(scope)
         stored = tuple(self.unverified_rejections.values())
         if unverified := tuple(it for it in stored if it.added.text("content") in related):
             record = replace(record, unverified_rejections=unverified)
@@ -359,9 +360,11 @@ class CoordinatorIndex:
 
     def _add_copy(self, entry: Entry) -> None:
         """Note that a request, token or receipt was written to a folder."""
-        ceremony_id, folder = entry.text("ceremony"), recorded_path(entry.text("file")).parent
+        ceremony_id = entry.text("ceremony")
+        folder = recorded_path(entry.text("file")).parent
         op_id = operation_id(entry.text("review_request")) or self.operation_id_of(ceremony_id)
-        is_receipt, is_flat = entry.act == Act.RECEIPT_SAVED, not folder_id(folder.name)
+        is_receipt = entry.act == Act.RECEIPT_SAVED
+        is_flat = not folder_id(folder.name)
         if not op_id or (is_receipt and is_flat):
             return
         key = str(folder) if is_flat else entry.text("destination")
@@ -387,7 +390,8 @@ class CoordinatorIndex:
         token = RecordedToken(ceremony_id, self._requests.pop(ceremony_id, ""), entry)
         key = entry.text("content") or token.request or ceremony_id
         self._keys[ceremony_id] = self._keys[token.digest] = key
-        record, part = self._own(key), self._parts.pop(ceremony_id, 0)
+        record = self._own(key)
+        part = self._parts.pop(ceremony_id, 0)
         op_id, number = record.label_for(token.request, token.digest, part)
         needed = self._needed.pop(ceremony_id, 0)
         token = replace(
@@ -398,7 +402,8 @@ class CoordinatorIndex:
         self._put(replace(record, tokens=(*record.tokens, token)))
 
     def _add_rejection(self, entry: Entry) -> None:
-        record, rejection = self._own(entry.text("content")), RecordedRejection(entry)
+        record = self._own(entry.text("content"))
+        rejection = RecordedRejection(entry)
         position = self.journal_positions.get(rejection.rejected, 0)
         rejection = replace(rejection, request_position=position)
         if entry.act == Act.REJECTION_UNVERIFIED:

@@ -77,7 +77,8 @@ class RejectionStore:
     """
 
     def __init__(self, journal: Journal) -> None:
-        self.journal, self.folder = journal, journal.path.with_name(FOLDER)
+        self.journal = journal
+        self.folder = journal.path.with_name(FOLDER)
 
     @property
     def index(self) -> CoordinatorIndex:
@@ -86,7 +87,8 @@ class RejectionStore:
 
     def keep(self, file: RejectedFile) -> None:
         """Store a request, or a token and its sheet, in case it is rejected."""
-        name, data = file.digest.hex(), operation_file.in_envelope(file.statement.body, ())
+        name = file.digest.hex()
+        data = operation_file.in_envelope(file.statement.body, ())
         kind = "request" if isinstance(file.statement, ReviewRequest) else "sheet"
         self.write_file(f"{name}.{kind}.json", data)
         if file.token:
@@ -134,7 +136,8 @@ class RejectionStore:
     ) -> None:
         """Record a new rejection in a scope, and store the rejected file if it is known."""
         self._keep_signed(file)
-        digest, is_request = file.rejection.token, False
+        digest = file.rejection.token
+        is_request = False
         if rejected:
             self.keep(rejected)
             is_request = rejected.digest == digest and isinstance(

@@ -121,7 +121,8 @@ def read_group(
     journal: Journal,
 ) -> RequestGroup:
     shown = tuple(reviews.with_standing_rejections(s, state.roster) for s in requests)
-    listed, times = {ceremony.id for ceremony in state.ceremonies}, []
+    listed = {ceremony.id for ceremony in state.ceremonies}
+    times = []
     for digest in (stored.request.digest.hex() for stored in requests):
         tokens = [t for t in index_of(journal).record_of(digest).tokens if t.request == digest]
         if tokens and tokens[-1].ceremony not in listed and _ended_with_session(tokens[-1]):

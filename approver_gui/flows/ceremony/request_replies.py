@@ -141,7 +141,9 @@ def _signers(
 
 def review_status(stored: StoredRequest, roster: Roster) -> ReviewStatus:
     """Return each approver's reply. A rejection overrides the same user's acceptance."""
-    sheet, policy, request = stored.sheet, roster.policy, stored.request
+    sheet = stored.sheet
+    policy = roster.policy
+    request = stored.request
     reference = sheet.key.reference if sheet.key else None
     voters = roster.voters(sheet.service, reference)
     signed = _signers(request, request.signatures, roster.signers(sheet.service))

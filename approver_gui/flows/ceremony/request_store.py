@@ -109,7 +109,8 @@ class RequestStore:
     """The stored requests. Several processes may share the folder."""
 
     def __init__(self, folder: Path, journal_file: Path | None = None) -> None:
-        self.folder, self._journal_file = folder, journal_file
+        self.folder = folder
+        self._journal_file = journal_file
 
     @classmethod
     def of(cls, places: AppFolders) -> "RequestStore":
@@ -117,7 +118,8 @@ class RequestStore:
 
     def open_requests(self, cluster: KnownCluster | None) -> RequestListing:
         """List the requests that are neither executed nor withdrawn, even if expired."""
-        requests, damaged = [], []
+        requests = []
+        damaged = []
         for path in sorted((self.folder / cluster_folder_name(cluster)).glob("*.json")):
             try:
                 stored = _read(path)
@@ -186,7 +188,8 @@ class RequestStore:
 
         Raises RefusedError if the copy is missing or has changed.
         """
-        expected, path = stored.sheet.payload, self.payload_path(stored)
+        expected = stored.sheet.payload
+        path = self.payload_path(stored)
         if expected is None:
             return None
         source = read_source(path) if path.is_file() else None
@@ -204,7 +207,8 @@ class RequestStore:
         with suppress(RefusedError):
             self.payload(stored)
             return
-        source, expected = read_source(path), stored.sheet.payload
+        source = read_source(path)
+        expected = stored.sheet.payload
         if expected and source.sha256 == expected.sha256:
             with changing(self._path(stored)):
                 self.discard_payload(stored)

@@ -131,7 +131,9 @@ class ReviewRequests:
     def __init__(
         self, store: RequestStore, journal: Journal, clock: Callable[[], datetime]
     ) -> None:
-        self.store, self._journal, self._clock = store, journal, clock
+        self.store = store
+        self._journal = journal
+        self._clock = clock
         self.rejections = RejectionStore(journal)
 
     def open_requests(self, cluster: KnownCluster | None) -> RequestListing:
@@ -205,7 +207,8 @@ class ReviewRequests:
                 say("Execute it directly."),
             )
         purpose = sheets.SheetPurpose(reason, max(count, state.roster.policy.needed or 0))
-        public_pem, now = flow.public_key(requested[0], state), self._clock()
+        public_pem = flow.public_key(requested[0], state)
+        now = self._clock()
         batch = secrets.token_hex(6) if len(requested) > 1 else ""
         created = []
         for operation in requested:
@@ -283,7 +286,8 @@ class ReviewRequests:
         self, requests: Iterable[StoredRequest], *, with_payloads: bool = True
     ) -> CodeHandOut:
         """Pack requests for QR codes, together with the payloads that fit."""
-        files, payloads = {}, []
+        files = {}
+        payloads = []
         for stored in requests:
             files[file_name(stored)] = unsigned_file(stored)
             if with_payloads and (source := self.store.payload(stored)):
@@ -312,7 +316,8 @@ class ReviewRequests:
         others: list[NamedFile] = []
         for file in files:
             added = with_replies(current, [file], roster)
-            reply, outcome = added.unverified and parse_reply(file[1]), None
+            reply = added.unverified and parse_reply(file[1])
+            outcome = None
             if isinstance(reply, RejectionFile):
                 outcome = self.rejections.add_returned(reply, roster)
             unverified += () if outcome is RejectionOutcome.KNOWN else added.unverified
@@ -383,7 +388,8 @@ class ReviewRequests:
         """Build a batch from stored requests, to be passed to ``batch.request_next_token``."""
         items = []
         for stored in requests:
-            link, operation = self._link(stored, state), self.operation(stored, state)
+            link = self._link(stored, state)
+            operation = self.operation(stored, state)
             if not isinstance(operation, SignPayload):
                 raise TypeError("only sign operations form a batch")
             parts = (
@@ -421,9 +427,12 @@ class _RequestLink:
     """The implementation of ``ceremony.ReviewLink`` for a stored request."""
 
     def __init__(self, reviews: ReviewRequests, stored: StoredRequest, roster: Roster) -> None:
-        self._reviews, self._store = reviews, reviews.store
-        self._stored, self._roster = stored, roster
-        self.request, self._executing = stored.request, ExitStack()
+        self._reviews = reviews
+        self._store = reviews.store
+        self._stored = stored
+        self._roster = roster
+        self.request = stored.request
+        self._executing = ExitStack()
         self.everyone_has_payload = review_status(stored, roster).everyone_has_payload
 
     def matching_sheet(self, draft: OperationRequest) -> OperationRequest:
@@ -485,7 +494,8 @@ def with_replies(
 ) -> AddedReplies:
     """Verify untrusted files like ``ReviewRequests.add_replies``, but store nothing."""
     current = {stored.request.digest: stored for stored in requests}
-    unverified, others = [], []
+    unverified = []
+    others = []
     for name, data in files:
         reply = parse_reply(data)
         if reply is None or (digest := replied_digest(reply)) not in current:
@@ -588,7 +598,8 @@ def _with_inputs(stored: StoredRequest, operation: Operation) -> StoredRequest:
 
 
 def _key_operation(stored: StoredRequest, key: KeyName, source: FileSource | None) -> Operation:
-    kind, values = stored.sheet.operation, dict(stored.sheet.arguments)
+    kind = stored.sheet.operation
+    values = dict(stored.sheet.arguments)
     if source and stored.sheet.is_transaction:
         return transaction_operations(key, source, values["network"], stored.pem)[0]
     if source:
@@ -616,14 +627,16 @@ def _key_operation(stored: StoredRequest, key: KeyName, source: FileSource | Non
 
 
 def _all_parts(first: SignTransaction) -> Sequence[SignPayload]:
-    transaction, pem = first.payload.transaction, first.public_pem or b""
+    transaction = first.payload.transaction
+    pem = first.public_pem or b""
     return transaction_operations(first.key, transaction.source, transaction.network, pem)
 
 
 def _admin_operation(
     stored: StoredRequest, state: LoggedIn, password: Secret | None
 ) -> Operation:
-    kind, values = stored.sheet.operation, dict(stored.sheet.arguments)
+    kind = stored.sheet.operation
+    values = dict(stored.sheet.arguments)
     if kind in _WITH_PASSWORD:
         password = Secret("") if password is None else password  # the operation refuses it
         return _WITH_PASSWORD[kind](values["username"], Role(values["role"]), password)

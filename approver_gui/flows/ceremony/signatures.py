@@ -26,7 +26,8 @@ if TYPE_CHECKING:
     from approver_gui.keys.signatures import SignatureEncodings
 
 FORMAT = "approver-gui/made/1"
-SAVED, RECEIPTS = "saved", "receipts"
+SAVED = "saved"
+RECEIPTS = "receipts"
 MAX_FILE_BYTES = 1024 * 1024
 MAX_RECEIPT_BYTES = 4 * 1024 * 1024
 _PEM = Form(lambda text: exactly(str, text).encode("ascii"), lambda pem: pem.decode("ascii"))
@@ -104,7 +105,8 @@ class SignatureStore:
     """
 
     def __init__(self, folder: Path, *, reminds: bool = True) -> None:
-        self.folder, self._reminds = folder, reminds
+        self.folder = folder
+        self._reminds = reminds
 
     def place(self, ident: str) -> Path:
         return (self.folder if self._reminds else self.folder / SAVED) / f"{ident}.json"
@@ -160,7 +162,8 @@ class SignatureStore:
 
     def saved(self, ident: str) -> None:
         """Remove a saved or dismissed signature from the list of unsaved ones."""
-        path, saved_folder = self.place(ident), self.folder / SAVED
+        path = self.place(ident)
+        saved_folder = self.folder / SAVED
         if not path.exists():
             return
         with writing(path):
@@ -298,6 +301,7 @@ def save(
 
     The file is kept even if the journal cannot be written.
     """
-    data, event = content(forms, form), Act.SIGNATURE_SAVED
+    data = content(forms, form)
+    event = Act.SIGNATURE_SAVED
     write_and_record(path, data, journal, event, ceremony=ceremony, form=form.value)
     return path

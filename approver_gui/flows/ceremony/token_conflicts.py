@@ -11,7 +11,8 @@ from approver_gui.text import say
 
 
 def require_no_conflict(state: LoggedIn, operation: Operation) -> None:
-    live, service = state.live(), operation.service
+    live = state.live()
+    service = operation.service
     if any(isinstance(ceremony.operation, Drill) for ceremony in live):
         raise not_done(
             say("A drill is running. Ending it will invalidate all your tokens."),

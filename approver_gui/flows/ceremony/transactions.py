@@ -144,7 +144,8 @@ def transaction_operations(
     from approver_gui.coins.transactions import read_transaction, require_size
 
     require_size(source.size, network)
-    public_key, data = public_key_of(public_pem), source.data or b""
+    public_key = public_key_of(public_pem)
+    data = source.data or b""
     review = read_transaction(data, public_key, network)
     transaction = UnsignedTransaction(source, network, public_key, review)
     payloads = (
@@ -274,11 +275,10 @@ def finish_from_receipts(receipt: ReceiptFile, path: Path, file: Path) -> "Signe
     from approver_gui.coins.secp256k1 import normalise, parse_public_key
     from approver_gui.coins.transactions import finish_transaction, read_transaction
 
-    sheet, data = receipt.sheet.sheet, read_approved_file(receipt, file).data or b""
-    public_key, network = (
-        parse_public_key(sheet.argument("public_key")),
-        sheet.argument("network"),
-    )
+    sheet = receipt.sheet.sheet
+    data = read_approved_file(receipt, file).data or b""
+    public_key = parse_public_key(sheet.argument("public_key"))
+    network = sheet.argument("network")
     missing = dict(enumerate(read_transaction(data, public_key, network).digests, 1))
     signatures: dict[int, bytes] = {}
     for other in chain([receipt], _receipts_next_to(path)):

@@ -75,7 +75,8 @@ def find_receipt(
     Receipts are matched by digest, so either file can be renamed. If the receipt with the
     certificate's own name cannot be read and no other matches, its error is raised.
     """
-    own, error = path.with_name(path.name + ENDING), None
+    own = path.with_name(path.name + ENDING)
+    error = None
     for candidate in sorted(path.parent.glob(f"*{ENDING}"), key=lambda other: other != own):
         try:
             receipt = receipt_file.parse(read_file(candidate, receipt_file.MAX_FILE_BYTES))

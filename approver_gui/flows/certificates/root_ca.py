@@ -161,11 +161,14 @@ class CaFolder:
 
     def root_status(self, now: datetime) -> Status:
         expiry = self.expiry or now
-        verdict, text = Verdict.GOOD, say("Valid until {day}")
+        verdict = Verdict.GOOD
+        text = say("Valid until {day}")
         if expiry <= now:
-            verdict, text = Verdict.STOP, say("Expired on {day}")
+            verdict = Verdict.STOP
+            text = say("Expired on {day}")
         elif expiry - now < SOON:
-            verdict, text = Verdict.DOUBT, say("Expires soon, on {day}")
+            verdict = Verdict.DOUBT
+            text = say("Expires soon, on {day}")
         return verdict, text.put(day=day_of(expiry))
 
     def crl_status(self, now: datetime) -> Status:
@@ -181,11 +184,14 @@ class CaFolder:
             return Verdict.DOUBT, say(
                 "This CRL has no date for the next update. Publish a new CRL."
             )
-        verdict, text = Verdict.GOOD, say("Next update by {day}")
+        verdict = Verdict.GOOD
+        text = say("Next update by {day}")
         if due <= now:
-            verdict, text = Verdict.STOP, say("Expired on {day}. Publish the next CRL now.")
+            verdict = Verdict.STOP
+            text = say("Expired on {day}. Publish the next CRL now.")
         elif due - now < min(SOON, (due - self.crl.this_update) / 3):
-            verdict, text = Verdict.DOUBT, say("Due on {day}. Publish the next CRL.")
+            verdict = Verdict.DOUBT
+            text = say("Due on {day}. Publish the next CRL.")
         return verdict, text.put(day=day_of(due))
 
 
@@ -216,7 +222,8 @@ def read_folder(folder: Path, drafts: Sequence[FileSource], now: datetime) -> Ca
 
 
 def _read_folder(folder: Path, drafts: Sequence[FileSource], now: datetime) -> CaFolder:
-    root, (key, crl_url) = find_root(folder), _defaults(folder)
+    root = find_root(folder)
+    (key, crl_url) = _defaults(folder)
     if root is None:
         names = tuple(draft.name for draft in drafts if _has_draft(folder, draft.data))
         return CaFolder(folder, under_review=names, key_reference=key)
@@ -247,17 +254,21 @@ def _row(certificate: IssuedCertificate, now: datetime) -> IssuedRow:
     purposes = details.purposes if details else ()
     profiles = (profile for profile, name in _PURPOSES.items() if (name,) == purposes)
     profile = CertificateProfile.ISSUING_CA if certificate.is_ca else next(profiles, None)
-    verdict, status, expiry = Verdict.GOOD, say("Valid"), certificate.expires_at
+    verdict = Verdict.GOOD
+    status = say("Valid")
+    expiry = certificate.expires_at
     if certificate.revoked_at:
         status = say("Revoked on {day}").put(day=day_of(certificate.revoked_at))
         if certificate.reason == "certificateHold":
             status = say("On hold since {day}").put(day=day_of(certificate.revoked_at))
         verdict = Verdict.STOP
     elif expiry <= now:
-        verdict, status = Verdict.STOP, say("Expired")
+        verdict = Verdict.STOP
+        status = say("Expired")
     elif details and details.valid_from > now + _CLOCK_TOLERANCE:
         message = say("Not valid until {time}")
-        verdict, status = Verdict.STOP, message.put(time=details.valid_from)
+        verdict = Verdict.STOP
+        status = message.put(time=details.valid_from)
     elif expiry - now < SOON:
         days = (expiry.date() - now.astimezone(UTC).date()).days
         near = {0: say("Expires today"), 1: say("Expires tomorrow")}
@@ -458,10 +469,15 @@ def prepare_draft(
 ) -> PreparedDraft:
     """Prepare a draft, and save it with its order. A refused order writes no files."""
     public_pem = _public_key(flow, ca, key)
-    input_key, ending, data = "for", ".csr", order.csr
+    input_key = "for"
+    ending = ".csr"
+    data = order.csr
     if ca.root is None:
-        input_key, ending, data = "public_key", ".pub", public_pem
-    folder, values = ca.path / ORDERS, dict(order.values)
+        input_key = "public_key"
+        ending = ".pub"
+        data = public_pem
+    folder = ca.path / ORDERS
+    values = dict(order.values)
     with writing(folder), TemporaryDirectory() as scratch:
         folder.mkdir(exist_ok=True)
         if data:
@@ -539,7 +555,8 @@ def file_artefact(
 
     Returns the path, or None if the artefact belongs in none of the folders that can be read.
     """
-    stage, operation = execution.stage, execution.operation
+    stage = execution.stage
+    operation = execution.operation
     forms = stage.receipt.forms if isinstance(stage, Executed) else None
     if forms is None or not isinstance(operation, SignPayload):
         return None

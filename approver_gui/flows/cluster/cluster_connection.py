@@ -89,8 +89,13 @@ Connection = DirectConnection | ViaExecutor
 
 # --- Parsing connections and building commands ---
 
-_EMBEDDED, _LOCAL, _SSH, _EXECUTOR = "embedded", "local", "ssh", "executor"
-_TOOL, _CLUSTER, _HOME = "tool=", "cluster=", "home="
+_EMBEDDED = "embedded"
+_LOCAL = "local"
+_SSH = "ssh"
+_EXECUTOR = "executor"
+_TOOL = "tool="
+_CLUSTER = "cluster="
+_HOME = "home="
 _UNKNOWN_KIND = "a connection must start with embedded:, local:, ssh: or executor:"
 AWS_ID = re.compile(r"[A-Za-z0-9][A-Za-z0-9-]{0,63}")
 """The pattern of an ID that is safe in a folder name and in a shell command."""

@@ -50,7 +50,10 @@ FORMAT = "approver-gui/clusters/1"
 MAX_FILE_BYTES = 8 * 1024 * 1024
 MAX_TEXT_CHARACTERS = 4_096
 MAX_NAME_CHARACTERS = 60
-MOST_CLUSTERS, MOST_WAYS, MOST_HSMS, MOST_KEYS = 500, 20, 100, 20_000
+MOST_CLUSTERS = 500
+MOST_WAYS = 20
+MOST_HSMS = 100
+MOST_KEYS = 20_000
 
 MOST_USERS = 5_000
 # The first serial numbers are in the policy, and the latest are in approvers' journals.
@@ -495,10 +498,8 @@ def _new(
         cluster.ident == local_id for cluster in known
     ):
         local_id = f"{LOCAL_ID_PREFIX}{secrets.token_hex(6)}"
-    taken, names = (
-        {cluster.name.casefold() for cluster in known},
-        _default_name(connection, marks),
-    )
+    taken = {cluster.name.casefold() for cluster in known}
+    names = _default_name(connection, marks)
     free = next(name for name in numbered(names, by=" ") if name.casefold() not in taken)
     return KnownCluster(local_id, free, USUAL_COLOUR[purpose], purpose, met_at=now)
 

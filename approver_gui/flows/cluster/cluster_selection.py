@@ -122,7 +122,8 @@ class ClusterRecognition:
         """The record of the selected cluster's keys. It is empty if no cluster is selected."""
         from approver_gui.flows.cluster.known_keys import KnownKeysStore
 
-        cluster, folder = self.face, self._places.clusters_file.with_name("known-keys")
+        cluster = self.face
+        folder = self._places.clusters_file.with_name("known-keys")
         path = folder / f"{cluster.ident}.json" if cluster else None
         return KnownKeysStore(path, self.journal, cluster.idents if cluster else frozenset())
 
@@ -131,7 +132,8 @@ class ClusterRecognition:
         self._merge_duplicates()
         if connection != self._last_connection:
             self._is_replaced = self._is_other = False
-        self._last_connection, self._unproven = connection, None
+        self._last_connection = connection
+        self._unproven = None
         self._turn(self.book.expected(connection))
         return self.face
 
@@ -170,7 +172,8 @@ class ClusterRecognition:
         ``has_login``, the result is provisional until :meth:`compare` is called after a login.
         Raises OtherClusterError if the cluster is not the expected one.
         """
-        connection, self.is_first_meeting = self._connection, False
+        connection = self._connection
+        self.is_first_meeting = False
         marks = replace(identity_of(connection, survey.hsms), users=_names(survey.users))
         if not marks.cluster_id:
             marks = replace(marks, cluster_id=cluster_id)
@@ -236,7 +239,9 @@ class ClusterRecognition:
 
         ``roster`` is a roster file that was given for the cluster.
         """
-        self._is_replaced, self._is_other, self._given = True, False, roster
+        self._is_replaced = True
+        self._is_other = False
+        self._given = roster
 
     def compare(
         self,
@@ -248,7 +253,9 @@ class ClusterRecognition:
         ``export`` returns the user's key fingerprints by reference, the given ones first.
         Raises OtherClusterError if the keys or users are not the remembered ones.
         """
-        known_cluster, marks, notices = self.face, self._unproven, []
+        known_cluster = self.face
+        marks = self._unproven
+        notices = []
         if known_cluster and marks:
             keys = export(_keys_of(known_cluster)) if known_cluster.keys else {}
             with self._recording_other():
@@ -303,7 +310,8 @@ class ClusterRecognition:
 
     def _candidate(self, marks: ClusterIdentity) -> KnownCluster | None:
         """Return the known cluster that this may be, if its serial numbers cannot show that."""
-        known, way = self.book.faces(), cluster_connection.to_text(self._connection)
+        known = self.book.faces()
+        way = cluster_connection.to_text(self._connection)
         try:
             cluster = recognise(known, way, marks)
         except UnknownHsmsError:
@@ -321,7 +329,8 @@ class ClusterRecognition:
         """Accept or refuse the candidate. ``keys`` has fingerprints by reference."""
         from approver_gui.flows.cluster.cluster_comparison import compare
 
-        known_cluster, connection = cast("KnownCluster", self.face), self._connection
+        known_cluster = cast("KnownCluster", self.face)
+        connection = self._connection
         members = {member.username for member in self.keeper.stored().members}
         result = compare(
             _keys_of(known_cluster), keys, known_cluster.users or (), members, marks.users
@@ -329,7 +338,8 @@ class ClusterRecognition:
         if self._is_replaced:  # Another computer may have changed the users.
             missing = result.missing_users if known_cluster.hsms.isdisjoint(marks.hsms) else ()
             result = replace(result, added_users=(), missing_users=missing)
-        doubtful, why = _doubtful(known_cluster, marks), result.difference
+        doubtful = _doubtful(known_cluster, marks)
+        why = result.difference
         refusals = self.journal.find(
             Act.OTHER_CLUSTER_ANSWERED, cluster=self.journal.cluster_id
         )
@@ -427,7 +437,8 @@ class ClusterRecognition:
     def mean_other(self, connection: Connection) -> None:
         """Allow a connection to reach a different cluster, as confirmed by the user."""
         self.book.part(connection)
-        self._is_replaced, self._is_other = False, True
+        self._is_replaced = False
+        self._is_other = True
         self.journal.record(Act.OTHER_CLUSTER_MEANT, way=cluster_connection.to_text(connection))
 
     def require_same(self, hsms: "Iterable[HsmInfo]") -> None:
@@ -508,7 +519,8 @@ class ClusterRecognition:
 
         journal = ClusterJournal(self._places.journal_file, self._clock)
         journal.cluster_id = identified.cluster_id
-        source, target = self.roster_of(identified), self.roster_of(anonymous)
+        source = self.roster_of(identified)
+        target = self.roster_of(anonymous)
         keeper = FileRosterKeeper(source, journal)
         keeper.cluster = cluster_of(identified)
 

@@ -147,7 +147,8 @@ class ClusterState:
 
         A user whose role is inconsistent across HSMs matches any role.
         """
-        name, users = username.lower(), self._users_by_name_and_role
+        name = username.lower()
+        users = self._users_by_name_and_role
         return users.get((name, role)) or users.get((name, INCONSISTENT))
 
     @cached_property
@@ -290,7 +291,8 @@ def ask_cluster_state(
             return otherwise
 
     is_crypto_user = who is not None and who.role == Role.CRYPTO_USER
-    hsms, users = fetch(requests.DescribeHsms(), ()), fetch(requests.ListUsers(), ())
+    hsms = fetch(requests.DescribeHsms(), ())
+    users = fetch(requests.ListUsers(), ())
     quorum_values = fetch(requests.ListQuorumValues(), ())
     # Only hsm2m.medium supports mTLS, and only it has a quorum value for this service.
     has_mtls = Service.CLUSTER in dict(quorum_values)
@@ -327,7 +329,8 @@ def all_keys(
 
 def refresh_for_key(survey: ClusterState, ask: CanAsk, key: KeyName | None) -> ClusterState:
     """Return the cluster state with its users, quorum values and this key refreshed."""
-    users, values = ask(requests.ListUsers()), ask(requests.ListQuorumValues())
+    users = ask(requests.ListUsers())
+    values = ask(requests.ListQuorumValues())
     keys = survey.keys
     if key is not None:
         refreshed = ask(requests.ListKeys(key.filter())).keys
@@ -343,7 +346,8 @@ def with_current_mtls(cluster_state: ClusterState, ask: CanAsk) -> ClusterState:
     """
     if cluster_state.trust_anchors is None:
         return cluster_state
-    anchors, level = ask(requests.ListTrustAnchors()), ask(requests.GetMtlsEnforcement())
+    anchors = ask(requests.ListTrustAnchors())
+    level = ask(requests.GetMtlsEnforcement())
     return replace(cluster_state, trust_anchors=anchors, mtls_level=level)
 
 

@@ -53,7 +53,9 @@ class EmbeddedPlane:
     def __init__(
         self, state_file: Path, clock: Callable[[], datetime], foundry: Foundry = hardware.make
     ) -> None:
-        self._file, self._clock, self._foundry = state_file, clock, foundry
+        self._file = state_file
+        self._clock = clock
+        self._foundry = foundry
 
     def clusters(self) -> tuple[Description, ...]:
         if not os.path.lexists(self._file):
@@ -74,11 +76,13 @@ class EmbeddedPlane:
 
     def create(self, wish: NewCluster) -> Description:
         """Create the cluster without any HSMs. Subnets are ignored."""
-        kind, mode = HsmType.HSM1, ClusterMode.FIPS
+        kind = HsmType.HSM1
+        mode = ClusterMode.FIPS
         if wish.hsm_type != HSM_TYPE:
             if problem := wish.problem():
                 raise no_such_kind(problem)
-            kind, mode = HsmType(wish.hsm_type), ClusterMode(wish.mode)
+            kind = HsmType(wish.hsm_type)
+            mode = ClusterMode(wish.mode)
         if os.path.lexists(self._file):
             message = say(
                 "{path} already exists, and a file can contain only one cluster. Nothing was"

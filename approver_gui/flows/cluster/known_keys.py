@@ -75,7 +75,8 @@ class KnownKeys:
 
     def covered_at(self, username: str, cluster_state: ClusterState | None) -> datetime | None:
         """Return when all keys of a user were last seen, or None if they never were."""
-        dates, name = {it.username: it.at for it in self.listings}, username.lower()
+        dates = {it.username: it.at for it in self.listings}
+        name = username.lower()
         others = _crypto_users(cluster_state.users if cluster_state else ()) - {name}
         candidates = [dates[name]] if name in dates else []
         if others and others <= dates.keys():
@@ -132,7 +133,8 @@ class KnownKeys:
 
     def after(self, facts: dict[str, Fact]) -> "KnownKeys":
         """Return the record after an executed operation, given as its journal facts."""
-        name, kind = str(facts.get("username", "")).lower(), facts.get("operation")
+        name = str(facts.get("username", "")).lower()
+        kind = facts.get("operation")
         if kind == "delete-user" and facts.get("role") == Role.CRYPTO_USER:
             return self._without({name})
 
@@ -219,7 +221,9 @@ class KnownKeysStore:
     """
 
     def __init__(self, path: Path | None, journal: Journal, idents: frozenset[str]) -> None:
-        self.path, self._journal, self._idents = path, journal, idents
+        self.path = path
+        self._journal = journal
+        self._idents = idents
 
     def load(self) -> KnownKeys:
         """Return the record. If its file is missing or damaged, start from the journal."""
@@ -227,7 +231,8 @@ class KnownKeysStore:
 
     def highest_quorum(self) -> int:
         """Return the highest quorum value of the keys, and of the last session's admins."""
-        admins, acts = 0, (Act.SESSION_OPENED, Act.SESSION_CLOSED, Act.LOGGED_OUT)
+        admins = 0
+        acts = (Act.SESSION_OPENED, Act.SESSION_CLOSED, Act.LOGGED_OUT)
         for entry in self._journal.find_latest_first(*acts) if self._idents else ():
             if entry.text("cluster") in self._idents:
                 admins = entry.amount("admin_quorum") or 0

@@ -105,7 +105,8 @@ class PolicyMemory:
         last: SeenPolicy | None = None
         for entry in self._journal.find(Act.RULES_SEEN, Act.POLICY_RESET):
             whose = _cluster_in(entry)
-            number, digest = entry.amount("rules_number"), entry.text("rules_sha256")
+            number = entry.amount("rules_number")
+            digest = entry.text("rules_sha256")
             seen = SeenPolicy(
                 whose, number, digest, entry.at, entry.text("terms_sha256"), entry.text("joins")
             )
@@ -162,7 +163,8 @@ class PolicyMemory:
         step = roster.steps[-1] if roster.steps else None
         _require_cluster(roster, cluster)
         whose = cluster or (step.change.cluster if step else None)
-        last, number = self.last(whose) if whose else None, roster.policy_number
+        last = self.last(whose) if whose else None
+        number = roster.policy_number
         if last is None:
             return step, None
         for held in stored.steps if stored else ():
@@ -324,7 +326,8 @@ def _derives_from(old: Roster, new: Roster) -> bool:
     if old.steps:
         step = old.steps[-1]
         digests = _terms_digest(terms), joined_digest(step.change)
-        change, digest = step.change, step.digest.hex()
+        change = step.change
+        digest = step.digest.hex()
         known = SeenPolicy(change.cluster, change.number, digest, change.made_at, *digests)
         return _continues_from(new, known)
     if terms.is_free:
@@ -390,7 +393,9 @@ class FileRosterKeeper:
         last_users: Callable[[], Collection[str]] = tuple,
         highest_quorum: Callable[[], int] = lambda: 0,
     ) -> None:
-        self.path, self.journal, self._is_only = path, journal, is_only
+        self.path = path
+        self.journal = journal
+        self._is_only = is_only
         self._memory = PolicyMemory(journal)
         self._loaded: bytes | None = None
         # These return what was last seen on the cluster, if that is known.
@@ -539,7 +544,8 @@ class FileRosterKeeper:
         if entries and entries[-1].act == Act.ROSTER_WAIVED:
             return
         saved = next((it.text("sha256") for it in reversed(entries) if it.text("sha256")), "")
-        copy, kept = earlier_rosters_folder(self.path) / f"{saved}.json", None
+        copy = earlier_rosters_folder(self.path) / f"{saved}.json"
+        kept = None
         with suppress(ApproverError):
             kept = parse(read_file(copy, MAX_FILE_BYTES)) if saved else None
         # The journal does not record a policy that has no number, but the kept copy has it.
@@ -640,7 +646,8 @@ def keys_at(
 
 def _with_keys(old: Roster, keys: Mapping[str, rsa_key.PublicKey]) -> Roster:
     """Return the roster with these keys set. New users are added without a role."""
-    roster, new = old, dict(keys)
+    roster = old
+    new = dict(keys)
     for member in old.members:
         if member.username in keys:
             roster = roster.with_key(member.ident, keys[member.username])
@@ -670,7 +677,8 @@ def _key_changes(old: Roster, new: Roster) -> Iterator[dict[str, Fact]]:
         for roster in (old, new)
     )
     for user_id in sorted(before.keys() | after.keys()):
-        old_key, new_key = before.get(user_id, ""), after.get(user_id, "")
+        old_key = before.get(user_id, "")
+        new_key = after.get(user_id, "")
         if old_key != new_key:
             yield {"user": user_id, "old_fingerprint": old_key, "new_fingerprint": new_key}
 

@@ -89,7 +89,8 @@ def check_row(
     The last value is whether it is valid only because the policy required no signed sheets.
     """
     try:
-        receipt, roster = receipt_file.parse(receipt_data), rosters.parse(roster_data)
+        receipt = receipt_file.parse(receipt_data)
+        roster = rosters.parse(roster_data)
     except ApproverError as error:
         return Verdict.STOP, error.detail, False
     if not isinstance(roster, rosters.Roster):
@@ -204,7 +205,8 @@ def instructions(
 
 
 def receipt_fingerprints(receipt_data: bytes, roster_data: bytes) -> Iterator[tuple[str, str]]:
-    key, roster = receipt_file.parse(receipt_data).sheet.sheet.key, rosters.parse(roster_data)
+    key = receipt_file.parse(receipt_data).sheet.sheet.key
+    roster = rosters.parse(roster_data)
     if key and key.fingerprint:
         yield f"Key {key.label} ({key.reference})", key.fingerprint.hex()
     yield "Roster", sha256(roster_data).hexdigest()

@@ -78,7 +78,10 @@ from approver_gui.settings import AppFolders
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say
 
-_INDEX, _SUMS, _README, _JOURNAL = "index.csv", "SHA256SUMS", "README.txt", "journal.jsonl"
+_INDEX = "index.csv"
+_SUMS = "SHA256SUMS"
+_README = "README.txt"
+_JOURNAL = "journal.jsonl"
 _COVERAGE = "coverage.json"
 _MAX_LIST_BYTES = 256 * 1024 * 1024
 _LATE = Sentence("{status}. {words} ({advice})")
@@ -152,8 +155,11 @@ class _ExportWriter:
         translate: Translate,
         language: str,
     ) -> None:
-        self._places, self._folder, self._clock = places, folder, clock
-        self._translate, self._language = translate, language
+        self._places = places
+        self._folder = folder
+        self._clock = clock
+        self._translate = translate
+        self._language = language
         self._rosters = RosterHistory(places)
         self._sums: dict[str, str] = {}
         self._rehearsals: set[str] = set()
@@ -169,7 +175,8 @@ class _ExportWriter:
         coverage, warnings = journals.coverage(platform.node(), now)
         rehearsals = _rehearsal_ids(journals, KnownClusters(self._places.clusters_file))
         self._rehearsals = set(rehearsals)
-        notes, lines = [*journals.damage, *warnings], []
+        notes = [*journals.damage, *warnings]
+        lines = []
         if not journals.rows:
             notes.append(say("The journal has no operations in this period."))
         for row in journals.rows:
@@ -199,7 +206,8 @@ class _ExportWriter:
     def _complete_request(self, past: PastRequest, cells: dict[str, str]) -> Iterator[Sentence]:
         """Add the cells that only the stored request has, and yield what is unknown."""
         store = RejectionStore(Journal(self._places.journal_file, self._clock))
-        stored, created = store.rejected_file(past.request.digest), past.request.created
+        stored = store.rejected_file(past.request.digest)
+        created = past.request.created
         if stored is None:
             yield say("The request is no longer stored, so its file is unknown.")
         else:
@@ -222,7 +230,8 @@ class _ExportWriter:
         parsed = None
         with suppress(ApproverError):  # ``check_row`` reports it.
             parsed = receipt_file.parse(receipt)
-        past, current = self._rosters.of_ceremony(row.subject.id, parsed), b""
+        past = self._rosters.of_ceremony(row.subject.id, parsed)
+        current = b""
         if past:
             with suppress(FileAccessError):
                 current = read_file(past.current_file, rosters.MAX_FILE_BYTES)
@@ -378,7 +387,8 @@ def verify_export(folder: Path) -> VerifiedExport:
         first, last = map(date.fromisoformat, re.findall(r"\d{4}-\d\d-\d\d", text(_README))[:2])
         period = ExportPeriod(first, last)
         reader = csv.DictReader(StringIO(text(_INDEX), newline=""), restval="")
-        index, columns = [*reader], reader.fieldnames or ()
+        index = [*reader]
+        columns = reader.fieldnames or ()
         is_old = _COVERAGE not in listed and "operation_id" not in columns  # version 0.4.0
         stated = {} if is_old else json.loads(text(_COVERAGE), object_hook=_without_words)
         origin = ("", None) if is_old else _origin(stated)
@@ -414,7 +424,8 @@ def verify_export(folder: Path) -> VerifiedExport:
         if not line_agrees(line, row, cells):
             damage.append(_ABOUT.put(name=row.subject.id, note=_DIFFERS))
         receipt, roster = (files.get(line.get(name, "")) for name in ("receipt", "roster"))
-        verdict, words = Verdict.STOP, NO_ROSTER if receipt else _NO_RECEIPT
+        verdict = Verdict.STOP
+        words = NO_ROSTER if receipt else _NO_RECEIPT
         if receipt and roster:
             data = [read_file(path, _MAX_LIST_BYTES) for path in (receipt, roster)]
             verdict, words, _ = check_row(row, *data)

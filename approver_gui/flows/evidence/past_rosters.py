@@ -76,7 +76,8 @@ class RosterHistory:
     """The rosters of a home's executions, read on first use. Methods raise JournalError."""
 
     def __init__(self, places: AppFolders) -> None:
-        self._places, clock = places, partial(datetime.now, UTC)
+        self._places = places
+        clock = partial(datetime.now, UTC)
         self._journals = [Journal(path, clock) for path in journal_files(places.journal_file)]
         # ``_executions`` fills these three.
         self._begun: dict[str, Entry] = {}  # by ceremony ID

@@ -91,12 +91,15 @@ class PeriodRow:
 
     def cells(self) -> dict[str, str]:
         """Return the cells of ``index.csv`` that the journal determines. Untrusted text."""
-        subject, first = self.subject, self.entries[0]
+        subject = self.subject
+        first = self.entries[0]
         if isinstance(subject, PastRequest):
-            outcome, approvers = subject.state, ""
+            outcome = subject.state
+            approvers = ""
             recorded, summaries = subject.rejections, subject.request.rejections
         else:
-            outcome, approvers = subject.exported_outcome, "; ".join(subject.approvers)
+            outcome = subject.exported_outcome
+            approvers = "; ".join(subject.approvers)
             recorded = ceremony_rejections(self.record, subject.id)
             summaries = subject.rejections
         rejections = dict.fromkeys((*summaries, *(it.summary for it in recorded)))
@@ -141,7 +144,8 @@ class PeriodJournals:
         self.last_seals: dict[Path, str] = {}
         self.damage: list[Sentence] = []
         self.gaps: list[Sentence] = []  # reasons why operations may be missing
-        self._period, self._ceremonies = period, CeremonyIndex()
+        self._period = period
+        self._ceremonies = CeremonyIndex()
         self._start = datetime.combine(period.first, time.min, UTC)
         self._end = datetime.combine(period.last, time(23, 59, 59), UTC)
         self._entries: dict[str, list[Entry]] = {}  # by ceremony ID
@@ -190,14 +194,16 @@ class PeriodJournals:
         for request_id, row in requests.items():
             yield row, decisions[request_id][0], decisions[request_id]
         for ceremony in self._ceremonies.ceremonies:
-            entries, (index, path) = self._entries[ceremony.id], self._origins[ceremony.id]
+            entries = self._entries[ceremony.id]
+            (index, path) = self._origins[ceremony.id]
             row = PeriodRow(ceremony, tuple(entries), index.record_of(ceremony.id), path)
             attempts = [it for it in entries if it.act == Act.EXECUTION_BEGUN] or entries[:1]
             others = [it for it in entries if it.act != Act.CEREMONY_PUT_AWAY]
             yield row, attempts[-1], others + [it.added for it in row.record.rejections]
 
     def _read(self, path: Path) -> CoordinatorIndex:
-        index, earlier = CoordinatorIndex(), dict(self._requests)
+        index = CoordinatorIndex()
+        earlier = dict(self._requests)
         times: list[tuple[int, datetime]] = []
 
         def take(entry: Entry) -> None:
@@ -208,7 +214,8 @@ class PeriodJournals:
             times.append((entry.number, entry.at))
             self._ceremonies.take(entry)
             self._note_gap(entry, path)
-            ceremony_id, request = entry.text("ceremony"), entry.text("review_request")
+            ceremony_id = entry.text("ceremony")
+            request = entry.text("review_request")
             if entry.act == Act.OPERATION_FIXED:
                 ceremony_id = entry.seal[:ID_DIGITS]
                 self._entries[ceremony_id], self._origins[ceremony_id] = [], (index, path)
@@ -317,8 +324,10 @@ class PeriodJournals:
                     " made. Any later operations are missing."
                 )
             ends.append(Gap("not_ended", ended, self._end, message.put(time=ended)))
-        since, until = max(begun, self._start), min(ended, self._end)
-        span, gaps = (since, until) if since <= until else None, (*self._gaps, *ends)
+        since = max(begun, self._start)
+        until = min(ended, self._end)
+        span = (since, until) if since <= until else None
+        gaps = (*self._gaps, *ends)
         warnings = [*self.gaps, *(gap.words for gap in ends), *self._remarks]
         return ExportCoverage(computer, self._journal_id, exported_at, span, gaps), warnings
 

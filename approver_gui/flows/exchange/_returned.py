@@ -128,7 +128,8 @@ def split_by_kind(
     Returns the remaining files, then the parsed ones. A file that cannot be parsed is listed
     with the remaining files.
     """
-    others, parsed = [], []
+    others = []
+    parsed = []
     for name, data in files:
         if is_one(data):
             with suppress(TokenFileError):  # reported together with the other unusable files
@@ -186,7 +187,8 @@ def count_sheets(
     names: set[str] = set()
     misled: set[str] = set()
     findings: list[FileFinding] = []
-    whole, trusted = replace(own, signatures=()), tuple(members)
+    whole = replace(own, signatures=())
+    trusted = tuple(members)
     judged = [(*_signers(signed, trusted), file, signed) for file, signed in handed_in]
     for who, untrusted_count, file, signed in sorted(judged, key=lambda sheet: len(sheet[0])):
         if signed.body == own.body:

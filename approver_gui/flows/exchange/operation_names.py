@@ -16,7 +16,8 @@ import re
 import unicodedata
 from pathlib import Path
 
-ID_DIGITS, MAX_SUBJECT = 8, 40
+ID_DIGITS = 8
+MAX_SUBJECT = 40
 _ID = f"([0-9a-f]{{{ID_DIGITS}}})"
 _FOLDER = re.compile(
     rf"(?:key-usage|key-management|user|quorum|cluster|registration|token)-.+-{_ID}",

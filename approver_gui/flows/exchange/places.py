@@ -194,7 +194,9 @@ def reply_places(
         for op_id, folders in copies.items()
     }
     wanted = set[str]().union(*labels.values())
-    roots, silent, ids = list[Path](), list[Path](), dict[Path, str]()
+    roots = list[Path]()
+    silent = list[Path]()
+    ids = dict[Path, str]()
     found: dict[str, list[Path]] = {}  # by the ID in their name
     for root in dict.fromkeys((*known, *drives, *moved)):
         try:

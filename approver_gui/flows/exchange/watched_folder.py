@@ -188,7 +188,8 @@ def scan_folder(
     listing = list_folder(watch.folder, most_names)
     if listing.error:
         return _failed_scan(watch, is_forbidden=listing.error.errno in _FORBIDDEN)
-    number, stamps = watch.looks + 1, _stamps(listing)
+    number = watch.looks + 1
+    stamps = _stamps(listing)
     seen = {
         name: before
         if (before := watch.seen.get(name)) and before.stamp == stamp
@@ -204,7 +205,8 @@ def scan_folder(
     ]
     limit = len(unread) if read_all else MAX_FILES_A_LOOK
     unread.sort(key=lambda name: _turn(name, seen[name]))
-    known, reported = set(watch.told), list[_ReportKey]()
+    known = set(watch.told)
+    reported = list[_ReportKey]()
     fresh: list[Fresh] = []
     troubles: list[tuple[str, FileAccessError]] = []
     for name in unread[:limit]:

@@ -39,7 +39,8 @@ def archive_journal(
     folder: ExecutorFolder, reason: str, clock: Callable[[], datetime]
 ) -> ArchivedJournal:
     """Archive the journal, whether or not it is intact. The caller holds the folder's lock."""
-    old, archive = folder.journal, None
+    old = folder.journal
+    archive = None
     new = Journal(old.path.with_name(f"{old.path.name}.new"), clock)
     with changing(old.path):  # This is the lock that the journal's writers take.
         new.path.unlink(missing_ok=True)
@@ -73,7 +74,8 @@ def _rejections(journal: Journal) -> list[RecordedRejection]:
 def _entries_to_keep(journal: Journal) -> list[Entry]:
     """Return the sealed entries about policies and rejections, and what ended these."""
     ends = [it.approved for it in _rejections(journal) if it.approved]
-    seals, ceremonies = {end.seal for end in ends}, {end.text("ceremony") for end in ends}
+    seals = {end.seal for end in ends}
+    ceremonies = {end.text("ceremony") for end in ends}
     always = (Act.RULES_SEEN, Act.POLICY_RESET, Act.REJECTION_ADDED)
     return [
         entry

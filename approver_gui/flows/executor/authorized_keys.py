@@ -20,7 +20,8 @@ from approver_gui.incoming.text import decode_text
 from approver_gui.settings import AppFolders
 from approver_gui.text import say
 
-_MAX_KEY_BYTES, _MAX_FILE_BYTES = 16 * 1024, 1024 * 1024
+_MAX_KEY_BYTES = 16 * 1024
+_MAX_FILE_BYTES = 1024 * 1024
 _SERVE = re.compile(rb"(?m)^[^#\n]*\bexecutor serve --coordinator[ =](\w+)")
 _FIELD_COUNTS = {
     "ssh-ed25519": 2,
@@ -76,7 +77,8 @@ def serve_command(
     places: AppFolders, coordinator: str, environ: Mapping[str, str]
 ) -> list[str]:
     """Return the command that serves these folders, whatever sshd's environment contains."""
-    variables, program = [], [str(Path(sys.argv[0]).absolute())]
+    variables = []
+    program = [str(Path(sys.argv[0]).absolute())]
     search_path = "" if sys.flags.ignore_environment else environ.get("PYTHONPATH", "")
     is_installed = Path(program[0]).name == "approver-gui" and os.access(program[0], os.X_OK)
     if search_path or not is_installed:

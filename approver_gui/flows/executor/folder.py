@@ -22,7 +22,8 @@ from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, say
 
 FORMAT = "approver-gui/executor-config/1"
-CONFIG, PASSWORD = "executor.json", "password"
+CONFIG = "executor.json"
+PASSWORD = "password"  # noqa: S105 - a file name
 _MAX_FILE_BYTES = 1024 * 1024
 _NOTHING_DONE = say("Nothing was executed.")
 _OptionalNames = Annotated[
@@ -40,7 +41,8 @@ class ExecutorRefusalError(RefusedError):
     def __init__(self, check_id: str, why: Sentence, hint: Sentence = _NOTHING_DONE) -> None:
         detail = say("{why} ({check})").put(why=why, check=check_id)
         super().__init__(say("The executor refused the request"), detail, hint)
-        self.check_id, self.why = check_id, why
+        self.check_id = check_id
+        self.why = why
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,7 +68,8 @@ class ExecutorFolder:
     """The folder ``executor``. Methods raise FileAccessError if a file cannot be used."""
 
     def __init__(self, places: AppFolders, journal: Journal) -> None:
-        self.path, self.journal = places.executor_folder, journal
+        self.path = places.executor_folder
+        self.journal = journal
         self.keeper = FileRosterKeeper(self.path / "roster.json", journal, is_only=True)
 
     def config(self) -> ExecutorConfig | None:

@@ -88,7 +88,9 @@ class Installation:
     """
 
     def __init__(self, folder: ExecutorFolder) -> None:
-        self._folder, self._journal, self._stack = folder, folder.journal, ExitStack()
+        self._folder = folder
+        self._journal = folder.journal
+        self._stack = ExitStack()
         self._is_exclusive = False
         self.failures: list[Sentence] = []
         self.warnings: list[Sentence] = []
@@ -167,7 +169,8 @@ class Installation:
         )
         self._request = request = replace(request, config=config)
         self._check_coordinator(request, config, roster)
-        progress, lock = self._locker.progress, request.lock
+        progress = self._locker.progress
+        lock = request.lock
         if request.is_init or lock:
             is_resumed = lock == progress.requested
             self.to_lock = progress.remaining & lock if is_resumed else lock
@@ -223,9 +226,11 @@ class Installation:
 
     def _check_roster(self) -> Roster:
         """Identify the cluster, review the new roster, and return the one that will be used."""
-        keeper, path = self._folder.keeper, self._request.roster
+        keeper = self._folder.keeper
+        path = self._request.roster
         connection = cluster_connection.parse(self._request.config.connect)
-        identity, roster = identity_of(connection, self._state.hsms), keeper.stored()
+        identity = identity_of(connection, self._state.hsms)
+        roster = keeper.stored()
         # HSMs are replaced over time, so the cluster's earlier identity remains acceptable.
         pinned = roster.steps[-1].change.cluster if self.config and roster.steps else None
         ident = identity.cluster_id or (pinned.ident if pinned else "")
@@ -267,7 +272,8 @@ class Installation:
 
     def _check_assumed_hsms(self, request: InstallationRequest, responding: int) -> int | None:
         """Report if an earlier run may have missed an HSM, and return the number to store."""
-        earlier, locks_all = request.config.assumed_hsms, request.lock >= request.config.locked
+        earlier = request.config.assumed_hsms
+        locks_all = request.lock >= request.config.locked
         if not earlier or locks_all or request.hsms == earlier:
             return self.assumed_hsms
         if (actual := max(responding, request.hsms or 0)) > earlier:
@@ -285,10 +291,12 @@ class Installation:
         cloudhsm-cli lists only the HSMs that it reaches. A number from an earlier run or from
         the policy may be outdated, so it can reveal a missing HSM but cannot rule one out.
         """
-        request, responding = self._request, len(self._state.hsms)
+        request = self._request
+        responding = len(self._state.hsms)
         if not (request.is_init or request.lock or request.hsms):
             return request.config.hsms
-        connection, expected = cluster_connection.parse(request.config.connect), request.hsms
+        connection = cluster_connection.parse(request.config.connect)
+        expected = request.hsms
         if not expected and isinstance(connection, cluster_connection.Embedded):
             with Cluster.open(connection.state_file) as cluster:
                 expected = len(cluster.status().units)
@@ -338,7 +346,8 @@ class Installation:
                 self.failures.append(message.put(name=name, users=tuple(sorted(users))))
 
     def _check_keys(self, roster: Roster) -> None:
-        request, owner = self._request, self._request.config.username
+        request = self._request
+        owner = self._request.config.username
         owned = [key for key in self._state.keys if key.use_quorum > 1 and owner in key.owners]
         if request.is_init:
             users = {name for key in owned for name in users_with_key(key)}
@@ -397,7 +406,8 @@ class Installation:
         if not self._check_account(name):
             return None
         journal = self._journal if self._may_write else None
-        failure, tried = say("The password of {user} is missing."), []
+        failure = say("The password of {user} is missing.")
+        tried = []
         for password in self._candidates(name, passwords):
             if password in tried:
                 continue
@@ -432,7 +442,8 @@ class Installation:
 
     def _candidates(self, name: str, passwords: Passwords) -> Iterator[Secret]:
         """Yield a user's possible passwords, most likely first: five failures lock a user."""
-        progress, is_owner = self._locker.progress, name == self._request.config.username
+        progress = self._locker.progress
+        is_owner = name == self._request.config.username
         pending = self._locker.candidates() if name == progress.changing else []
         if progress.may_have_changed:
             yield from pending
@@ -475,14 +486,17 @@ class Installation:
     ) -> None:
         """Pin the roster and lock the users. ``confirmed`` has ``role/username`` entries."""
         self.require_passed()
-        request, locker, config = self._request, self._locker, self._request.config
+        request = self._request
+        locker = self._locker
+        config = self._request.config
         if not self._is_exclusive:
             with writing(self._folder.path):
                 make_private_folder(self._folder.path)
             self._exclude_others()
             if self._folder.config():
                 raise _busy()
-        keeper, pinned = self._folder.keeper, readiness.fingerprints(self._roster)
+        keeper = self._folder.keeper
+        pinned = readiness.fingerprints(self._roster)
         if self.config and config != self.config:  # before a changed key can approve
             self._folder.save_config(config)
         if self.changes and request.roster and request.reset_reason:
@@ -535,7 +549,8 @@ class Installation:
 
 
 def _with_coordinators(request: InstallationRequest) -> ExecutorConfig:
-    config, admitted = request.config, frozenset({request.coordinator} - {""})
+    config = request.config
+    admitted = frozenset({request.coordinator} - {""})
     return replace(
         config,
         coordinators=config.coordinators | admitted,

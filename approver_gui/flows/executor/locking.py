@@ -39,7 +39,8 @@ from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, say
 
 FORMAT = "approver-gui/executor-locking/1"
-PROGRESS, PENDING = "locking.json", "password.pending"
+PROGRESS = "locking.json"
+PENDING = "password.pending"
 _MAX_FILE_BYTES = 1024 * 1024
 RESUME = say("Fix the problem, then run the same command again to continue.")
 _KEY_REMOVED = say("A quorum key was removed")
@@ -86,7 +87,8 @@ class UserLocker:
     """Changes passwords and records the progress. The caller must hold the folder's lock."""
 
     def __init__(self, folder: ExecutorFolder) -> None:
-        self._folder, self._journal = folder, folder.journal
+        self._folder = folder
+        self._journal = folder.journal
         self.progress = self._read_progress()
 
     def pending(self) -> Secret | None:
@@ -112,7 +114,8 @@ class UserLocker:
         Raises RefusedError if an HSM is missing beforehand or a quorum key is no longer
         registered afterwards, and HsmOutcomeUnknownError if the change may have missed an HSM.
         """
-        name, saved = login.username, self._saved()
+        name = login.username
+        saved = self._saved()
         log_in(hsm, login, self._journal)
         serials = _serials(hsm)
         if len(serials) < (config.hsms or 0):
@@ -141,7 +144,8 @@ class UserLocker:
         If locking removes quorum keys, that is then noticed before any user is locked. The
         owner is the first approver.
         """
-        changing, registered = self.progress.changing, self.progress.registered
+        changing = self.progress.changing
+        registered = self.progress.registered
         names = sorted(
             self.progress.remaining,
             key=lambda n: (n != changing, n not in registered, n != owner, n),
@@ -180,7 +184,8 @@ class UserLocker:
 
         If that fails, or the earlier password is a random one, the pending ones are kept.
         """
-        name, login = earlier.username, replace(earlier, password=password)
+        name = earlier.username
+        login = replace(earlier, password=password)
         if earlier.password not in self._saved():
             with suppress(ApproverError):  # The journal records it.
                 log_in(hsm, login, self._journal)
@@ -206,7 +211,8 @@ class UserLocker:
             sync_folder(self._folder.path)
 
     def _read_progress(self) -> LockingProgress:
-        path, progress = self._folder.path / PROGRESS, LockingProgress()
+        path = self._folder.path / PROGRESS
+        progress = LockingProgress()
         hint = say("Restore the folder from a backup. Do not delete the password files.")
         if path.exists():
             try:
@@ -215,7 +221,8 @@ class UserLocker:
             except ValueError as error:
                 detail = say("{path} is damaged.").put(path=str(path))
                 raise FileAccessError(say("Cannot read the file"), detail, hint) from error
-        config, has_pending = self._folder.config(), self.pending() is not None
+        config = self._folder.config()
+        has_pending = self.pending() is not None
         has_password = has_pending or (self._folder.path / PASSWORD).exists()
         if (has_pending and not progress.changing) or (has_password and config is None):
             detail = say("{path} contains a password, but does not record whose it is.")

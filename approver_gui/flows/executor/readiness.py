@@ -49,7 +49,8 @@ def start_session(
 ) -> dict[str, Fact]:
     """Report a coordinator who matches nobody, and return the facts for the journal."""
     with suppress(ApproverError):  # A request for a token reports an unusable roster.
-        config, roster = folder.config(), folder.keeper.stored()
+        config = folder.config()
+        roster = folder.keeper.stored()
         if (
             config
             and roster.members
@@ -230,10 +231,12 @@ def no_longer_locked(
     config: ExecutorConfig, roster: Roster, state: ClusterState
 ) -> frozenset[str]:
     """Return the locked users whose key or MFA has changed since they were locked."""
-    known, registered = config.fingerprints or {}, registered_users(state.users)
+    known = config.fingerprints or {}
+    registered = registered_users(state.users)
     names = {name for name, key in fingerprints(roster).items() if known.get(name, key) != key}
     for user in state.users:
-        name, is_registered = user.username.lower(), user.username.lower() in registered
+        name = user.username.lower()
+        is_registered = user.username.lower() in registered
         has_changed = (config.registered or {}).get(name, is_registered) != is_registered
         if (
             user.role == Role.CRYPTO_USER

@@ -42,7 +42,8 @@ class PinnedRejections:
 
     def is_misfiled(self, file: RejectionFile, rejected: RejectedFile) -> bool:
         """Return whether a rejection's request or token is known to be for other content."""
-        index, digest = self._store.index, file.rejection.token.hex()
+        index = self._store.index
+        digest = file.rejection.token.hex()
         scope = index.scope_of(_claimed_scope(rejected, ()))
         # The sheet that a quorum approved is proof. An earlier claim only outweighs a sheet
         # that does not even name the rejected token.
@@ -74,7 +75,8 @@ class PinnedRejections:
 
     def receive(self, request: ExecutorRequest) -> bool:
         """Answer a ``reject`` request: record the rejection, and return whether it applies."""
-        files, statement = read_rejections(request), request.sheet or b""
+        files = read_rejections(request)
+        statement = request.sheet or b""
         try:
             parse = parse_request if is_request(statement) else parse_operation
             rejected = RejectedFile(parse(statement))
@@ -101,7 +103,8 @@ class PinnedRejections:
         self, file: RejectionFile, rejected: RejectedFile, digests: Iterable[str] = ()
     ) -> bool:
         """Record a verified rejection, unless it is known. Return whether it applies."""
-        scope, index = _claimed_scope(rejected, digests), self._store.index
+        scope = _claimed_scope(rejected, digests)
+        index = self._store.index
         known = [it for it in index.record_for(scope).rejections if it.id == rejection_id(file)]
         approved = (RejectionScope(it.approved.text("content")) for it in known if it.approved)
         has_ended = any(index.scope_of(other).overlaps(scope) for other in approved)

@@ -22,7 +22,8 @@ def reserved(folder: ExecutorFolder, name: str, size: int) -> Iterator[Callable[
     The receipt overwrites the reserved file in place, so it needs no new space. The rest is
     then free for the journal. Raises ExecutorRefusalError (E2) if there is no space.
     """
-    receipt, path = folder.path / name, folder.path / f"{name.partition('.')[0]}.reserve"
+    receipt = folder.path / name
+    path = folder.path / f"{name.partition('.')[0]}.reserve"
 
     def write(data: bytes) -> None:
         with writing(receipt):

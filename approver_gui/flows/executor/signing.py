@@ -121,10 +121,15 @@ class ExecutorSigner:
         warn: Callable[[ApproverError], None],
         cluster_id: str = "",
     ) -> None:
-        self.state, self._cluster_id = state, cluster_id
+        self.state = state
+        self._cluster_id = cluster_id
         self.subject: dict[str, Fact] = {}  # identifies the current request's token, if known
-        self._folder, self._ask, self._clock, self._warn = folder, ask, clock, warn
-        self._username, self._coordinator = username, coordinator
+        self._folder = folder
+        self._ask = ask
+        self._clock = clock
+        self._warn = warn
+        self._username = username
+        self._coordinator = coordinator
         self._issued: dict[bytes, IssuedToken] = {}  # by token digest
 
     def issue(self, name: KeyName) -> bytes:
@@ -151,7 +156,8 @@ class ExecutorSigner:
         issued, signed_token = self._own_token(request.token)
         self.subject = {"ceremony": issued.ceremony, "token": issued.token.digest.hex()}
         self.subject |= issued.key.facts()
-        key, roster = self._protected_key(issued.key), self._pinned_roster()
+        key = self._protected_key(issued.key)
+        roster = self._pinned_roster()
         rejections = PinnedRejections(self._folder.journal, roster)
         self._refuse_rejections(issued, request, rejections)
         readiness.require_ready(self._folder, self._coordinator, roster, self.state, key)
@@ -213,7 +219,8 @@ class ExecutorSigner:
     ) -> None:
         """Record the request's verified rejections, and refuse unless all have ended (E4)."""
         verified = (attributed(file, rejections.users) for file in read_rejections(request))
-        files, misfiled = [*filter(None, verified)], []
+        files = [*filter(None, verified)]
+        misfiled = []
         if files:
             with suppress(TokenFileError):  # Without a sheet, the operation is unknown.
                 sheet = parse_operation(request.sheet or b"")
@@ -276,7 +283,8 @@ class ExecutorSigner:
 
     def _require_matching_cluster(self, named: SheetCluster, roster: Roster) -> None:
         """Refuse a sheet with another cluster's HSMs, ID or name, if they are known (E6)."""
-        own, pinned = identity_of(ViaExecutor(), self.state.hsms), _pinned_cluster(roster)
+        own = identity_of(ViaExecutor(), self.state.hsms)
+        pinned = _pinned_cluster(roster)
         known = {_real_id(it) for it in (own.cluster_id, self._cluster_id or pinned.ident)}
         has_other_id = any(known) and _real_id(named.ident) not in {"", *known}
         if has_other_id or ((own.hsms or named.hsms) and own.hsms.isdisjoint(named.hsms)):
@@ -328,7 +336,8 @@ class ExecutorSigner:
         operation: SignPayload,
         write_receipt: Callable[[bytes], None],
     ) -> Signature:
-        digest, payload = issued.token.digest, operation.payload
+        digest = issued.token.digest
+        payload = operation.payload
         facts: dict[str, Fact] = {"file": payload.name, "sha256": payload.sha256.hex()}
         approvers = tuple(entry.username for entry in approval.approvals)
         self.record(Act.EXECUTION_BEGUN, approvers=approvers, **facts)
@@ -431,7 +440,8 @@ def _approved_operation(
 
 
 def _operation(issued: IssuedToken, sheet: OperationRequest, source: FileSource) -> SignPayload:
-    key, pem = issued.key, issued.public_pem
+    key = issued.key
+    pem = issued.public_pem
     if sheet.is_transaction:
         return _transaction_parts(key, source, sheet.argument("network"), pem)[sheet.part - 1]
     salt = sheet.argument("salt_bytes")

@@ -55,7 +55,8 @@ class _Holders:
             self.former.discard(user)
 
     def add(self, entry: Entry, fingerprint: str) -> None:
-        user, new = _user_in(entry), _new_key_in(entry)
+        user = _user_in(entry)
+        new = _new_key_in(entry)
         if entry.act == Act.PEOPLE_CHANGE_STARTED:
             is_lost = fingerprint in entry.texts("lost_keys")
             self.ending.append(
@@ -162,7 +163,8 @@ def held_key_warnings(old: Roster, new: Roster, journal: Journal) -> Iterator[Se
 
 def may_share_key(roster: Roster, holder: RosterUser, user: RosterUser) -> bool:
     """Return whether two users have different roles, and are not named as different persons."""
-    first, second = roster.known_names(holder), roster.known_names(replace(user, key=None))
+    first = roster.known_names(holder)
+    second = roster.known_names(replace(user, key=None))
     are_two = first and second and first.isdisjoint(second)
     return {holder.role, user.role} == {"admin", "crypto-user"} and not are_two
 
@@ -180,7 +182,8 @@ def shared_key_notes(roster: Roster, users: Collection[str]) -> Iterator[Sentenc
 
 
 def _holders(key: bytes, roster: Roster, journal: Journal) -> _Holders:
-    fingerprint, cluster = key.hex(), getattr(journal, "cluster_id", "")
+    fingerprint = key.hex()
+    cluster = getattr(journal, "cluster_id", "")
     scope: dict[str, Fact] = {"cluster": cluster} if cluster else {}
     entries = journal.find(Act.KEY_CHANGED, _BEGUN, _DONE, _REFUSED, _CREATED, **scope)
     policies = [

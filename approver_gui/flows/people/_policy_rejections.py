@@ -127,7 +127,8 @@ class PolicyRejections:
     """The rejections of a journal's policy changes."""
 
     def __init__(self, journal: Journal) -> None:
-        self._journal, self._store = journal, RejectionStore(journal)
+        self._journal = journal
+        self._store = RejectionStore(journal)
 
     @property
     def _index(self) -> CoordinatorIndex:
@@ -182,7 +183,8 @@ class PolicyRejections:
         The ``given`` files are read, the ``nearby`` folders, and every folder to which the
         change was saved.
         """
-        content, digest = policy_content(token), PolicyStep(token).digest.hex()
+        content = policy_content(token)
+        digest = PolicyStep(token).digest.hex()
         scopes = content, digest  # The content of another computer's change may be unknown.
         named_content = _content(change_of(token))  # Earlier versions included the persons.
         for earlier in self._index.record(named_content).standing():

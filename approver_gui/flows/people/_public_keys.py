@@ -85,7 +85,8 @@ def read_keys(
     files: Iterable[File], users: Sequence[RosterUser]
 ) -> tuple[list[KeyFile], list[tuple[str, ApproverError]]]:
     """Return the keys with the users in their file names, and each other file's error."""
-    keys, errors = [], list[tuple[str, ApproverError]]()
+    keys = []
+    errors = list[tuple[str, ApproverError]]()
     for file in files:
         try:
             key_file = _read(file)
@@ -104,9 +105,12 @@ def review_keys(
 ) -> KeysReview:
     """Return the changes that trusting the files would cause in the stored roster ``old``."""
     unique = tuple({(it.key, it.user_id or it.name): it for it in files}.values())
-    users, members = shown(state, old).members, {user.ident: user for user in old.members}
-    by_id, obstacle = {user.ident: user for user in users}, None
-    new, chosen = old, set[str]()
+    users = shown(state, old).members
+    members = {user.ident: user for user in old.members}
+    by_id = {user.ident: user for user in users}
+    obstacle = None
+    new = old
+    chosen = set[str]()
     for file in unique:
         if (user := by_id.get(file.user_id)) is None:
             obstacle = say("Choose the user that {file} belongs to.").put(file=file.name)

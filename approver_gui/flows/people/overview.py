@@ -96,7 +96,8 @@ def people_overview(state: CoordinateState, kept: Roster, known: KnownKeys) -> P
     if cluster_state and cluster_state.users:
         roster, known = roster_with_cluster(roster, cluster_state), known.seen(cluster_state)
     counts = sorted(standing(cluster_state, known, roster), key=lambda count: count.spare)
-    services, keys = [it for it in counts if not it.key], dict[str, Consequence]()
+    services = [it for it in counts if not it.key]
+    keys = dict[str, Consequence]()
     for count in counts:
         if count.key:
             keys.setdefault(count.key.reference, count)
@@ -150,7 +151,8 @@ def _accounts_by_person(roster: Roster) -> list[list[RosterUser]]:
 
 def _can_change_policy(roster: Roster, accounts: Sequence[RosterUser]) -> bool:
     """Ignore ``excludes_requester``, because a change can name anyone as its requester."""
-    terms, policy = present_terms(roster), roster.policy
+    terms = present_terms(roster)
+    policy = roster.policy
     keys = {it.key.fingerprint() for it in accounts if it.key}
     own = [it for it in terms.people if it.fingerprint in keys]
     persons = {it.fingerprint: it.person for it in own}
@@ -164,7 +166,8 @@ def _can_change_policy(roster: Roster, accounts: Sequence[RosterUser]) -> bool:
 
 
 def _by_user(roster: Roster, counts: Sequence[Consequence]) -> dict[str, list[str]]:
-    members, approvable = defaultdict[str, list[RosterUser]](list), dict[str, list[str]]()
+    members = defaultdict[str, list[RosterUser]](list)
+    approvable = dict[str, list[str]]()
     for member in roster.members:
         members[member.username].append(member)
     for count in counts:
@@ -178,7 +181,8 @@ def _status(subject: Sentence | str, count: Consequence) -> QuorumStatus:
     spare: Sentence | str = str(count.spare) if count.spare else say("none")
     verdict = count.verdict
     if count.spare < 0:
-        spare, verdict = say("too few"), Verdict.STOP
+        spare = say("too few")
+        verdict = Verdict.STOP
     return QuorumStatus(subject, spare, verdict, count.needed, count.remaining)
 
 

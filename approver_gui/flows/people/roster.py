@@ -120,7 +120,8 @@ class RosterChanges:
         new = self._keeper.review(path).new
         if isinstance(state, LoggedIn):
             new = _with_cluster_roles(new, state.roster)
-        review, journal = compare_rosters(old, new, state, path), self._keeper.journal
+        review = compare_rosters(old, new, state, path)
+        journal = self._keeper.journal
         if not isinstance(parse(read_file(path, MAX_FILE_BYTES)), Roster):  # keys added by hand
             require_new_keys(old, new, review.proposed.to_be_named, journal)
         held = held_key_warnings(old, new, journal)
@@ -203,9 +204,11 @@ class RosterChanges:
 def compare_rosters(
     old: Roster, new: Roster, state: CoordinateState | None, source: Path | None = None
 ) -> RosterReview:
-    cluster_state, known_keys = NO_CLUSTER_STATE, KnownKeys()
+    cluster_state = NO_CLUSTER_STATE
+    known_keys = KnownKeys()
     if isinstance(state, LoggedIn):
-        cluster_state, known_keys = state.survey, state.known_keys
+        cluster_state = state.survey
+        known_keys = state.known_keys
     found = consequences([RosterEdit(new)], cluster_state, known_keys, old)
     proposed = changes(old, new)
     notes = shared_key_notes(new, proposed.to_be_named)
@@ -214,7 +217,8 @@ def compare_rosters(
 
 def _with_cluster_roles(new: Roster, cluster: Roster) -> Roster:
     """Return the roster with missing roles filled in from the cluster."""
-    taken, members = {member.ident for member in new.members}, list[RosterUser]()
+    taken = {member.ident for member in new.members}
+    members = list[RosterUser]()
     for member in new.members:
         known = (other for other in cluster.members if other.username == member.username)
         placed = [replace(member, role=other.role) for other in known if not member.role]

@@ -70,7 +70,8 @@ class ClusterLesson(FirstLesson):
         self.close()
         operation = self.session.operation_for(LESSON_FILE)
         ceremony = self.session.flow.request(operation).ceremonies[-1]
-        self.ceremony_id, self._is_handed_in = ceremony.id, False
+        self.ceremony_id = ceremony.id
+        self._is_handed_in = False
         return ceremony.original
 
     def _ceremony(self) -> Ceremony | None:

@@ -87,10 +87,8 @@ class _InProcessSession:
     """A session that calls the embedded cluster directly. Use it from only one thread."""
 
     def __init__(self, state_file: Path) -> None:
-        self._cluster, self._session = (
-            Cluster.open(state_file, safe=ClusterKeys(COST)),
-            Session(),
-        )
+        self._cluster = Cluster.open(state_file, safe=ClusterKeys(COST))
+        self._session = Session()
         self._is_open = True
 
     def ask(self, request: Request[A]) -> A:
@@ -217,7 +215,8 @@ class ClusterPracticeSession(PracticeSession):
             and (key.label == WALLET_LABEL) == bool(file.network)
         )
         if file.network:
-            source, pem = of_bytes(file.name, file.data), self.flow.export_public_key(key)
+            source = of_bytes(file.name, file.data)
+            pem = self.flow.export_public_key(key)
             return transaction_operations(key, source, file.network, pem)[0]
         return SignPayload(key, of_data(file.name, file.data, Mechanism.RSA_PKCS, Hash.SHA256))
 

@@ -61,7 +61,8 @@ class FirstLesson:
 
     def hand_in(self) -> None:
         """Collect the token, both signatures and both public keys for combining."""
-        session, folder = self.session, self.token_path.parent
+        session = self.session
+        folder = self.token_path.parent
         colleague = PracticeApprover(COLLEAGUE, folder, session.clock)
         files = dict([self._signature_of(colleague)])
         for approver in (session.user, colleague):

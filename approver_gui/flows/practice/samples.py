@@ -34,7 +34,8 @@ _SUPPLIERS = (
 _TAMPERED_SUPPLIER = 3
 _CA_LIFE = timedelta(days=1095)
 _CA_KEY = "d75a980182b10ab7d54bfed3c964073a0ee172f3daa62325af021a68f707511a"  # RFC 8032, 7.1
-_USDC, _USDC_UNITS = "0xA0b86991c6218b36c1d19D4a2e9Eb0cE3606eB48", 12_500 * 10**6
+_USDC = "0xA0b86991c6218b36c1d19D4a2e9Eb0cE3606eB48"
+_USDC_UNITS = 12_500 * 10**6
 _SAFE_TYPES = {
     "EIP712Domain": "uint256 chainId,address verifyingContract",
     "SafeTx": (
@@ -87,7 +88,8 @@ def _amount(cents: int) -> str:
 
 def _payment_file(kind: str, today: date, payments: Sequence[_SamplePayment]) -> SampleFile:
     """Build an ISO 20022 pain.001 credit transfer that is due in a week, on a weekday."""
-    message_id, due = f"{kind.upper()}-{today:%Y%m%d}", today + timedelta(days=7)
+    message_id = f"{kind.upper()}-{today:%Y%m%d}"
+    due = today + timedelta(days=7)
     due += timedelta(days={5: 2, 6: 1}.get(due.weekday(), 0))
     total = _amount(sum(payment.cents for payment in payments))
     totals = f"<NbOfTxs>{len(payments)}</NbOfTxs><CtrlSum>{total}</CtrlSum>"
@@ -180,7 +182,8 @@ def _common_name(name: str) -> bytes:
 
 def _issuing_ca(today: date) -> SampleFile:
     """Build the draft of a CA certificate that the practice key issues (RFC 5280, 4.1)."""
-    critical, subtree = "0101ff", _sequence(element(0x82, b"example.com"))
+    critical = "0101ff"
+    subtree = _sequence(element(0x82, b"example.com"))
     extensions = _sequence(
         _sequence("0603551d13", critical, "040830060101ff020100"),  # CA, path length 0
         _sequence("0603551d0f", critical, "040403020106"),  # keyCertSign and cRLSign
@@ -206,7 +209,8 @@ def _address(name: str) -> str:
 
 def _safe_payment(today: date) -> SampleFile:
     """Build the typed data (EIP-712) with which an owner of a Safe approves a USDC transfer."""
-    payee, zero = _address(_SUPPLIERS[1][0]), "0x" + "00" * 20
+    payee = _address(_SUPPLIERS[1][0])
+    zero = "0x" + "00" * 20
     transfer = f"0xa9059cbb{payee:0>64}{_USDC_UNITS:064x}"
     message = {"to": _USDC, "value": 0, "data": transfer, "operation": 0, "safeTxGas": 0}
     message |= {"baseGas": 0, "gasPrice": 0, "gasToken": zero, "refundReceiver": zero}

@@ -56,13 +56,17 @@ from approver_gui.tokens.sheet import (
 )
 from approver_gui.tokens.voters import CRYPTO_USER
 
-REQUESTER, USER, COLLEAGUE = "casey", "alex", "robin"
-CLUSTER_NAME, KEY_LABEL = "Practice", "practice-key"
+REQUESTER = "casey"
+USER = "alex"
+COLLEAGUE = "robin"
+CLUSTER_NAME = "Practice"
+KEY_LABEL = "practice-key"
 WALLET_LABEL = "practice-wallet"
 REVIEW_PERIOD = timedelta(days=2)
 COST = Argon2Parameters(memory_kib=1024, iterations=1, lanes=1)
 """A low cost is enough, because the passphrases are random and the keys protect nothing."""
-_SERVICE, _KEY_HANDLE = "key-usage", 0x220D
+_SERVICE = "key-usage"
+_KEY_HANDLE = 0x220D
 _WALLET_HANDLE = 0x2211
 _WALLET_KEY = bytes.fromhex(  # the SubjectPublicKeyInfo of the base point of secp256k1
     "3056301006072a8648ce3d020106052b8104000a03420004"
@@ -104,7 +108,8 @@ class PracticeApprover:
     """An approver with a temporary key, whose random passphrase exists only in memory."""
 
     def __init__(self, name: str, folder: Path, clock: Callable[[], datetime]) -> None:
-        self.name, self.places = name, AppFolders.under(folder / name)
+        self.name = name
+        self.places = AppFolders.under(folder / name)
         self.store = KeyStore(self.places.keys_folder, no_keyring, clock, COST)
         self.journal = Journal(self.places.journal_file, clock)
         self.flow = ApproveFlow(self.store, self.journal, clock)
@@ -129,7 +134,9 @@ class PracticeSession:
         translate: Callable[[Sentence], str] = str,
         samples: Sequence[PracticeSample] = (),
     ) -> None:
-        self.folder, self.clock, self.samples = folder, clock, samples or available_samples()
+        self.folder = folder
+        self.clock = clock
+        self.samples = samples or available_samples()
         self.exchange = folder / "exchange"
         self.drive = PracticeDrive(folder, translate(say("Practice drive")))
         self.index = 0
@@ -173,12 +180,14 @@ class PracticeSession:
 
     def _present(self, path: Path) -> None:
         """Deliver the current sample's request or token."""
-        self._words, self._path = _comparison_words(path), path
+        self._words = _comparison_words(path)
+        self._path = path
         self._deliver(path)
 
     def _present_request(self, path: Path) -> None:
         """Deliver the current sample's request, unless it will be carried or replaced."""
-        self._words, self._request_path = _comparison_words(path), path
+        self._words = _comparison_words(path)
+        self._request_path = path
         self.allow(path)
         if not (self.sample.is_carried or self.sample.substitute):
             self._path = path
@@ -194,8 +203,11 @@ class PracticeSession:
         self.drive.carry_to_coordinator()
         decisions = self.user.journal.find(*_DECISIONS)
         self._last_entry = decisions[-1].number if decisions else 0
-        sample, today = self.samples[index], self.clock().date()
-        self.index, self._has_token, self._path = index, False, None
+        sample = self.samples[index]
+        today = self.clock().date()
+        self.index = index
+        self._has_token = False
+        self._path = None
         self._attempt, self._is_carrying = self._attempt + 1, sample.is_carried
         self._sheet = sheet = self._send(sample.build(today), self._translate(sample.reason))
         if sample.substitute:
@@ -217,7 +229,8 @@ class PracticeSession:
         """Write the current request to its operation's folder on the practice drive."""
         if self._sheet is None or self._sheet.payload is None:
             return
-        request, payload = self._request_path, self._sheet.payload.name
+        request = self._request_path
+        payload = self._sheet.payload.name
         name = folder_name(_SERVICE, Path(payload).stem, labelled_id(request))
         folder = self.drive.at_coordinator / name
         folder.mkdir(exist_ok=True)
@@ -260,7 +273,8 @@ class PracticeSession:
 
     def poll(self) -> PracticeProgress:
         """Return the current state, and the files that have been sent since the last call."""
-        stage, delivered = self._stage(), tuple(self._delivered)
+        stage = self._stage()
+        delivered = tuple(self._delivered)
         self._delivered.clear()
         if self._is_carrying:
             stage = self._carrying_stage(stage)
@@ -322,7 +336,8 @@ class PracticeSession:
         return folder
 
     def _record_history(self) -> None:
-        at, archive = self.clock() - MONTH, self.folder / "archive"
+        at = self.clock() - MONTH
+        archive = self.folder / "archive"
         archive.mkdir()
         reader = ApproveFlow(
             self.user.store, Journal(archive / "journal", self.clock), self.clock
@@ -379,7 +394,8 @@ def _comparison_words(path: Path) -> tuple[str, ...]:
 def simulated_token(handle: int, issued_at: datetime) -> bytes:
     """Return a token file for one use of a key. No cluster would accept it."""
     code = next(code for code, name in SERVICE_CODES.items() if name == _SERVICE)
-    nonce, issued_s = secrets.token_bytes(16), int(issued_at.timestamp())
+    nonce = secrets.token_bytes(16)
+    issued_s = int(issued_at.timestamp())
     approval_data = _RECORD.pack(1, code, 1, handle, nonce, REQUESTER.encode(), issued_s, 0)
     digest = hashlib.sha256(approval_data).digest()
     token = {

@@ -115,8 +115,11 @@ class Probe:
         clock: Callable[[], datetime],
         go_on: Callable[[], None],
     ) -> None:
-        self._connect, self._admin, self._users = connect, admin, users
-        self._clock, self._go_on = clock, go_on
+        self._connect = connect
+        self._admin = admin
+        self._users = users
+        self._clock = clock
+        self._go_on = go_on
         self._session = partial(users.session, connect)
         self._keys: list[Key] = []  # the private key, then the public key
         self._public_pem = b""
@@ -223,7 +226,8 @@ class Probe:
             self._judge("public-key-owner-only", holds=_try(hsm, request) == self._public_pem)
 
     def _sign(self) -> None:
-        key_filter, approve = KeyFilter(self._keys[0].reference), self._users.approve
+        key_filter = KeyFilter(self._keys[0].reference)
+        approve = self._users.approve
         new_token = requests.GenerateToken(Service.KEY_USAGE, key_filter)
         sign = requests.Sign(Mechanism.ECDSA, Hash.SHA256, key_filter, _PAYLOAD)
 
@@ -235,7 +239,8 @@ class Probe:
             control = hsm.ask(replace(sign, approval=approve(hsm.ask(new_token))))
             if not self._verifies(control.signature):
                 raise _unexpected(say("The signature does not match the public key."))
-            first, second = hsm.ask(new_token), _try(hsm, new_token)
+            first = hsm.ask(new_token)
+            second = _try(hsm, new_token)
             self._judge("one-key-token", holds=signs(first) and signs(second))
         with self._session() as hsm:
             token = hsm.ask(new_token)
@@ -294,7 +299,8 @@ class Probe:
                 self._judge("other-service-codes", holds=holds)
 
     def _change_password(self) -> None:
-        name, new = self._fourth.username, easy_secret()
+        name = self._fourth.username
+        new = easy_secret()
         # AWS's pages disagree on whether listing tokens needs a login.
         controls: list[requests.Request[Any]] = []
         for request in (requests.ListTokens(), requests.ListKeys()):
@@ -321,8 +327,11 @@ class Probe:
         raise _unexpected(say("A user that the probe created is not listed."))
 
     def _add_and_remove_mfa(self) -> None:
-        name, key, role = self._fourth.username, self._users.keys[_FOURTH], Role.CRYPTO_USER
-        sessions, password = Sessions(self._connect), easy_secret()
+        name = self._fourth.username
+        key = self._users.keys[_FOURTH]
+        role = Role.CRYPTO_USER
+        sessions = Sessions(self._connect)
+        password = easy_secret()
         if REGISTERED not in self._fourth_user().quorum:
             self._register(name, self._fourth.password, _FOURTH)
         with sessions.logged_in(self._fourth) as hsm:

@@ -55,7 +55,8 @@ class ProbeUsers:
         new_key: Callable[[], rsa_key.PrivateKey] = rsa_key.generate,
     ) -> Self:
         """Generate and save credentials, without creating anything on the cluster."""
-        path, password = folder / f"{secrets.token_hex(4)}.json", easy_secret()
+        path = folder / f"{secrets.token_hex(4)}.json"
+        password = easy_secret()
         keys = tuple(new_key() for _ in range(_USERS))
         fields = {
             "connection": connection,
@@ -152,7 +153,8 @@ class SingleAttemptSession:
     """
 
     def __init__(self, hsm: HsmSession, refusals: dict[object, HsmRefusedError]) -> None:
-        self._hsm, self._refusals = hsm, refusals
+        self._hsm = hsm
+        self._refusals = refusals
 
     def ask(self, request: requests.Request[A]) -> A:
         login = None
@@ -196,7 +198,8 @@ def _load(path: Path) -> ProbeUsers:
     try:
         fields = json.loads(untrusted)
         keys = (rsa_key.from_der(bytes.fromhex(key), trusted=True) for key in fields["keys"])
-        serials, password = tuple(fields["serials"]), Secret(str(fields["password"]))
+        serials = tuple(fields["serials"])
+        password = Secret(str(fields["password"]))
         return ProbeUsers(path, fields["connection"], serials, password, tuple(keys))
     except (ValueError, TypeError, KeyError, ApproverError) as error:
         raise FileAccessError(

@@ -60,7 +60,9 @@ CLOCK_TOLERANCE = timedelta(minutes=2)
 """The allowance for a slow cluster response or a clock adjustment."""
 _LEAST_R_BYTES = 16  # A shorter value could occur in any file.
 _BAD_SIGNATURE_CHECKS = ("M11", "M12", "M13", "M14")
-_GOOD, _DOUBT, _STOP = Verdict.GOOD, Verdict.DOUBT, Verdict.STOP
+_GOOD = Verdict.GOOD
+_DOUBT = Verdict.DOUBT
+_STOP = Verdict.STOP
 _NOT_VERIFIED = say("The cluster's signature does not verify with the key in the receipt.")
 _OTHER_KEY = say("The signature was created with a different key from the approved one.")
 _OTHER_FILE = say("The approved key signed something other than the approved file.")
@@ -217,7 +219,8 @@ def hash_payload(pieces: Iterable[bytes], receipt: ReceiptFile) -> SeenPayload:
     signed part is hashed. Raises TokenFileError if a signed transaction is given instead of the
     unsigned one.
     """
-    wanted, kept = receipt.sheet.sheet.payload, bytearray()
+    wanted = receipt.sheet.sheet.payload
+    kept = bytearray()
     # PEM is a third larger than DER, and may follow a text dump.
     limit = min(8 * wanted.size + PIECE_BYTES, MAX_ARTEFACT_BYTES) if wanted else 0
 
@@ -267,11 +270,14 @@ def _refuse_signed_transaction(untrusted: bytes, signature: bytes, name: str) ->
 
 
 def _hash(pieces: Iterable[bytes], receipt: ReceiptFile) -> SeenPayload:
-    how, covered = _algorithm(receipt), None
+    how = _algorithm(receipt)
+    covered = None
     with suppress(KeyStoreError):  # reported by the signature check
         covered = digester(receipt.public_pem, *how) if how else None
     most_kept = how[0].most_bytes if how and how[0].ready is None else -1
-    sha256, size, kept = hashlib.sha256(), 0, bytearray()
+    sha256 = hashlib.sha256()
+    size = 0
+    kept = bytearray()
     for piece in pieces:
         size += len(piece)
         sha256.update(piece)
@@ -292,7 +298,8 @@ def check_receipt(
     hsm_key: bytes | None = None,
 ) -> CheckedReceipt:
     """Verify an untrusted receipt. The arguments are those of :func:`verify`."""
-    sheet, token = receipt.sheet.sheet, receipt.token
+    sheet = receipt.sheet.sheet
+    token = receipt.token
     # Service and key are taken from the sheet: the labels in the token file are not signed.
     service = SERVICES[sheet.operation]
     voters = roster.voters(service, sheet.key.reference if sheet.key else None)
@@ -385,7 +392,8 @@ def _quorum(tally: ApprovalCount, *, is_known: bool, requires_sheet: bool) -> Fi
 
 
 def _token(receipt: ReceiptFile, tally: ApprovalCount) -> Finding:
-    sheet, token = receipt.sheet.sheet, receipt.token
+    sheet = receipt.sheet.sheet
+    token = receipt.token
     if hashlib.sha256(token.approval_data).digest() != sheet.token:
         return stop("Q2", say("The token in the receipt is not the one that the sheet names."))
     if token.digest != sheet.token:
@@ -409,7 +417,8 @@ def _token(receipt: ReceiptFile, tally: ApprovalCount) -> Finding:
 
 def _token_findings(receipt: ReceiptFile, tally: ApprovalCount) -> Iterator[Finding]:
     """Check the token against its metadata and the sheet, as the approvers did."""
-    sheet, token = receipt.sheet.sheet, receipt.token
+    sheet = receipt.sheet.sheet
+    token = receipt.token
     for finding in check_sheet(sheet, token, sheet.made_at, PayloadFacts.NONE):
         if finding.check_id == "S2":
             yield finding
@@ -479,7 +488,8 @@ def _rejection(
         return doubt("Q7", say("The receipt contains a rejection that cannot be read.")), None
     if (verified := attributed(file, users)) is None:
         return doubt("Q7", unverified_words(file, unverified_cause(users))), None
-    name, reason = verified.rejection.username.lower(), file.rejection.reason
+    name = verified.rejection.username.lower()
+    reason = file.rejection.reason
     message, is_linked = _link(file.rejection.token, receipt)
     return doubt("Q7", message, name=name, reason=reason), (name, reason) if is_linked else None
 
@@ -542,9 +552,11 @@ def _payload(receipt: ReceiptFile, seen: SeenPayload | None) -> Iterator[Finding
         message = say("The signed file {name} was not provided, so it was not compared.")
         yield note("Q3", message.put(name=wanted.name))
         return
-    verdict, message = _GOOD, say("The file is the one that was approved as {name}.")
+    verdict = _GOOD
+    message = say("The file is the one that was approved as {name}.")
     if (seen.sha256, seen.size) != (wanted.sha256, wanted.size):
-        verdict, message = _STOP, say("The file is not the one that was approved as {name}.")
+        verdict = _STOP
+        message = say("The file is not the one that was approved as {name}.")
     elif seen.has_signature:
         message = say(
             "The signed content of this file was approved as {name}, and the file's"
@@ -589,7 +601,8 @@ def _signed(
     sheet = receipt.sheet.sheet
     if seen and seen.sha256 != wanted:
         seen = None  # check Q3 reports it
-    is_right, fingerprint = _verifies(receipt, seen), None
+    is_right = _verifies(receipt, seen)
+    fingerprint = None
     with suppress(KeyStoreError):
         fingerprint = key_fingerprint(receipt.public_pem)
     if is_right is False or fingerprint is None:
@@ -678,7 +691,8 @@ def _algorithm(receipt: ReceiptFile) -> tuple[Mechanism, Hash] | None:
 
 def _verifies(receipt: ReceiptFile, seen: SeenPayload | None) -> bool | None:
     """Return whether the signature verifies, or None if that requires the payload."""
-    how, salt = _algorithm(receipt), receipt.sheet.sheet.argument("salt_bytes")
+    how = _algorithm(receipt)
+    salt = receipt.sheet.sheet.argument("salt_bytes")
     if how is None:
         return False
     covered = receipt.digest if how[0].ready else (seen.data if seen else None)

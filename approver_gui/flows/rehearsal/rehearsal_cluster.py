@@ -194,7 +194,8 @@ def second_use(
 def _signing(
     kind: KeyKind, reference: str, payload: bytes, approval: bytes | None = None
 ) -> Sign:
-    key, mechanism = KeyFilter(reference=reference), kind.mechanisms[0]
+    key = KeyFilter(reference=reference)
+    mechanism = kind.mechanisms[0]
     return Sign(mechanism, kind.fitting, key, payload=payload, approval=approval)
 
 
@@ -315,7 +316,8 @@ class RehearsalCluster:
 
     def add_admin(self) -> Facts:
         """Create the second admin, whom :meth:`set_admin_quorum` needs."""
-        admin, password = UserConfig(ADMINS[1], Role.ADMIN), easy_secret()
+        admin = UserConfig(ADMINS[1], Role.ADMIN)
+        password = easy_secret()
         self.passwords = {**self.passwords, admin.username: password}
         users = (*self._config.users, admin)
         self._config = replace(self._config, users=users, admin_quorum=NEEDED, declined="")

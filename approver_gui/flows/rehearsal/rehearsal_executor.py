@@ -40,7 +40,9 @@ class RehearsalExecutor:
         open_hsm: Callable[[Connection], HsmSession],
         clock: Callable[[], datetime],
     ) -> None:
-        self._cluster, self._open_hsm, self._clock = cluster, open_hsm, clock
+        self._cluster = cluster
+        self._open_hsm = open_hsm
+        self._clock = clock
         self._roster = home.with_name(f"{home.name}.roster.json")
         places = AppFolders.under(home)
         self._journal = Journal(places.journal_file, clock)
@@ -52,7 +54,8 @@ class RehearsalExecutor:
 
         The approvers' keys need no comparison, because the rehearsal generated them.
         """
-        cluster, locked = self._cluster, list[str]()
+        cluster = self._cluster
+        locked = list[str]()
         keeper = cluster.setup.means.keeper
         keeper.export(self._roster)
         config = ExecutorConfig(to_text(cluster.connection), USERS[0], frozenset())
@@ -101,10 +104,8 @@ class RehearsalExecutor:
         self, ceremony: Ceremony, check_id: str, payload: bytes | None = None
     ) -> str:
         """Send ``sign`` as a dishonest client would, without the coordinator's own checks."""
-        operation, approval = (
-            ceremony.operation,
-            dump(merged(ceremony.tally, at_most_needed=True)),
-        )
+        operation = ceremony.operation
+        approval = dump(merged(ceremony.tally, at_most_needed=True))
         if not isinstance(operation, SignPayload):
             raise TypeError(operation)
         request = request_for(ceremony, operation, approval)

@@ -20,16 +20,21 @@ class MfaLogin:
     """A session that is waiting for a user's signed challenge."""
 
     def __init__(self, session: CoordinateFlow, user: UserConfig, challenge: bytes) -> None:
-        self.session, self.user, self._challenge = session, user, challenge
-        self.token, self.signed = parse(challenge), b""
-        self.digest, self.ends_at = b"".join(digests(self.token)), session.clock() + _LIFE
+        self.session = session
+        self.user = user
+        self._challenge = challenge
+        self.token = parse(challenge)
+        self.signed = b""
+        self.digest = b"".join(digests(self.token))
+        self.ends_at = session.clock() + _LIFE
 
     @property
     def missing(self) -> int:
         return int(not self.signed)
 
     def hand_out(self, folder: Path) -> HandedOutToken:
-        name, journal = f"login-{self.user.username}", self.session.journal
+        name = f"login-{self.user.username}"
+        journal = self.session.journal
         return write_token_files(self._challenge, folder, journal, name, about=name)
 
     def take(self, files: Iterable[tuple[str, bytes]]) -> None:

@@ -346,7 +346,8 @@ class AuthorityManager:
         The entry always has a ``key_proven_by`` fact, even if an earlier version omitted it.
         Returns None if the key's origin was never proven on this computer.
         """
-        events, mark = (Act.SIGNATURE_ASKED, Act.CSR_SIGNED), request.fingerprint.hex()
+        events = (Act.SIGNATURE_ASKED, Act.CSR_SIGNED)
+        mark = request.fingerprint.hex()
         proofs = {chains.Proof.PAPERS.value, chains.Proof.COMPARED.value}
         entries = map(_with_implied_proof, self._journal.find(*events, request=mark))
         return next(

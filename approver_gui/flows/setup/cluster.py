@@ -84,7 +84,9 @@ def wait_for_state(
     until the user cancels, and returns whether the wait was cancelled. ``tell`` is called with
     the description and the elapsed seconds.
     """
-    started, interval, failures = clock_s(), limits.first_s, 0
+    started = clock_s()
+    interval = limits.first_s
+    failures = 0
     last = plane.describe(cluster_id)
     while True:
         if not failures:
@@ -106,7 +108,8 @@ def wait_for_state(
             return last
         interval = min(interval * _GROWTH, limits.longest_s)
         try:
-            last, failures = plane.describe(cluster_id), 0
+            last = plane.describe(cluster_id)
+            failures = 0
         except (HsmUnreachableError, HsmRefusedError) as error:
             failures += 1
             is_transient = isinstance(error, HsmUnreachableError) or error.code in _TRANSIENT
@@ -125,7 +128,8 @@ def _terminal_state_error(last: Description) -> RefusedError:
 
 # --- Deleting a cluster ---
 
-_DELETED, _DELETING = "DELETED", "DELETE_IN_PROGRESS"
+_DELETED = "DELETED"
+_DELETING = "DELETE_IN_PROGRESS"
 AT_WORK = "_IN_PROGRESS"
 """The suffix of the states in which a cluster or an HSM is being changed."""
 
@@ -187,7 +191,8 @@ class TearDown:
         tell: Callable[[Description, float], None],
         limits: WaitLimits = DEFAULT_LIMITS,
     ) -> None:
-        self._plane, self._journal = plane, journal
+        self._plane = plane
+        self._journal = journal
         self._wait_for = partial(
             wait_for_state, plane, pause=pause, tell=tell, limits=limits, hopeless=()
         )
@@ -206,7 +211,8 @@ class TearDown:
             if not left or now.state == AwsClusterState.DELETING:
                 break
             _require_planned(left, planned)
-            record, hsm_id = self._journal.record, left[0].hsm_id
+            record = self._journal.record
+            hsm_id = left[0].hsm_id
             with log_task(record, Task.HSM_DELETION, cluster=cluster_id, hsm=hsm_id):
                 self._plane.delete_hsm(cluster_id, hsm_id)
             record(Act.HSM_DELETED, cluster=cluster_id, hsm=hsm_id)

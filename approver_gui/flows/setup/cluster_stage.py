@@ -147,7 +147,8 @@ class ClusterStage(RunState):
         return self._add_hsm(1, AwsWork.FIRST_HSM)
 
     def _create_cluster(self) -> Stop | None:
-        flow, connection = self.flow, self.plan.target.connection
+        flow = self.flow
+        connection = self.plan.target.connection
         with cluster_lock(flow, _CREATION_LOCK):
             if isinstance(connection, Embedded):
                 if flow.look().cluster_id:
@@ -213,7 +214,8 @@ class ClusterStage(RunState):
             return self._add_hsm(self._wanted_hsms, AwsWork.FURTHER_HSM)
         if facts.plane_trouble:
             raise facts.plane_trouble
-        where, cluster_id = self._location(), facts.cluster_id
+        where = self._location()
+        cluster_id = facts.cluster_id
         message = say(
             "The plan needs {count} HSMs. Add the missing ones and wait until they are active"
             " before any user is created. Replace ZONE with one of the cluster's zones."
@@ -238,7 +240,9 @@ class ClusterStage(RunState):
         The command is run only if the set-up has configured the host with AWS's addresses
         before. Otherwise, or if it fails, the user is advised to run it.
         """
-        flow, noted, addresses = self.flow, self.facts.noted, self.flow.hsm_addresses()
+        flow = self.flow
+        noted = self.facts.noted
+        addresses = self.flow.hsm_addresses()
         last = {act: number for number, _at, act in noted.acts}
         configured = last.get(Act.TOOL_CONFIGURED, 0)
         is_due = last.get(_HSM_REQUESTED, 0) > max(configured, noted.last_change)
@@ -324,7 +328,8 @@ class ClusterStage(RunState):
         return False
 
     def _waiting(self, work: AwsWork, described: Description) -> WaitingStop:
-        now, stop = self._clock(), self._stop
+        now = self._clock()
+        stop = self._stop
         since = now
         if isinstance(stop, WaitingStop) and (stop.work, len(stop.described.hsms)) == (
             work,
@@ -429,7 +434,8 @@ class ClusterStage(RunState):
 
     def _has_other_issuer(self) -> bool:
         """Return whether the plan names another local CA, and the CA can still be changed."""
-        facts, name = self.facts, self.plan.authority.name
+        facts = self.facts
+        name = self.plan.authority.name
         is_open = not facts.is_initialised and facts.noted.attempt in (
             InitialisationAttempt.NONE,
             InitialisationAttempt.REFUSED,
@@ -483,7 +489,9 @@ class ClusterStage(RunState):
 
     def _require_planned_issuer(self) -> None:
         """Refuse the initialisation with a CA that the plan does not name."""
-        issuer, wanted, files = self.facts.issuer, self.plan.authority, self.flow.files
+        issuer = self.facts.issuer
+        wanted = self.plan.authority
+        files = self.flow.files
         if issuer is None:
             return
         choices = (Act.AUTHORITY_CHOSEN, Act.ISSUING_CERTIFICATE_TAKEN)
@@ -542,7 +550,8 @@ class ClusterStage(RunState):
 
     def _take_planned_issuer(self) -> IssuerStop | None:
         """Use the plan's CA for a cluster that was initialised elsewhere, if it matches."""
-        wanted, names = self.plan.authority, [it.name for it in self.flow.authorities()]
+        wanted = self.plan.authority
+        names = [it.name for it in self.flow.authorities()]
         try:
             if wanted.certificate and wanted.certificate.exists():
                 self.flow.take_issuer(wanted.certificate)
@@ -568,7 +577,8 @@ class ClusterStage(RunState):
         return None
 
     def _sign(self, _view: StepView) -> Stop | None:
-        wanted, issuer = self.plan.authority, self.facts.issuer
+        wanted = self.plan.authority
+        issuer = self.facts.issuer
         if wanted.certificate and wanted.signed and wanted.signed.exists():
             self.flow.take_signed(wanted.signed, wanted.certificate)
         elif not (wanted.name and issuer and issuer.name):
@@ -617,7 +627,8 @@ class ClusterStage(RunState):
             self.flow.take_issuer(path)
 
     def _sign_elsewhere(self) -> SignElsewhereStop:
-        files, request = self.flow.files, self.facts.request
+        files = self.flow.files
+        request = self.facts.request
         if request is None:
             raise wrong_state_error(
                 say("The cluster CSR is missing."), say("Import the certificate files first.")
@@ -657,7 +668,8 @@ class ClusterStage(RunState):
                 seen = tuple(self.flow.files.read(path) or b"" for path in (signed, issuer))
                 if seen == self._signed_seen:
                     return False
-                self._signed_seen, self._signed_problem = seen, None
+                self._signed_seen = seen
+                self._signed_problem = None
                 try:
                     self.flow.take_signed(signed, issuer)
                 except ApproverError as error:
@@ -768,7 +780,8 @@ class ClusterStage(RunState):
                 self.flow.initialise(typed)
 
     def _host(self, view: StepView) -> Stop | None:
-        facts, host = self.facts, self.plan.host
+        facts = self.facts
+        host = self.plan.host
         if facts.described and facts.described.state == AwsClusterState.INITIALIZING:
             return self._waiting(AwsWork.INITIALISATION, facts.described)
         if host.skip:

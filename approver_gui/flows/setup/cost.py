@@ -154,14 +154,16 @@ def spans_of(
     If ``described`` is None, only the journal is used.
     """
     created, gone = _acts(cluster_id, entries)
-    existing, created_at = created.keys() - gone.keys(), None
+    existing = created.keys() - gone.keys()
+    created_at = None
     if described:
         existing = {member.hsm_id for member in described.hsms if member.state != GONE}
         created_at = described.created_at
     spans: list[HsmSpan] = []
     known = existing | created.keys() | gone.keys()
     for hsm in known:
-        since, until = created.get(hsm, created_at), None if hsm in existing else gone.get(hsm)
+        since = created.get(hsm, created_at)
+        until = None if hsm in existing else gone.get(hsm)
         if since and (hsm in existing or until):  # otherwise the period is unknown
             basis = (
                 StartTimeBasis.JOURNAL if hsm in created else StartTimeBasis.CLUSTER_CREATION

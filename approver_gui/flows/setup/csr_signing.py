@@ -103,7 +103,8 @@ def sign_and_save(
         chains.require_compared(key_words, issuing.inspect_csr(csr.pem).key_fingerprint)
     refuse_secret_in(passphrase, (FILE_NAME, path.name))
     require_writable(path)
-    issuer, issuer_path = manager.card(authority).certificate, path.with_name(ISSUER)
+    issuer = manager.card(authority).certificate
+    issuer_path = path.with_name(ISSUER)
     if not (issuer_path.is_file() and read_file(issuer_path, reading.MAX_FILE_BYTES) == issuer):
         require_writable(issuer_path)
     signed = manager.sign_csr(

@@ -57,7 +57,9 @@ class TokenExchange:
         removes_replies: bool,
     ) -> None:
         self._removes_replies = removes_replies
-        self.pending, self._cluster, self._folder = pending, cluster, folder
+        self.pending = pending
+        self._cluster = cluster
+        self._folder = folder
         self.is_expired = False
         self.lock = TokenLock(cluster.means.journal)
         self.reply: VerifiedReply | None = None  # only for a registration
@@ -82,7 +84,8 @@ class TokenExchange:
     def view(self) -> OpenToken:
         pending = self.pending
         if not isinstance(pending, OpenCeremony):
-            digest, start = comparison_digest(pending.token), ""
+            digest = comparison_digest(pending.token)
+            start = ""
         else:
             digest = comparison_digest(pending.ceremony.token, pending.ceremony.sheet)
             start = token_start(pending.ceremony.token)
@@ -106,7 +109,8 @@ class TokenExchange:
 
     def _write(self) -> bytes:
         """Write the token's files. Return its digests, joined, or b"" if that failed."""
-        folder, self._saved = self._folder, None
+        folder = self._folder
+        self._saved = None
         try:
             require_response(folder)
             saved = self.pending.hand_out(folder)
@@ -114,7 +118,8 @@ class TokenExchange:
             if self._problem is None or str(self._problem) != str(error):
                 self._problem = error
             return b""
-        self._saved, self._problem = saved, None
+        self._saved = saved
+        self._problem = None
         self._watched.setdefault(folder, WatchedFolder(folder))
         files = {path: sha256(data).digest() for path, data in saved.beside}
         files[saved.path] = saved.file_digest
@@ -167,7 +172,8 @@ class TokenExchange:
         self._returned.update(files)
         if pair := verified_pair(self._returned.items(), self.pending.check):
             (_name, signed), (_key_name, public_pem) = pair
-            self.reply, self._problem = self.pending.check(signed, public_pem), None
+            self.reply = self.pending.check(signed, public_pem)
+            self._problem = None
         elif self._saved:
             self._problem = self._invalid_reply(self.pending)
 
@@ -201,7 +207,8 @@ class TokenExchange:
 
     def check_expiry(self) -> bool:
         """End the session if the token has expired. Returns True the first time only."""
-        pending, now = self.pending, self._cluster.means.clock()
+        pending = self.pending
+        now = self._cluster.means.clock()
         if self.is_expired:
             return False
         if isinstance(pending, Registration):
@@ -209,7 +216,8 @@ class TokenExchange:
         else:
             self.is_expired = not pending.tick(now)
         if self.is_expired:
-            self.reply, self._problem = None, None
+            self.reply = None
+            self._problem = None
             self.cancel()
         return self.is_expired
 
@@ -300,7 +308,8 @@ def _has_receipt(digest: str, journal: Journal) -> bool:
 
 def files_in_use(journal: Journal) -> set[tuple[Path, bytes]]:
     """Return the path and SHA-256 of each file that a running set-up has handed out."""
-    in_use, entries = locked_tokens(journal), journal.find(Act.SETUP_TOKEN_SAVED)
+    in_use = locked_tokens(journal)
+    entries = journal.find(Act.SETUP_TOKEN_SAVED)
     return set(_recorded_files(it for it in entries if it.text("token") in in_use))
 
 

@@ -199,10 +199,12 @@ def _confirmed_shares(journal: ClusterJournal) -> set[str]:
 
     A confirmation counts only until the key is listed again, which changes these IDs.
     """
-    confirmed, shown = set[str](), set[str]()
+    confirmed = set[str]()
+    shown = set[str]()
     for entry in cluster_entries(journal, *_ACTS):
         if entry.act == Act.PEOPLE_CHANGE_STARTED:
-            users, shown = {*entry.texts("joining"), *entry.texts("leaving")}, set()
+            users = {*entry.texts("joining"), *entry.texts("leaving")}
+            shown = set()
             confirmed = {it for it in confirmed if users.isdisjoint(it.split())}
         shown.update(entry.texts("listings"))
         if entry.text("done") == Step(ChangeStep.HOST, False).ident:
@@ -245,7 +247,8 @@ class ChangeRecord:
     """The journal's entries about one change, for what the cluster does not show."""
 
     def __init__(self, journal: ClusterJournal, change: PeopleChange) -> None:
-        self._journal, self._change = journal, change
+        self._journal = journal
+        self._change = change
 
     @property
     def is_started(self) -> bool:
@@ -347,7 +350,8 @@ class Step:
 
     def operation(self, password: Secret) -> Operation:
         """Return the step's operation. Only a creation and a reset use the password."""
-        name, role = self.user.username, self.user.role
+        name = self.user.username
+        role = self.user.role
         if self.key:
             return (ShareKeyWith if self.kind is ChangeStep.SHARE else UnshareKeyFrom)(
                 self.key, name
@@ -390,8 +394,11 @@ class PeopleSteps:
         repeats: Collection[str] = (),  # the users whose new key may have missed an HSM
     ) -> None:
         self._repeats = repeats
-        self._change, self._state, self._known = change, state, known
-        self._roster, self._noted = roster, noted
+        self._change = change
+        self._state = state
+        self._known = known
+        self._roster = roster
+        self._noted = noted
         self._members = {member.ident: member for member in roster.members}
         self._leaving = [user.ident for user in change.leaving]
         self._admin = self._acting_admin()
@@ -494,10 +501,8 @@ class PeopleSteps:
         folder = "~/.local/share/approver-gui/executor"
         for it in self.remaining if is_first else ():
             if it.key and it.kind in _SHARING:
-                name, tokens = (
-                    it.user.username,
-                    f"{it.kind.value}-{it.user.username}-{it.key.short}",
-                )
+                name = it.user.username
+                tokens = f"{it.kind.value}-{it.user.username}-{it.key.short}"
                 line = (
                     f"approver-gui execute --connect {shlex.quote(connect)}"
                     f" --as {shlex.quote(it.actor.username)}"
@@ -615,7 +620,8 @@ class PeopleSteps:
             others = tuple(it for it in roster.members if it.ident != user.ident)
             match step.kind:
                 case ChangeStep.REGISTER:
-                    key, person = _stand_in(user), self._person(user)
+                    key = _stand_in(user)
+                    person = self._person(user)
                     member = RosterUser(user.username, user.role.value, person, key)
                     roster = replace(roster, members=(*others, member))
                     yield KeyRegistration(user.username, user.role.value, key)
@@ -643,7 +649,8 @@ class PeopleSteps:
 
     def _unapprovable(self, steps: Iterable[Step]) -> Iterator[Sentence]:
         """Yield a message for each step whose approvals could not be collected."""
-        policy, gained = self._roster.policy, set[UserConfig]()
+        policy = self._roster.policy
+        gained = set[UserConfig]()
         for step in steps:
             key = self._key(step.key.reference) if step.key else None
             needed = key.manage if key else self._state.quorum_value(Service.USER) or 0
@@ -688,7 +695,8 @@ class PeopleSteps:
         yield from self._removal_steps(late)
 
     def _new_key_steps(self, lost: LostKey) -> Iterator[Step]:
-        user, own = lost.user, self._members.get(lost.user.ident)
+        user = lost.user
+        own = self._members.get(lost.user.ident)
         is_new = user.ident not in self._repeats and bool(
             own and own.key and own.proven_at and own.key.fingerprint().hex() != lost.key
         )
@@ -711,7 +719,8 @@ class PeopleSteps:
         return is_lost and user in self._change.leaving and bool(self._owned(user))
 
     def _removal_steps(self, new_keys: Iterable[Step]) -> Iterator[Step]:
-        change, has_shares = self._change, False
+        change = self._change
+        has_shares = False
         for user in (user for user in change.leaving if user.role is Role.CRYPTO_USER):
             for key in self._known.keys:
                 is_shared = self._exists(user) and user.username in key.shared_with
@@ -747,7 +756,8 @@ class PeopleSteps:
         return replace(step, is_done=is_done or _listing(step, key) in self._noted)
 
     def _policy(self) -> Iterator[Step]:
-        roster, change = self._roster, self._change
+        roster = self._roster
+        change = self._change
         terms = present_terms(roster)
         if terms.is_free:
             return
@@ -822,10 +832,8 @@ class PeopleSteps:
         return listed is not None and not listed.is_repaired_by_repeating
 
     def _has_key(self, user: UserConfig) -> bool:
-        listed, own = (
-            self._state.user(user.username, user.role.value),
-            self._members.get(user.ident),
-        )
+        listed = self._state.user(user.username, user.role.value)
+        own = self._members.get(user.ident)
         own = own or self._members.get(f"/{user.username}")
         return bool(listed and REGISTERED in listed.quorum and own and own.key)
 

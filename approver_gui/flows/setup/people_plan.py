@@ -41,7 +41,8 @@ def planned_change(plan: SetupPlan, flow: SetupFlow, facts: Facts) -> PeopleChan
 
     Raises RefusedError if the plan does not identify a leaver or a lost key.
     """
-    wanted, known = plan.wishes.key, flow.known_keys()
+    wanted = plan.wishes.key
+    known = flow.known_keys()
     key = facts.key or signing_key(None, wanted, known)
     has_keys = key or (wanted and known.keys and known.covers(wanted.owner, facts.survey))
     if not (facts.is_activated and (has_keys or known_key(flow.entries()))):
@@ -108,8 +109,11 @@ def _other_accounts(
 def _joining(
     plan: SetupPlan, flow: SetupFlow, facts: Facts, key: KnownKey | None, pending: PeopleChange
 ) -> Iterator[Newcomer]:
-    saved, noted, admin = facts.wishes, facts.noted, facts.user(ADMIN)
-    known, journal = flow.known_keys(), flow.means.journal
+    saved = facts.wishes
+    noted = facts.noted
+    admin = facts.user(ADMIN)
+    known = flow.known_keys()
+    journal = flow.means.journal
     needs_approvals = (facts.survey and facts.survey.quorum_value(Service.USER)) != 1
     for user in plan.wishes.users:
         name = user.username if user.role is Role.CRYPTO_USER else ""

@@ -115,7 +115,8 @@ class _PeopleFlow(SetupFlow):
         return self.look_here()
 
     def _ask_tool(self) -> None:
-        self._tool_info, self._tool_error = None, None
+        self._tool_info = None
+        self._tool_error = None
         try:
             info = self.at_tool.look()
             if info.survey and self.means.meeting:
@@ -162,7 +163,8 @@ class PeopleRunner(SetupRunner):
         plan = SetupPlan(target, ClusterConfig(), AuthorityConfig("", ""), folder)
         flow = _PeopleFlow(target, open_setup(target, ports).means)
         super().__init__(plan, ports, lambda _plan: None, options, flow)
-        self.change, self._shown = change, set(map(str, shown))
+        self.change = change
+        self._shown = set(map(str, shown))
         self._watch = HsmWatch(lambda it: describe_at_aws(ports, it, access), ports.clock)
         flow.watch = self._watch
         self._result: object = None  # the stage in which the latest operation ended
@@ -205,7 +207,8 @@ class PeopleRunner(SetupRunner):
         if self.facts.tool_trouble:
             raise self.facts.tool_trouble
         self.flow.means.keeper.load()  # the facts do not report a damaged roster
-        steps, is_started = self.steps, self._record.is_started
+        steps = self.steps
+        is_started = self._record.is_started
         if steps.next is None and self._record.has_ended:
             return self._finished()
         for owner in () if is_started or any(steps.login_obstacles()) else steps.listers:
@@ -266,7 +269,8 @@ class PeopleRunner(SetupRunner):
 
     def _reload_roster(self) -> bool:
         """Count the approvals again if the roster's file changed, and return whether it did."""
-        known, token = self._roster_stamp, self._token
+        known = self._roster_stamp
+        token = self._token
         with suppress(OSError):
             status = self.flow.means.keeper.path.stat()
             self._roster_stamp = status.st_ino, status.st_mtime_ns
@@ -524,7 +528,8 @@ class PeopleRunner(SetupRunner):
 
     def _request(self, session: CoordinateFlow, operation: Operation) -> None:
         session.hsm_watch = self._watch
-        state, reason = session.require_login(), str(self.change.title())
+        state = session.require_login()
+        reason = str(self.change.title())
         if not needed(operation, state.survey, state.who):
             stage = self._result = session.run(operation, reason).runs[-1].stage
             self.flow.said = (require_done(stage),)
@@ -586,7 +591,8 @@ class PeopleRunner(SetupRunner):
         super().register_key()
 
     def _renew_policy(self, step: Step) -> None:
-        means, steps = self.flow.means, self.steps
+        means = self.flow.means
+        steps = self.steps
         changing = PolicyChanging(means.keeper, means.journal, means.clock)
         leaving = [user.ident for user in self.change.leaving]
         wanted = WantedPolicy(
@@ -625,7 +631,9 @@ class PeopleRunner(SetupRunner):
     def _remove_stale_files(self) -> None:
         """Keep an open policy change and its approvals, which do not depend on a session."""
         with suppress(ApproverError):  # the next token's request tries again
-            entry, keep, ended = self._record.last_policy_request(), b"", b""
+            entry = self._record.last_policy_request()
+            keep = b""
+            ended = b""
             if entry and self._record.is_started:
                 steps = self.flow.means.keeper.load().steps
                 keep = bytes.fromhex(entry.text("policy"))
@@ -642,7 +650,8 @@ class PeopleRunner(SetupRunner):
         return sha256(dump(self.flow.means.keeper.load())).hexdigest()[:8]
 
     def _host_commands(self, step: Step) -> ManualStop:
-        keeper, connection = self.flow.means.keeper, self.plan.target.connection
+        keeper = self.flow.means.keeper
+        connection = self.plan.target.connection
         file = self.folder / f"roster-{self._roster_digest()}.json"
         if (listings := tuple(self.steps.open_shares())) and not self._record.listings():
             self._record.note(listings=listings)
@@ -662,7 +671,8 @@ class PeopleRunner(SetupRunner):
     # --- Tokens ---
 
     def _exchange(self, token: TokenExchange) -> Stop | None:
-        pending, step = token.pending, self._step
+        pending = token.pending
+        step = self._step
         if token.check_expiry():
             self._remove_stale_files()
         stop = self._token_stop(token)
@@ -702,9 +712,11 @@ class PeopleRunner(SetupRunner):
         return None
 
     def _token_stop(self, token: TokenExchange) -> Stop:
-        pending, step = token.pending, self._step
+        pending = token.pending
+        step = self._step
         if isinstance(pending, MfaLogin):
-            user, tally = pending.user, SimpleTally(1, pending.missing)
+            user = pending.user
+            tally = SimpleTally(1, pending.missing)
             stop = ApprovalsStop(SetupStep.USERS, (user,), (), tally, token.view())
             return replace(stop, operation=_SIGN_CHALLENGE.put(user=user.username))
         if isinstance(pending, Registration) or step is None:
@@ -713,7 +725,8 @@ class PeopleRunner(SetupRunner):
             objections = pending.check_objections()
             if not (pending.missing or objections.accepts(pending.acknowledgement)):
                 return ReviewStop(objections.messages, objections.needs_reason())
-            votes, people = pending.approvals.votes, change_of(pending.token).before.people
+            votes = pending.approvals.votes
+            people = change_of(pending.token).before.people
             keys = {user.key.fingerprint() for user in self.facts.roster.members if user.key}
             users = tuple(
                 UserConfig(
@@ -740,7 +753,8 @@ class PeopleRunner(SetupRunner):
         pending = self._token and self._token.pending
         if not isinstance(pending, PolicyRenewal):
             return super().findings_for_script(files)
-        has_quorum, objections = self.offer(files), pending.check_objections()
+        has_quorum = self.offer(files)
+        objections = pending.check_objections()
         acknowledged = acknowledge((), self.options.override_reason, is_unattended=True)
         pending.acknowledgement = acknowledged
         if has_quorum or any(

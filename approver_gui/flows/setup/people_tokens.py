@@ -26,8 +26,11 @@ class PolicyRenewal:
     """A policy change that is waiting for approvals. It needs no session."""
 
     def __init__(self, changing: PolicyChanging, token: PolicyToken, journal: Journal) -> None:
-        self._changing, self.token, self._journal = changing, token, journal
-        self.digest, self.ends_at = digests(token)[0], change_of(token).valid_until
+        self._changing = changing
+        self.token = token
+        self._journal = journal
+        self.digest = digests(token)[0]
+        self.ends_at = change_of(token).valid_until
         self.file = dump(token)
         self._files = [("", self.file)]
         self.approvals = changing.collect(self._files)

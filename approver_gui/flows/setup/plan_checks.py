@@ -174,26 +174,22 @@ def _root_file(config: TrustedRootConfig, file: Path, now: datetime) -> _Result:
     certificate = reading.read_certificate(pem, file.name)
     owners = {pin.root for pin in KNOWN_ROOTS if pin.key_sha256 == certificate.key.fingerprint}
     finding = check_root(config.root, certificate, TrustedRoots())
-    verdict, text = Verdict.GOOD, say("{file} is a known or confirmed root certificate.")
+    verdict = Verdict.GOOD
+    text = say("{file} is a known or confirmed root certificate.")
     if certificate.issuer != certificate.subject:
-        verdict, text = (
-            Verdict.STOP,
-            say("{file} is not a root certificate. Choose another file."),
-        )
+        verdict = Verdict.STOP
+        text = say("{file} is not a root certificate. Choose another file.")
     elif owners and config.root not in owners:
-        verdict, text = (
-            Verdict.STOP,
-            say("{file} is the other root certificate. Swap the files."),
-        )
+        verdict = Verdict.STOP
+        text = say("{file} is the other root certificate. Swap the files.")
     elif finding.check_id == "C5":
         return Verdict.STOP, finding.words
     elif config.fingerprint not in (None, certificate.fingerprint):
-        verdict, text = Verdict.STOP, say("{file} does not have the fingerprint in the plan.")
+        verdict = Verdict.STOP
+        text = say("{file} does not have the fingerprint in the plan.")
     elif certificate.ends < now:
-        verdict, text = (
-            Verdict.DOUBT,
-            say("{file} has expired. Download the current certificate."),
-        )
+        verdict = Verdict.DOUBT
+        text = say("{file} has expired. Download the current certificate.")
     elif finding.verdict is not Verdict.GOOD and config.fingerprint is None:
         text = say(
             "{file} is not a known root. You will need its fingerprint from an independent"

@@ -280,7 +280,8 @@ class PlanDraft:
 
     def with_purpose(self, purpose: Purpose | None) -> "PlanDraft":
         """Set the key's purpose, and its label and type unless the user chose them."""
-        before, after = PROPOSALS[self.purpose], PROPOSALS[purpose]
+        before = PROPOSALS[self.purpose]
+        after = PROPOSALS[purpose]
         if self.has_key():
             return replace(self, purpose=purpose)
         label = after.label if self.label in ("", before.label) else self.label
@@ -344,7 +345,8 @@ class PlanDraft:
         )
 
     def with_target(self, target: SetupTarget) -> "PlanDraft":
-        plane, connection = target.plane, target.connection
+        plane = target.plane
+        connection = target.connection
         if isinstance(connection, Embedded):
             return replace(self, where=Where.REHEARSAL, cluster_file=str(connection.state_file))
         where = Where.EXISTING if target.cluster_id else Where.NEW_AWS
@@ -395,7 +397,8 @@ class PlanDraft:
         draft = (self._without_cluster_choices() if is_other_cluster else self).with_facts(
             facts, keys
         )
-        saved, state = facts.wishes, facts.survey
+        saved = facts.wishes
+        state = facts.survey
         listed = cluster_users(facts)
         key = _existing_key(facts, keys) or saved.key
         if len(listed) > MAX_PREFILLED_USERS:
@@ -414,7 +417,8 @@ class PlanDraft:
             draft = replace(draft, authority=AuthoritySource.ELSEWHERE)
         if draft.has_key() or has_rules(facts.roster):
             policy = facts.roster.policy
-            sheets, rejections = policy.requires_sheet, policy.rejection_blocks
+            sheets = policy.requires_sheet
+            rejections = policy.rejection_blocks
             draft = replace(draft, requires_sheet=sheets, rejection_blocks=rejections)
         fewest = 1 if draft.has_key() and draft.existing_hsms else DEFAULT_HSMS
         return replace(draft, hsms=max(fewest, draft.existing_hsms))
@@ -558,7 +562,8 @@ def _existing_key(facts: Facts, keys: Sequence[Key]) -> NewKeyConfig | None:
     This is the key from the journal or with the saved label. Without either, it is the first
     listed key that requires approvals and is not extractable.
     """
-    known, saved = facts.key, facts.wishes.key
+    known = facts.key
+    saved = facts.wishes.key
     if facts.needs_new_key and not (known and known.was_extractable):
         return None
     label = known.label if known else saved.label if saved else None

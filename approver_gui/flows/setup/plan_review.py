@@ -260,7 +260,8 @@ def _too_few(needed: int, able: int, add: Callable[[int], Sentence]) -> Sentence
 
 def _admin_problems(draft: PlanDraft) -> _Remarks:
     yield from _name_problems(draft, Role.ADMIN)
-    needed, admins = draft.admin_quorum, len(set(draft.admins))
+    needed = draft.admin_quorum
+    admins = len(set(draft.admins))
     if not needed:
         reason = draft.reason
         if not is_reason(reason) or len(reason) > MAX_REASON_CHARACTERS:
@@ -313,7 +314,8 @@ def _user_problems(draft: PlanDraft) -> _Remarks:
     if len(draft.admins) + len(draft.crypto_users) > MOST_USERS:
         text = say("The set-up supports at most {most} users.").put(most=MOST_USERS)
         yield say("Too many users"), text
-    values, able = (draft.use, draft.manage), len(draft.approvers)
+    values = (draft.use, draft.manage)
+    able = len(draft.approvers)
     if any(values) and not all(LEAST_M <= value <= MOST_M for value in values):
         yield _quorum_range_problem()
     elif not draft.crypto_users:
@@ -354,7 +356,8 @@ def _key_problems(draft: PlanDraft) -> _Remarks:
 
 
 def _existing_key_problems(draft: PlanDraft) -> _Remarks:
-    facts, config = draft.known, draft.config().key
+    facts = draft.known
+    config = draft.config().key
     if facts is None or config is None:
         return
     policy = facts.roster.policy
@@ -432,7 +435,8 @@ def _authority_advice(draft: PlanDraft) -> _Remarks:
 
 
 def _admin_advice(draft: PlanDraft) -> _Remarks:
-    needed, admins = draft.admin_quorum, len(set(draft.admins))
+    needed = draft.admin_quorum
+    admins = len(set(draft.admins))
     spare = admins - needed
     if not needed:
         text = say("Each admin can reset every password and then approve alone.")

@@ -115,7 +115,8 @@ class PlanState:
         state = replace(self, pending=None) if outcome.inputs == self.pending else self
         if outcome.inputs != self.inputs:
             return state
-        draft, inspected = self.draft, outcome.inspected
+        draft = self.draft
+        inspected = outcome.inspected
         if inspected and inspected.facts:
             attach = draft.with_facts if draft.crypto_users else draft.prefilled
             draft = attach(inspected.facts, inspected.keys)
@@ -132,7 +133,8 @@ class PlanState:
 
     @cached_property
     def _remarks(self) -> dict[Verdict, tuple[PlanRemark, ...]]:
-        advice, problems = plan_review.advice(self.draft), plan_review.problems(self.draft)
+        advice = plan_review.advice(self.draft)
+        problems = plan_review.problems(self.draft)
         advice = (*self._removed_users(), *advice)
         return {Verdict.STOP: problems, Verdict.DOUBT: advice, Verdict.GOOD: ()}
 
@@ -189,15 +191,14 @@ class PlanState:
     def status(self) -> tuple[Sentence, Sentence]:
         """Return a title that says what has happened so far, and a note on what comes next."""
         draft = self.draft
-        title, note = say("Nothing has been created yet."), say("A rehearsal costs nothing.")
+        title = say("Nothing has been created yet.")
+        note = say("A rehearsal costs nothing.")
         if self.running:
             title = say("The set-up has started.")
             note = say("Settings for completed steps can no longer be changed.")
         elif draft.where in (Where.EXISTING, Where.WITHOUT_AWS) or draft.known:
-            title, note = (
-                say("Nothing has been changed yet."),
-                say("Completed steps are skipped."),
-            )
+            title = say("Nothing has been changed yet.")
+            note = say("Completed steps are skipped.")
         elif not draft.is_rehearsal:
             note = say("Charges begin when the set-up creates the first HSM.")
         return title, say("Correct the problems first.") if self.findings(

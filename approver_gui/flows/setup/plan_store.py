@@ -38,7 +38,8 @@ class PlanStore:
     """The stored plans of one user. Methods raise FileAccessError or RefusedError."""
 
     def __init__(self, places: AppFolders) -> None:
-        self._places, self._folder = places, plans_folder(places)
+        self._places = places
+        self._folder = plans_folder(places)
         self.current_file = self._folder / "current.toml"
 
     def load(self) -> SetupPlan | None:
@@ -80,7 +81,8 @@ class PlanStore:
 
     def remember_aws(self, plan: SetupPlan) -> None:
         """Try to keep a plan whose region or profile is new, for later changes of users."""
-        plane, file = plan.target.plane, self._file_for(plan.target)
+        plane = plan.target.plane
+        file = self._file_for(plan.target)
         with suppress(FileAccessError, RefusedError):
             if file and isinstance(plane, AwsChoice) and plane != self.plane_of(file.stem):
                 with self._locked():

@@ -102,7 +102,8 @@ def add_cluster_id(file: Path, cluster_id: str, now: datetime) -> SetupPlan:
 
 
 def _tables(plan: SetupPlan, folder: Path) -> Iterator[tuple[str, _Settings]]:
-    config, host = plan.wishes, plan.host
+    config = plan.wishes
+    host = plan.host
     people: _Settings = {
         "leaving": plan.leaving or None,
         "staying": plan.staying or None,
@@ -118,7 +119,9 @@ def _tables(plan: SetupPlan, folder: Path) -> Iterator[tuple[str, _Settings]]:
         yield "[[roots]]", {"root": root.root.value, "file": file, "fingerprint": fingerprint}
     for check, reason in plan.accepted.items():
         yield "[[accept]]", {"check": check, "reason": reason}
-    skip, prefix, address = host.skip or None, host.prefix or None, host.address or None
+    skip = host.skip or None
+    prefix = host.prefix or None
+    address = host.address or None
     yield "[host]", {"skip": skip, "prefix": prefix, "address": address}
     for user in config.users:
         name = user.username
@@ -128,7 +131,8 @@ def _tables(plan: SetupPlan, folder: Path) -> Iterator[tuple[str, _Settings]]:
     declined = config.declined if config.admin_quorum is None else None
     yield "[quorum]", {"admins": config.admin_quorum, "declined": declined}
     yield "[key]", _key(plan)
-    sheets, rejections = plan.requires_sheet or None, plan.rejection_blocks or None
+    sheets = plan.requires_sheet or None
+    rejections = plan.rejection_blocks or None
     yield "[rules]", {"requires_sheet": sheets, "rejection_blocks": rejections}
     if plan.registrations != folder / DEFAULT_REGISTRATIONS:
         yield "[registrations]", {"folder": _path(plan.registrations, folder)}
@@ -155,7 +159,8 @@ def _cluster(plan: SetupPlan, folder: Path) -> _Settings:
 
 def _authority(config: AuthorityConfig, folder: Path) -> _Settings:
     if config.certificate is not None:
-        certificate, signed = _path(config.certificate, folder), _path(config.signed, folder)
+        certificate = _path(config.certificate, folder)
+        signed = _path(config.signed, folder)
         return {"certificate": certificate, "signed": signed}
     return {
         "name": config.name,

@@ -147,7 +147,8 @@ def _certificates(facts: Facts) -> Iterator[Section]:
         certs.append(facts.cluster_certificate)
     if not certs:
         return
-    request, no_expiry = say("none (CSR)"), say("no expiry date")
+    request = say("none (CSR)")
+    no_expiry = say("no expiry date")
     lines = (
         (cert.file, cert.subject, cert.issuer or request, cert.valid_until or no_expiry)
         for cert in certs
@@ -198,7 +199,8 @@ def _accepted(facts: Facts) -> Iterator[Section]:
 
 
 def _initialisation(facts: Facts, backed_up_at: datetime | None) -> Rows:
-    noted, issuer = facts.noted, facts.issuer
+    noted = facts.noted
+    issuer = facts.issuer
     if noted.attempted_at:
         yield say("Started on this computer"), noted.attempted_at
     if noted.initialised_at:
@@ -272,7 +274,8 @@ def _users(facts: Facts) -> Iterator[Section]:
 
 
 def _values(facts: Facts) -> Iterator[Section]:
-    state, config = facts.survey, facts.wishes
+    state = facts.survey
+    config = facts.wishes
     if state is None or not state.quorum_values:
         return
     rows: list[tuple[Sentence, Value]] = [
@@ -289,7 +292,8 @@ def _values(facts: Facts) -> Iterator[Section]:
 
 
 def _key(facts: Facts) -> Iterator[Section]:
-    key, done = facts.key, facts.rehearsed
+    key = facts.key
+    done = facts.rehearsed
     if key is None:
         return
     rows: list[tuple[Sentence, Value]] = [
@@ -329,7 +333,8 @@ def _leaving(steps: tuple[StepView, ...]) -> Iterator[Section]:
 
 
 def _unproven() -> Section:
-    title, lines = say("What this report cannot prove"), tuple((line,) for line in _UNPROVEN)
+    title = say("What this report cannot prove")
+    lines = tuple((line,) for line in _UNPROVEN)
     return Section(title, columns=(say("Not proven"),), lines=lines)
 
 

@@ -84,7 +84,8 @@ def planned_views(plan: SetupPlan, facts: Facts) -> tuple[StepView, ...]:
         if key.warning:
             warning = say("{key} {rule}").put(key=key.warning, rule=warning)
         planned[SetupStep.KEY] = replace(key, warning=warning)
-    count, wanted = hsm_count(facts), plan.hsms or (DEFAULT_HSMS if plan.subnets else 0)
+    count = hsm_count(facts)
+    wanted = plan.hsms or (DEFAULT_HSMS if plan.subnets else 0)
     if count and count < wanted and all(view.is_behind for view in planned.values()):
         warning = say(
             "The cluster has only {count} of the plan's {wanted} HSMs. Key commands need two"
@@ -181,7 +182,9 @@ class RunState:
     """The plan, the flow, the secrets and the current stop of a set-up."""
 
     def __init__(self, plan: SetupPlan, flow: SetupFlow, options: RunOptions) -> None:
-        self.plan, self.flow, self.options = plan, flow, options
+        self.plan = plan
+        self.flow = flow
+        self.options = options
         self._clock = flow.means.clock
         self._secrets = SecretHolder(self._clock)
         self._stop: Stop | None = None
@@ -237,7 +240,8 @@ class RunState:
 
     def _backup_state(self) -> PartState | None:
         """Return the state of the issuing CA's backup, or None if this set-up makes none."""
-        facts, name = self.facts, self.plan.authority.name
+        facts = self.facts
+        name = self.plan.authority.name
         if facts.issuer:
             name = facts.issuer.name
         if not name or (facts.issuer is None and facts.is_initialised):
@@ -266,7 +270,8 @@ class RunState:
     # --- Progress ---
 
     def _progress(self) -> Progress:
-        facts, steps = self.facts, planned_views(self.plan, self.facts)
+        facts = self.facts
+        steps = planned_views(self.plan, self.facts)
         milestones = tuple(self._milestones(steps))
         unfinished = {_STAGES[view.step] for view in steps if not view.is_behind}
         if unfinished and any(part.state is PartState.CURRENT for part in milestones):
@@ -314,7 +319,9 @@ class RunState:
                 yield MilestoneProgress(milestone, state, next(iter(times), None))
 
     def _people(self) -> Iterator[PersonProgress]:
-        config, stop, waiting = self.plan.wishes, self._stop, self._waiting_people()
+        config = self.plan.wishes
+        stop = self._stop
+        waiting = self._waiting_people()
         current = stop.user if isinstance(stop, VisitStop | RegistrationStop) else None
         for user in visitors(config):
             state = PartState.LATER if user in waiting else PartState.DONE

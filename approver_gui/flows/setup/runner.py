@@ -185,7 +185,8 @@ class SetupRunner(ClusterStage):
             stop = self._failed(error)
             if not isinstance(error, HsmOutcomeUnknownError):
                 self._remove_stale_files()
-        self._stop, self._is_answered = stop, False
+        self._stop = stop
+        self._is_answered = False
         return self._report()
 
     def _refresh(self) -> None:
@@ -255,7 +256,8 @@ class SetupRunner(ClusterStage):
 
         Call this about once a second. It does nothing while the set-up is paused.
         """
-        stop, token = self._stop, self._token
+        stop = self._stop
+        token = self._token
         if stop is None:
             return self.progress or self.look()
         is_due = self._is_answered or (self._secrets.is_idle and self._wipe())
@@ -310,7 +312,9 @@ class SetupRunner(ClusterStage):
         self.pause()
         if (plan.target, plan.host.prefix) != (self.flow.target, self.plan.host.prefix):
             self.flow = self._open(plan)
-            self._saved_csr, self._signed_problem, self._signed_seen = None, None, ()
+            self._saved_csr = None
+            self._signed_problem = None
+            self._signed_seen = ()
         if self.folder == self.plan.registrations:
             self.folder = plan.registrations
         self.plan = plan
@@ -396,7 +400,8 @@ class SetupRunner(ClusterStage):
     # --- Visits ---
 
     def _visit(self, view: StepView) -> Stop | None:
-        facts, waiting = self.facts, self._waiting_people()
+        facts = self.facts
+        waiting = self._waiting_people()
         if view.standing is StepStatus.STOPPED:
             waiting = tuple(
                 user for user in waiting if facts.user(user) and self._is_missing(user)
@@ -409,7 +414,8 @@ class SetupRunner(ClusterStage):
         is_new = self._is_missing(user)
         if is_new and ADMIN not in self._secrets:
             return PasswordStop(ADMIN, PasswordUse.USERS)
-        config, key = self.plan.wishes, self.plan.wishes.key
+        config = self.plan.wishes
+        key = self.plan.wishes.key
         quorum = config.admin_quorum if user.role is Role.ADMIN else key and key.use
         return VisitStop(
             user,
@@ -557,10 +563,8 @@ class SetupRunner(ClusterStage):
     def _token_stop(self, token: TokenExchange) -> Stop:
         pending = token.pending
         if isinstance(pending, Registration):
-            user, key = (
-                UserConfig(pending.username, pending.role),
-                token.reply and token.reply.key,
-            )
+            user = UserConfig(pending.username, pending.role)
+            key = token.reply and token.reply.key
             return RegistrationStop(
                 user,
                 *self._position(),
@@ -579,7 +583,8 @@ class SetupRunner(ClusterStage):
         tally = pending.ceremony.tally
         approved = tuple(vote.voter.username for vote in tally.votes)
         findings = self._open_findings(token.final_check(self._ports.drives), pending)
-        users, rejections = self.approvers(step), pending.ceremony.verified_rejections
+        users = self.approvers(step)
+        rejections = pending.ceremony.verified_rejections
         tally = replace(tally, findings=(*tally.findings, *pending.unusable_files.values()))
         return ApprovalsStop(step, users, approved, tally, token.view(), rejections, findings)
 
@@ -689,10 +694,12 @@ class SetupRunner(ClusterStage):
 
         Raises RefusedError if a rejection blocks the operation.
         """
-        has_quorum, token = self.offer(files), self._token
+        has_quorum = self.offer(files)
+        token = self._token
         if token is None or token.is_expired or not isinstance(token.pending, OpenCeremony):
             return has_quorum, ()
-        pending, findings = token.pending, token.final_check(self._ports.drives)
+        pending = token.pending
+        findings = token.final_check(self._ports.drives)
         if not self.options.override_reason:
             pending.require_unblocked()
         rejections = map(rejection_words, pending.ceremony.verified_rejections)
@@ -727,7 +734,8 @@ class SetupRunner(ClusterStage):
     # --- The admin quorum, the key and the test signature ---
 
     def _quorum(self, view: StepView) -> Stop | None:
-        facts, value = self.facts, self.plan.wishes.admin_quorum
+        facts = self.facts
+        value = self.plan.wishes.admin_quorum
         if view.standing is StepStatus.STOPPED or value is None or facts.survey is None:
             raise unfinished_step(view)
         evidence = facts.survey, facts.roster, facts.noted.keys_sent, value
@@ -749,7 +757,8 @@ class SetupRunner(ClusterStage):
             self.flow.set_quorum_values(admin)
 
     def _key(self, view: StepView) -> Stop | None:
-        key, owner = self.plan.wishes.key, owner_of(self.plan.wishes)
+        key = self.plan.wishes.key
+        owner = owner_of(self.plan.wishes)
         if key is None:
             raise unfinished_step(view)
         # The policy comes first, so that an interruption cannot leave a key without it.
@@ -775,7 +784,8 @@ class SetupRunner(ClusterStage):
 
     def find_planned_key(self, password: Secret) -> None:
         """List the owner's keys, and accept the plan's key if only its people must change."""
-        plan, config = self.plan, self.plan.wishes.key
+        plan = self.plan
+        config = self.plan.wishes.key
         owner = owner_of(plan.wishes)
         self._secrets.note_input()
         with self._secrets.trying(owner, password), self._login(owner) as login:
@@ -791,7 +801,8 @@ class SetupRunner(ClusterStage):
             self.flow.make_key(owner)
 
     def _test_signature(self, view: StepView) -> Stop | None:
-        key, owner = self.plan.wishes.key, owner_of(self.plan.wishes)
+        key = self.plan.wishes.key
+        owner = owner_of(self.plan.wishes)
         if key is None:
             raise unfinished_step(view)
         if self.flow.look_here().rehearsed:  # by another window

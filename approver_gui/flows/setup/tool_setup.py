@@ -131,7 +131,8 @@ def require_same(wish: NewKeyConfig, there: Key) -> None:
         comparisons[_SIZES[kind.attribute]] = (size, str(kind.told))
     if there.is_destroyable and not wish.destroyable:
         comparisons[say("destroyable")] = (say("yes"), say("no"))
-    template, none = say("{what}: {there} instead of {wanted}."), say("none")
+    template = say("{what}: {there} instead of {wanted}.")
+    none = say("none")
     different = [
         str(template.put(what=what, there=actual or none, wanted=wanted or none))
         for what, (actual, wanted) in comparisons.items()
@@ -248,8 +249,12 @@ class ToolSetup:
         *,
         store: SignatureStore | None = None,
     ) -> None:
-        self._connect, self._recognition, self._store = connect, meeting, store
-        self._journal, self._clock, self._keep = journal, clock, keep
+        self._connect = connect
+        self._recognition = meeting
+        self._store = store
+        self._journal = journal
+        self._clock = clock
+        self._keep = keep
         self._sessions = Sessions(connect, meeting, journal)
 
     def look(self) -> ToolInfo:
@@ -345,7 +350,8 @@ class ToolSetup:
                 with journalled(self._journal, Task.QUORUM_SETTING, **facts):
                     hsm.ask(SetQuorumValue(Service.QUORUM, value))
                 message = say("The value for the quorum service is now {value}.")
-        summary, after = message.put(value=value), _NEXT.put(value=value)
+        summary = message.put(value=value)
+        after = _NEXT.put(value=value)
         return ToolResult(summary, quorum == value, cautions, after)
 
     def begin_user_value(self, admin: Login, value: int) -> registration.UserQuorumChange:
@@ -379,7 +385,8 @@ class ToolSetup:
 
     def _values(self, hsm: HsmSession) -> ClusterState:
         """Return the users and quorum values, raising an error if either query fails."""
-        users, values = hsm.ask(ListUsers()), hsm.ask(ListQuorumValues())
+        users = hsm.ask(ListUsers())
+        values = hsm.ask(ListQuorumValues())
         return ClusterState(self._clock(), users=users, quorum_values=values)
 
     def make_key(self, owner: Login, wish: NewKeyConfig) -> MadeKey:

@@ -114,7 +114,9 @@ def as_log_events(stream: Iterable[LogLine]) -> Iterator[str]:
     Times are in milliseconds. Source: Amazon CloudWatch Logs API Reference, GetLogEvents.
     """
     yield '{"events": ['
-    comma, first, last = "\n", 0, 0
+    comma = "\n"
+    first = 0
+    last = 0
     for line in stream:
         last = line.at_us // 1000
         first = first or last

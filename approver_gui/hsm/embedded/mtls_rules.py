@@ -91,7 +91,8 @@ def _get_enforcement(cluster: WorkingCopy, _request: requests.GetMtlsEnforcement
 def _register(cluster: WorkingCopy, request: requests.RegisterTrustAnchor) -> TrustAnchor:
     """Register a trust anchor, or copy a registered one to the HSMs that lack it."""
     access.require_login(cluster.session, Role.ADMIN)
-    anchors, pem = _policy(cluster).anchors, request.certificate
+    anchors = _policy(cluster).anchors
+    pem = request.certificate
     require(len(pem) <= MAX_TRUST_ANCHOR_BYTES, error_messages.ANCHOR_TOO_LONG)
     require(pem.isascii() and _certifying().is_certificate(pem), error_messages.BAD_ANCHOR)
     present = access.present(cluster.state)

@@ -22,15 +22,34 @@ from approver_gui.payloads.preview import (
 from approver_gui.payloads.tree import MAX_ELEMENTS, FieldRecord
 from approver_gui.text import Sentence, grouped, say
 
-BOOLEAN, INTEGER, BIT_STRING, OCTET_STRING, NULL, OBJECT, ENUMERATED = 1, 2, 3, 4, 5, 6, 10
-UTF8_STRING, T61_STRING, IA5_STRING, BMP_STRING = 0x0C, 0x14, 0x16, 0x1E
-UTC_TIME, GENERALIZED_TIME, SEQUENCE, SET = 0x17, 0x18, 0x30, 0x31
+BOOLEAN = 1
+INTEGER = 2
+BIT_STRING = 3
+OCTET_STRING = 4
+NULL = 5
+OBJECT = 6
+ENUMERATED = 10
+UTF8_STRING = 0x0C
+T61_STRING = 0x14
+IA5_STRING = 0x16
+BMP_STRING = 0x1E
+UTC_TIME = 0x17
+GENERALIZED_TIME = 0x18
+SEQUENCE = 0x30
+SET = 0x31
 MAX_NESTING = 32
 EMPTY = "(empty)"
 
-_CONSTRUCTED, _HIGH_TAG, _MORE, _TRUE = 0x20, 0x1F, 0x80, 0xFF
-_MAX_LENGTH_BYTES, _MAX_OID_BYTES, _MAX_DECIMAL_BYTES = 8, 64, 8
-_FIRST_UTC_YEAR, _LAST_UTC_YEAR, _LAST_BIT = 1950, 2049, 7
+_CONSTRUCTED = 0x20
+_HIGH_TAG = 0x1F
+_MORE = 0x80
+_TRUE = 0xFF
+_MAX_LENGTH_BYTES = 8
+_MAX_OID_BYTES = 64
+_MAX_DECIMAL_BYTES = 8
+_FIRST_UTC_YEAR = 1950
+_LAST_UTC_YEAR = 2049
+_LAST_BIT = 7
 _STRINGS = {
     UTF8_STRING: ("UTF8String", "utf-8"),
     0x12: ("NumericString", "utf-8"),
@@ -95,7 +114,9 @@ class DerNode:
     record: FieldRecord
 
     def __init__(self, tag: int, header: bytes, content: bytes) -> None:
-        self.tag, self.header, self.content = tag, header, content
+        self.tag = tag
+        self.header = header
+        self.content = content
         self.children: Sequence[DerNode] = ()
         self.name: str | None = None
         self.path: str | None = None
@@ -170,7 +191,8 @@ class DerReader:
         node = DerNode(tag, data[start:begin], data[begin:end])
         if data[start] & _CONSTRUCTED:
             node.children = children = []
-            position, content = 0, node.content
+            position = 0
+            content = node.content
             while position < len(content):
                 child, position = self._parse(content, position, depth + 1)
                 children.append(child)
@@ -200,7 +222,8 @@ class DerReader:
     ) -> None:
         if member.is_record:
             record.children.append(FieldRecord(path))
-            record, path = record.children[-1], ""
+            record = record.children[-1]
+            path = ""
         node.record = record
         is_strict = is_strict and not member.is_lenient
         if not _has_shortest_length(node):
@@ -240,9 +263,11 @@ class DerReader:
     def _add_children(
         self, node: DerNode, member: Asn1Member, path: str, *, is_strict: bool
     ) -> None:
-        children, members = node.children, member.members
+        children = node.children
+        members = member.members
         if member.by_oid is not None and (oid := key_of(node)):
-            children[0].record, children[0].text = node.record, oid
+            children[0].record = node.record
+            children[0].text = oid
             members = member.by_oid.get(oid, members)
             children = children[1:]
             if not children:
@@ -259,7 +284,8 @@ class DerReader:
                     name = _member_name(child, match, index)
                     break
             else:
-                match, name = _UNKNOWN, f"{type_name(child.tag)}{index}"
+                match = _UNKNOWN
+                name = f"{type_name(child.tag)}{index}"
                 if is_strict:
                     self.irregular.append(_join(path, name))
             self._add(child, match, node.record, _join(path, name), is_strict=is_strict)
@@ -272,7 +298,8 @@ def _header(data: bytes, start: int) -> tuple[int, int, int]:
     """Return an element's tag and the start and end offsets of its content."""
     if start + 2 > len(data):
         raise ValueError("truncated header")
-    tag, position = data[start], start + 1
+    tag = data[start]
+    position = start + 1
     if tag & _HIGH_TAG == _HIGH_TAG:
         number = _HIGH_TAG_NUMBER.match(data, position, len(data) - 1)
         if number is None:
@@ -319,7 +346,8 @@ def _member_name(node: DerNode, member: Asn1Member, index: str) -> str:
 
 def _add_field(node: DerNode, path: str, text: str) -> None:
     node.record.add(path, text)
-    node.path, node.text = next(reversed(node.record.fields)), text
+    node.path = next(reversed(node.record.fields))
+    node.text = text
 
 
 def _collapse(
@@ -355,7 +383,8 @@ def type_name(tag: int) -> str:
 
 def dotted(content: bytes) -> str:
     """Return an object identifier in dotted form."""
-    numbers, value = [], 0
+    numbers = []
+    value = 0
     for byte in content:
         value = value << 7 | byte & ~_MORE
         if not byte & _MORE:

@@ -152,12 +152,17 @@ def _attribute_rows(values: dict[str, list[DerNode]]) -> Iterator[tuple[Value, V
 
 # --- DNSKEY records ---
 
-_DNSKEY, _INTERNET, _MAX_LABEL_BYTES, _MAX_NAME_BYTES = 48, 1, 63, 255
+_DNSKEY = 48
+_INTERNET = 1
+_MAX_LABEL_BYTES = 63
+_MAX_NAME_BYTES = 255
 MAX_KEYS = 10_000
-_SIGNATURE, _RECORD = struct.Struct(">HBBIIIH"), struct.Struct(">HHIH")
+_SIGNATURE = struct.Struct(">HBBIIIH")
+_RECORD = struct.Struct(">HHIH")
 _KEY = struct.Struct(">HBB")
 """The start of a key's data: flags, protocol and algorithm."""
-_ENTRY_POINT, _REVOKED = 0x0001, 0x0080
+_ENTRY_POINT = 0x0001
+_REVOKED = 0x0080
 _ALGORITHMS = {
     5: "RSA/SHA-1",
     7: "RSA/SHA-1",
@@ -216,7 +221,8 @@ def signed_keys(untrusted: bytes) -> PayloadPreview | None:
 
 def _read_name(data: bytes, start: int) -> tuple[str, int]:
     """Return an uncompressed domain name in zone file notation, and the position after it."""
-    labels, position = [], start
+    labels = []
+    position = start
     while length := data[position]:
         if length > _MAX_LABEL_BYTES or position - start > _MAX_NAME_BYTES:
             raise ValueError("invalid name")
@@ -251,7 +257,8 @@ def zone_keys(text: str) -> PayloadPreview | None:
     """
     if "DNSKEY" not in text:
         return None
-    root, zone = FieldRecord(), ""
+    root = FieldRecord()
+    zone = ""
     keys: list[_Key] = []
     try:
         for number, entry, comments in _zone_entries(text):
@@ -289,7 +296,8 @@ def _zone_entries(text: str) -> Iterator[tuple[int, str, list[str]]]:
         if depth == 0:
             if line:
                 yield number, _BLANKS.sub(" ", " ".join(parts)).rstrip(" "), comments
-            parts, comments = [], []
+            parts = []
+            comments = []
     if depth:
         raise ValueError("unbalanced parentheses")
 

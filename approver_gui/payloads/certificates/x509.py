@@ -63,7 +63,8 @@ MAX_BLOCKS = 2_000
 _FORMAT = "X.509"
 _DAMAGED = say("its DER structure is damaged or incomplete")
 _TIME = say("{time}")
-_USUAL_EXPONENT, _SECONDS_PER_DAY = 65537, 86400
+_USUAL_EXPONENT = 65537
+_SECONDS_PER_DAY = 86400
 _MAX_NUMBER_BYTES = 64  # RFC 5280 allows a CRL number 20 bytes
 _Row = tuple[Value, Value]
 
@@ -224,7 +225,8 @@ def _read_blocks(
     Other blocks, such as keys, are in neither list.
     """
     reader = DerReader(_FORMAT)
-    previews, errors = [], []
+    previews = []
+    errors = []
     for block in blocks:
         try:
             preview = _read_der(reader, block.der, block, is_in_bundle=len(blocks) > 1)
@@ -418,7 +420,8 @@ def _read_certificate(
 ) -> PayloadPreview:
     (subject,), issuers = body.select("subject"), body.select("issuer")
     (key_info,) = body.select("subjectPublicKeyInfo")
-    key, extensions = read_key(key_info), _extensions_of(body)
+    key = read_key(key_info)
+    extensions = _extensions_of(body)
     rows: list[_Row] = [(say("Subject"), _claim_name(subject))]
     facts = [("subject", cut(distinguished_name(subject, is_dotted=True)))]
     days = start = end = None
@@ -426,7 +429,8 @@ def _read_certificate(
     for issuer in issuers:
         start = _claim_first_time(body.select("validity", "notBefore"))
         end = _claim_first_time(body.select("validity", "notAfter"))
-        until, serial = _time_cell(end), _claim_serial(body.select("serialNumber"))
+        until = _time_cell(end)
+        serial = _claim_serial(body.select("serialNumber"))
         issuer_name = comparable_name(distinguished_name(issuer, is_dotted=True))
         facts.append(("issuer", cut(distinguished_name(issuer, is_dotted=True))))
         if start and end:
@@ -548,7 +552,8 @@ def _read_crl(body: DerNode, algorithms: Sequence[DerNode]) -> PayloadPreview:
         zip((entry.record for entry in entries), lines, strict=True),
         whole_columns=1,
     )
-    place, owner = say("revoked certificate"), _common_name(issuer)
+    place = say("revoked certificate")
+    owner = _common_name(issuer)
     facts = [
         ("issuer", cut(distinguished_name(issuer, is_dotted=True))),
         ("lines", str(len(lines))),

@@ -97,7 +97,8 @@ def _claim_name(name: DerNode) -> str:
     """
     label = _NAME_TYPES[name.name or ""]
     if name.name == "otherName":
-        types, values = name.select("type"), name.select("value", "")
+        types = name.select("type")
+        values = name.select("value", "")
         text = name_value(name)
         if types and types[0].text == "userPrincipalName":
             label = "UPN"

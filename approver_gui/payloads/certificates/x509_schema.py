@@ -99,7 +99,8 @@ def _address_fields(node: DerNode) -> Sequence[Field]:
     if len(node.content) in _ADDRESS_BYTES:
         return [("", str(ip_address(node.content)))]
     half = len(node.content) // 2
-    address, mask = ip_address(node.content[:half]), ip_address(node.content[half:])
+    address = ip_address(node.content[:half])
+    mask = ip_address(node.content[half:])
     try:
         network = ip_network(f"{address}/{int(mask).bit_count()}")
     except ValueError:

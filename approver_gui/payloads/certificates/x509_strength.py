@@ -15,7 +15,9 @@ from approver_gui.payloads.certificates.oids import DOTTED_OIDS
 from approver_gui.payloads.preview import CheckOutcome, PayloadCheck, Value
 from approver_gui.text import Sentence, say
 
-MIN_RSA_BITS, MIN_CURVE_BITS, _MIN_EXPONENT = 2048, 224, 3
+MIN_RSA_BITS = 2048
+MIN_CURVE_BITS = 224
+_MIN_EXPONENT = 3
 _CURVE = re.compile(r"(?:sec[pt]|brainpoolP)([0-9]{3})[kr][12]")
 _FIXED_SIZE = frozenset({"Ed25519", "Ed448", "X25519", "X448", "MLDSA44", "MLDSA65", "MLDSA87"})
 _WEAK_HASH = re.compile(r"md[245]|sha1", re.IGNORECASE)

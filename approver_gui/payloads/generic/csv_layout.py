@@ -20,15 +20,19 @@ from approver_gui.payloads.payments.payment_columns import Row, is_iban
 from approver_gui.payloads.preview import UnreadablePayloadError
 from approver_gui.text import Sentence, grouped, say
 
-MAX_COLUMNS, MAX_CELLS = 1000, 2_000_000
+MAX_COLUMNS = 1000
+MAX_CELLS = 2_000_000
 _SEPARATORS = ";\t|,"
 _DECLARATION = re.compile(r'"?sep=([^\r\n])"?[;,\t]*[\r\n]', re.IGNORECASE)
 _MARKUP = re.compile(r'\s*(?:<[?!\w]|[\[\s]*\{\s*"|#!)')
 _DIGIT = re.compile(r"[0-9]")
 _YEAR = re.compile(r"(?:19|20)[0-9]{2}")
-_SAMPLE_CHARACTERS, _SAMPLE_LINES = 256 * 1024, 120
-_LONGEST_HEADING_WORDS, _FEWEST_COLUMNS = 8, 2
-_NEARLY_REGULAR, _FEWEST_REGULAR = 0.6, 3
+_SAMPLE_CHARACTERS = 256 * 1024
+_SAMPLE_LINES = 120
+_LONGEST_HEADING_WORDS = 8
+_FEWEST_COLUMNS = 2
+_NEARLY_REGULAR = 0.6
+_FEWEST_REGULAR = 3
 _PAYMENT_HEADINGS = 3
 """The score of a heading row that names both an account and an amount."""
 
@@ -89,7 +93,8 @@ def find_layout(text: str) -> CsvLayout | None:
     except csv.Error:
         reason = say("a cell has more than {limit} characters")
         raise UnreadablePayloadError("CSV", reason.put(limit=csv.field_size_limit())) from None
-    above, table = lines[: best.start], lines[best.start :]
+    above = lines[: best.start]
+    table = lines[best.start :]
     ambiguities = _stray_quotes(table, best.separator)
     if not best.evidence and (ambiguities or "-----BEGIN " in text):
         return None

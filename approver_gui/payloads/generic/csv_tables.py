@@ -117,10 +117,12 @@ class CsvTable:
 
         If ``only`` lists the indexes of rows, the other rows and the totals are not read.
         """
-        table, rows = table or self.table, self._rows
+        table = table or self.table
+        rows = self._rows
         if only is None:
             return _preview(self._layout, rows, ListReading(table))
-        whole, data = table, [rows.data[at] for at in only]
+        whole = table
+        data = [rows.data[at] for at in only]
         table = replace(
             whole, rows=[whole.rows[at] for at in only], place=lambda at: whole.place(only[at])
         )
@@ -294,7 +296,8 @@ class _StatedTotals:
 
     def __init__(self, rows: _Rows, reading: ListReading) -> None:
         self.check = TotalsCheck()
-        self._reading, self._columns = reading, reading.table.columns
+        self._reading = reading
+        self._columns = reading.table.columns
         self._sums = {index: reading.sums(index) for index in self._columns.summed}
         self._count = len(rows.data)
         self._ranges: dict[tuple[int, int, int], Sums] = {}
@@ -325,7 +328,8 @@ class _StatedTotals:
         match = _LABELLED.fullmatch(line.text.strip('";,|\t '))
         if not match or not self._columns.amounts or not headings.is_total_label(match[1]):
             return
-        index, text = self._columns.amounts[0], match[2].strip()
+        index = self._columns.amounts[0]
+        text = match[2].strip()
         if amounts.parse(text) and self._sums[index] and text != str(self._count):
             title = self._reading.table.titles[index]
             self.check.compare(title, text, [self._paid_sums], amounts.currency_in(match[1]))
@@ -357,7 +361,8 @@ class _StatedTotals:
         return [(major[at - 1] if at else 0, position), group, everything]
 
     def _compare_row(self, line: Line, label: str, position: int) -> None:
-        columns, table = self._columns, self._reading.table
+        columns = self._columns
+        table = self._reading.table
         row = _padded(line.values, len(table.titles))
         label_words = headings.words_of(label)
         spans = self._spans(label_words, position)
@@ -486,7 +491,8 @@ def _outside_table(
 
 
 def _preview(layout: CsvLayout, rows: _Rows, reading: ListReading) -> PayloadPreview:
-    columns, titles = reading.table.columns, reading.table.titles
+    columns = reading.table.columns
+    titles = reading.table.titles
     stated = _StatedTotals(rows, reading)
     for line in chain(layout.above, rows.remarks, () if rows.second_table else rows.below):
         stated.compare_text(line)
@@ -504,7 +510,8 @@ def _preview(layout: CsvLayout, rows: _Rows, reading: ListReading) -> PayloadPre
         else:  # a list of accounts, such as a staff list
             notes += (NO_AMOUNTS, *(check.words for check in outside))
             notes += (check.words for check in reading.unchecked)
-            checks, outside = [c for c in checks if c not in reading.unchecked], []
+            checks = [c for c in checks if c not in reading.unchecked]
+            outside = []
 
     sums = [
         (titles[i], format_sums(total)) for i in columns.summed if (total := reading.sums(i))
@@ -590,7 +597,8 @@ def _facts(
 def _items(layout: CsvLayout, rows: _Rows) -> Iterator[Item]:
     # If the first column is unique, it identifies a row in another file.
     is_named = len({line.cells[0] for line in rows.data}) == len(rows.data)
-    named, unnamed = say("line {number}: {name}"), say("line {number}")
+    named = say("line {number}: {name}")
+    unnamed = say("line {number}")
     for number, cells, _values, _text in rows.data:
         if is_named:
             yield Item(cells[0], "; ".join(cells[1:]), named.put(number=number, name=cells[0]))

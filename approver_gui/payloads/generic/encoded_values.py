@@ -35,9 +35,12 @@ _HEX_GROUPS = re.compile(
 _PEM_BOUNDARY = re.compile(r"-----(BEGIN|END) ([^\n-]{1,60})-----")
 _URL_SAFE = str.maketrans("-_", "+/")
 _PRINTABLE = bytes(range(0x20, 0x7F)) + b"\t\r\n"
-_UPPER, _LOWER = bytes(range(ord("A"), ord("Z") + 1)), bytes(range(ord("a"), ord("z") + 1))
+_UPPER = bytes(range(ord("A"), ord("Z") + 1))
+_LOWER = bytes(range(ord("a"), ord("z") + 1))
 _CONTROL = re.compile(rb"[\0-\x08\x0e-\x1f]")
-_SHORT_BYTES, _NARROWEST_LINE, _CONTEXT = 40, 40, 80
+_SHORT_BYTES = 40
+_NARROWEST_LINE = 40
+_CONTEXT = 80
 _COMPRESSED = re.compile(rb"\x1f\x8b\x08|\x78[\x01\x5e\x9c\xda]|[\x08\x18\x28\x38\x48\x58\x68]")
 _GZIP_OR_ZLIB = 32 + zlib.MAX_WBITS
 _STEP_BYTES = 4096
@@ -71,7 +74,8 @@ _HEX_RECORDS = (
     ("Intel HEX", re.compile(":([0-9A-Fa-f]{6}0[0-5][0-9A-Fa-f]{2,512}+)"), 5, 0x00),
     ("Motorola S-record", re.compile("S[0-9]([0-9A-Fa-f]{8,512}+)"), 1, 0xFF),
 )
-_LONG_RECORD_BYTES, _MOST_RECORD_GAP = 20, 40
+_LONG_RECORD_BYTES = 20
+_MOST_RECORD_GAP = 40
 
 
 @dataclass(frozen=True, slots=True)
@@ -161,10 +165,12 @@ def hex_record_format(text: str) -> str:
 
 def _pem_parts(text: str) -> Iterator[tuple[str, str]]:
     """Split a text at its PEM boundaries, and yield each part with its label, if any."""
-    label, start = "", 0
+    label = ""
+    start = 0
     for boundary in _PEM_BOUNDARY.finditer(text):
         yield label, text[start : boundary.start()]
-        label, start = boundary[2] if boundary[1] == "BEGIN" else "", boundary.end()
+        label = boundary[2] if boundary[1] == "BEGIN" else ""
+        start = boundary.end()
     yield label, text[start:]
 
 
@@ -198,7 +204,9 @@ def _decode_lines(lines: Sequence[str]) -> Sequence[bytes]:
         without = _decode(rest)
         is_other_alphabet = _HEX.fullmatch(rest) and not _HEX.fullmatch(whole)
         if is_other_alphabet or not data or (_is_utf8(without) and not _is_utf8(data)):
-            lines, whole, data = lines[:-1], rest, without
+            lines = lines[:-1]
+            whole = rest
+            data = without
     if _is_readable(data):
         return (data,)
     if len(data) > MOST_UNREAD_BYTES and _looks_encoded(whole):
@@ -274,7 +282,8 @@ def inflate(data: bytes, limit: int) -> tuple[bytes, bool]:
 
     Returns the output, and whether it is all that the data contains.
     """
-    output, position = bytearray(), 0
+    output = bytearray()
+    position = 0
     inflater = zlib.decompressobj(_GZIP_OR_ZLIB)
     while position < len(data) and len(output) <= limit:
         if inflater.eof:  # A gzip file can have several members.

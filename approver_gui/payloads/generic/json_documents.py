@@ -86,7 +86,8 @@ def _preview(document: Document) -> tuple[PayloadPreview, FieldRecord]:
     for at, leaf in enumerate(document.leaves):
         if at not in extracted.listed:
             root.add(leaf.path, leaf.shown)
-    count, payments = len(document.leaves), extracted.payments
+    count = len(document.leaves)
+    payments = extracted.payments
     summary = (
         say("{format} with one value") if count == 1 else say("{format} with {count} values")
     )
@@ -137,7 +138,8 @@ def read_jwt(text: str) -> PayloadPreview | None:
     if claims is None:
         raise UnreadablePayloadError("JWT", say("its claims are not JSON"))
     preview, root = _preview(claims)
-    signature, rest = match[4] or "", text[match.end() :]
+    signature = match[4] or ""
+    rest = text[match.end() :]
     signing = [(leaf.path, leaf.shown) for leaf in header.leaves]
     parts = [
         *preview.parts,

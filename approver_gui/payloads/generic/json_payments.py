@@ -43,7 +43,8 @@ from approver_gui.payloads.preview import (
 from approver_gui.payloads.tree import FieldRecord, record_table
 from approver_gui.text import Sentence, say
 
-MAX_LISTS, MAX_PAYMENT_KEYS = 1000, 100
+MAX_LISTS = 1000
+MAX_PAYMENT_KEYS = 100
 INDEX = re.compile(r"\[[0-9]+\]")
 _USUAL_COLUMNS = 12
 _PAYMENT_LIST = re.compile(
@@ -102,7 +103,8 @@ def find_payments(document: Document) -> JsonPayments:
 
 @lru_cache(maxsize=4096)
 def _key_flags(key: str, parent_key: str) -> int:
-    own, both = headings.classify(key), headings.classify(f"{parent_key}.{key}")
+    own = headings.classify(key)
+    both = headings.classify(f"{parent_key}.{key}")
     is_generic = own.words in ("id", "number", "no", "identification") or own.currency
     heading = both if is_generic else own
     if heading.role is ColumnRole.ACCOUNT:
@@ -179,7 +181,8 @@ class _Extractor:
                 flags[leaf.parent] |= _flags(leaf, leaf.parent)
         incomplete: list[Container] = []
         for container in containers:
-            own, parent = flags[container], container.parent
+            own = flags[container]
+            parent = container.parent
             if self._is_payment(container, own, flags[parent] if parent else 0):
                 self._take(container)
                 own = _HAS_PAYMENTS | (_HAS_LIST if _is_in_payment_list(container) else 0)
@@ -311,7 +314,8 @@ class _Extractor:
         return [path for path in paths if path in chosen]
 
     def _read_list(self, entries: Sequence[Container]) -> None:
-        result, leaves = self.result, self._leaves
+        result = self.result
+        leaves = self._leaves
         fields = [
             {_relative(leaves[at].path, entry): leaves[at] for at in self._entries[entry]}
             for entry in entries

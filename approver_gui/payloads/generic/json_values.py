@@ -86,7 +86,8 @@ def parse(text: str) -> Document | None:
     if text[position : position + 1] not in ("{", "["):
         return None
     looks_like_json = bool(_LOOKS_LIKE_JSON.match(text[position : position + 1024]))
-    document, constants = Document(), list[str]()
+    document = Document()
+    constants = list[str]()
 
     def constant(name: str) -> Number:
         constants.append(name)
@@ -152,7 +153,8 @@ def _too_deep() -> UnreadablePayloadError:
 class _Flattener:
     def __init__(self, document: Document) -> None:
         self.duplicates: list[str] = []
-        self._leaves, self._containers = document.leaves, document.containers
+        self._leaves = document.leaves
+        self._containers = document.containers
         self._steps: dict[str, str] = {}
         self._characters = 0
 

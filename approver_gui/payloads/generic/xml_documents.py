@@ -130,17 +130,21 @@ class _Walker:
                 say("it is nested more than {limit} levels deep").put(limit=MAX_DEPTH)
             )
         seen: dict[str, int] = {}
-        fields, default = record.fields, scope.get("", "")
+        fields = record.fields
+        default = scope.get("", "")
         has_text = bool(parent.text and parent.text.strip(_BLANKS))
         for element in parent:
-            name, attributes = element.tag, element.items()
+            name = element.tag
+            attributes = element.items()
             if element.tail and element.tail.strip(_BLANKS):
                 has_text = True
             if not isinstance(name, str):
                 is_comment = name.__name__ == "Comment"
                 record.add(f"{prefix}{'#comment' if is_comment else '?'}", element.text or "")
                 continue
-            own_scope, own_namespace, local = scope, default, name
+            own_scope = scope
+            own_namespace = default
+            local = name
             if attributes or ":" in name:
                 own_scope, own_namespace, local = _resolve(name, attributes, scope)
                 if own_namespace == namespace:
@@ -210,11 +214,13 @@ class _Walker:
             not isinstance(name, str) or ":" in name or name == "xmlns" for name in names
         ):
             return None
-        copy, record = deepcopy(nodes[0]), FieldRecord()
+        copy = deepcopy(nodes[0])
+        record = FieldRecord()
         for index, node in enumerate(copy.iter()):
             if index and node.tag in self.record_names:
                 return None
-            node.text, node.tail = None if len(node) else f"{index}@", None
+            node.text = None if len(node) else f"{index}@"
+            node.tail = None
             node.attrib = {key: f"{index}@{key}" for key in node.attrib}
         self.add_children(copy, record, "", {}, "", depth + 1)
         sources = ((path, *value.split("@")) for path, value in record.fields.items())

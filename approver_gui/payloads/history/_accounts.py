@@ -19,7 +19,8 @@ from approver_gui.text import Sentence, same_name, say
 Forms = Mapping[str, StringMap]
 """For IBANs and for other numbers: the account hashes for the hash of each national form."""
 
-_IBAN, NUMBER = "iban", "number"
+_IBAN = "iban"
+NUMBER = "number"
 _BANK_SPANS = {
     country: span
     for countries, span in {
@@ -35,7 +36,10 @@ _BANK_SPANS = {
 }
 """The position of the bank code after an IBAN's check digits, if it is not the first four."""
 _USUAL_SPAN = (0, 4)
-_BANK_LENGTHS, _ROUTING_LENGTH, _SHORTEST_JOINED, _LONGEST = range(3, 11), 9, 10, 34
+_BANK_LENGTHS = range(3, 11)
+_ROUTING_LENGTH = 9
+_SHORTEST_JOINED = 10
+_LONGEST = 34
 _PUNCTUATION = re.compile(r"[\W_]+")
 _ADDRESS = re.compile(r"@|^\$|\.[A-Za-z]{3,}$")  # an e-mail address, a tag or a domain name
 _CZECH = re.compile(r"(?:([0-9]{1,6})-)?([0-9]{2,10})[/ ]([0-9]{4})")
@@ -114,7 +118,8 @@ class _National(NamedTuple):
 
     def spellings(self) -> Iterator[str]:
         """Yield the likely results of ``account_text`` for this account."""
-        bank, number = self.bank, self.number.lstrip("0")
+        bank = self.bank
+        number = self.number.lstrip("0")
         for width in range(len(number), _LONGEST):
             yield from (f"{number.zfill(width)} {bank}", bank + number.zfill(width))
         for country, length in IBAN_LENGTHS.items():
@@ -195,7 +200,8 @@ class Notations:
             self._matches.setdefault((salt, is_former), {}).setdefault(stored, {})[own] = None
 
     def _match_former(self, payee: Payee) -> None:
-        text, former = account_text(payee), former_text(payee)
+        text = account_text(payee)
+        former = former_text(payee)
         if former != text:
             # Only an earlier version's run may match with less than the whole account.
             is_whole = payee.former_route and not _is_address(payee)
@@ -219,7 +225,8 @@ class Notations:
     def _match_national(self, payee: Payee) -> None:
         (kind, national), text = _national(payee), account_text(payee)
         if national:
-            readings, (bank, number) = [national], national
+            readings = [national]
+            (bank, number) = national
             joined = [bank + number]
             joined += [bank + number.lstrip("0"), text[4:], text[2:]] * (kind == _IBAN)
         elif kind:
@@ -229,7 +236,8 @@ class Notations:
         else:
             return
         forms = [reading.form for reading in readings]
-        ibans, numbers = self._stored(_IBAN, forms), self._stored(NUMBER, (*forms, *joined))
+        ibans = self._stored(_IBAN, forms)
+        numbers = self._stored(NUMBER, (*forms, *joined))
         others = {it for it in ibans | numbers if it[1] != salted_hash(it[0], text)}
         if not others or (kind == _IBAN and others & ibans):
             return  # The national number belongs to an IBAN that differs from this one.

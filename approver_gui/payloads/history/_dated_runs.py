@@ -47,7 +47,8 @@ def with_accounts_of_month(runs: Iterable[PaymentRun]) -> tuple[PaymentRun, ...]
     """
     result = []
     for _first_day, month in groupby(runs, _month):
-        accounts, endings = dict[str, str](), dict[str, str]()
+        accounts = dict[str, str]()
+        endings = dict[str, str]()
         for run in month:
             endings.update(run.endings or {})
             for payee, own in run.accounts.items():
@@ -63,7 +64,8 @@ def with_accounts_of_month(runs: Iterable[PaymentRun]) -> tuple[PaymentRun, ...]
 
 def without_repeats(runs: Iterable[PaymentRun]) -> tuple[PaymentRun, ...]:
     """Return a baseline's runs, keeping only the last copy if files overlap."""
-    kept, by_day = list[PaymentRun](), dict[int | None, list[PaymentRun]]()
+    kept = list[PaymentRun]()
+    by_day = dict[int | None, list[PaymentRun]]()
     for run in reversed([*runs]):
         later = by_day.setdefault(run.day, [])
         is_repeat = run.day and any(

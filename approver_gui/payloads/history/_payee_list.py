@@ -119,12 +119,14 @@ class _Names:
             joined = (" ".join([row[at] for at in name]).strip() for name in names)
             return [it for it in joined if not _PLACEHOLDER.fullmatch(it[:100])]
 
-        own, holders = texts(self.own)[:1] + texts(self._aliases), texts(self._holders)
+        own = texts(self.own)[:1] + texts(self._aliases)
+        holders = texts(self._holders)
         return own or holders[:1] or [self._columns.name_in(row)], holders
 
     def held_by(self, holder: str, row: Row) -> Row:
         """Return a row with only a holder's accounts. "Holder 2" has only "IBAN 2"."""
-        titles, accounts = self._columns.headings, self._columns.accounts
+        titles = self._columns.headings
+        accounts = self._columns.accounts
         own = [titles[at] for (at,) in self._holders if row[at].strip() == holder]
         numbers = {account_number(it) for it in own}
         if len(self._holders) == 1 and numbers == {""}:
@@ -141,10 +143,13 @@ def read_payee_list(
     has_aliases: bool,
 ) -> PayeeList:
     """Read a list. ``accounts_in`` yields the accounts of a row with their bank codes."""
-    columns, names = table.columns, _Names(table)
+    columns = table.columns
+    names = _Names(table)
     listed = PayeeList((has_aliases and names.own) or columns.names)
     validity = Validity([it.words for it in columns.headings], table.rows, today)
-    main, own_names, closed = set[str](), set[str](), list[str]()
+    main = set[str]()
+    own_names = set[str]()
+    closed = list[str]()
     for at, row in enumerate(table.rows):
         own, holders = names.of(row) if has_aliases else ([columns.name_in(row)], [])
         days = {index: validity.last_day(row, index) for index in columns.accounts}
@@ -172,10 +177,8 @@ def read_payee_list(
         main.add(own[0])
         own_names.update(own)
         listed.aliases.update(own, holders)
-    valid, own_words = (
-        {name_words(it.name) for it in listed.entries},
-        {*map(name_words, own_names)},
-    )
+    valid = {name_words(it.name) for it in listed.entries}
+    own_words = {*map(name_words, own_names)}
     listed.entries.update((Payee(it, ""), None) for it in closed if name_words(it) not in valid)
     listed.holders = {it for it in listed.aliases if name_words(it) not in own_words}
     listed.aliases -= main

@@ -69,7 +69,8 @@ _TURNOVER = re.compile(
     rf"{_CLEAR_TURNOVER.pattern}|spend|purchases|volume|\b[ymq]td|annual|year|jahr|lifetime"
     r"|to date|20[0-9]{2}|total paid|last payment|letzte|outstanding|balance|umsae?tze?\b"
 )
-_NO_ACCOUNT, _RECEIVED = say("no account number"), say("not an outgoing payment")
+_NO_ACCOUNT = say("no account number")
+_RECEIVED = say("not an outgoing payment")
 
 
 class SkippedRow(NamedTuple):
@@ -125,14 +126,16 @@ class BaselineReading:
 
 def preview_with_columns(untrusted: bytes, choice: ColumnChoice) -> PayloadPreview:
     """Build the preview of a payload with every row, using the chosen columns if it is CSV."""
-    source, preview = RawPayload(untrusted, len(untrusted)), build_preview(untrusted)
+    source = RawPayload(untrusted, len(untrusted))
+    preview = build_preview(untrusted)
     found = find_table(source.text, choice) if preview.traits.kind == "csv" else None
     return with_checks(found.preview(), source) if found else preview
 
 
 def read_baseline(untrusted: bytes, choice: ColumnChoice | None = None) -> BaselineReading:
     """Read a file for a baseline. This succeeds for any input."""
-    source, preview = RawPayload(untrusted, len(untrusted)), build_preview(untrusted)
+    source = RawPayload(untrusted, len(untrusted))
+    preview = build_preview(untrusted)
     choice = choice or ColumnChoice()
     found = find_table(source.text, choice) if preview.traits.kind == "csv" else None
     if found is None:
@@ -156,7 +159,8 @@ def read_baseline(untrusted: bytes, choice: ColumnChoice | None = None) -> Basel
     }
     kept = [at for at in range(len(table.rows)) if at not in reasons]
     preview = found.preview(table, kept if needs_account else None)
-    traits, listed = preview.traits, None
+    traits = preview.traits
+    listed = None
     if statement:
         # The skipped rows also show whether the day or the month comes first.
         days = certain_dates(first_cell(row, columns.due) for row in table.rows)
@@ -192,7 +196,8 @@ def _has_turnover(found: CsvTable, choice: ColumnChoice) -> bool:
     A table with payment dates, or a bank statement, is not such a list. Nor is one with
     references, unless a heading can only mean turnover: lists have account references too.
     """
-    table, columns = found.table, found.table.columns
+    table = found.table
+    columns = found.table.columns
     has_validity = any(
         validity_kind(it.words) not in (None, "status") for it in columns.headings
     )
@@ -263,7 +268,8 @@ def _as_statement(
 
     Returns None for other tables, such as a payment run with a few credit notes.
     """
-    columns, titles = table.columns, [heading.words for heading in table.columns.headings]
+    columns = table.columns
+    titles = [heading.words for heading in table.columns.headings]
     cells = [[it for it in column if it.strip("-")] for column in zip(*table.rows, strict=True)]
     numeric = [i for i, it in enumerate(cells) if all(map(amounts.parse, it))]
     numeric = [i for i in numeric if columns.headings[i].role in _MAY_BE_MONEY]

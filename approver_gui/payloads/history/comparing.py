@@ -36,8 +36,10 @@ from approver_gui.payloads.preview import (
 from approver_gui.text import Figures, Sentence, in_latin, same_name, say, skeleton
 
 SALT_BYTES = 16
-MOST_FACTS, _MOST_NAME_CHARACTERS = 64, 200
-_NUMBER_BYTES, NUMBER_LETTERS = 6, 8
+MOST_FACTS = 64
+_MOST_NAME_CHARACTERS = 200
+_NUMBER_BYTES = 6
+NUMBER_LETTERS = 8
 _MOST_SAMPLED = 1000
 
 FACTS: Mapping[str, Sentence] = {
@@ -75,7 +77,9 @@ HASHED = "#"
 """The prefix of a fact that is stored hashed because it is a name or an account."""
 _DATE = "paid on"
 """A fact that earlier versions stored. It always differs, so it is not compared."""
-_ABSENT, _OTHER, _PRESENT = say("not present"), say("a different value"), say("present")
+_ABSENT = say("not present")
+_OTHER = say("a different value")
+_PRESENT = say("present")
 
 
 def _read_string_map(untrusted: object) -> object:

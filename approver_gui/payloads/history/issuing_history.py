@@ -28,7 +28,8 @@ from approver_gui.text import Sentence, say
 
 MAX_ENTRIES = 100_000
 """The maximum size of each mapping of a key's history. The oldest entries are dropped first."""
-_EPOCH, _SECOND = datetime(1970, 1, 1, tzinfo=UTC), timedelta(seconds=1)
+_EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
+_SECOND = timedelta(seconds=1)
 _MOST_DIGITS = 12
 
 
@@ -89,7 +90,9 @@ def record_issued(
 
 def combine_issued(histories: Iterable[IssuingHistory | None]) -> IssuingHistory | None:
     """Combine histories that were recorded with the same salt, given oldest first."""
-    bindings, revocations, names = dict[str, str](), dict[str, str](), dict[str, str]()
+    bindings = dict[str, str]()
+    revocations = dict[str, str]()
+    names = dict[str, str]()
     for history in filter(None, histories):
         for name, hashes in (history.bindings or {}).items():
             known = bindings.pop(name, hashes)
@@ -156,7 +159,8 @@ def _bindings(preview: PayloadPreview | None, file: PayloadFile) -> Iterator[_Bi
         yield from _file_bindings(file, ())
         return
     for certificate in preview.traits.certificates:
-        name, serial = certificate.name or "-", certificate.serial
+        name = certificate.name or "-"
+        serial = certificate.serial
         if serial:
             message = say(
                 "You already approved a different certificate with the serial number {serial}."
@@ -168,7 +172,8 @@ def _bindings(preview: PayloadPreview | None, file: PayloadFile) -> Iterator[_Bi
             message = say(
                 "The CA {subject} has a public key that you have not approved before."
             )
-            key, subject = certificate.key_sha256, subject_id(certificate.subject)
+            key = certificate.key_sha256
+            subject = subject_id(certificate.subject)
             yield _Binding(f"key {subject}", key, message.put(subject=name), certificate.is_ca)
     for crl in preview.traits.crls:
         message = say(

@@ -104,7 +104,9 @@ def record_payload(
     details: RunDetails | None = None,
 ) -> KeyHistory:
     """Return the history with an approved payload added."""
-    salt, traits, family = history.salt, preview.traits, family_of(preview)
+    salt = history.salt
+    traits = preview.traits
+    family = family_of(preview)
     checks = {c.name for c in preview.checks if c.outcome is not CheckOutcome.NOT_CHECKED}
     # These two checks appear in a preview only if they cannot run, so add them here.
     if family == PAYMENTS:
@@ -171,14 +173,16 @@ def references_of(history: KeyHistory) -> KeyHistory:
 
 def without_payments(history: KeyHistory) -> KeyHistory:
     """Return a history without its payees and references, to save space."""
-    own_accounts, directions = history.payments.own_accounts, history.payments.directions
+    own_accounts = history.payments.own_accounts
+    directions = history.payments.directions
     kept = PaymentHistory(own_accounts=own_accounts, directions=directions, is_truncated=True)
     return replace(history, payments=kept, names=None)
 
 
 def combine(histories: Sequence[KeyHistory], salt: bytes) -> KeyHistory:
     """Combine the results of :func:`history_of` or of this function, given oldest first."""
-    addresses, names = dict[str, str](), dict[str, str]()
+    addresses = dict[str, str]()
+    names = dict[str, str]()
     for history in histories:
         names.update(history.names or {})
         for ends, hashes in (history.addresses or {}).items():
@@ -220,7 +224,9 @@ def compare_addresses(
 
 def inherit(payloads: Sequence[StoredFacts], salt: bytes) -> KeyHistory:
     """Start a history from the payloads that an older version stored, oldest first."""
-    families, own_accounts, unrecorded = set[str](), set[str](), set[str]()
+    families = set[str]()
+    own_accounts = set[str]()
+    unrecorded = set[str]()
     subjects: Mapping[str, str] = {}
     has_payees = False
     for payload in payloads:
@@ -282,7 +288,8 @@ def compare_payload(
     ``histories`` must start with the most recent one. ``name`` is the payload's file name. If
     the key ``has_purpose``, the purpose check replaces the check for a change of file type.
     """
-    traits, options = preview.traits, options or PaymentOptions()
+    traits = preview.traits
+    options = options or PaymentOptions()
     if preview.has_decoded_values:  # No released version decoded them, so no script breaks.
         options = replace(options, has_profile=True)
     names = [

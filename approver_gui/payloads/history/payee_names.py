@@ -26,8 +26,10 @@ _COMMON_FROM = 5  # A word is common if this many known names contain it.
 _FEW_WORDS = 2
 _MOST_WORDS = 10  # The search for a shorter name takes exponential time.
 _LONGEST_WORD = 40
-_NACHA_WIDTHS, _SEPA_WIDTHS = (15, 16, 22), (35, 70)
-_GREEK, _CYRILLIC = range(0x3B1, 0x3CA), range(0x430, 0x460)
+_NACHA_WIDTHS = (15, 16, 22)
+_SEPA_WIDTHS = (35, 70)
+_GREEK = range(0x3B1, 0x3CA)
+_CYRILLIC = range(0x430, 0x460)
 _ALPHABETS = (ascii_lowercase, *("".join(map(chr, it)) for it in (_GREEK, _CYRILLIC)))
 _WORD = re.compile(r"\w+")
 _ABBREVIATED = re.compile(r"(?<![\w.])[^\W\d]+(?=\.(?!\w\b))")  # "Eng.", but not "S.A."
@@ -146,7 +148,8 @@ class PayeeIndex:
         short = name_words(" ".join(_ABBREVIATED.findall(name))) - LEGAL_FORMS - _TITLES
         short |= name_words(name) & _SHORT_FORMS
         whole = name_words(name) - short
-        rest, words = self.hashed(whole), self.hashed(name_words(name))
+        rest = self.hashed(whole)
+        words = self.hashed(name_words(name))
         if not short or all(len(self._with_word.get(it, ())) >= _COMMON_FROM for it in rest):
             return None
         initials = self.hashed(ascii_lowercase)  # "K. Smith" does not abbreviate "J. Smith".

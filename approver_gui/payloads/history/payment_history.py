@@ -68,7 +68,9 @@ _MOST_NAME_WORDS = 8
 _BIC = re.compile("[A-Z]{6}[A-Z0-9]{2}(?:[A-Z0-9]{3})?")
 _BANK_FIELD = re.compile(r"^(?:cdtr|dbtr)agt|bic|swift|bank|blz|sort|routing|aba|clearing")
 _THIRD_PARTY = re.compile("intrmy|interm|corresp|ultmt|ultimate|zwischen")
-_BANK_CODE, _BANK_DETAIL, _OTHER_ROUTING = "b", "d", "o"
+_BANK_CODE = "b"
+_BANK_DETAIL = "d"
+_OTHER_ROUTING = "o"
 _STORED_ACCOUNT = re.compile(r"[^|]*\|[0-9]\|[^|]*\|(?:[TD]:[A-Z$]*:[0-9]+(?:\.[0-9]+)? )*")
 _STORED_REFERENCE = re.compile(r"\*|[0-9]{1,7} \S+")
 
@@ -136,7 +138,8 @@ LastAmounts = Mapping[int, LastAmount]
 
 
 def _routing_tag(salt: bytes, routing_field: Field) -> str:
-    path, value = routing_field[0].lower(), compact(routing_field[1])
+    path = routing_field[0].lower()
+    value = compact(routing_field[1])
     if _THIRD_PARTY.search(path) or not _BANK_FIELD.search(path):
         return _OTHER_ROUTING + salted_hash(salt, value)
     if _BIC.fullmatch(value) and ("bic" in path or "swift" in path):
@@ -215,10 +218,13 @@ def _of_run(
     details: RunDetails | None,
 ) -> PaymentHistory:
     payments = every if details and details.is_learned else every[-MAX_PAYEES:]
-    accounts, references, unlabelled = {}, {}, {}
+    accounts = {}
+    references = {}
+    unlabelled = {}
     days = _days(every, min)  # An ambiguous date must not make a later payment seem early.
     for account, group in _by_account(payments).items():
-        key, own = salted_hash(salt, account), set()
+        key = salted_hash(salt, account)
+        own = set()
         for payment in group:
             for digest, is_whole in _invoice_hashes(salt, account, payment):
                 references[digest] = _RECURS if is_whole else _HAD_SUFFIX
@@ -246,8 +252,12 @@ def _of_run(
 
 def combine_payments(histories: Iterable[PaymentHistory]) -> PaymentHistory:
     """Combine histories of this version that have the same salt, given oldest first."""
-    accounts, references, runs = dict[str, str](), dict[str, str](), list[PaymentRun]()
-    own_accounts, directions, is_truncated = set[str](), set[str](), False
+    accounts = dict[str, str]()
+    references = dict[str, str]()
+    runs = list[PaymentRun]()
+    own_accounts = set[str]()
+    directions = set[str]()
+    is_truncated = False
     for history in histories:
         unlabelled = history.unlabelled or {}
         recurring = [digest for digest in unlabelled if digest in references]
@@ -277,7 +287,8 @@ def combine_payments(histories: Iterable[PaymentHistory]) -> PaymentHistory:
 
 
 def _combine_accounts(earlier: str, later: str, repeated_references: int) -> str:
-    old, new = _Account(*earlier.split("|")), _Account(*later.split("|"))
+    old = _Account(*earlier.split("|"))
+    new = _Account(*later.split("|"))
     count = min(max(int(old.references) + int(new.references) - repeated_references, 0), 9)
     routing = _with_routing(old.routing, set(new.routing.split()))
     return f"{new.kind}|{count}|{routing}|{_latest_totals((old.totals + new.totals).split())}"
@@ -338,7 +349,8 @@ def in_notations_of(
     """
     runs = [(salt, run.forms) for salt, history in histories for run in history.runs or ()]
     runs += [(salt, None) for salt, history in histories if history.names]
-    notations, converted = Notations((payment.payee for payment in payments), runs), []
+    notations = Notations((payment.payee for payment in payments), runs)
+    converted = []
     for salt, history in histories:
         added = {
             # Without a kind, a routing field that the other notation lacks is only a note.
@@ -401,7 +413,8 @@ class OlderPayments:
 
         The words of a name were not stored, so likely variants are tried instead.
         """
-        words, account = same_name(payee.name).split()[:_MOST_NAME_WORDS], former_text(payee)
+        words = same_name(payee.name).split()[:_MOST_NAME_WORDS]
+        account = former_text(payee)
         parts = [words[start:end] for end in range(len(words) + 1) for start in range(end)]
         parts += [words[::-1], *(words[:at] + words[at + 1 :] for at in range(len(words)))]
         forms = (
@@ -454,8 +467,10 @@ class AccountChecks:
     def __init__(
         self, kind: str, histories: Sequence[Salted], today: date, *, has_profile: bool
     ) -> None:
-        self._kind, self._histories = kind, histories
-        self._today, self._has_profile = today, has_profile
+        self._kind = kind
+        self._histories = histories
+        self._today = today
+        self._has_profile = has_profile
         self._days: dict[str, date] = {}
         self._routing_tag = cache(_routing_tag)
         self._directions = {it for _salt, history in histories for it in history.directions}
@@ -633,7 +648,8 @@ class AccountChecks:
             "A payment to {name} with this reference is already in your history: {text}"
         )
         if is_invoice and not is_known and self._has_similar_invoice(account, payment):
-            is_known, is_warning = True, self._has_profile
+            is_known = True
+            is_warning = self._has_profile
             message = say(
                 "A payment to {name} with the same amount and nearly the same invoice number is"
                 " already in your history: {text}"

@@ -77,14 +77,22 @@ from approver_gui.text import Figures, Sentence, say
 
 KIND_RATIO = 4
 TOTALS_COMPARED = 12
-STEADY_BAND, STEADY_PAYEES, STEADY_TOTALS = Decimal("0.02"), 5, 3
-STEADY_FACTOR, STEADY_INCREASE = Decimal("1.3"), 500
+STEADY_BAND = Decimal("0.02")
+STEADY_PAYEES = 5
+STEADY_TOTALS = 3
+STEADY_FACTOR = Decimal("1.3")
+STEADY_INCREASE = 500
 RUN_FACTOR = 2
-VARIABLE_FACTOR, VARIABLE_INCREASE = 5, 1000
-_HIGHEST_FACTOR, _LIMIT_FACTOR = 2, 10
-EARLY_DAYS, FIRST_EARLY_DAYS = 14, 5
+VARIABLE_FACTOR = 5
+VARIABLE_INCREASE = 1000
+_HIGHEST_FACTOR = 2
+_LIMIT_FACTOR = 10
+EARLY_DAYS = 14
+FIRST_EARLY_DAYS = 5
 MISSED_RUNS = 13
-_DORMANT_DAYS, _MISSED_RUNS_DAYS, _MONTH_DAYS = 180, 91, 31
+_DORMANT_DAYS = 180
+_MISSED_RUNS_DAYS = 91
+_MONTH_DAYS = 31
 CAP_DAYS = 30
 _MOST_LOOKS = 500  # After this many look-alike checks, further payees are reported as new.
 _NOT_RECORDED = say(
@@ -133,7 +141,8 @@ def compare_payments(
         is_repeat: Whether the history includes this very file.
         options: The settings from the key's profile.
     """
-    payments, options = payments_of(traits), options or PaymentOptions()
+    payments = payments_of(traits)
+    options = options or PaymentOptions()
     if not payments:
         return PaymentFindings()
     notes = []
@@ -182,7 +191,8 @@ class _Payee:
     __slots__ = ("is_known", "keys", "paid", "runs")
 
     def __init__(self, paid: PayeePayments, salts: Sequence[bytes]) -> None:
-        self.paid, self.is_known = paid, False
+        self.paid = paid
+        self.is_known = False
         self.keys = [salted_hash(salt, paid.identity) for salt in salts]
         self.runs: list[int] = []
 
@@ -218,7 +228,9 @@ class _RunComparison:
         kind: str,
     ) -> None:
         self._is_nacha = kind == "nacha"
-        self._older, self._options, self._accounts = older, options, accounts
+        self._older = older
+        self._options = options
+        self._accounts = accounts
         sources = [item for item in histories if item[1].runs][::-1]
         self._salts = [salt for salt, _history in sources]
         by_source = (
@@ -234,7 +246,8 @@ class _RunComparison:
         self._warned: set[int] = set()  # payment numbers
         self._allowed: dict[_Payee, Decimal] = {}  # the totals within the limit and the cap
         self._possible_days: list[int] = []  # of a file with ambiguous dates
-        self._day, self._looks_left = 0, _MOST_LOOKS
+        self._day = 0
+        self._looks_left = _MOST_LOOKS
         self.warnings: list[Sentence] = []
         self.notes: list[Sentence] = []
         self.known: set[tuple[str, str]] = set()
@@ -247,7 +260,8 @@ class _RunComparison:
         A bank executes a backdated file at once, so it is not placed before the latest run.
         """
         latest = max((run.stored.day or 0 for run in self._runs), default=0)
-        due, earliest = due_day(payments), min(latest, today.toordinal())
+        due = due_day(payments)
+        earliest = min(latest, today.toordinal())
         if due is None:
             self._possible_days = [max(day, earliest) for day in possible_days(payments)]
         return self._options.day or max(due or today.toordinal(), earliest)
@@ -267,7 +281,8 @@ class _RunComparison:
         series = {name: None for payee in self._payees for name in payee.paid.totals}
         totals = {name: [run.stored.totals_in(name) for run in self._runs] for name in series}
         kinds = {name: self._runs_of_this_kind(name, totals[name]) for name in series}
-        same_kind, new = set[int]().union(*kinds.values()), []
+        same_kind = set[int]().union(*kinds.values())
+        new = []
         for payee in self._payees:
             if not (
                 payee.runs or self._find_by_older_name(payee) or self._match(payee, same_kind)
@@ -343,9 +358,11 @@ class _RunComparison:
 
     def _match_cut_names(self, source: int) -> None:
         """Add one history's runs to the payees whose name was cut off there or in this file."""
-        salt, runs = self._salts[source], self._runs
+        salt = self._salts[source]
+        runs = self._runs
         own = {at: it.stored for at, it in enumerate(runs) if it.source == source}
-        shorter, longer = defaultdict[str, list[_Payee]](list), dict[str, _Payee]()
+        shorter = defaultdict[str, list[_Payee]](list)
+        longer = dict[str, _Payee]()
         for payee in self._payees:
             if not own.keys().isdisjoint(payee.runs):
                 continue
@@ -490,16 +507,20 @@ class _RunComparison:
 
     def _match(self, payee: _Payee, same_kind: set[int]) -> bool:
         """Compare an unknown name with the known payees. Returns False if it is simply new."""
-        paid, has_owner, is_current = payee.paid, False, False
+        paid = payee.paid
+        has_owner = False
+        is_current = False
         words = [index.hashed(paid.words) for index in self._indexes]
-        is_shared, renamed = False, dict[int, str]()
+        is_shared = False
+        renamed = dict[int, str]()
         for source, (salt, index) in enumerate(zip(self._salts, self._indexes, strict=True)):
             accounts = {salted_hash(salt, account) for account in paid.accounts}
             for other in sorted({key for it in accounts for key in index.owners.get(it, ())}):
                 runs = [
                     at for at in index.runs[other] if accounts <= self._accounts_in(at, other)
                 ]
-                has_owner, is_paid_too = True, other in self._by_key[source]
+                has_owner = True
+                is_paid_too = other in self._by_key[source]
                 is_shared |= is_paid_too
                 is_current |= runs[-1:] == index.runs[other][-1:]
                 is_nameless = not (paid.words and index.words[other])
@@ -513,10 +534,8 @@ class _RunComparison:
             self._older.has_account(payments[0].payee) for payments in paid.accounts.values()
         )
         if is_older:
-            is_current, is_shared = (
-                True,
-                any(it in self._older_accounts for it in paid.accounts),
-            )
+            is_current = True
+            is_shared = any(it in self._older_accounts for it in paid.accounts)
         if renamed or (is_older and not is_shared and self._older.is_close(first)):
             self._rename(payee, renamed)
         elif has_owner or is_older:
@@ -598,7 +617,8 @@ class _RunComparison:
 
     def _within_limit(self, payee: _Payee) -> Decimal | None:
         """Return a payee's total if it is within the profile's limit, otherwise None."""
-        limit, paid = self._options.new_payees, payee.paid
+        limit = self._options.new_payees
+        paid = payee.paid
         total = sum(paid.totals.values(), Decimal())
         if limit is None or not 0 < total <= limit.limit:
             return None
@@ -613,7 +633,8 @@ class _RunComparison:
 
     def _check_limits(self, new: Sequence[_Payee], *, has_cap: bool) -> None:
         """Apply the limit and the cap to the new payees and those who were never verified."""
-        limit, payees = self._options.new_payees, [*self._unverified, *new]
+        limit = self._options.new_payees
+        payees = [*self._unverified, *new]
         totals = {it: total for it in payees if (total := self._within_limit(it))}
         shared = shared_sums((it.paid for it in payees), limit.limit) if limit else {}
         verified = {key for it in {*self._payees} - {*payees} if it.runs for key in it.keys}
@@ -654,7 +675,8 @@ class _RunComparison:
                 " payees exceed your cap for 30 days."
             )
         sums = shared or {name[2:]: it for name, it in payee.paid.totals.items()}
-        message, is_warning = message.put(amount=format_sums(sums)), payee not in self._allowed
+        message = message.put(amount=format_sums(sums))
+        is_warning = payee not in self._allowed
         self._report(payee, say("Unverified payee"), message, is_warning=is_warning)
 
     def _scale(self, series: str) -> Decimal:
@@ -671,7 +693,8 @@ class _RunComparison:
 
     def _check_first_amount(self, payee: _Payee, series: str) -> bool:
         """Warn of a very high total for a known payee who has none yet. Returns True if so."""
-        limit, total = self._options.new_payees, payee.paid.totals[series]
+        limit = self._options.new_payees
+        total = payee.paid.totals[series]
         if limit:
             most = _LIMIT_FACTOR * limit.limit / currency_scale(limit.currency)
             message = say(
@@ -715,10 +738,13 @@ class _RunComparison:
         self, series: str, totals: Sequence[Mapping[str, str]], kind: Sequence[int]
     ) -> Iterator[_Amounts]:
         """Yield the known payees that have earlier totals, and note these for their rows."""
-        in_kind, runs, uncompared = set(kind), self._runs, 0
+        in_kind = set(kind)
+        runs = self._runs
+        uncompared = 0
         days = [date.fromordinal(it.stored.day) if it.stored.day else None for it in runs]
         for payee in self._payees:
-            total, keys = payee.paid.totals.get(series), payee.keys
+            total = payee.paid.totals.get(series)
+            keys = payee.keys
             if not (total and payee.is_known):
                 continue
             paid = [at for at in payee.runs if keys[runs[at].source] in totals[at]]
@@ -731,7 +757,8 @@ class _RunComparison:
                     for at in same_kind or paid
                 )
                 earlier = comparable_totals(pairs, dates)[-TOTALS_COMPARED:]
-            has_kind, paid_on = bool(same_kind), days[compared[-1]] if compared else None
+            has_kind = bool(same_kind)
+            paid_on = days[compared[-1]] if compared else None
             if (
                 not same_kind
                 and self._older.exists
@@ -739,7 +766,8 @@ class _RunComparison:
             ):
                 # The older history does not separate the kinds of run, so use similar totals.
                 similar = [it for it in older if total / KIND_RATIO <= it <= total * KIND_RATIO]
-                earlier, has_kind = similar or [*older, *earlier], bool(similar)
+                earlier = similar or [*older, *earlier]
+                has_kind = bool(similar)
                 paid_on = None if similar else paid_on
             if not (earlier := earlier or self._accounts.totals(payee.paid, series)):
                 uncompared += not (
@@ -793,7 +821,8 @@ class _RunComparison:
             if ratio >= STEADY_FACTOR and _is_high(item, rise if is_steady else None, scale):
                 self._report_variance(series, item)
             if is_steady and (message := self._dormancy(item, kind if is_steady_run else ())):
-                is_warning, label = self._options.has_profile, say("Dormant payee")
+                is_warning = self._options.has_profile
+                label = say("Dormant payee")
                 self._report(item.payee, label, message, is_warning=is_warning, series=series)
 
     def _dormancy(self, item: _Amounts, kind: Sequence[int]) -> Sentence | None:
@@ -836,7 +865,8 @@ class _RunComparison:
             message = say(
                 "The {count} payments to {name} add up to {amount}. The usual total is {usual}."
             )
-        amount, usual = _money(series, item.total), _money(series, item.usual)
+        amount = _money(series, item.total)
+        usual = _money(series, item.usual)
         self._report(
             item.payee,
             say("Unusually high"),
@@ -863,7 +893,8 @@ class _RunComparison:
                 message = say(
                     "{name} was paid the same amount, {amount}, as recently as {date}."
                 )
-                amount, day = _money(series, item.total), date.fromordinal(last).isoformat()
+                amount = _money(series, item.total)
+                day = date.fromordinal(last).isoformat()
                 self._report(
                     item.payee,
                     say("Paid again early"),
@@ -875,7 +906,8 @@ class _RunComparison:
 
 
 def _count_near(values: Sequence[Decimal], target: Decimal) -> int:
-    low, high = target * (1 - STEADY_BAND), target * (1 + STEADY_BAND)
+    low = target * (1 - STEADY_BAND)
+    high = target * (1 + STEADY_BAND)
     return len([value for value in values if low <= value <= high])
 
 

@@ -22,7 +22,8 @@ from approver_gui.payloads.preview import ComparableFacts, Payee, Payment
 from approver_gui.text import same_name
 
 _T = TypeVar("_T")
-TRANSFER, DEBIT = "T", "D"
+TRANSFER = "T"
+DEBIT = "D"
 LEGAL_FORMS = frozenset(
     {"ab", "ag", "and", "as", "bv", "co", "company", "corp", "corporation", "eg", "ek", "ev"}
     | {"gbr", "gmbh", "inc", "kg", "kgaa", "limited", "llc", "llp", "ltd", "mbh", "nv", "ohg"}
@@ -49,7 +50,8 @@ def payments_of(traits: ComparableFacts) -> Sequence[Payment]:
     ]
 
 
-compact, account_of = _accounts.compact, _accounts.account_text
+compact = _accounts.compact
+account_of = _accounts.account_text
 
 
 @lru_cache(maxsize=256)
@@ -130,7 +132,8 @@ class PayeePayments:
     __slots__ = ("accounts", "credits", "identity", "payments", "totals", "words")
 
     def __init__(self, identity: str, words: frozenset[str]) -> None:
-        self.identity, self.words = identity, words
+        self.identity = identity
+        self.words = words
         self.payments: list[Payment] = []
         self.accounts: dict[str, list[Payment]] = {}
         self.totals: dict[str, Decimal] = {}
@@ -140,14 +143,16 @@ class PayeePayments:
 def by_payee(payments: Iterable[Payment]) -> list[PayeePayments]:
     payees: dict[str, PayeePayments] = {}
     for payment in payments:
-        account, words = account_of(payment.payee), name_words(payment.payee.name)
+        account = account_of(payment.payee)
+        words = name_words(payment.payee.name)
         identity = " ".join(sorted(words)) or f"\0{account}"
         if (paid := payees.get(identity)) is None:
             paid = payees[identity] = PayeePayments(identity, words)
         paid.payments.append(payment)
         paid.accounts.setdefault(account, []).append(payment)
         if amount := payment.amount:
-            sums, series = paid.totals if amount > 0 else paid.credits, series_of(payment)
+            sums = paid.totals if amount > 0 else paid.credits
+            series = series_of(payment)
             sums[series] = sums.get(series, 0) + abs(amount)
     return list(payees.values())
 
@@ -209,8 +214,11 @@ class PaymentRun:
 
     @classmethod
     def of(cls, payments: Iterable[Payment], salt: bytes, details: RunDetails) -> "PaymentRun":
-        accounts, words, totals = {}, {}, dict[str, dict[str, str]]()
-        cut_names, endings = dict[str, str](), dict[str, str]()
+        accounts = {}
+        words = {}
+        totals = dict[str, dict[str, str]]()
+        cut_names = dict[str, str]()
+        endings = dict[str, str]()
         payees: dict[str, Payee] = {}
         for paid in by_payee(payments):
             key = salted_hash(salt, paid.identity)
@@ -252,7 +260,8 @@ class PaymentRun:
         def renamed(values: Mapping[str, _T] | None) -> Mapping[str, _T] | None:
             return values and {it: values[old] for old in values for it in new.get(old, (old,))}
 
-        endings, last_days = renamed(self.endings), renamed(self.last_days)
+        endings = renamed(self.endings)
+        last_days = renamed(self.last_days)
         return replace(self, accounts=accounts, endings=endings, last_days=last_days)
 
     @property

@@ -112,7 +112,8 @@ def listed_files(preview: PayloadPreview) -> Iterator[ReleaseFile]:
     # A checksum list can also be read as a table, so the payload's own text is searched.
     for text in (preview.raw_text or "", *(section.text for section in preview.parts)):
         for line in _CHECKSUM_LINE.finditer(text):
-            name, digest = line["name"] or line["tagged"], line["hash"] or line["digest"]
+            name = line["name"] or line["tagged"]
+            digest = line["hash"] or line["digest"]
             yield from release_file(name, digest, line["algorithm"] or "")
     for section in preview.parts:
         yield from _files_in_fields(_fields(section))

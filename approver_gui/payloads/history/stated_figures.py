@@ -63,7 +63,8 @@ _COUNT = re.compile(
     r"|rechnung(?:en)?|lieferanten|mitarbeiter|empf\u00e4nger))\b"
 )
 _YEARS = range(1990, 2101)
-_ROUNDING, _APPROXIMATION = Decimal("0.05"), Decimal("0.15")
+_ROUNDING = Decimal("0.05")
+_APPROXIMATION = Decimal("0.15")
 _THOUSANDS_DIGITS = 3
 
 
@@ -108,7 +109,8 @@ def _is_qualified(text: str, start: int, end: int) -> bool:
 def _amounts(text: str) -> Iterator[_StatedAmount]:
     for match in _AMOUNT.finditer(text):
         before = text[max(0, match.start() - 40) : match.start()]
-        number, currency = match["number"], match["before"] or match["after"] or ""
+        number = match["number"]
+        currency = match["before"] or match["after"] or ""
         is_total = _TOTAL.search(before) is not None
         is_plain = number.isdigit() and not match["scale"]
         if not currency and (not is_total or is_plain):
@@ -121,18 +123,19 @@ def _amounts(text: str) -> Iterator[_StatedAmount]:
             continue
         *groups, last = re.split(r"\D", number)
         if groups and len(last) < _THOUSANDS_DIGITS:
-            value, step = Decimal(f"{''.join(groups)}.{last}"), Decimal(10) ** -len(last)
+            value = Decimal(f"{''.join(groups)}.{last}")
+            step = Decimal(10) ** -len(last)
         elif len(groups) == 1 and match["scale"]:  # a decimal fraction, as in "1.250 million"
-            value, step = Decimal(f"{groups[0]}.{last}"), Decimal("0.001")
+            value = Decimal(f"{groups[0]}.{last}")
+            step = Decimal("0.001")
         else:
             digits = "".join((*groups, last))
-            value, step = (
-                Decimal(digits),
-                Decimal(10) ** (len(digits) - len(digits.rstrip("0"))),
-            )
+            value = Decimal(digits)
+            step = Decimal(10) ** (len(digits) - len(digits.rstrip("0")))
         if scale := match["scale"]:
             factor = 1_000_000 if scale.startswith("m") else 1000
-            value, step = value * factor, step * factor
+            value = value * factor
+            step = step * factor
         # A round figure may be rounded to its last digit, but "1,000" never stands for 1,900.
         tolerance = min(step, max(value * _ROUNDING, min(step / 2, value * _APPROXIMATION)))
         if _APPROXIMATE.search(before):

@@ -42,13 +42,15 @@ def ranked_banks(
 
     def rank(index: int) -> tuple[bool, bool, bool, int]:
         heading = headings[index]
-        is_bic, is_complete = BIC.search(heading.words), _COMPLETE.search(heading.words)
+        is_bic = BIC.search(heading.words)
+        is_complete = _COMPLETE.search(heading.words)
         return bool(is_bic), not heading.is_payee, not is_complete, abs(index - account)
 
     branches = [index for index in codes if _BRANCH.search(headings[index].words)]
     banks: list[tuple[int, ...]] = []
     for index in sorted({*codes} - {*branches}, key=rank):
-        number, words = account_number(headings[index]), headings[index].words
+        number = account_number(headings[index])
+        words = headings[index].words
         own = [it for it in branches if account_number(headings[it]) == number]
         banks.append((index,) if _COMPLETE.search(words) else (index, *own[:1]))
     return banks + [(index,) for index in branches]

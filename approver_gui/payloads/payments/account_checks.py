@@ -21,7 +21,8 @@ _LETTER_AS_CHECK_DIGIT = re.compile(r"[A-Z]{2}(?:[A-Z][0-9]|[0-9][A-Z])")
 _SEPARATORS = re.compile(r"""^[\s="']*IBAN:?|[\s="'.-]+""")
 _FOLLOWING_WORD = re.compile(r"[ /,][(/]? ?[A-Za-z]{3}")  # such as a currency or a BIC
 _LONGEST_WITH_WORDS = 60
-_ROUTING_NUMBER, _ROUTING_WEIGHTS = re.compile("[0-9]{9}"), (3, 7, 1) * 3
+_ROUTING_NUMBER = re.compile("[0-9]{9}")
+_ROUTING_WEIGHTS = (3, 7, 1) * 3
 _ROUNDED = re.compile(r"[0-9](?:[.,][0-9]+E\+?|E\+)[0-9]{1,3}", re.IGNORECASE)
 
 

@@ -27,14 +27,16 @@ from approver_gui.text import Sentence, say
 _Fault = tuple[int, Sentence]
 """The index of a row, and its fault."""
 
-_ROUTING_DIGITS, _SORT_CODE_DIGITS = 9, 6
+_ROUTING_DIGITS = 9
+_SORT_CODE_DIGITS = 6
 _MAY_BE_US_DOLLARS = ("", "$", "USD")
 _PUNCTUATION = str.maketrans("", "", " -=\"'")
 _ROUTING_HEADING = re.compile(r"routing|\baba\b")
 _ABA_HEADING = re.compile(r"(?!.*(?:bic|swift|sort|bsb|blz|ifsc)).*\b(?:aba|fedwire)\b")
 _NINE_DIGITS = re.compile("(?!00)[0-9]{9}")  # Most Canadian numbers start with two zeros.
 _QR_IBAN = re.compile("(?:CH|LI)[0-9]{2}3[01][0-9]{3}[0-9A-Z]{12}")
-_QR_REFERENCE, _LONG_NUMBER = re.compile("[0-9]{27}"), re.compile("[0-9]{20,}")
+_QR_REFERENCE = re.compile("[0-9]{27}")
+_LONG_NUMBER = re.compile("[0-9]{20,}")
 _QR_HEADING = re.compile(r"\b(?:qr|esr|ref)|referen")
 _CARRIES = (0, 9, 4, 6, 8, 2, 7, 1, 3, 5)
 _MEMBER_ID = re.compile("(.*/)ClrSysMmbId/(?:MmbId|Id)")

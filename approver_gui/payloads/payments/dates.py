@@ -16,7 +16,9 @@ _MONTH_NAMES = (
 )
 _MONTHS = "|".join(_MONTH_NAMES)
 _MONTH = re.compile("|".join(f"({name})" for name in _MONTH_NAMES), re.IGNORECASE)
-_DAY, _YEAR, _GAP = "[0-9]{1,2}(?:st|nd|rd|th)?", "[0-9]{2}(?:[0-9]{2})?", "[-/., ]{0,2}"
+_DAY = "[0-9]{1,2}(?:st|nd|rd|th)?"
+_YEAR = "[0-9]{2}(?:[0-9]{2})?"
+_GAP = "[-/., ]{0,2}"
 DATE = re.compile(
     r"(?:(?:mo|tu|di|we|mi|th|do|fr|sa|su|so)[a-z]{0,8}[., ]{1,3})?"  # a weekday
     r"(?P<day>[0-9]{4}[-/.][0-9]{1,2}[-/.][0-9]{1,2}"
@@ -47,7 +49,8 @@ def _readings(text: str) -> dict[str, date]:
     if month := _MONTH.search(day):
         parts.insert(1, str(month.lastindex))
     elif day.isdigit():
-        parts, orders = [day[:4], day[4:6], day[6:]], ["ymd"]
+        parts = [day[:4], day[4:6], day[6:]]
+        orders = ["ymd"]
     elif day[:4].isdigit():
         orders = ["ymd"]
     elif "." not in day:  # Dates with points start with the day.

@@ -166,7 +166,8 @@ _PAID = _any(
     r"|amount (?:due|paid)|zahl(?:ungs)?betrag|auszahlung|ue?berweisung|zu zahlen|a payer"
     r"|te betalen|a pagar|^(?:payment|payout|zahlung)$"
 )
-NET, GROSS = _any(r"<net>|<nett?o|<ht>"), _any(r"gross|<brut|<ttc>|<lordo>")
+NET = _any(r"<net>|<nett?o|<ht>")
+GROSS = _any(r"gross|<brut|<ttc>|<lordo>")
 _QUALIFIED = _any(
     rf"{NET.pattern}|{GROSS.pattern}|salary|<wages?>|<pay$|gehalt|lohn|salai?r|stipendio"
     r"|^(?:debit|credit|soll|haben)$"
@@ -221,7 +222,8 @@ def classify(text: str) -> ColumnHeading:
 @lru_cache(maxsize=4096)
 def _classify(text: str) -> ColumnHeading:
     heading = words_of(text)
-    role, rank = _role(heading), AmountRank.NONE
+    role = _role(heading)
+    rank = AmountRank.NONE
     currency = amounts.currency_in(text)
     if role in (ColumnRole.OTHER, ColumnRole.REFERENCE) and (parts := _REMARK.match(text)):
         # A remark, as in "Name (address type)", does not change what a name or account is.
@@ -233,7 +235,8 @@ def _classify(text: str) -> ColumnHeading:
     elif role is ColumnRole.AMOUNT:
         rank = _rank(heading)
     elif role is ColumnRole.UNKNOWN and amounts.currency_of(text):
-        role, rank = ColumnRole.AMOUNT, AmountRank.PLAIN
+        role = ColumnRole.AMOUNT
+        rank = AmountRank.PLAIN
     is_payee = bool(_PAYEE.search(heading))
     is_payer = bool(_PAYER.search(heading)) and not EXPLICIT_PAYEE.search(heading)
     is_minor_unit = bool(_MINOR_UNIT.search(heading))
@@ -278,7 +281,8 @@ def _role(heading: str) -> ColumnRole:
 
 
 def _rank(heading: str) -> AmountRank:
-    is_amount, is_total = _AMOUNT.search(heading), _TOTAL.search(heading)
+    is_amount = _AMOUNT.search(heading)
+    is_total = _TOTAL.search(heading)
     is_inclusive = re.search(r"\bin[ck]l", heading)  # as in "Amount incl. VAT"
     rules = (
         (_SECONDARY.search(heading) and not is_inclusive, AmountRank.SECONDARY),

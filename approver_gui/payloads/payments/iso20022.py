@@ -68,7 +68,8 @@ class _Scheme:
         party, owner = ("Dbtr", "Cdtr") if is_debit else ("Cdtr", "Dbtr")
         self.transaction = "DrctDbtTxInf" if is_debit else "CdtTrfTxInf"
         self.amounts = ("InstdAmt",) if is_debit else ("Amt/InstdAmt", "Amt/EqvtAmt/Amt")
-        self.name, self.alias = f"{party}/Nm", f"{party}Acct/Prxy/Id"
+        self.name = f"{party}/Nm"
+        self.alias = f"{party}Acct/Prxy/Id"
         self.accounts = tuple(f"{party}Acct/Id/{name}" for name in _ACCOUNT_IDS)
         self.banks = tuple(f"{party}Agt/FinInstnId/{name}" for name in _BANK_IDS)
         self.clearing = tuple(path for path in self.banks if "ClrSysMmbId" in path)
@@ -94,7 +95,8 @@ class _Scheme:
         """The elements that determine a payment and may occur only once."""
 
 
-_TRANSFER, _DEBIT = _Scheme(is_debit=False), _Scheme(is_debit=True)
+_TRANSFER = _Scheme(is_debit=False)
+_DEBIT = _Scheme(is_debit=True)
 _SCHEMES = {
     "CstmrCdtTrfInitn": _TRANSFER,
     "pain.001.001.02": _TRANSFER,
@@ -164,10 +166,12 @@ def read_order(
     payments: list[Payment] = []
     totals: list[Sentence] = []
     for order in orders:
-        scheme, first = _SCHEMES[_name(order)], len(payments)
+        scheme = _SCHEMES[_name(order)]
+        first = len(payments)
         for record in _children(order, _BLOCK):
             start = len(payments)
-            own_account, due = record.get(*scheme.own_accounts), record.get(*scheme.dates)
+            own_account = record.get(*scheme.own_accounts)
+            due = record.get(*scheme.dates)
             is_cheque = record.get("PmtMtd") == "CHK"
             for transaction in _children(record, scheme.transaction):
                 payment, cells = _read(transaction, scheme, len(payments) + 1, own_account, due)
@@ -278,7 +282,8 @@ def _read(
 ) -> tuple[Payment, tuple[Value, ...]]:
     """Return a transaction's payment, and its cells for ``_payments_table``."""
     fields = record.fields
-    name, account = record.claim(scheme.name), record.claim(*scheme.accounts)
+    name = record.claim(scheme.name)
+    account = record.claim(*scheme.accounts)
     alias = record.claim(scheme.alias)
     bank = "" if _IBAN.fullmatch(account) else record.claim(*scheme.banks)
     code = (bank and record.claim(*scheme.clearing)) or bank  # It is more exact than a BIC.
@@ -292,7 +297,8 @@ def _read(
         account_cell = template.put(account=account_cell, alias=alias)
 
     amount_path = scheme.amounts[0] if scheme.amounts[0] in fields else scheme.amounts[-1]
-    text, currency = record.claim(amount_path), record.claim(f"{amount_path}@Ccy")
+    text = record.claim(amount_path)
+    currency = record.claim(f"{amount_path}@Ccy")
     amount = amounts.amount(text)
     if amount is not None and amount < 0:
         amount = None
@@ -330,7 +336,8 @@ def _read(
     )
 
 
-_ULTIMATE_COLUMN, _AMOUNT_COLUMN = 2, 3
+_ULTIMATE_COLUMN = 2
+_AMOUNT_COLUMN = 3
 
 
 def _payments_table(rows: Sequence[_Row], *, is_debit: bool) -> PreviewSection:
@@ -350,8 +357,10 @@ def _payments_table(rows: Sequence[_Row], *, is_debit: bool) -> PreviewSection:
 
 def _blocks_table(blocks: Sequence[_Block], *, is_debit: bool) -> PreviewSection:
     def cells(block: _Block) -> tuple[Value, ...]:
-        record, scheme = block.record, block.scheme
-        charges, method = record.claim("ChrgBr"), record.claim("PmtMtd")
+        record = block.record
+        scheme = block.scheme
+        charges = record.claim("ChrgBr")
+        method = record.claim("PmtMtd")
         return (
             record.claim(*scheme.own_accounts),
             record.claim(scheme.owner),
@@ -404,7 +413,8 @@ def _wrong_totals(
     record: FieldRecord, prefix: str, payments: Sequence[Payment]
 ) -> Iterator[Sentence]:
     """Yield a warning for each stated total that differs from the computed one."""
-    count, total = record.fields.get(f"{prefix}NbOfTxs"), record.fields.get(f"{prefix}CtrlSum")
+    count = record.fields.get(f"{prefix}NbOfTxs")
+    total = record.fields.get(f"{prefix}CtrlSum")
     if count and amounts.amount(count) != len(payments):
         message = say("Payment count mismatch: the file states {told}, but contains {count}.")
         yield message.put(told=count, count=len(payments))
@@ -466,7 +476,8 @@ def _account_fault(record: FieldRecord, paths: Sequence[str]) -> Sentence | None
 def _check_accounts(blocks: Sequence[_Block], rows: Sequence[_Row]) -> Iterator[PayloadCheck]:
     """Yield a failed check for each account that cannot be correct."""
     for number, block in enumerate(blocks, 1):
-        record, scheme = block.record, block.scheme
+        record = block.record
+        scheme = block.scheme
         if fault := _account_fault(record, scheme.own_accounts):
             place = say("payment block {number}").put(number=number)
             yield failed_account(fault, place, record.get(scheme.owner), ())

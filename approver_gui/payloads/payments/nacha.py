@@ -65,7 +65,8 @@ def read_nacha(text: str, preamble: str = "") -> PayloadPreview:
     file = ach.parse(text)
     offsets, own_accounts = _find_offsets(file)
     paid: dict[AchEntry, Payment] = {}
-    prenotes, unread = list[AchEntry](), list[AchEntry]()
+    prenotes = list[AchEntry]()
+    unread = list[AchEntry]()
     for batch in file.batches:
         # Without an offset, the bank uses the account that belongs to the company's ID.
         company = f"Company ID {batch.header.get(ach.COMPANY_ID)}"
@@ -176,11 +177,14 @@ def _find_offsets(file: AchFile) -> tuple[dict[AchEntry, None], dict[AchEntry, s
     opposite entries of its batch, or of the rest of the file. It must also be labelled as an
     offset, or be the only one in its direction and have the originator's name or bank.
     """
-    labelled, named, at_bank = set[AchEntry](), set[AchEntry](), set[AchEntry]()
+    labelled = set[AchEntry]()
+    named = set[AchEntry]()
+    at_bank = set[AchEntry]()
     scopes = []
     for batch in file.batches:
         header = batch.header
-        company, bank = same_name(header.get(ach.COMPANY)), header.get(ach.ORIGINATING_BANK)
+        company = same_name(header.get(ach.COMPANY))
+        bank = header.get(ach.ORIGINATING_BANK)
         scopes.append(
             [it for it in batch.entries if it.is_readable and it.is_live and it.cents]
         )
@@ -193,7 +197,8 @@ def _find_offsets(file: AchFile) -> tuple[dict[AchEntry, None], dict[AchEntry, s
                 named.add(entry)
             elif entry.routing.startswith(bank):
                 at_bank.add(entry)
-    offsets, accounts = dict[AchEntry, None](), dict[AchEntry, str]()
+    offsets = dict[AchEntry, None]()
+    accounts = dict[AchEntry, str]()
     for scope in (*scopes, [entry for entries in scopes for entry in entries]):
         for is_debit in (True, False):  # If either could be the offset, the credit is paid.
             free = [entry for entry in scope if entry not in offsets and entry not in accounts]
@@ -232,7 +237,8 @@ def _traits(file: AchFile, payments: tuple[Payment, ...]) -> ComparableFacts:
     for name, values in (("who pays", owners), ("from account", accounts)):
         if text := ", ".join(filter(None, dict.fromkeys(values))):
             facts.append((name, cut(text)))
-    payees, place = distinct_payees(payments), say("account of {name}")
+    payees = distinct_payees(payments)
+    place = say("account of {name}")
     items = (Item(it.name, it.whole, place.put(name=it.name or "-")) for it in payees)
     return ComparableFacts(
         "nacha", tuple(facts), compared(items), payees=payees, payments=payments
@@ -259,7 +265,8 @@ def _entry_table(title: Sentence, entries: Sequence[AchEntry]) -> PreviewSection
 
 def _batch_table(batches: Sequence[AchBatch]) -> PreviewSection:
     def row(batch: AchBatch) -> tuple[FieldRecord, tuple[Value, ...]]:
-        header, record = batch.header, FieldRecord()
+        header = batch.header
+        record = FieldRecord()
         record.children += (header, batch.control)
         stated_date = header.claim(ach.EFFECTIVE_DATE)
         return record, (
@@ -379,7 +386,8 @@ def _wrong_controls(file: AchFile) -> Iterator[Sentence]:
     for number, batch in enumerate(file.batches, 1):
         findings = [*_differences(batch.control, _computed_controls(batch.entries))]
         for name in (ach.SERVICE_CLASS, ach.COMPANY_ID, ach.ORIGINATING_BANK, ach.BATCH_NUMBER):
-            first, second = batch.header.get(name), batch.control.get(name)
+            first = batch.header.get(name)
+            second = batch.control.get(name)
             if first != second:
                 findings.append(message.put(field=name, first=first, second=second or "-"))
         yield from (_IN_BATCH.put(number=number, what=what) for what in findings)
@@ -417,7 +425,8 @@ def _ambiguities(file: AchFile, paid: _Payments, text: str) -> Iterator[Sentence
 
 
 def _contradictions(entry: AchEntry, *, excludes_debits: bool | None) -> Iterator[Sentence]:
-    record, count = entry.record, len(entry.record.children)
+    record = entry.record
+    count = len(entry.record.children)
     if not record.get(ach.ACCOUNT):
         yield say("The entry for {name} has no account number.")
     if entry.cents and not entry.is_live:

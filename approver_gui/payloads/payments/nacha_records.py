@@ -14,16 +14,30 @@ from approver_gui.payloads.tree import FieldRecord
 from approver_gui.text import Sentence, say
 
 WIDTH = 94
-ROUTING, ACCOUNT, AMOUNT = "Routing Number", "Account Number", "Amount"
-CODE, NAME, IDENTIFICATION = "Transaction Code", "Name", "Identification Number"
-DISCRETIONARY, HAS_ADDENDA = "Discretionary Data", "Addenda Record Indicator"
-ADDENDA_COUNT, REMITTANCE = "Number of Addenda Records", "Payment Related Information"
-SERVICE_CLASS, ENTRY_CLASS = "Service Class Code", "Standard Entry Class Code"
-COMPANY, COMPANY_ID = "Company Name", "Company Identification"
-DESCRIPTION, EFFECTIVE_DATE = "Company Entry Description", "Effective Entry Date"
-ORIGINATING_BANK, BATCH_NUMBER = "Originating DFI Identification", "Batch Number"
-BATCH_COUNT, BLOCK_COUNT, ENTRY_COUNT = "Batch Count", "Block Count", "Entry/Addenda Count"
-ENTRY_HASH, DEBITS, CREDITS = "Entry Hash", "Total Debit Amount", "Total Credit Amount"
+ROUTING = "Routing Number"
+ACCOUNT = "Account Number"
+AMOUNT = "Amount"
+CODE = "Transaction Code"
+NAME = "Name"
+IDENTIFICATION = "Identification Number"
+DISCRETIONARY = "Discretionary Data"
+HAS_ADDENDA = "Addenda Record Indicator"
+ADDENDA_COUNT = "Number of Addenda Records"
+REMITTANCE = "Payment Related Information"
+SERVICE_CLASS = "Service Class Code"
+ENTRY_CLASS = "Standard Entry Class Code"
+COMPANY = "Company Name"
+COMPANY_ID = "Company Identification"
+DESCRIPTION = "Company Entry Description"
+EFFECTIVE_DATE = "Effective Entry Date"
+ORIGINATING_BANK = "Originating DFI Identification"
+BATCH_NUMBER = "Batch Number"
+BATCH_COUNT = "Batch Count"
+BLOCK_COUNT = "Block Count"
+ENTRY_COUNT = "Entry/Addenda Count"
+ENTRY_HASH = "Entry Hash"
+DEBITS = "Total Debit Amount"
+CREDITS = "Total Credit Amount"
 DESTINATION = "Immediate Destination"
 
 _Layout = Sequence[tuple[str, int]]
@@ -148,7 +162,8 @@ def parse(untrusted: str) -> AchFile:
     Raises:
         UnreadablePayloadError: A record is malformed, missing or out of order.
     """
-    file, previous = AchFile(), ""
+    file = AchFile()
+    previous = ""
     for number, line in enumerate(_records(untrusted), 1):
         kind = line[0]
         if previous == "9" and line == _FILLER:
@@ -160,7 +175,8 @@ def parse(untrusted: str) -> AchFile:
             reason = say("record {number} has the wrong length or an invalid field")
             raise _unreadable(reason.put(number=number))
         _add_record(file, line, f"Record {number}")
-        file.record_count, previous = number, kind
+        file.record_count = number
+        previous = kind
     if previous != "9":
         raise _unreadable(say("the file control record is missing"))
     return file
@@ -205,7 +221,8 @@ def _fields(path: str, line: str, layout: _Layout | None) -> FieldRecord:
     if layout is None:
         words = _WORDS.finditer(line)
         return FieldRecord(path, ((f"Position {word.start() + 1}", word[0]) for word in words))
-    record, start = FieldRecord(path), 1
+    record = FieldRecord(path)
+    start = 1
     for name, width in layout:
         if value := line[start : start + width].strip(" "):
             record.fields[name] = value

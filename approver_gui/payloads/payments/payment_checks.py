@@ -60,12 +60,11 @@ def summarise(payments: Sequence[Payment]) -> Sentence:
     """Return the number of payments and their totals, for the headline."""
     sums = sums_by_currency(payments)
     if all(payment.is_debit for payment in payments):
-        single, several = (
-            say("one direct debit, {sums}"),
-            say("{count} direct debits, {sums} in total"),
-        )
+        single = say("one direct debit, {sums}")
+        several = say("{count} direct debits, {sums} in total")
     else:
-        single, several = say("one payment, {sums}"), say("{count} payments, {sums} in total")
+        single = say("one payment, {sums}")
+        several = say("{count} payments, {sums} in total")
     template = single if len(payments) == 1 else several
     if not sums:
         template = say("{count} payments of unknown amounts")

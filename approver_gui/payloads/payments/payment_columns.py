@@ -119,7 +119,8 @@ class Columns:
     @property
     def taken(self) -> ColumnChoice:
         """The columns in use. A row with an empty name or date falls back on other columns."""
-        name, due = self.names[0] if self.names else (), self.due[:1] if self.amounts else ()
+        name = self.names[0] if self.names else ()
+        due = self.due[:1] if self.amounts else ()
         bank = self.banks[0] if self.banks else None
         return ColumnChoice(name, (*self.accounts,), (*self.amounts,), (*due,), bank)
 
@@ -277,7 +278,8 @@ class _Finder:
         return any(map(_is_iban_account, self.samples[account_column]))
 
     def _is_account(self, index: int) -> bool:
-        heading, columns = self.headings[index], self.columns
+        heading = self.headings[index]
+        columns = self.columns
         if heading.role is not ColumnRole.ACCOUNT:
             if heading.role is ColumnRole.UNKNOWN and self._mostly(index, _is_iban_account):
                 if any(map(has_iban_checksum, self.samples[index])):
@@ -347,7 +349,8 @@ class _Finder:
         columns.own_accounts = own
 
     def _find_banks(self) -> None:
-        columns, titles = self.columns, self.headings
+        columns = self.columns
+        titles = self.headings
         codes = [i for i, it in enumerate(titles) if it.role is ColumnRole.BANK_CODE]
         codes = [i for i in codes if self.samples[i] and i not in columns.accounts]
         if any(not is_iban(cell) for i in columns.accounts for cell in self.samples[i]):
@@ -366,7 +369,8 @@ class _Finder:
 
     def _is_own_bank(self, index: int, codes: Sequence[int]) -> bool:
         """Return whether a bank column belongs to the own account, by heading or position."""
-        columns, heading = self.columns, self.headings[index]
+        columns = self.columns
+        heading = self.headings[index]
         if heading.is_payee or _bank_columns.is_paying_side(heading):
             return heading.is_payee == columns.is_debit
         own, other = (
@@ -382,7 +386,8 @@ class _Finder:
             return False
         if any(row[index] and not row[best] for row in self.rows):
             return False
-        is_explicit, varies = self.headings[best].is_payee, not self._is_constant(best)
+        is_explicit = self.headings[best].is_payee
+        varies = not self._is_constant(best)
         if "iban" in heading.words:
             return is_explicit and varies
         return is_explicit or varies
@@ -455,7 +460,8 @@ class _Finder:
         columns.summed = self._take([*dict.fromkeys((*columns.amounts, *named, *unnamed))])
 
     def _is_amount(self, index: int) -> bool:
-        heading, columns = self.headings[index], self.columns
+        heading = self.headings[index]
+        columns = self.columns
         if columns.accounts and heading.rank >= AmountRank.PLAIN:
             return self._mostly(index, _has_digit) or self._with_role(ColumnRole.AMOUNT) == [
                 index
@@ -557,7 +563,8 @@ class _Finder:
 
         The paying body is recognised by having the same name next to different accounts.
         """
-        columns, heading = self.columns, self.headings[name[-1]]
+        columns = self.columns
+        heading = self.headings[name[-1]]
         rows = [row for row in self.rows[:_SAMPLE_CELLS] if row[name[-1]]]
         accounts = {row[index] for row in rows for index in columns.accounts[:1]} - {""}
         is_shared = 2 * len({tuple(row[i] for i in name) for row in rows}) <= len(accounts)

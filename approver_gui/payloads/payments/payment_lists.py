@@ -98,7 +98,8 @@ class ListReading:
     """
 
     def __init__(self, table: EntryTable, first_number: int = 1) -> None:
-        self.table, self._first_number = table, first_number
+        self.table = table
+        self._first_number = first_number
         self.ambiguities: list[Sentence] = []
         self.notes: list[Sentence] = []
         self.unchecked: list[PayloadCheck] = []
@@ -130,7 +131,8 @@ class ListReading:
 
     def _read_amounts(self, index: int) -> ColumnAmounts:
         table = self.table
-        columns, heading = table.columns, table.columns.headings[index]
+        columns = table.columns
+        heading = table.columns.headings[index]
         cells = [row[index] for row in table.rows]
         is_paid = index in columns.amounts
         currency_columns = self._currency_columns(index)
@@ -164,7 +166,8 @@ class ListReading:
 
     def _report_problems(self, index: int, column: ColumnAmounts) -> None:
         table = self.table
-        columns, is_paid = table.columns, index in table.columns.amounts
+        columns = table.columns
+        is_paid = index in table.columns.amounts
         if len({*column.currencies}) > MAX_CURRENCIES:
             message = say("Totals were not checked: there are more than {limit} currencies.")
             self.unchecked += not_checked("totals", message.put(limit=MAX_CURRENCIES))
@@ -245,11 +248,13 @@ class ListReading:
 
         The other accounts are pairs of heading and account, for use as routing fields.
         """
-        columns, row = self.table.columns, self.table.rows[at]
+        columns = self.table.columns
+        row = self.table.rows[at]
         filled = [index for index in columns.accounts if row[index]]
         if not filled:
             return "", []
-        account, others = plain_account(row[filled[0]]), []
+        account = plain_account(row[filled[0]])
+        others = []
         for index in filled[1:]:
             other = plain_account(row[index])
             # An IBAN contains the domestic account number.
@@ -266,7 +271,9 @@ class ListReading:
         return account, others
 
     def _payment(self, at: int, first_number: int) -> Payment:
-        columns, row, context = self.table.columns, self.table.rows[at], self.table.contexts[at]
+        columns = self.table.columns
+        row = self.table.rows[at]
+        context = self.table.contexts[at]
         account, routing = self._account(at)
         route = former = former_bank = ""
         codes = [index for index in columns.bank_codes if row[index]]
@@ -300,7 +307,8 @@ class ListReading:
 
     def _check_accounts(self) -> Iterator[PayloadCheck]:
         """Check every payee's account, and each distinct own account once."""
-        table, columns = self.table, self.table.columns
+        table = self.table
+        columns = self.table.columns
         for index in columns.accounts:
             is_labelled = "iban" in columns.headings[index].words
             for at, row in enumerate(table.rows):

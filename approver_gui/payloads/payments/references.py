@@ -39,7 +39,8 @@ _PERIOD = re.compile(
     r"\b(?:jan|feb|m[a\u00e4]r|apr|ma[iy]|ju[nl]|aug|sep|o[ck]t|nov|de[cz])[a-z]{0,6}"
     r"[ ./-]{0,2}20[0-9]{2}\b|\b[01]?[0-9][./-]20[0-9]{2}\b|\b20[0-9]{2}[./-][0-9]{2,8}\b"
 )
-_DIGIT, _DIGITS = re.compile("[0-9]"), re.compile("[0-9]{3}")
+_DIGIT = re.compile("[0-9]")
+_DIGITS = re.compile("[0-9]{3}")
 _GROUP = re.compile("[0-9]+")
 _LONGEST_SUFFIX = 2
 _YEAR = re.compile(r"\b20[0-9]{2}\b")

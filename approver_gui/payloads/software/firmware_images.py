@@ -31,8 +31,10 @@ from approver_gui.payloads.preview import (
 from approver_gui.payloads.tree import FieldRecord, complete, record_table
 from approver_gui.text import Sentence, grouped, say
 
-IMAGE, TREE = b"\x27\x05\x19\x56", b"\xd0\x0d\xfe\xed"
-MAX_TREE_ENTRIES, MAX_PATH_CHARACTERS = 100_000, 1024
+IMAGE = b"\x27\x05\x19\x56"
+TREE = b"\xd0\x0d\xfe\xed"
+MAX_TREE_ENTRIES = 100_000
+MAX_PATH_CHARACTERS = 1024
 _CODE_NOT_SHOWN = say(
     "The firmware's code and data are not shown. Confirm the file's SHA-256 with its author."
 )
@@ -101,7 +103,8 @@ def _read_legacy_image(head: bytes, size: int) -> PayloadPreview:
             root.add(label, f"{number} ({meaning})")
         else:
             root.add(label, str(number))
-    name, machine = _decode(raw_name), _MACHINES.get(numbers["architecture"], "")
+    name = _decode(raw_name)
+    machine = _MACHINES.get(numbers["architecture"], "")
     root.claim_exactly(("time", "size", *(["architecture"] if machine else [])))
     rows: tuple[tuple[Value, Value], ...] = (
         (say("Name"), name),
@@ -129,7 +132,8 @@ def _read_legacy_image(head: bytes, size: int) -> PayloadPreview:
 def _check_legacy_image(
     head: bytes, size: int, numbers: Mapping[str, int]
 ) -> tuple[PayloadCheck, ...]:
-    header, data = head[:4] + bytes(4) + head[8 : _LEGACY.size], head[_LEGACY.size :]
+    header = head[:4] + bytes(4) + head[8 : _LEGACY.size]
+    data = head[_LEGACY.size :]
     wrong = say(
         "The checksum in the file does not match its content. The file is damaged or was"
         " modified."
@@ -158,7 +162,11 @@ _TREE_FIELDS = (
     *("totalsize", "off_dt_struct", "off_dt_strings", "off_mem_rsvmap", "version"),
     *("last_comp_version", "boot_cpuid_phys", "size_dt_strings", "size_dt_struct"),
 )
-_BEGIN, _END, _PROPERTY, _NOTHING, _LAST = 1, 2, 3, 4, 9
+_BEGIN = 1
+_END = 2
+_PROPERTY = 3
+_NOTHING = 4
+_LAST = 9
 _CELL_BYTES = 4
 _MIN_DIGEST_BYTES = 16
 """The minimum size of a cryptographic digest.
@@ -270,7 +278,8 @@ def _read_fit(head: bytes, size: int) -> PayloadPreview | None:
         )
         raise UnreadablePayloadError("FIT", reason)
     top, duplicates = _parse_tree(head, root)
-    images, configurations = top.below("images"), top.below("configurations")
+    images = top.below("images")
+    configurations = top.below("configurations")
     if not images:
         return None  # a plain device tree, which describes a board
     root.children.append(_header_record(head))
@@ -281,7 +290,8 @@ def _read_fit(head: bytes, size: int) -> PayloadPreview | None:
         top.record.claim("timestamp")
         rows.append((say("Created"), moment(int.from_bytes(timestamp))))
     digests = {name: _longest_digest(image) for name, image in images.items()}
-    notes, doubts = [], []
+    notes = []
+    doubts = []
     if unsafe := [name for name, value in digests.items() if len(value) < _MIN_DIGEST_BYTES]:
         message = say(
             "These parts have no digest, so anyone could replace their content: {names}."
@@ -384,7 +394,8 @@ def _hash_results(
         if not _hash_nodes(image):
             yield name, None
         for node in _hash_nodes(image):
-            algorithm, value = node.text("algo"), node.properties.get("value")
+            algorithm = node.text("algo")
+            value = node.properties.get("value")
             if data is None or value is None or (budget := budget - len(data)) < 0:
                 yield name, None
             elif algorithm == "crc32":

@@ -32,7 +32,8 @@ from approver_gui.payloads.preview import (
 from approver_gui.payloads.tree import MAX_ELEMENTS, FieldRecord, complete, record_table
 from approver_gui.text import Sentence, grouped, say
 
-PACKAGE, HEADER = b"\xed\xab\xee\xdb", b"\x8e\xad\xe8\x01"
+PACKAGE = b"\xed\xab\xee\xdb"
+HEADER = b"\x8e\xad\xe8\x01"
 _LEAD = struct.Struct(">4x2B2H66s2H16s")
 _LEAD_FIELDS = (
     "major",
@@ -44,7 +45,8 @@ _LEAD_FIELDS = (
     "signature type",
     "reserved",
 )
-_INTRO, _ENTRY = struct.Struct(">4s4s2I"), struct.Struct(">4I")
+_INTRO = struct.Struct(">4s4s2I")
+_ENTRY = struct.Struct(">4I")
 _MAX_PATH_CHARACTERS = 64_000_000
 """The limit for the total length of all file paths.
 
@@ -54,11 +56,25 @@ _TYPES = (
     *("NULL", "CHAR", "INT8", "INT16", "INT32", "INT64"),
     *("STRING", "BIN", "STRING_ARRAY", "I18NSTRING"),
 )
-_NUMBERS, _TEXTS, _BINARY = {1: "B", 2: "B", 3: "H", 4: "I", 5: "Q"}, (6, 8, 9), 7
+_NUMBERS = {1: "B", 2: "B", 3: "H", 4: "I", 5: "Q"}
+_TEXTS = (6, 8, 9)
+_BINARY = 7
 
-_NAME, _VERSION, _RELEASE, _EPOCH, _SUMMARY = 1000, 1001, 1002, 1003, 1004
-_MADE, _SIZE, _VENDOR, _MACHINE, _DIGEST = 1006, 1009, 1011, 1022, 5092
-_MODES, _OWNERS, _CAPABILITIES, _FILES, _FOLDERS = 1030, 1039, 5010, 1117, 1118
+_NAME = 1000
+_VERSION = 1001
+_RELEASE = 1002
+_EPOCH = 1003
+_SUMMARY = 1004
+_MADE = 1006
+_SIZE = 1009
+_VENDOR = 1011
+_MACHINE = 1022
+_DIGEST = 5092
+_MODES = 1030
+_OWNERS = 1039
+_CAPABILITIES = 5010
+_FILES = 1117
+_FOLDERS = 1118
 _SCRIPTS = (
     (1151, 1153, say("Script before everything")),
     (1023, 1085, say("Script before it is installed")),
@@ -91,8 +107,13 @@ _SENSES = {
     1 << 18: say("After removal of"),
 }
 _COMPARED_WITH = ((2, "<"), (4, ">"), (8, "="))
-_AS_OWNER, _AS_GROUP, _KIND, _FILE = 0o4000, 0o2000, 0o170000, 0o100000
-_DIGEST_ALGORITHM, _HEADER_SHA1, _HEADER_SHA256 = 5093, 269, 273
+_AS_OWNER = 0o4000
+_AS_GROUP = 0o2000
+_KIND = 0o170000
+_FILE = 0o100000
+_DIGEST_ALGORITHM = 5093
+_HEADER_SHA1 = 269
+_HEADER_SHA256 = 273
 _HASHES = {"1": "md5", "2": "sha1", "8": "sha256", "9": "sha384", "10": "sha512"}
 
 
@@ -142,7 +163,8 @@ class _Header:
         magic, reserved, count, length = _INTRO.unpack_from(data, start)
         entries = start + _INTRO.size
         store_start = entries + count * _ENTRY.size
-        self.start, self.end = start, store_start + length
+        self.start = start
+        self.end = store_start + length
         if magic != HEADER:
             raise ValueError("not a header")
         if self.end > len(data):
@@ -151,7 +173,8 @@ class _Header:
         self.repeated: list[int] = []
         self._names = _SIGNATURE_TAGS if is_signature else _TAGS
         store = data[store_start : self.end]
-        unused, index = bytearray(store), []
+        unused = bytearray(store)
+        index = []
         used_bytes = value_count = 0
         for tag, kind, offset, many in _ENTRY.iter_unpack(data[entries:store_start]):
             value_count += 1 if kind == _BINARY else max(1, many)
@@ -219,7 +242,8 @@ def _values(store: bytes, kind: int, offset: int, count: int) -> tuple[Sequence[
         return [bytes_text(content) if any(content) else f"{count} zero bytes"], count
     if kind not in _TEXTS:
         raise ValueError("unknown type")
-    position, texts = offset, []
+    position = offset
+    texts = []
     for _ in range(count):
         end = store.index(b"\0", position)
         texts.append(store[position:end].decode("utf-8", "backslashreplace"))
@@ -360,7 +384,8 @@ def _scripts(header: _Header) -> Iterator[PreviewSection]:
     An example of such a script is ``%post -p /sbin/ldconfig``.
     """
     for tag, program_tag, title in _SCRIPTS:
-        text, program = "\n".join(header.claim_all(tag)), header.claim_all(program_tag)
+        text = "\n".join(header.claim_all(tag))
+        program = header.claim_all(program_tag)
         if text or program:
             yield PreviewSection(title, (_run_by(" ".join(program)),), text=text)
 
@@ -407,7 +432,8 @@ def _privileged_files(
 
 
 def _about(header: _Header, version: str) -> tuple[tuple[Value, Value], ...]:
-    built, size = header.claim(_MADE), header.claim(_SIZE)
+    built = header.claim(_MADE)
+    size = header.claim(_SIZE)
     return (
         (say("Name"), header.claim(_NAME)),
         (say("Version"), version),

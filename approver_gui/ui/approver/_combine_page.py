@@ -95,7 +95,9 @@ _MOST_QUOTED = 3  # rejections of earlier tokens
 _MOST_NAMED = 20  # files that were set aside
 _NO_FILES = FileSelection()
 _HIGHEST_QUORUM = 8  # AWS CloudHSM User Guide, "Quorum authentication"
-_WIDTH, _NAME_WIDTH, _TICK_MS = 900, 120, 1000
+_WIDTH = 900
+_NAME_WIDTH = 120
+_TICK_MS = 1000
 
 
 @dataclass(frozen=True, slots=True)
@@ -159,13 +161,16 @@ def _lines(state: _PageState) -> Iterator[_Line]:
 
 
 def _finding_line(file: InputFile, finding: FileFinding, result: Combination) -> _Line:
-    username, mark, status = finding.username or "", finding.mark, translate(finding.words)
+    username = finding.username or ""
+    mark = finding.mark
+    status = translate(finding.words)
     if finding.check_id == "M1" and not result.has_roster:
         status = tr("Matches {file}").format(file=result.key_files[username.lower()])
     elif finding.check_id == "M8" and username.lower() in (
         approval.username for approval in result.unverified
     ):
-        mark, status = "waiting", tr("Not verified: no public key")
+        mark = "waiting"
+        status = tr("Not verified: no public key")
         if all(username.lower() != it.username for it in result.needed_unverified):
             status = tr("Not verified, and will not be saved")
     # The signer of a bare signature is only a guess if no key file or roster names them.
@@ -186,7 +191,8 @@ class _FileRow(QWidget):
         self, line: _Line, rename: Callable[[str], None], remove: Callable[[], None]
     ) -> None:
         super().__init__()
-        self.line, file_name = line, PurePath(line.file.name).name
+        self.line = line
+        file_name = PurePath(line.file.name).name
         self.username: QLineEdit | Label = ElidedLabel(line.username, role="strong")
         if line.may_rename:
             self.username = field = QLineEdit(line.username, placeholderText=tr("User name"))
@@ -233,7 +239,9 @@ class CombinePage(FileDropPage):
 
     def __init__(self, context: ApproverContext, journal: Journal) -> None:
         super().__init__()
-        self._context, self._journal, self._state = context, journal, _PageState()
+        self._context = context
+        self._journal = journal
+        self._state = _PageState()
         self._pending: object = None  # the last change, until it has been counted
         self._latest = self._state  # only for the worker, which applies the changes in turn
         self._saved_tokens = list[ServiceToken]()
@@ -244,7 +252,8 @@ class CombinePage(FileDropPage):
         self.rows: list[_FileRow] = []
         self.back = icon_button("back", tr("Requests"), self._leave, role="link")
         self.headline = Heading(tr("Combine signatures"))
-        self.subject, self.words = Label(role="muted", wrap=True), ComparisonPhrase()
+        self.subject = Label(role="muted", wrap=True)
+        self.words = ComparisonPhrase()
         self.words.setMaximumWidth(scaled(SIDE_WIDTH))
         title = widget_of(vbox(None, None, self.headline, self.subject, None, spacing=2))
         self._list = self._build_list()
@@ -256,7 +265,8 @@ class CombinePage(FileDropPage):
         area.dropped.connect(self.add_files)
         hint = Label(prompt, role="muted", wrap=True)
         area.setLayout(hbox(hint, self.add, margin=(GAP, 10, GAP, 10), grows=0))
-        self.bar, self.note = MessageBar(), MessagePanel("note")
+        self.bar = MessageBar()
+        self.note = MessagePanel("note")
         self.copy = button(tr("Copy"), lambda: copy_text(self.argument, self.copy))
         self.saved = MessagePanel("good", acts=(self.copy,))
         self.set_aside = MessagePanel("note")
@@ -522,7 +532,8 @@ class CombinePage(FileDropPage):
         self._show_time()
         if result is None:
             return
-        token, unverified = result.tally.original, len(result.needed_unverified)
+        token = result.tally.original
+        unverified = len(result.needed_unverified)
         digest = comparison_digest(token, result.sheet)
         is_bare = result.sheet is None
         start = token_start(token) if is_bare or not result.tally.policy.requires_sheet else ""
@@ -576,9 +587,12 @@ class CombinePage(FileDropPage):
         target.setFocus()
 
     def _render_messages(self, result: Combination | None) -> None:
-        state, error = self._state, self._state.result
+        state = self._state
+        error = self._state.result
         self.bar.show_trouble(state.failure)
-        mark, caption, note = "note", "", ""
+        mark = "note"
+        caption = ""
+        note = ""
         if isinstance(error, RosterRequiredError | UnclearKeyError):
             step = tr("Correct the user name in the list, or remove the file.")
             if isinstance(error, RosterRequiredError):
@@ -587,7 +601,8 @@ class CombinePage(FileDropPage):
                     " example, save {example} as keys.json in the folder of the public keys,"
                     " and add that file."
                 ).format(example=KEY_LIST_EXAMPLE)
-            mark, caption = "doubt", translate(error.title)
+            mark = "doubt"
+            caption = translate(error.title)
             note = f"{translate(error.detail)} {step}"
         elif isinstance(error, ApproverError):
             self.bar.show_trouble(state.failure or error)
@@ -597,10 +612,12 @@ class CombinePage(FileDropPage):
                 tr("Add the token file that these signatures are for.") if has_replies else ""
             )
         elif result.verdict is Verdict.STOP:
-            mark, note = "stop", tr("Nothing can be saved while a file in the list has a stop.")
+            mark = "stop"
+            note = tr("Nothing can be saved while a file in the list has a stop.")
             note = "\n".join((note, *map(translate, result.rejections)))
         elif result.rejections:
-            mark, note = "doubt", "\n".join(map(translate, result.rejections))
+            mark = "doubt"
+            note = "\n".join(map(translate, result.rejections))
             caption = translate(BLOCKED) if result.is_blocked and not state.saved else ""
         elif result.unverified:
             note = tr(

@@ -27,7 +27,8 @@ def note_lines(notes: Sequence[Finding]) -> list[Line]:
 
 def finding_text(finding: Finding) -> str:
     """Translate a finding. In P1, the words of each new key start a new line."""
-    message, keys = finding.words, dict(finding.words.values).get("keys")
+    message = finding.words
+    keys = dict(finding.words.values).get("keys")
     if finding.check_id == "P1" and isinstance(keys, tuple):
         message = message.put(keys=tuple(Sentence("\n{key}").put(key=key) for key in keys))
     return translate(message)

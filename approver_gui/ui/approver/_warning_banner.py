@@ -56,7 +56,8 @@ class WarningBanner(MessagePanel):
         super().__init__("note")
         self.profile = button(tr("Key profile..."), role="link")
         self._line.addWidget(self.profile, 0, Qt.AlignmentFlag.AlignTop)
-        self.further, self.notes = FindingLines(are_notes=False), FindingLines(are_notes=True)
+        self.further = FindingLines(are_notes=False)
+        self.notes = FindingLines(are_notes=True)
         self.further.setContentsMargins(scaled(16) + 24, 0, 12, 8)
         self._rows.addWidget(self.further)
         self.title = self.omitted = ""

@@ -51,7 +51,9 @@ from approver_gui.ui.payload.content_view import HeadlineView
 
 CARD_WIDTH = 820
 """The width of the card, in pixels at the default font size."""
-_PADDING, _LOW_PADDING, _SPACING = 24, 12, 8
+_PADDING = 24
+_LOW_PADDING = 12
+_SPACING = 8
 _ROOMY_HEIGHT, _CAPTIONS_HEIGHT = 540, 500
 """The heights that the full padding and the decoded token's captions need, in pixels."""
 _REPEAT_ACKNOWLEDGEMENT = "Ticked: I approved this request before, and approve it again."
@@ -63,7 +65,8 @@ class ConfirmedToken(QWidget):
 
     def __init__(self, opened: TokenOpened, *, is_alone: bool) -> None:
         super().__init__()
-        self.opened, review = opened, _review_of(opened)
+        self.opened = opened
+        review = _review_of(opened)
         self.review_again = button(tr("Review again"), role="link")
         self.reject = button(tr("Reject..."), role="link")
         self.words = ComparisonPhrase()
@@ -138,11 +141,14 @@ class ConfirmationView(QWidget):
         super().__init__()
         self.tokens: tuple[TokenOpened, ...] = ()
         self.entries: list[ConfirmedToken] = []
-        self._is_locked, self._is_on_card, self._has_key = True, False, True
+        self._is_locked = True
+        self._is_on_card = False
+        self._has_key = True
         self._is_working = False
         self._issued: datetime | None = None
         self._is_low = False
-        self.rejections, self.banner = RejectionPanel(), MessagePanel("good")
+        self.rejections = RejectionPanel()
+        self.banner = MessagePanel("good")
         self._advice = Label(role="doubt", wrap=True, focus=True)
         self._entries = vbox(spacing=_SPACING)
         self.limit = Label(role="small", wrap=True, focus=True)
@@ -151,7 +157,8 @@ class ConfirmationView(QWidget):
         self._summary = vbox(None, *parts, spacing=_SPACING)
         self.area = ScrollArea(self._summary)
         self.repeat = CheckBox(tr("I have approved this before and want to approve it again"))
-        self._caption, self.passphrase = Label(role="small", wrap=True), SecretField()
+        self._caption = Label(role="small", wrap=True)
+        self.passphrase = SecretField()
         self._caption.setBuddy(self.passphrase)
         self.status = Label(role="small", wrap=True)
         self.countdown = TokenCountdown()
@@ -221,7 +228,8 @@ class ConfirmationView(QWidget):
         (first if self.passphrase.isHidden() else self.passphrase).setFocus()
 
     def _render_tokens(self, review: AcceptedRequest) -> None:
-        tokens, is_alone = self.tokens, len(self.tokens) == 1
+        tokens = self.tokens
+        is_alone = len(self.tokens) == 1
         clear(self._entries)
         self.entries = [ConfirmedToken(opened, is_alone=is_alone) for opened in tokens]
         for index, entry in enumerate(self.entries):
@@ -250,7 +258,8 @@ class ConfirmationView(QWidget):
         A warning about a repeated approval takes its place, and the match becomes a note. In a
         short window, the note is omitted and the warning starts with its instruction.
         """
-        tokens, is_alone = self.tokens, len(self.tokens) == 1
+        tokens = self.tokens
+        is_alone = len(self.tokens) == 1
         count = sum(len(opened.parts) for opened in tokens)
         title = tr("Identical to the request that you reviewed at {time}")
         title = title.format(time=local_time(review.at))

@@ -50,12 +50,14 @@ class ApproverContext(WindowContext):
             received=places.received_folder,
         )
         self.approving.creates_profiles = True
-        self.journal, self.store = journal, store
+        self.journal = journal
+        self.store = store
         self.care = key_manager or KeyManager(store, journal)
         self.keyring = KeyringStatus(
             self.worker, self.care.keyring_name, may_exist=store.may_use_keyring
         )
-        self.drives, self.keys_in_memory = drives, keys_in_memory
+        self.drives = drives
+        self.keys_in_memory = keys_in_memory
         self.keys_at_risk: tuple[str, ...] = ()  # in memory and without a backup
         self.inventory = KeyList((), ())
         self.keys_known = False
@@ -65,7 +67,8 @@ class ApproverContext(WindowContext):
     def look_for_keys(self, then: Callable[[], None] = lambda: None) -> None:
 
         def take(inventory: KeyList) -> None:
-            self.keys_known, self.inventory = True, inventory
+            self.keys_known = True
+            self.inventory = inventory
             self.keys_changed.emit()
             then()
 

@@ -102,9 +102,11 @@ class DecisionSteps:
     """The dialogs and jobs that sign the Requests page's decisions, singly or as a batch."""
 
     def __init__(self, page: DecisionPage, context: ApproverContext) -> None:
-        self._page, self._context = page, context
+        self._page = page
+        self._context = context
         self._parent = cast("QWidget", page)  # a protocol cannot extend QWidget
-        self._flow, self._run = context.approving, context.worker.run
+        self._flow = context.approving
+        self._run = context.worker.run
         self._last_key = ""
         self.accepted: dict[Path, PendingSignature] = {}  # requests that are not signed yet
         self.results: tuple[TokenSigned | TokenSaved, ...] = ()  # of the latest signing
@@ -184,7 +186,8 @@ class DecisionSteps:
         """
         from approver_gui.ui.approver.approve_dialogs import SignAllDialog
 
-        items, keys = list(self.accepted.values()), self.own_keys()
+        items = list(self.accepted.values())
+        keys = self.own_keys()
         if items and keys.cards and self.may_drop_signatures():
             scopes = [(role_for(it.opened.token), named_cluster(it.opened)) for it in items]
             items = [it for it, scope in zip(items, scopes, strict=True) if scope == scopes[0]]
@@ -239,7 +242,8 @@ class DecisionSteps:
         from approver_gui.ui.approver.approve_dialogs import OwnKeys
 
         unlocked = self._context.unlocked.name if self._context.unlocked else ""
-        key_infos, settings = self._context.inventory.cards, self._context.settings
+        key_infos = self._context.inventory.cards
+        settings = self._context.settings
         return OwnKeys(key_infos, settings, unlocked, unlocked or self._last_key)
 
     def _keys_for(self, opened: TokenOpened) -> "OwnKeys":
@@ -472,7 +476,9 @@ class DecisionSteps:
 
         from approver_gui.flows.approving.code_exchange import pack_files
 
-        opened, decision, secret = dialog.opened, dialog.decision, dialog.secret()
+        opened = dialog.opened
+        decision = dialog.decision
+        secret = dialog.secret()
 
         def reject() -> tuple[SignedRejection | None, bytes]:
             signed = self._flow.record_rejection(
@@ -537,7 +543,8 @@ class DecisionSteps:
     ) -> None:
         from approver_gui.codes.pictures import is_installed
 
-        page, name = self._page, opened.path.name
+        page = self._page
+        name = opened.path.name
         if signed and signed.error:
             error = ApproverError(
                 say("Rejection signed, but not saved"),

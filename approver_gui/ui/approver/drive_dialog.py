@@ -37,7 +37,9 @@ class DriveDialog(TaskDialog):
     ) -> None:
         super().__init__(title, tr("Continue"), parent)
         self.setObjectName("drive_dialog")
-        self._context, self._file_name, self._chosen = context, file_name, chosen
+        self._context = context
+        self._file_name = file_name
+        self._chosen = chosen
         self.drive = self.field(tr("USB drive"), ComboBox())
         self.drive.setObjectName("drive")
         self.drive.setSizeAdjustPolicy(ComboBox.SizeAdjustPolicy.AdjustToContents)

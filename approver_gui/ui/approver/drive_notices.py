@@ -45,7 +45,9 @@ class EjectNotice(MessagePanel):
             lambda: self.release_asked.emit(self._drive and self._drive.place),
         )
         super().__init__("waiting", acts=(self.release,) if is_live() else ())
-        self._mounts, self._devices, self._drives = mounts, devices, drives
+        self._mounts = mounts
+        self._devices = devices
+        self._drives = drives
         self._drive: Drive | None = None
         self._poll_timer = Timer(self, _EVERY_MS, self._on_poll)
 
@@ -66,13 +68,14 @@ class EjectNotice(MessagePanel):
             return
         self._poll_timer.stop()
         self.release.hide()
-        message, mark = tr("{stick} has been ejected and is safe to remove."), "good"
+        message = tr("{stick} has been ejected and is safe to remove.")
+        mark = "good"
         # it may have been unplugged without ejecting
         if not (self._devices / self._drive.device).exists():
-            message, mark = (
-                tr("{stick} was removed. The file had already been written to it completely."),
-                "note",
+            message = tr(
+                "{stick} was removed. The file had already been written to it completely."
             )
+            mark = "note"
         self.tell(message.format(stick=self._drive.name), mark)
 
 

@@ -38,10 +38,14 @@ from approver_gui.ui.controls.worker import Timer
 
 MAX_ROWS = 20
 """The number of open rows that are shown at first, and that each link adds."""
-WAITING_ROWS, DONE_ROWS = 5, 1
+WAITING_ROWS = 5
+DONE_ROWS = 1
 ROWS_PER_STEP = 4
 """The number of rows created before the window handles its other events."""
-_STATE_WIDTH, _BUTTON_WIDTH, _CLOCK_WIDTH, _NARROWEST = 200, 140, 90, 720
+_STATE_WIDTH = 200
+_BUTTON_WIDTH = 140
+_CLOCK_WIDTH = 90
+_NARROWEST = 720
 _LOOKS = {
     InboxState.REVIEW: ("eye", "accent"),
     InboxState.CONFIRM: ("clock", "accent"),
@@ -121,13 +125,17 @@ class ListedRequestRow(QWidget):
 
     def __init__(self, row: InboxRow) -> None:
         super().__init__()
-        self.row, self._shown = row, tuple[object, ...]()
+        self.row = row
+        self._shown = tuple[object, ...]()
         self.rule = Rule()
-        self.name, self.detail = Label(role="strong", wrap=True), Label(role="small", wrap=True)
+        self.name = Label(role="strong", wrap=True)
+        self.detail = Label(role="small", wrap=True)
         self.countdown = Label(role="strong")
         self.countdown.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
-        self._icon, self.state = Icon("waiting", size=18), Label(wrap=True)
-        self.withdraw, self.open = button(tr("Withdraw..."), role="link"), button("")
+        self._icon = Icon("waiting", size=18)
+        self.state = Label(wrap=True)
+        self.withdraw = button(tr("Withdraw..."), role="link")
+        self.open = button("")
         self._title = widget_of(vbox(None, None, self.name, self.detail, None, spacing=1))
         self._status = widget_of(hbox(self._icon, self.state, grows=1))
         self._steps = hbox(self.countdown, self.withdraw, self._status, self.open, spacing=GAP)
@@ -247,7 +255,8 @@ class RequestList(QWidget):
         )
 
     def _show_more(self, index: int) -> None:
-        part, shown = self._parts[index], self._most[index]
+        part = self._parts[index]
+        shown = self._most[index]
         is_complete = shown >= len(part)
         first = (MAX_ROWS, WAITING_ROWS, DONE_ROWS)[index]
         self._most[index] = first if is_complete else shown + MAX_ROWS

@@ -46,7 +46,8 @@ from approver_gui.ui.controls.widgets import Label, button
 T = TypeVar("T")
 _Request = tuple[tuple[Path, ...], tuple[SavedColumns, ...]]
 _LIMIT_OPTIONS = ("limit", "cap", "currency")
-_MOST_LISTED, _MOST_SAMPLES = 5, 3
+_MOST_LISTED = 5
+_MOST_SAMPLES = 3
 
 
 def _key_name(key: ClusterKey) -> str:
@@ -81,7 +82,8 @@ class _LimitFields:
         self.currency.setText(limit.currency if limit else self._usual_currency)
 
     def change(self, unset: Sequence[str]) -> ProfileChange:
-        limit, cap = self.limit.text().strip() or None, self.cap.text().strip() or None
+        limit = self.limit.text().strip() or None
+        cap = self.cap.text().strip() or None
         currency = (self.currency.text().strip() or None) if limit or cap else None
         return ProfileChange(limit=limit, cap=cap, currency=currency, unset=unset)
 
@@ -110,7 +112,8 @@ class _FileDetails(QWidget):
         self.columns = {
             role: ComboBox(it) for role, it in zip(ROLE_LABELS, labels, strict=True)
         }
-        self._choice, fields = QWidget(), []
+        self._choice = QWidget()
+        fields = []
         for role, box in self.columns.items():
             caption = Label(box.accessibleName(), role="small")
             caption.setBuddy(box)
@@ -135,7 +138,8 @@ class _FileDetails(QWidget):
         self.chosen.emit(role, self.columns[role].thing())
 
     def show_file(self, comparison: FileComparison) -> None:
-        reading, layout = comparison.file.reading, comparison.file.layout
+        reading = comparison.file.reading
+        layout = comparison.file.layout
         self._choice.setVisible(bool(layout.headings))
         amounts = reading.amount_columns if reading else ()
         kinds = [((), tr("Payee list, without amounts")), (amounts, tr("Payments"))]
@@ -176,7 +180,9 @@ class BaselineDialog(TaskDialog):
     ) -> None:
         title = tr("Load a baseline for {key}").format(key=_key_name(key))
         super().__init__(title, tr("Load baseline"), parent)
-        self._context, self._key, self._reviewed = context, key, reviewed
+        self._context = context
+        self._key = key
+        self._reviewed = reviewed
         self.files: tuple[BaselineFile, ...] = ()
         self._compared: tuple[FileComparison, ...] = ()
         # The files and the choices of columns, as last requested and as last read.
@@ -243,7 +249,8 @@ class BaselineDialog(TaskDialog):
         self._wanted, self._reading = (paths, chosen), self._reading + 1
         self.trouble.show_trouble(None)
         self.refresh()
-        profiles, now = self._context.approving.profiles, self._context.clock()
+        profiles = self._context.approving.profiles
+        now = self._context.clock()
         self._context.worker.run(compare, finish, finish)
 
     def _show_details(self) -> None:
@@ -293,7 +300,8 @@ class BaselineDialog(TaskDialog):
             self.succeed()
 
         change = self.limit.change(()) if self.limit else ProfileChange()
-        profiles, now = self._context.approving.profiles, self._context.clock()
+        profiles = self._context.approving.profiles
+        now = self._context.clock()
         job = partial(load_baseline, profiles, self._key, self.files, change, now)
         self._context.worker.run(job, done, self.fail)
 
@@ -315,8 +323,11 @@ class KeyProfileDialog(TaskDialog):
         parent: QWidget,
     ) -> None:
         super().__init__(tr("Key profile"), tr("Save profile"), parent)
-        self._context, self._reviewed = context, reviewed
-        self._profiles, self._jobs, self._stored = context.approving.profiles, 0, profiles
+        self._context = context
+        self._reviewed = reviewed
+        self._profiles = context.approving.profiles
+        self._jobs = 0
+        self._stored = profiles
         self.note(tr("A profile records what an HSM key is for. Only you can change it."))
         self.key = self.field(tr("HSM key"), ComboBox())
         listed = dict.fromkeys((*([own] if own else []), *profiles))
@@ -381,10 +392,8 @@ class KeyProfileDialog(TaskDialog):
 
     def _with_key(self, job: Callable[[ClusterKey], T], done: Callable[[T], None]) -> None:
         """Run a job for the selected or typed key in the background."""
-        profile, typed = (
-            self._selected,
-            (self.reference.text().strip(), self.cluster.text().strip()),
-        )
+        profile = self._selected
+        typed = (self.reference.text().strip(), self.cluster.text().strip())
 
         def finish(callback: Callable[..., None], result: object) -> None:
             self._jobs -= 1
@@ -402,7 +411,8 @@ class KeyProfileDialog(TaskDialog):
 
         def ask(result: tuple[ClusterKey, Sentence | None]) -> None:
             key, warning = result
-            title, act = tr("Key profile"), tr("Create second profile")
+            title = tr("Key profile")
+            act = tr("Create second profile")
             if warning is None or ask_to_discard(self, title, translate(warning), act):
                 then(key)
             else:

@@ -27,8 +27,10 @@ class ReceiptMatchView(QWidget):
     def __init__(self) -> None:
         super().__init__()
         self._shown: ReceiptMatch | None = None
-        self._file, self._mark = Label(role="muted", wrap=True), Icon("good", size=32)
-        self.headline, self._result = Heading(), Surface("good")
+        self._file = Label(role="muted", wrap=True)
+        self._mark = Icon("good", size=32)
+        self.headline = Heading()
+        self._result = Surface("good")
         self.subject = Label(role="question", wrap=True)
         self.status = Label(wrap=True)
         self.table = FindingsTable(fewest=MAX_ROWS_IN_FULL, most=MAX_ROWS_IN_FULL)

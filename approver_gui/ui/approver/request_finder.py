@@ -20,7 +20,8 @@ from approver_gui.flows.folder_timeout import ask_quickly, watching
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.controls.worker import BackgroundSearch, Failed, Timer, Worker
 
-DRIVES_MS, POLL_MS = 500, 1500
+DRIVES_MS = 500
+POLL_MS = 1500
 PARTIAL_S = 0.5  # the time after which a long scan first shows what it has found so far
 RECEIPTS_PER_JOB = 10  # few enough that a signature waiting for the same worker is not delayed
 _Found = tuple[Inbox, tuple[Path, ...]]
@@ -144,7 +145,9 @@ class RequestFinder(QObject):
         }
         if (connected, replies) == (self._connected, self.replies):
             return
-        self._connected, self.replies, self.drives = connected, replies, {}
+        self._connected = connected
+        self.replies = replies
+        self.drives = {}
         if self._reader:
             self._reader.forget_failures()
         for drive in connected:
@@ -177,7 +180,8 @@ class RequestFinder(QObject):
             self._search.stop()
         if is_stale:
             self._journal_size = self._measure_journal()
-        context, received = self._context, self._context.places.received_folder
+        context = self._context
+        received = self._context.places.received_folder
         places = tuple(dict.fromkeys(filter(None, (self.folder, *self.drives))))
         if not self._may_scan:
             places = ()
@@ -193,20 +197,24 @@ class RequestFinder(QObject):
             )
             if is_stale:
                 yield build(reader)
-            has_news, start, due_s = False, time.monotonic(), PARTIAL_S
+            has_news = False
+            start = time.monotonic()
+            due_s = PARTIAL_S
             for is_changed in reader.scan(places, is_idle=not is_stale):
                 has_news |= is_changed
                 yield None
                 if has_news and time.monotonic() - start > due_s:
                     yield build(reader)
-                    has_news, due_s = False, 4 * (time.monotonic() - start)
+                    has_news = False
+                    due_s = 4 * (time.monotonic() - start)
             if has_news:
                 yield build(reader)
 
         def take(batch: Sequence[_Found | None]) -> None:
             if latest := next(filter(None, reversed(batch)), None):
                 self.inbox, self.old_scans = latest
-                self.is_requested, self.is_reading = is_requested, True
+                self.is_requested = is_requested
+                self.is_reading = True
                 self.changed.emit()
 
         self._search = BackgroundSearch(steps(), take, self._on_searched)

@@ -102,7 +102,10 @@ class _ManualEntry(Disclosure):
         note = Label(text, role="small", wrap=True)
         content = vbox(None, entry, note, FlowLayout(copy, save))
         super().__init__(tr("If the token file is edited by hand"), content)
-        self.entry, self.copy, self.save, self._sheet_note = entry, copy, save, note
+        self.entry = entry
+        self.copy = copy
+        self.save = save
+        self._sheet_note = note
 
     def show_saved(self, saved: TokenSaved | None) -> None:
         text = json_entry(saved.signed) if saved else ""
@@ -131,25 +134,30 @@ class SavedView(QWidget):
         received: Path | None = None,
     ) -> None:
         super().__init__()
-        self._drives, self._operation_id = drives, operation_id
+        self._drives = drives
+        self._operation_id = operation_id
         self._received = received
         self._saved: tuple[TokenSaved, ...] = ()  # empty unless every signed file is saved
         self._issued: datetime | None = None
         self.operation_id = Label(role="muted")
         self.replies: tuple[OutgoingReply, ...] = ()
         self._at = 0
-        self._mark, self.headline = Icon("good", size=32), Heading()
+        self._mark = Icon("good", size=32)
+        self.headline = Heading()
         self.what = Label(wrap=True)
-        self.code, self._code_card = CodePanel("answer"), Surface()
+        self.code = CodePanel("answer")
+        self._code_card = Surface()
         vbox(self._code_card, self.code, None, margin=12, grows=0)
-        self.subject, self.status = Label(role="question", wrap=True), StatusLine(wrap=True)
+        self.subject = Label(role="question", wrap=True)
+        self.status = StatusLine(wrap=True)
         self._position = Label(role="small")
         self.previous_reply = button(tr("Previous"), lambda: self._show_reply(self._at - 1))
         self.next_reply = button(tr("Next reply"), lambda: self._show_reply(self._at + 1))
         self._pager = widget_of(
             FlowLayout(self._position, self.previous_reply, self.next_reply, apart=2)
         )
-        self.words, self.stick = ComparisonPhrase(), EjectNotice()
+        self.words = ComparisonPhrase()
+        self.stick = EjectNotice()
         self.key_words = ComparisonPhrase(tr("Words of your key"))
         self._afterwards = Label(role="muted", wrap=True)
         self.requester = Label(role="muted", wrap=True)
@@ -233,7 +241,8 @@ class SavedView(QWidget):
         """
         signed = [_signed(result) for result in results]
         saved = [result for result in results if isinstance(result, TokenSaved)]
-        is_saved, is_request = len(saved) == len(results), signed[0].opened.is_request
+        is_saved = len(saved) == len(results)
+        is_request = signed[0].opened.is_request
         has_codes = is_saved and is_installed()
         replies = (
             *(
@@ -299,8 +308,10 @@ class SavedView(QWidget):
         That form is for one token without a sheet, whose requester merges the signatures. With
         a sheet, the requester may be an executor's user instead of a person.
         """
-        saved, drives = self._saved, self._drives()
-        opened, user = saved[0].signed.opened, saved[0].signed.decision.username
+        saved = self._saved
+        drives = self._drives()
+        opened = saved[0].signed.opened
+        user = saved[0].signed.decision.username
         requester = "" if opened.enclosed else _requester(opened)
         places = ", ".join(dict.fromkeys(place_of(result.path, drives) for result in saved))
         if requester and len(self.replies) == 1 and not has_code:

@@ -56,7 +56,8 @@ class StartView(QWidget):
         self.open_file = icon_button("file", tr("Open a file..."), self.files_asked.emit)
         self.combine = icon_button("people", tr("Combine signatures"), self.combine_asked.emit)
         self._actions = self.open_file, self.combine, self.read_code
-        self.drives, self.requests = StickNotice(), RequestList()
+        self.drives = StickNotice()
+        self.requests = RequestList()
         self.choose = self.drives.choose
         self.choose.clicked.connect(self.folder_asked)
         self.requests.arranged.connect(self._on_arranged)
@@ -69,7 +70,8 @@ class StartView(QWidget):
         parts = (self.drives, self.requests, self.problems, self.old_scans)
         self._found = widget_of(vbox(None, *parts, spacing=GAP))
         prompt = tr("You can also drop requests, tokens or receipts here.")
-        self._area, centre = DropArea(prompt), Qt.AlignmentFlag.AlignCenter
+        self._area = DropArea(prompt)
+        centre = Qt.AlignmentFlag.AlignCenter
         self._area.dropped.connect(self.dropped)
         empty = Label(tr("No open requests"), role="question", wrap=True, align=centre)
         icon = hbox(None, Icon("file", lambda: colours().accent, 32), None)

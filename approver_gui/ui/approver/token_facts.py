@@ -113,11 +113,13 @@ class DecodedToken(Panel):
 
     def __init__(self, *, is_large: bool = False) -> None:
         super().__init__("read" if is_large else "decoded")
-        self._is_large, self._caption = is_large, tr("Decoded from the signed data")
+        self._is_large = is_large
+        self._caption = tr("Decoded from the signed data")
         self._is_compact = False
         self._token: Token | None = None
         self._facts = grid(16, 12) if is_large else grid(10, 2)
-        self._note, self._digest_note = Label(wrap=True), Label(wrap=True)
+        self._note = Label(wrap=True)
+        self._digest_note = Label(wrap=True)
         self._title = Label(self._caption, role="strong" if is_large else "small", wrap=True)
         title = hbox(Icon("signed"), self._title, spacing=6, grows=1)
         spacing, margin = (16, 24) if is_large else (3, 10)
@@ -135,7 +137,8 @@ class DecodedToken(Panel):
         self._token = token
         facts, top = facts_of(read_statements(token)), Qt.AlignmentFlag.AlignTop
         note = "" if facts else _why_not_decoded(token)
-        title, byte_rows = self._caption, []
+        title = self._caption
+        byte_rows = []
         if self._is_large and isinstance(token, ServiceToken):
             offsets = statement_offsets(token)
             title = _data_title(token, offsets)
@@ -171,9 +174,11 @@ def _data_title(token: ServiceToken, offsets: Sequence[range]) -> str:
 
 def _field_bytes(approval_data: bytes, offsets: range) -> CaptionedValue:
     """Return a view of a field's position and bytes. Only a name's padding is shortened."""
-    field, padding = approval_data[offsets.start : offsets.stop], ""
+    field = approval_data[offsets.start : offsets.stop]
+    padding = ""
     if len(field) > _BYTES_PER_LINE and field.endswith(b"\0\0"):
-        field, padding = field.rstrip(b"\0") + b"\0", "\u2026"
+        field = field.rstrip(b"\0") + b"\0"
+        padding = "\u2026"
     starts = range(0, len(field), _BYTES_PER_LINE)
     lines = "\n".join(field[start : start + _BYTES_PER_LINE].hex(" ") for start in starts)
     position = tr("bytes {range}").format(range=f"{offsets[0]}\u2013{offsets[-1]}")
@@ -246,7 +251,8 @@ def approval_limit(opened: TokenOpened) -> str:
 
     The requester could therefore use the token for something that its sheet does not describe.
     """
-    token, count = opened.token, len(opened.parts)
+    token = opened.token
+    count = len(opened.parts)
     if count > 1:
         return tr(
             "The cluster does not check what the {count} tokens are used for: the requester can"

@@ -9,7 +9,8 @@ class KeyFields:
     """A key's check box, and its passphrase field, which is shown while the box is checked."""
 
     def __init__(self, dialog: TaskDialog, name: str, *, is_checked: bool) -> None:
-        self.name, self._form = name, dialog.form
+        self.name = name
+        self._form = dialog.form
         self.box = dialog.check_box(tr("Include key {key}").format(key=name), on=is_checked)
         caption = tr("Passphrase for key {key}").format(key=name)
         self.passphrase = dialog.field(caption, SecretField())

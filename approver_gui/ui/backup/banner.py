@@ -38,7 +38,8 @@ if TYPE_CHECKING:
     from approver_gui.keys.store import KeyStore
     from approver_gui.ui.controls._keyring_status import KeyringStatus
 
-_POLL_MS, _SHOWN_PATHS = 3000, 3
+_POLL_MS = 3000
+_SHOWN_PATHS = 3
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,7 +69,9 @@ class BackupBanner(QWidget):
         keys: KeyRestore,
     ) -> None:
         super().__init__()
-        self._controller, self._journal, self._drives = controller, journal, drives
+        self._controller = controller
+        self._journal = journal
+        self._drives = drives
         self._context = context = controller.context
         self._keys = keys
         self._schedule = BackupSchedule(context.places, journal, context.clock)
@@ -104,14 +107,16 @@ class BackupBanner(QWidget):
         self._controller.explain_crash(bug)
 
     def _on_closed(self) -> None:
-        window, is_running = self._controller.window, self._timer.isActive()
+        window = self._controller.window
+        is_running = self._timer.isActive()
         self._timer.stop()
         if not is_running or window.after_restart:
             return
         window.hide()
         back_up = partial(self._schedule.run, is_closing=True)
         outlook = run_with_notice(back_up, tr("Backing up the records"), window)
-        failure, left_out = outlook.failure, outlook.not_included
+        failure = outlook.failure
+        left_out = outlook.not_included
         is_reported = self._outlook.failure and not self._is_postponed
         if failure and not is_reported:
             hint = say("The backup is tried again when you next start Approver GUI.")
@@ -134,7 +139,8 @@ class BackupBanner(QWidget):
 
     def _messages(self) -> dict[str, str]:
         """Return the current messages by their cause."""
-        outlook, messages = self._outlook, {}
+        outlook = self._outlook
+        messages = {}
         if outlook.overdue_since:
             text = tr("Your decisions since {when} have no backup.")
             messages["overdue"] = text.format(when=local_time(outlook.overdue_since))
@@ -178,7 +184,8 @@ class BackupBanner(QWidget):
         from approver_gui.flows.backup.key_coverage import KeyCoverage
         from approver_gui.ui.backup.dialogs import RecordsBackupDialog
 
-        context, store = self._context, self._keys.store
+        context = self._context
+        store = self._keys.store
 
         def look() -> tuple[BackupStatus, dict[str, bool], KeyCoverage]:
             keys = keys_to_offer(store, self._journal, key) if store else {}
@@ -263,7 +270,8 @@ class BackupBanner(QWidget):
 
     def _restore_key(self, folder: Path, key_file: Path | None) -> None:
         """Restore only a key, from a file or from one that the user chooses in a folder."""
-        window, title = self._controller.window, tr("Choose a key backup")
+        window = self._controller.window
+        title = tr("Choose a key backup")
         if file := key_file or ask_file(window, title, start=folder):
             self._keys.start(file)
 
@@ -272,7 +280,9 @@ class BackupBanner(QWidget):
     ) -> None:
         from approver_gui.ui.backup.dialogs import RestoreRecordsDialog
 
-        context, window, keys = self._context, self._controller.window, self._keys
+        context = self._context
+        window = self._controller.window
+        keys = self._keys
         if not self._controller.may_restart():
             return
         dialog = RestoreRecordsDialog(

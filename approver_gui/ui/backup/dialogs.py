@@ -108,7 +108,8 @@ class RecordsBackupDialog(TaskDialog):
     """
 
     made = Signal(object)  # CompleteBackup
-    enter_acts, has_badge = True, False
+    enter_acts = True
+    has_badge = False
 
     def __init__(
         self,
@@ -125,13 +126,20 @@ class RecordsBackupDialog(TaskDialog):
         worker: Worker | None = None,
     ) -> None:
         super().__init__(tr("Back up your records"), tr("Back up now"), parent)
-        self._store, self._kept = store, status.folder if keeps_folder else None
-        self._context, self._journal, self._drives = context, journal, drives
-        self._chosen, self._is_made = status.folder, False
-        self._remembered, self._connected = status.folder, list[Path]()
+        self._store = store
+        self._kept = status.folder if keeps_folder else None
+        self._context = context
+        self._journal = journal
+        self._drives = drives
+        self._chosen = status.folder
+        self._is_made = False
+        self._remembered = status.folder
+        self._connected = list[Path]()
         self._coverage = coverage or KeyCoverage(context.places, journal)
-        self._worker, self._state = worker or context.worker, _FolderState()
-        self._made_at, self._intro = status.made_at, Label(wrap=True)
+        self._worker = worker or context.worker
+        self._state = _FolderState()
+        self._made_at = status.made_at
+        self._intro = Label(wrap=True)
         self.put_above(self._intro)
         self.folder = ComboBox(tr("Backup folder"))
         self.folder.set_width_in_characters(12)
@@ -192,7 +200,8 @@ class RecordsBackupDialog(TaskDialog):
         self._render()
 
     def _render(self) -> None:
-        is_new, has_key = self.renew.isChecked(), bool(self._included())
+        is_new = self.renew.isChecked()
+        has_key = bool(self._included())
         title = tr("Back up your records")
         text = tr(
             "Your records are everything that this computer remembers, such as rejections and"
@@ -307,11 +316,14 @@ class RecordsBackupDialog(TaskDialog):
         return self._is_made or self.is_filled_in()
 
     def act(self) -> None:
-        folder, context = self.folder.thing(), self._context
+        folder = self.folder.thing()
+        context = self._context
         if self._is_made or not isinstance(folder, Path):
             self.succeed()
             return
-        is_new, store, typed = self.renew.isChecked(), self._store, Secret(self.code.text())
+        is_new = self.renew.isChecked()
+        store = self._store
+        typed = Secret(self.code.text())
         passphrases = {key.name: key.passphrase.secret() for key in self._included()}
         target = (context.places, self._journal, context.clock(), folder)
         remember = self._moves_folder()
@@ -391,7 +403,9 @@ class RestoreRecordsDialog(TaskDialog):
         super().__init__(title, tr("Restore records"), parent)
         if parent is None:
             apply_style_sheet(self)  # before the fields exist, because they cache their size
-        self._places, self._clock, self._worker = places, clock, worker
+        self._places = places
+        self._clock = clock
+        self._worker = worker
         self.restored: RestoredRecords | None = None
         text = tr(
             "The backup replaces the records on this computer, and the replaced files are kept."
@@ -412,7 +426,9 @@ class RestoreRecordsDialog(TaskDialog):
         self.code = _code_field(self, tr("Recovery code"))
         self.unsaved_fields = (self.code,)
         (self.code if path else browse).setFocus()
-        self._store, self._title, self._key_file = store, title, key_file
+        self._store = store
+        self._title = title
+        self._key_file = key_file
         self._keys: list[tuple[KeyFields, Sequence[GivenBackup]]] = []
         self.protection: ProtectionField | None = None
         self.only_key = button(tr("Restore only a key..."), self._ask_only_key, role="link")
@@ -442,7 +458,9 @@ class RestoreRecordsDialog(TaskDialog):
     def _find_keys(self) -> None:
         if self._store and self._searched != self.file.text():
             self._searched = self.file.text()
-            place, store, chosen = Path(self._searched), self._store, self._key_file
+            place = Path(self._searched)
+            store = self._store
+            chosen = self._key_file
 
             def search() -> tuple[Sequence[Sequence[GivenBackup]], set[bytes]]:
                 wanted = in_folder(place, lambda: preselected_keys(place, chosen))
@@ -494,7 +512,8 @@ class RestoreRecordsDialog(TaskDialog):
 
     def act(self) -> None:
         self.set_aside.hide()
-        path, code = Path(self.file.text()), Secret(self.code.text())
+        path = Path(self.file.text())
+        code = Secret(self.code.text())
         keys = [
             KeyToRestore(
                 self._store, backups, key.passphrase.secret(), self.protection.alone.protection
@@ -526,7 +545,8 @@ class RestoreRecordsDialog(TaskDialog):
 class RecordsRestoredDialog(TaskDialog):
     """The result of a restore. It is accepted if the user wants to restore a key next."""
 
-    enter_acts, has_badge = True, False
+    enter_acts = True
+    has_badge = False
 
     def __init__(self, restored: RestoredRecords, key_action: str, parent: QWidget) -> None:
         super().__init__(tr("Your records are restored"), key_action or tr("Done"), parent)

@@ -24,7 +24,9 @@ class KeyringStatus(QObject):
         self, worker: Worker, ask: Callable[[], str], *, may_exist: bool = True
     ) -> None:
         super().__init__(worker)
-        self._worker, self._ask, self._may_exist = worker, ask, may_exist
+        self._worker = worker
+        self._ask = ask
+        self._may_exist = may_exist
         self.name: str | None = None
         self.trouble: ApproverError | None = None
 
@@ -44,5 +46,6 @@ class KeyringStatus(QObject):
             )
 
     def _set_result(self, name: str | None, error: ApproverError | None = None) -> None:
-        self.name, self.trouble = name, error
+        self.name = name
+        self.trouble = error
         self.changed.emit()

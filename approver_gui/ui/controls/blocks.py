@@ -23,7 +23,8 @@ SIDE_WIDTH = 316
 SIDE_SHARE = 0.36
 """The largest part of a screen's width that this card may take."""
 LAST_MINUTE = timedelta(minutes=1)
-_BUTTON_ICON, _ICON_GAP = 16, 4
+_BUTTON_ICON = 16
+_ICON_GAP = 4
 _PHRASE_PADDING = 10
 
 
@@ -63,7 +64,8 @@ class StatusLine(QWidget):
 
     def __init__(self, mark: str = "waiting", words: str = "", *, wrap: bool = False) -> None:
         super().__init__()
-        self._icon, self.words = Icon(mark, size=18), Label(wrap=wrap)
+        self._icon = Icon(mark, size=18)
+        self.words = Label(wrap=wrap)
         self.setLayout(hbox(self._icon, self.words, grows=1))
         self.show_status(mark, words)
 
@@ -159,7 +161,8 @@ class ComparisonPhrase(Panel):
     def _break_lines(self) -> None:
         """Show four words on each line if they fit, otherwise three or two."""
         self._label.ensurePolished()
-        metrics, words = self._label.fontMetrics(), self.words
+        metrics = self._label.fontMetrics()
+        words = self.words
         width = self.contentsRect().width() - 2 * _PHRASE_PADDING - 2
         lines: list[str] = []
         for count in (4, 3, 2):

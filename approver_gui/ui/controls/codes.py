@@ -76,14 +76,18 @@ from approver_gui.ui.controls.worker import BackgroundSearch, Timer, Worker
 
 # display time per QR code in a series; a slow camera captures each at least twice
 SERIES_MS = 500
-LEAST_PX, USUAL_PX, LARGE_PX, AROUND_PX = 240, 420, 760, 300
+LEAST_PX = 240
+USUAL_PX = 420
+LARGE_PX = 760
+AROUND_PX = 300
 DENSITIES = (15, 10, 7)  # the maximum QR versions that *Larger squares* cycles through
 LEAST_MM, MM_PER_INCH, LEAST_DOTS = 1.2, 25.4, 50.0
 """The minimum square width for most cameras, and constants for measuring it.
 
 Some screens do not report their size, so a minimum resolution is assumed.
 """
-PICTURE_SQUARE_PX, MOST_IN_A_ROW = 6, 4
+PICTURE_SQUARE_PX = 6
+MOST_IN_A_ROW = 4
 SCANNER_PAUSE_MS = 400
 """The pause in typing, in milliseconds, that ends a scan.
 
@@ -154,7 +158,8 @@ class CodeView(QWidget):
     def paintEvent(self, _event: QPaintEvent) -> None:
         if not self.codes:
             return
-        ratio, code = self.devicePixelRatioF(), self.codes[self.at]
+        ratio = self.devicePixelRatioF()
+        code = self.codes[self.at]
         square = self._square() / ratio
         whole = square * code.side
         extents = self.width(), self.height()
@@ -213,7 +218,9 @@ class CodePanel(QWidget):
 
     def __init__(self, name: str, side: int = USUAL_PX) -> None:
         super().__init__()
-        self._name, self._content, self._density = name, b"", 0
+        self._name = name
+        self._content = b""
+        self._density = 0
         self.view = CodeView(side)
         self._about = Label(role="small", wrap=True)
         hint = tr(
@@ -311,7 +318,8 @@ class CameraView(QWidget):
 
     def show_seen(self, data: bytes) -> None:
         """Show a greyscale frame, encoded as a two-byte height followed by the rows."""
-        height, rows = int.from_bytes(data[:2], "big"), data[2:]
+        height = int.from_bytes(data[:2], "big")
+        rows = data[2:]
         if height:
             width = len(rows) // height
             image = QImage(rows, width, height, width, QImage.Format.Format_Grayscale8)
@@ -365,7 +373,8 @@ class ReadCodeDialog(TaskDialog):
         images: Sequence[Path] = (),
     ) -> None:
         super().__init__(question, tr("Open image..."), parent)
-        self._take, self._scanned = take, TypedCodes()
+        self._take = take
+        self._scanned = TypedCodes()
         self._image_scanner = ImageScanner()
         self._readings = 0  # the number of unfinished jobs that scan images
         self._incomplete: Sequence[tuple[str, ScannedInput]] = ()
@@ -383,7 +392,8 @@ class ReadCodeDialog(TaskDialog):
             " scanner. The order does not matter, and scanning does not sign anything."
         )
         self.note(intro)
-        self.seen, self.cameras = CameraView(), ComboBox(tr("Camera"))
+        self.seen = CameraView()
+        self.cameras = ComboBox(tr("Camera"))
         self.cameras.activated.connect(lambda _at: self._watch())
         self.put_above(self.seen, self.cameras)
         self.body.setStretchFactor(self.seen, 1)
@@ -532,7 +542,8 @@ class ReadCodeDialog(TaskDialog):
 
     def _take_key(self, event: QKeyEvent) -> bool:
         """Handle pasting and scanner keystrokes, and return whether the key was consumed."""
-        text, is_scanning = event.text(), self._scanner_pause.isActive()
+        text = event.text()
+        is_scanning = self._scanner_pause.isActive()
         if event.matches(QKeySequence.StandardKey.Paste):
             self._paste()
         elif is_enter(event) or event.key() == Qt.Key.Key_Tab:
@@ -563,7 +574,8 @@ class ReadCodeDialog(TaskDialog):
         self._update(self._scanned.with_texts(texts))
 
     def _update(self, scanned: TypedCodes) -> None:
-        before, has_changed = self.codes, scanned != self._scanned
+        before = self.codes
+        has_changed = scanned != self._scanned
         self._scanned = scanned
         if has_changed:
             self._handle_content(scanned.content(parcel.is_whole))

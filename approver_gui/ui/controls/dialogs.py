@@ -333,7 +333,8 @@ class TaskDialog(PlainDialog):
             return
         # A field counts as modified once the user has typed in it.
         typed = any(field.isModified() and field.text() for field in self.unsaved_fields)
-        title, question = self.windowTitle(), tr("Discard your input?")
+        title = self.windowTitle()
+        question = tr("Discard your input?")
         if self._is_cancel_confirmed or not typed or ask_to_discard(self, title, question):
             super().reject()
 
@@ -571,7 +572,8 @@ def ask_new_file(
 
     A name that is in use is numbered by :func:`unused_path`, which takes the other arguments.
     """
-    ask, keep = QtWidgets.QFileDialog, QtWidgets.QFileDialog.Option.DontConfirmOverwrite
+    ask = QtWidgets.QFileDialog
+    keep = QtWidgets.QFileDialog.Option.DontConfirmOverwrite
     path = Path.home() / name
     path = _start_folder(path.parent) / path.name
     start = str(ask_quickly(path.parent, lambda: unused_path(path, ending, companions), path))

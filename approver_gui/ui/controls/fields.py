@@ -60,7 +60,8 @@ class _InLines(_Button):
         self._painted: str | None = None  # the wrapped label, during painting
 
     def minimumSizeHint(self) -> QSize:
-        whole, metrics = self.sizeHint(), self.fontMetrics()
+        whole = self.sizeHint()
+        metrics = self.fontMetrics()
         least = self._non_text_width() + metrics.horizontalAdvance("x" * NARROWEST)
         return QSize(min(whole.width(), least), whole.height())
 
@@ -170,12 +171,14 @@ class ComboBox(QComboBox):
         """Return the width that is available for the current item, in pixels."""
         option = QStyleOptionComboBox()
         super().initStyleOption(option)
-        kind, part = QStyle.ComplexControl.CC_ComboBox, QStyle.SubControl.SC_ComboBoxEditField
+        kind = QStyle.ComplexControl.CC_ComboBox
+        part = QStyle.SubControl.SC_ComboBoxEditField
         return self.style().subControlRect(kind, option, part, self).width()
 
     def initStyleOption(self, option: QStyleOptionComboBox) -> None:
         super().initStyleOption(option)
-        metrics, width = self.fontMetrics(), self._text_width()
+        metrics = self.fontMetrics()
+        width = self._text_width()
         if metrics.horizontalAdvance(option.currentText) > width:
             middle = Qt.TextElideMode.ElideMiddle
             option.currentText = metrics.elidedText(option.currentText, middle, width)
@@ -402,7 +405,8 @@ class FileField(QWidget):
 
     def __init__(self, caption: str, dialog: TaskDialog) -> None:
         super().__init__()
-        self.caption, self._dialog = caption, dialog
+        self.caption = caption
+        self._dialog = dialog
         self.path: Path | None = None
         self.choose = button(tr("Choose..."), self._on_choose)
         self.choose.setAccessibleName(tr("Choose: {what}").format(what=caption))

@@ -226,7 +226,8 @@ class FlowLayout(QLayout):
 
     def _row(self, sizes: list[QSize], rect: QRect, left_count: int) -> list[QRect]:
         """Return the geometries for one row, with ``left_count`` items aligned left."""
-        left, places = rect.left(), []
+        left = rect.left()
+        places = []
         for size in sizes:
             below = (rect.height() - size.height()) // 2
             places.append(QRect(QPoint(left, rect.top() + below), size))
@@ -266,8 +267,12 @@ class TurningSplitter(QSplitter):
         moves: bool = True,
     ) -> None:
         super().__init__(Qt.Orientation.Horizontal)
-        self._widths, self._heights, self._wide = widths, heights, wide
-        self._parts, self._grows, self._is_moved = (first, second), grows, False
+        self._widths = widths
+        self._heights = heights
+        self._wide = wide
+        self._parts = (first, second)
+        self._grows = grows
+        self._is_moved = False
         self.setChildrenCollapsible(False)
         self.setHandleWidth(HANDLE if moves else 0)
         self.addWidget(first)
@@ -312,7 +317,8 @@ class TurningSplitter(QSplitter):
             self._distribute_sizes()
 
 
-GAP, NARROWEST = 16, 260
+GAP = 16
+NARROWEST = 260
 
 
 class TurningRow(QWidget):
@@ -323,7 +329,8 @@ class TurningRow(QWidget):
 
     def __init__(self, *panels: QWidget, narrowest: int = NARROWEST) -> None:
         super().__init__()
-        self.panels, self._narrowest = panels, narrowest
+        self.panels = panels
+        self._narrowest = narrowest
         self.line = hbox(spacing=GAP)
         for panel in panels:
             self.line.addWidget(panel, 1)

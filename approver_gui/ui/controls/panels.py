@@ -89,7 +89,8 @@ class EdgeFrame(QFrame):
 
 def empty_panel(title: str, words: str) -> Panel:
     panel = Panel("read")
-    heading, text = Label(title, role="question"), Label(words, role="muted", wrap=True)
+    heading = Label(title, role="question")
+    text = Label(words, role="muted", wrap=True)
     vbox(panel, heading, text, margin=24)
     set_accessible(panel, title, words)
     return panel
@@ -114,7 +115,8 @@ class MessagePanel(Panel):
         line = hbox(self._mark, inside, *acts, spacing=12, margin=(12, 10, 12, 10), grows=1)
         if not acts:  # with buttons, the text and the icon are centred vertically
             line.setAlignment(self._mark, Qt.AlignmentFlag.AlignTop)
-        self._rows, self._line = vbox(self, line, spacing=0), line
+        self._rows = vbox(self, line, spacing=0)
+        self._line = line
         self._check_links: CheckLinks | None = None
         self._set_message(words)
         if not words:

@@ -50,7 +50,9 @@ class NameField(QLineEdit):
     def __init__(self, require: Callable[[str], None], example: str, name: str = "") -> None:
         super().__init__(name, maxLength=MAX_NAME_CHARACTERS)
         self.setObjectName("key_name")
-        self._require, self._example, self._is_valid = require, example, False
+        self._require = require
+        self._example = example
+        self._is_valid = False
         self.advice = Label(role="small", wrap=True)
         self.textChanged.connect(lambda _text: self._validate())
         self._validate()
@@ -69,12 +71,16 @@ class NameField(QLineEdit):
         return self.advice.text() if self.typed and not self._is_valid else ""
 
     def _validate(self) -> None:
-        hint, role, self._is_valid = self._example, "small", bool(self.typed)
+        hint = self._example
+        role = "small"
+        self._is_valid = bool(self.typed)
         try:
             if self.typed:
                 self._require(self.typed)
         except KeyStoreError as error:
-            hint, role, self._is_valid = translate(error.detail), "wrong", False
+            hint = translate(error.detail)
+            role = "wrong"
+            self._is_valid = False
         set_property(self.advice, "role", role)
         self.advice.show_text(hint)
         self.setAccessibleDescription(hint)
@@ -106,7 +112,8 @@ class ProtectionField(QWidget):
 
     def __init__(self, keyring: KeyringStatus, changed: Callable[[], None]) -> None:
         super().__init__()
-        self._keyring, self._on_changed = keyring, changed
+        self._keyring = keyring
+        self._on_changed = changed
         self._mark = Icon("waiting", size=14)
         self._words = Label(wrap=True)
         self.again = button(tr("Refresh"), keyring.look)
@@ -129,7 +136,8 @@ class ProtectionField(QWidget):
         return tr("No keyring is available yet. Choose how to protect the key.")
 
     def _draw(self) -> None:
-        name, error = self._keyring.name, self._keyring.trouble
+        name = self._keyring.name
+        error = self._keyring.trouble
         is_absent = self._keyring.is_absent
         if is_absent != self._is_forced:
             self._is_forced = is_absent
@@ -149,11 +157,14 @@ class ProtectionField(QWidget):
                 " computer."
             )
         elif name is not None:
-            mark, status = "good", tr("Your passphrase and this desktop's keyring")
+            mark = "good"
+            status = tr("Your passphrase and this desktop's keyring")
         elif error is not None:
-            mark, status = "doubt", f"{translate(error.detail)} {translate(error.hint)}"
+            mark = "doubt"
+            status = f"{translate(error.detail)} {translate(error.hint)}"
         else:
-            mark, status = "waiting", tr("Looking for this desktop's keyring...")
+            mark = "waiting"
+            status = tr("Looking for this desktop's keyring...")
         self._mark.draw(mark)
         self._words.show_text(status)
         self._words.setToolTip(plain_tip(translate(error.detail) if error else name or ""))
@@ -181,7 +192,8 @@ class NewPasswordField(QWidget):
     def __init__(self, name: str, changed: Callable[[], None]) -> None:
         super().__init__()
         self._changed = changed
-        self.first, self.again = SecretField(name), SecretField(tr("Repeat to confirm"))
+        self.first = SecretField(name)
+        self.again = SecretField(tr("Repeat to confirm"))
         self._bar = progress_bar(tr("Strength"), FULL_STRENGTH_BITS)
         self._advice = Label(role="small", wrap=True)
         self._advice.setAlignment(Qt.AlignmentFlag.AlignTop)

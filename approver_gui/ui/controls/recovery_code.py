@@ -100,7 +100,10 @@ class RecoveryCodeDialog(TaskDialog):
         parent: QWidget | None,
     ) -> None:
         super().__init__(question, tr("Write backup"), parent)
-        self._run, self._writer, self._name, self._path = worker.run, writer, name, path
+        self._run = worker.run
+        self._writer = writer
+        self._name = name
+        self._path = path
         text = tr(
             "Saving to {path}. Restoring the backup requires the passphrase and a recovery"
             " code. The recovery code is shown only once, so have pen and paper ready."
@@ -129,7 +132,8 @@ class RecoveryCodeDialog(TaskDialog):
         The first press writes the backup. The second confirms the recovery code and closes the
         dialog.
         """
-        name, path = self._name, self._path
+        name = self._name
+        path = self._path
         if self._recovery.has_code():
             self._run(
                 partial(self._writer.confirm_backup, name, path), self.succeed, self._lost

@@ -84,8 +84,11 @@ R = TypeVar("R")
 Index = QModelIndex | QPersistentModelIndex
 _ROOT_INDEX = QModelIndex()
 _ROLE = Qt.ItemDataRole
-_TEXT, _TIP, _FONT = _ROLE.DisplayRole.value, _ROLE.ToolTipRole.value, _ROLE.FontRole.value
-_COLOUR, _ICON = _ROLE.ForegroundRole.value, _ROLE.DecorationRole.value
+_TEXT = _ROLE.DisplayRole.value
+_TIP = _ROLE.ToolTipRole.value
+_FONT = _ROLE.FontRole.value
+_COLOUR = _ROLE.ForegroundRole.value
+_ICON = _ROLE.DecorationRole.value
 _ALIGNMENT = _ROLE.TextAlignmentRole.value
 """Item roles as integers. Qt asks for seven roles per painted cell, and enums are slow."""
 MAX_ROWS_MEASURED = 100
@@ -192,7 +195,8 @@ ROWS_FITTED = 24
 
 Later rows may be truncated and show their full text in a tooltip.
 """
-LEAST_ROW, HIGHEST_ROW = 24, 1000
+LEAST_ROW = 24
+HIGHEST_ROW = 1000
 BESIDE, ABOVE_AND_BELOW = 12, 8
 """The horizontal and vertical padding of a row's text, in pixels."""
 FRAME = 4
@@ -225,7 +229,9 @@ class Table(QTableView, Generic[R]):
     ) -> None:
         super().__init__(showGrid=False, wordWrap=not one_line, cornerButtonEnabled=False)
         self.rows = rows if isinstance(rows, TableModel) else TableModel(rows, self)
-        self._fewest, self._most, self._wraps = fewest, most, wraps
+        self._fewest = fewest
+        self._most = most
+        self._wraps = wraps
         self._needed: Sequence[int] = ()
         self._measured: Sequence[R] | None = None
         self._row = row
@@ -243,7 +249,8 @@ class Table(QTableView, Generic[R]):
         self.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)
         self.setHorizontalScrollMode(QAbstractItemView.ScrollMode.ScrollPerPixel)
         self.setVerticalScrollMode(QAbstractItemView.ScrollMode.ScrollPerPixel)
-        lines, header = self.verticalHeader(), self.horizontalHeader()
+        lines = self.verticalHeader()
+        header = self.horizontalHeader()
         lines.hide()
         header.setVisible(headings)
         header.setHighlightSections(False)
@@ -309,7 +316,8 @@ class Table(QTableView, Generic[R]):
             self.need(needed)
 
     def _widths_for(self, rows: Sequence[R]) -> list[int]:
-        header, metrics = self.horizontalHeader(), self.fontMetrics()
+        header = self.horizontalHeader()
+        metrics = self.fontMetrics()
         texts = self.rows.texts(rows[: ROWS_FITTED if self._wraps else MAX_ROWS_MEASURED])
         needed = []
         for at, column in enumerate(self.rows.columns):
@@ -370,7 +378,8 @@ class Table(QTableView, Generic[R]):
         self.fit()
 
     def fit(self) -> None:
-        available, needed = self._available_width, dict(enumerate(self._needed))
+        available = self._available_width
+        needed = dict(enumerate(self._needed))
         for at in self.spare if needed else ():
             self.setColumnHidden(at, sum(needed.values()) > available)
             if self.isColumnHidden(at):
@@ -395,7 +404,8 @@ class Table(QTableView, Generic[R]):
             self._fit_rows(now)
 
     def _fit_rows(self, width: int) -> None:
-        metrics, text_column = self.fontMetrics(), self.rows.columnCount() - 1
+        metrics = self.fontMetrics()
+        text_column = self.rows.columnCount() - 1
         bounds = QRect(0, 0, width - BESIDE, HIGHEST_ROW)
         heights = []
         for at in range(min(self.rows.rowCount(), max(ROWS_FITTED, self._fewest, self._most))):
@@ -412,7 +422,8 @@ class Table(QTableView, Generic[R]):
     def sizeHint(self) -> QSize:
         hint = super().sizeHint()
         if self._most:
-            header, count = self.horizontalHeader(), min(self._count, self._most)
+            header = self.horizontalHeader()
+            count = min(self._count, self._most)
             rows = count * self.verticalHeader().defaultSectionSize()
             height = sum(self._heights[:count]) if self._wraps else rows
             height += 0 if header.isHidden() else header.sizeHint().height()
@@ -430,7 +441,8 @@ def share_width(needed: Sequence[int], room: int) -> list[int]:
 
     The widest columns shrink first, but not below the minimum column width.
     """
-    most, left = max(needed, default=0), room
+    most = max(needed, default=0)
+    left = room
     for at, width in enumerate(sorted(needed)):
         # this column and all wider ones share the remaining width
         if width * (len(needed) - at) > left:
@@ -551,8 +563,11 @@ class DetailedTable(QSplitter):
         is_fixed: bool = False,
     ) -> None:
         super().__init__(Qt.Orientation.Vertical)
-        self._table, self._name, self._words = table, name, words
-        self._height, self._is_fixed = sizes[0], is_fixed
+        self._table = table
+        self._name = name
+        self._words = words
+        self._height = sizes[0]
+        self._is_fixed = is_fixed
         self.detail: QPlainTextEdit | None = None
         self.setChildrenCollapsible(False)
         self.addWidget(table)
@@ -613,7 +628,9 @@ class TableToolBar(QWidget, Generic[R]):
 
     def __init__(self, table: Table[R], name: str) -> None:
         super().__init__()
-        self._table, self._model, self._name = table, table.rows, name
+        self._table = table
+        self._model = table.rows
+        self._name = name
         self.rows: Sequence[R] = ()  # includes the rows that are filtered out
         self._texts: list[tuple[str, ...]] | None = None
         self._is_arranging = False
@@ -660,11 +677,13 @@ class TableToolBar(QWidget, Generic[R]):
 
     def show_rows(self, rows: Sequence[R]) -> None:
         """Replace the rows, keeping the current filter and sort order."""
-        self.rows, self._texts = rows, None
+        self.rows = rows
+        self._texts = None
         self._arrange()
 
     def _wanted(self) -> TableFilter:
-        header, text = self._table.horizontalHeader(), " ".join(self.filter.text().split())
+        header = self._table.horizontalHeader()
+        text = " ".join(self.filter.text().split())
         column = header.sortIndicatorSection()
         if not 0 <= column < self._model.columnCount():
             return TableFilter(text)
@@ -672,7 +691,9 @@ class TableToolBar(QWidget, Generic[R]):
         return TableFilter(text, column, falls=falls)
 
     def _arrange(self) -> None:
-        wanted, rows, known = self._wanted(), self.rows, self._texts
+        wanted = self._wanted()
+        rows = self.rows
+        known = self._texts
         if wanted == TableFilter():
             self._show(rows)
             return
@@ -701,7 +722,8 @@ class TableToolBar(QWidget, Generic[R]):
         self.arranged.emit()
 
     def _render(self) -> None:
-        shown, count = len(self._model.rows), len(self.rows)
+        shown = len(self._model.rows)
+        count = len(self.rows)
         self.filter.setVisible(count > AT_A_GLANCE or bool(self.filter.text()))
         text = tr("{shown} of {count}").format(shown=shown, count=count)
         self.count.show_text(text if shown < count else str(count))
@@ -719,7 +741,8 @@ class TableToolBar(QWidget, Generic[R]):
         path = ask_new_file(self, tr("Save the list"), f"{self._name}.csv")
         if path is None:
             return
-        rows, titles = self._model.rows, [column.title for column in self._model.columns]
+        rows = self._model.rows
+        titles = [column.title for column in self._model.columns]
         written = tr("List saved to {path}").format(path=path)
         self._worker.run(
             lambda: write_file(path, spreadsheet(titles, self._model.texts(rows), separator())),

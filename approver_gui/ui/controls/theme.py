@@ -51,10 +51,14 @@ SCALED_PIXELS = (5, 6, 12, 14)
 """The pixel sizes in the style sheet that scale with the font."""
 _LETTER_VARIANTS = ("cv05", "cv08")
 """The bundled font's features for an l that cannot be read as I or 1, and an I with serifs."""
-_FUSION, _IS_FUSION = "Fusion", "approver_fusion"
-_SCHEME, _APPEARANCE, _STYLE = "approver_scheme", "approver_appearance", "approver_style"
+_FUSION = "Fusion"
+_IS_FUSION = "approver_fusion"
+_SCHEME = "approver_scheme"
+_APPEARANCE = "approver_appearance"
+_STYLE = "approver_style"
 _IS_STYLED = "approver_wears"
-_TEXT_SIZE, _NORMAL_POINTS = "approver_text_size", "approver_normal_points"
+_TEXT_SIZE = "approver_text_size"
+_NORMAL_POINTS = "approver_normal_points"
 _CHOSEN_SIZE = "approver_chosen_size"
 _TRANSLATED: dict[str, str] = {}
 """The translations for the current language. Empty for English."""
@@ -307,7 +311,8 @@ def _fixed_family() -> str:
 
 def icon_pixmap(name: str, colour: str, size: int, ratio: float) -> QPixmap:
     """Return an icon in one colour, sharp at any device pixel ratio."""
-    drawn_before, pixmap = f"{name} {colour} {size} {ratio}", QPixmap()
+    drawn_before = f"{name} {colour} {size} {ratio}"
+    pixmap = QPixmap()
     if QPixmapCache.find(drawn_before, pixmap):
         return pixmap
     source = (resources() / "icons" / f"{name}.svg").read_bytes()
@@ -382,7 +387,8 @@ def install_translations(
         earlier.deleteLater()
     if language_of(language) == "de":
         _TRANSLATED.update(german())
-        qt_translator, place = QTranslator(app), QLibraryInfo.LibraryPath.TranslationsPath
+        qt_translator = QTranslator(app)
+        place = QLibraryInfo.LibraryPath.TranslationsPath
         if qt_translator.load("qtbase_de", QLibraryInfo.path(place)):
             app.installTranslator(qt_translator)
         _QT_TRANSLATORS.append(qt_translator)
@@ -425,7 +431,8 @@ def drawn(name: str, colour: str, size: int = 0) -> QIcon:
     """Return an icon in one colour. By default, its size matches the text."""
     app = QGuiApplication.instance()
     ratio = app.devicePixelRatio() if isinstance(app, QGuiApplication) else 1.0
-    icon, pixmap = QIcon(), icon_pixmap(name, colour, size or scaled(MARK_PX), ratio)
+    icon = QIcon()
+    pixmap = icon_pixmap(name, colour, size or scaled(MARK_PX), ratio)
     for mode in (QIcon.Mode.Normal, QIcon.Mode.Selected):
         icon.addPixmap(pixmap, mode)
     return icon

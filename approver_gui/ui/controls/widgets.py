@@ -107,7 +107,8 @@ FOCUS_LINE = 2
 """The thickness of the line under a focused label, in pixels."""
 LONGEST_WORD = 30
 LEFT = Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter
-CENTRE, RIGHT = Qt.AlignmentFlag.AlignHCenter, Qt.AlignmentFlag.AlignRight
+CENTRE = Qt.AlignmentFlag.AlignHCenter
+RIGHT = Qt.AlignmentFlag.AlignRight
 
 
 class Label(SpokenLabel):
@@ -174,7 +175,8 @@ class Label(SpokenLabel):
 
     def _remove_copied_breaks(self, mode: QClipboard.Mode) -> None:
         """Remove the zero-width spaces from this label's selection once it has been copied."""
-        selected, clipboard = self.selectedText(), QApplication.clipboard()
+        selected = self.selectedText()
+        clipboard = QApplication.clipboard()
         if (
             "\u200b" in selected
             and (copied := clipboard.text(mode)).split() == selected.split()
@@ -231,7 +233,8 @@ class ElidedLabel(Label):
         role: str = "",
         mode: Qt.TextElideMode = Qt.TextElideMode.ElideMiddle,
     ) -> None:
-        self._whole, self._mode = "", mode
+        self._whole = ""
+        self._mode = mode
         super().__init__(text, role=role)
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Preferred)
 
@@ -266,7 +269,9 @@ class Icon(QWidget):
         self, name: str, colour: Callable[[], str] | None = None, size: int = 16
     ) -> None:
         super().__init__()
-        self._name, self._colour, self._size = name, colour, size
+        self._name = name
+        self._colour = colour
+        self._size = size
         self.setFixedSize(scaled(size), scaled(size))
 
     def changeEvent(self, event: QEvent) -> None:
@@ -275,7 +280,8 @@ class Icon(QWidget):
             self.setFixedSize(scaled(self._size), scaled(self._size))
 
     def draw(self, name: str, colour: Callable[[], str] | None = None) -> None:
-        self._name, self._colour = name, colour
+        self._name = name
+        self._colour = colour
         self.update()
 
     def paintEvent(self, _event: QPaintEvent) -> None:
@@ -292,7 +298,8 @@ class DigestLabel(QWidget):
         self, groups_per_line: int = 4, words: int = SHOWN_WORDS, *, focus: bool = False
     ) -> None:
         super().__init__()
-        self._groups, self._count = groups_per_line, words
+        self._groups = groups_per_line
+        self._count = words
         self._hex = Label(fixed=True)
         self._words = Label(role="small", wrap=True, focus=focus)
         vbox(self, self._hex, self._words)
@@ -372,7 +379,8 @@ class StatusButton(QPushButton):
         *,
         most: int = MAX_BUTTON_CHARACTERS,
     ) -> None:
-        self._mark, self._colour = mark, colour
+        self._mark = mark
+        self._colour = colour
         shown = safe_text(words, MAX_LABEL_CHARACTERS)
         self._words, self._short = shortened(shown, most), safe_text(short)
         # Qt leaves too little space between the icon and the text
@@ -383,7 +391,8 @@ class StatusButton(QPushButton):
         self._redraw()
 
     def sizeHint(self) -> QSize:
-        metrics, hint = self.fontMetrics(), super().sizeHint()
+        metrics = self.fontMetrics()
+        hint = super().sizeHint()
         more = metrics.horizontalAdvance(f" {self._words}")
         return hint + QSize(more - metrics.horizontalAdvance(self.text()), 0)
 
@@ -401,7 +410,8 @@ class StatusButton(QPushButton):
         super().paintEvent(event)
 
     def _elide(self) -> None:
-        metrics, shown = self.fontMetrics(), f" {self._words}"
+        metrics = self.fontMetrics()
+        shown = f" {self._words}"
         needed = metrics.horizontalAdvance(shown)
         available = self.width() - (self.sizeHint().width() - needed)
         if self.parentWidget() and self.isVisible() and 0 < available < needed:
@@ -596,7 +606,8 @@ class FormRows(QFormLayout):
         entered: Callable[[], None] | None = None,
     ) -> None:
         super().__init__(parent)
-        self._changed, self._entered = changed, entered
+        self._changed = changed
+        self._entered = entered
         self.setContentsMargins(indent, 0, 0, 0)
         self.setSpacing(12)
         self.setFieldGrowthPolicy(QFormLayout.FieldGrowthPolicy.ExpandingFieldsGrow)

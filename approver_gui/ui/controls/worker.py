@@ -35,7 +35,8 @@ NEWS_S, PAUSE_S = 0.1, 0.03
 TURN_S = 0.005
 """The time for which a search runs before it waits for a busy window, in seconds."""
 _PAINT_S = 0.005
-PRELOAD_DELAY_MS, PRELOAD_STEP_MS = 300, 25
+PRELOAD_DELAY_MS = 300
+PRELOAD_STEP_MS = 25
 _WORKERS: "WeakSet[Worker]" = WeakSet()
 _Call = list[Callable[[], Any]]
 """A job, followed by the delivery of its outcome.
@@ -63,7 +64,9 @@ class BackgroundSearch(Generic[N]):
         done: Callable[[], None] = lambda: None,
         may_go_on: Callable[[], bool] = lambda: True,
     ) -> None:
-        self.steps, self.found, self.done = steps, found, done
+        self.steps = steps
+        self.found = found
+        self.done = done
         self.may_go_on = may_go_on
         self.is_stopped = False
 
@@ -188,7 +191,8 @@ class Worker(QObject):
                 batch.append(result)
                 if time.monotonic() > next_report:
                     self._send(report, batch)
-                    batch, next_report = [], time.monotonic() + NEWS_S
+                    batch = []
+                    next_report = time.monotonic() + NEWS_S
                 if time.monotonic() > next_turn:
                     self._wait_for_window()
                     next_turn = time.monotonic() + TURN_S

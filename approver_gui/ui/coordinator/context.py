@@ -84,13 +84,17 @@ class CoordinatorContext(WindowContext):
         drives: Callable[[], tuple[Path, ...]] = media,
     ) -> None:
         super().__init__(places, settings, clock)
-        self.meeting, self.made, self.drives = meeting, made, drives
-        self.journal, self._keeper = journal, keeper
+        self.meeting = meeting
+        self.made = made
+        self.drives = drives
+        self.journal = journal
+        self._keeper = keeper
         self.connection: Connection | None = None
         self.is_waiting = False
         self.is_session_lost = False  # If True, the window offers the login, and no page does.
         self.asked: tuple[str, datetime] | None = None  # the last command and when it was sent
-        self._open_hsm, self._transcript = self._watched(open_hsm), transcript
+        self._open_hsm = self._watched(open_hsm)
+        self._transcript = transcript
         self.setup: SetupRunner | None = None
         self.change_of_people: SetupRunner | None = None
         self._setup_ports = office
@@ -223,7 +227,8 @@ class _MonitoredSession:
     """A session wrapper that reports which command is waiting for a response."""
 
     def __init__(self, hsm: "HsmSession", tell: Callable[[str | None], None]) -> None:
-        self._hsm, self._notify = hsm, tell
+        self._hsm = hsm
+        self._notify = tell
 
     def ask(self, request: "Request[A]") -> A:
         from approver_gui.hsm.port import command_of
@@ -266,7 +271,9 @@ class FolderWatch(QObject):
         wanted: FileKinds = FileKinds.TOKENS,
     ) -> None:
         super().__init__(parent)
-        self._worker, self._list_media, self._wanted = worker, media, wanted
+        self._worker = worker
+        self._list_media = media
+        self._wanted = wanted
         self.watch: FolderContent | None = None
         self.media: tuple[Path, ...] = ()
         self._own: tuple[tuple[Path, bytes], ...] = ()

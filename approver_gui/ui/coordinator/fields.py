@@ -32,7 +32,8 @@ class NewHsmPasswordField(NewPasswordField):
     """A field for entering a new HSM password twice, with a strength estimate."""
 
     def __init__(self, changed: Callable[[], None]) -> None:
-        self.rule, self.differing = translate(PASSWORD_RULE), tr("The passwords do not match.")
+        self.rule = translate(PASSWORD_RULE)
+        self.differing = tr("The passwords do not match.")
         super().__init__(tr("New password"), changed)
         self.setMaximumWidth(scaled(FIELD_PX))
 
@@ -177,7 +178,8 @@ def agreement(typed: str, fingerprint: bytes) -> str:
     For a partial match, it gives the number of matching digit groups or the first group that
     differs.
     """
-    digits, whole = re.sub(r"[\s:]", "", typed).lower(), fingerprint.hex()
+    digits = re.sub(r"[\s:]", "", typed).lower()
+    whole = fingerprint.hex()
     if not digits:
         return tr("Spaces and colons are ignored.")
     if digits == whole:

@@ -49,7 +49,8 @@ class HelpDocument(QTextDocument):
         self, section: HelpSection, scheme: Colours, font: QFont, more: str = ""
     ) -> None:
         super().__init__()
-        self._scheme, self._points = scheme, font.pointSizeF()
+        self._scheme = scheme
+        self._points = font.pointSizeF()
         self._pictures: dict[str, QImage] = {}
         self.setUndoRedoEnabled(False)
         self.setDefaultFont(font)
@@ -131,8 +132,10 @@ class HelpDocument(QTextDocument):
     # --- Text, tables and boxes ---
 
     def _style_block(self, block: QTextBlock) -> None:
-        layout, em = block.blockFormat(), self._points
-        level, is_code = layout.headingLevel(), _box_kind(block) == "code"
+        layout = block.blockFormat()
+        em = self._points
+        level = layout.headingLevel()
+        is_code = _box_kind(block) == "code"
         is_cell = QTextCursor(block).currentTable() is not None
         is_caption = level == 6  # noqa: PLR2004
         has_picture = "\ufffc" in block.text()

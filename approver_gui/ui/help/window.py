@@ -78,11 +78,13 @@ from approver_gui.ui.help.document import (
 WIDTH, HEIGHT = 1120, 700
 CONTENTS_PX, RESULTS_PX, THREE_COLUMNS_PX = 244, 264, 980
 """The widths of the side columns, and of a window that has space for both of them."""
-TEXT_SCALE, LONGEST_LINE_PX = 1.08, 800
+TEXT_SCALE = 1.08
+LONGEST_LINE_PX = 800
 _SUBHEADING_LEVELS = (3, 4, 5)  # 6 is the caption with the title of the guide
 MAX_RESULTS = 50
 _PADDING = 8
-_LOCATION, _HTML = Qt.ItemDataRole.UserRole, Qt.ItemDataRole.UserRole + 1
+_LOCATION = Qt.ItemDataRole.UserRole
+_HTML = Qt.ItemDataRole.UserRole + 1
 _Index = QModelIndex | QPersistentModelIndex
 
 
@@ -201,7 +203,8 @@ class HelpBrowser(WrappingBrowser):
 
     def scroll_to(self, position: int) -> None:
         """Scroll a position to the top, unless it is near the start of the section."""
-        cursor, bar = QTextCursor(self.document()), self.verticalScrollBar()
+        cursor = QTextCursor(self.document())
+        bar = self.verticalScrollBar()
         cursor.setPosition(position)
         self.setTextCursor(cursor)  # a screen reader starts here
         self.document().size()  # completes the layout, which sets the scroll bar's range
@@ -246,9 +249,11 @@ class HelpWindow(PlainDialog):
         super().__init__(tr("Help"), parent, WIDTH, HEIGHT)
         self.setWindowFlag(Qt.WindowType.WindowMaximizeButtonHint)
         self._language = language_of(language)
-        self._manual, self._guide = Manual(self._language), guide
+        self._manual = Manual(self._language)
+        self._guide = guide
         self._at = -1
-        header, self._side = self._build_header(), EdgeFrame("side")
+        header = self._build_header()
+        self._side = EdgeFrame("side")
         self.contents = _LocationList(tr("Contents"), self._go)
         title = Label(tr("Contents"), role="strong")
         title.setIndent(_PADDING)
@@ -369,7 +374,8 @@ class HelpWindow(PlainDialog):
         self.back.setEnabled(self._at > 0)
         self.forward.setEnabled(self._at < len(self._history) - 1)
         self.browser.setAccessibleName(section.title)
-        font, outline = QApplication.font(), self._manual.outline(section)
+        font = QApplication.font()
+        outline = self._manual.outline(section)
         font.setPointSizeF(font.pointSizeF() * TEXT_SCALE)
         self.browser.show_document(HelpDocument(section, colours(), font, outline))
         self._render_contents()
@@ -387,7 +393,9 @@ class HelpWindow(PlainDialog):
 
     def _render_contents(self) -> None:
         """List all guides, and the sections of the current one."""
-        contents, current, scheme = self.contents, self.section, colours()
+        contents = self.contents
+        current = self.section
+        scheme = colours()
         scrolled = contents.verticalScrollBar().value()
         contents.clear()
         for at, (title, names) in enumerate(GUIDE_GROUPS):
@@ -401,11 +409,14 @@ class HelpWindow(PlainDialog):
                     top[:0] = [it for it in sections if "checklist" in it.title.lower()]
                     sections = [it for it in sections if it not in top]
                 for section in (*top, *(sections if name == current.location.guide else ())):
-                    colour, style = scheme.text, ""
+                    colour = scheme.text
+                    style = ""
                     if section not in top:
-                        colour, style = scheme.muted, "margin-left: 14px;"
+                        colour = scheme.muted
+                        style = "margin-left: 14px;"
                     if section is current:
-                        colour, style = scheme.accent, f"{style} font-weight: 600"
+                        colour = scheme.accent
+                        style = f"{style} font-weight: 600"
                     markup = _markup(section.title, colour, style)
                     item = contents.add(section.title, markup, section.location)
                     if section is current:
@@ -453,7 +464,9 @@ class HelpWindow(PlainDialog):
         self.browser.highlight(query, self._history[self._at].location.anchor, self._language)
 
     def _render_results(self, results: Sequence[HelpResult]) -> None:
-        scheme, query, language = colours(), self.search.text(), self._language
+        scheme = colours()
+        query = self.search.text()
+        language = self._language
         self.results.clear()
         for result in results[:MAX_RESULTS]:
             section = result.section
@@ -476,7 +489,8 @@ class HelpWindow(PlainDialog):
     # --- Paper ---
 
     def _print(self) -> None:
-        section, printer = self.section, QPrinter(QPrinter.PrinterMode.HighResolution)
+        section = self.section
+        printer = QPrinter(QPrinter.PrinterMode.HighResolution)
         printer.setDocName(section.title)
         dialog = QPrintDialog(printer, self)
         dialog.accepted.connect(lambda: print_section(section, printer))
@@ -560,7 +574,9 @@ def _markup(
     text: str, colour: str, style: str = "", query: str = "", language: str = "en"
 ) -> str:
     """Return a paragraph of rich text in which the matches of a query are highlighted."""
-    scheme, parts, done = colours(), [], 0
+    scheme = colours()
+    parts = []
+    done = 0
     mark = f'<span style="background: {scheme.doubt_back}; color: {scheme.text}">'
     for start, end in match_spans(text, query, language) if query else ():
         parts += [html.escape(text[done:start]), mark, html.escape(text[start:end]), "</span>"]

@@ -72,7 +72,9 @@ class JournalRows(Sequence[Entry | None]):
     """
 
     def __init__(self, path: Path, places: EntryIndex) -> None:
-        self._path, self.places, self._count = path, places, len(places)
+        self._path = path
+        self.places = places
+        self._count = len(places)
         self._run = lru_cache(_CACHED_BLOCKS)(self._read)
 
     def __len__(self) -> int:
@@ -158,7 +160,8 @@ class ArchiveJournalDialog(TaskDialog):
     """The confirmation dialog for archiving a broken journal."""
 
     def __init__(self, parent: QWidget | None) -> None:
-        title, action_label = tr("Archive the broken journal?"), tr("Start a new journal")
+        title = tr("Archive the broken journal?")
+        action_label = tr("Start a new journal")
         super().__init__(title, action_label, parent, role="stop")
         intro = tr(
             "The broken journal stays in the same folder, and the new journal refers to it."
@@ -197,7 +200,8 @@ GROWTH = 1.2
 
 Adding rows gets slower as the table grows, so they are added in ever larger batches.
 """
-DETAIL_PX, LEAST_TABLE_PX = 160, 130
+DETAIL_PX = 160
+LEAST_TABLE_PX = 130
 MEASURED = 40
 """The number of latest entries used to size the columns."""
 _QUARTER_MINUTES = 15
@@ -215,7 +219,8 @@ class JournalPage(Page):
 
     def __init__(self, journal: Journal, path: Path) -> None:
         super().__init__()
-        self._journal, self._path = journal, path
+        self._journal = journal
+        self._path = path
         self.worker = Worker(self, threads=2)  # filtering does not wait for verification
         self.summary: JournalSummary | None = None
         self._checking: BackgroundSearch[tuple[int, int]] | None = None
@@ -378,7 +383,8 @@ class JournalPage(Page):
         dialog.open_for(compare)
 
     def _ask_to_set_aside(self) -> None:
-        dialog, aside = ArchiveJournalDialog(self), self._journal.set_aside
+        dialog = ArchiveJournalDialog(self)
+        aside = self._journal.set_aside
 
         dialog.accepted.connect(self.read)
         dialog.open_for(lambda _none: self.worker.run(aside, dialog.succeed, dialog.fail))

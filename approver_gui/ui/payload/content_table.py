@@ -45,9 +45,14 @@ from approver_gui.ui.controls.widgets import plain_tip
 from approver_gui.ui.payload.sections import MAX_COLUMNS, cell_text, shortened
 
 _ROOT = QModelIndex()
-_Role, _Align = Qt.ItemDataRole, Qt.AlignmentFlag
-_PADDING, _ICON_WIDTH, _TICK_WIDTH, _ROW_PADDING = 22, 26, 34, 14
-_ROWS_MEASURED, _FIELDS_IN_CELL = 40, 12
+_Role = Qt.ItemDataRole
+_Align = Qt.AlignmentFlag
+_PADDING = 22
+_ICON_WIDTH = 26
+_TICK_WIDTH = 34
+_ROW_PADDING = 14
+_ROWS_MEASURED = 40
+_FIELDS_IN_CELL = 12
 _LEAST_NAME, _LEAST_OPTIONAL, _LEAST_FINDINGS = 110, 130, 170
 """The minimum widths of the payee, an optional column and the findings, at the default size."""
 _GROUP = re.compile(r"[^,]{1,4},?|,")
@@ -111,7 +116,8 @@ class ContentModel(QAbstractTableModel):
 
     def __init__(self, entries: MainList, flags: RowFlags) -> None:
         super().__init__()
-        self.entries, self.row_flags = entries, flags
+        self.entries = entries
+        self.row_flags = flags
         self.ticked: set[int] = set()  # payment numbers
         to_accept = {number: flags.warnings.get(number, []) for number in flags.needs_tick}
         groups = tick_groups(entries.payments, to_accept) if to_accept else []
@@ -136,9 +142,11 @@ class ContentModel(QAbstractTableModel):
         self.is_stacked = False  # whether accounts and last amounts are on a second line
         self.findings_place: tuple[str, int] | None = None
         """The kind of the column in which findings wrap, and their width. None if they fit."""
-        self._font, self._name_scale = QFont(), 1.0
+        self._font = QFont()
+        self._name_scale = 1.0
         self._search_texts: list[str] = []
-        self._query, self._only_flagged = "", False
+        self._query = ""
+        self._only_flagged = False
         self.has_file_order = not flags.last_amounts  # while no column is sorted
         self._sorted = self._unsorted_rows()
         self.rows = self._visible_rows()
@@ -146,7 +154,9 @@ class ContentModel(QAbstractTableModel):
     # --- Columns ---
 
     def _payment_columns(self) -> list[_ListColumn]:
-        entries, flags, payments = self.entries, self.row_flags, self.entries.payments
+        entries = self.entries
+        flags = self.row_flags
+        payments = self.entries.payments
         title = tr("Amount")
         if entries.currency:
             title = tr("Amount ({currency})").format(currency=shortened(entries.currency))
@@ -193,7 +203,8 @@ class ContentModel(QAbstractTableModel):
         return [*columns, further]
 
     def _transaction_columns(self) -> list[_ListColumn]:
-        entries, flags = self.entries, self.row_flags
+        entries = self.entries
+        flags = self.row_flags
         columns = [_ListColumn("", lambda _row: "", "tick")] if flags.needs_tick else []
         columns += (
             _ListColumn(tr("Address"), entries.account, "account"),
@@ -209,7 +220,8 @@ class ContentModel(QAbstractTableModel):
         return columns
 
     def _file_columns(self) -> list[_ListColumn]:
-        entries, (section,) = self.entries, self.entries.sections
+        entries = self.entries
+        (section,) = self.entries.sections
 
         def text(column: int, row: int) -> str:
             cells = entries.cells(row)
@@ -245,7 +257,8 @@ class ContentModel(QAbstractTableModel):
 
     def marks(self, row: int) -> list[RowMark]:
         """Return a row's stops, the warnings that it or its check box covers, and its notes."""
-        number, flags = self.number(row), self.row_flags
+        number = self.number(row)
+        flags = self.row_flags
         covered = [payment.number for payment in self.groups.get(number, ())] or [number]
         warnings = {id(it.message): it for n in covered for it in flags.warnings.get(n, ())}
         kinds = flags.stops.get(number, ()), warnings.values(), flags.notes.get(number, ())
@@ -258,12 +271,15 @@ class ContentModel(QAbstractTableModel):
 
     def _total(self, row: int) -> str:
         """Describe the total of a flagged payee, or return "" if they have one payment."""
-        last, group = self._last(row), self._group(row)
+        last = self._last(row)
+        group = self._group(row)
         if last and row in self.flagged and last.payments > 1:
-            count, total = last.payments, last.now
+            count = last.payments
+            total = last.now
         elif len(group) > 1 and len({payment.currency for payment in group}) == 1:
             paid = [it.amount for it in group if it.amount and it.amount > 0]
-            count, total = len(paid), amounts.total(paid)
+            count = len(paid)
+            total = amounts.total(paid)
         else:
             return ""
         text = tr("{amount} in {payments} payments")
@@ -284,7 +300,8 @@ class ContentModel(QAbstractTableModel):
 
     def earlier_fields(self, row: int) -> list[tuple[Value, Value]]:
         """Return the headings and values for the earlier payments to a row's payee."""
-        last, usual = self._last(row), self._usual(row)
+        last = self._last(row)
+        usual = self._usual(row)
         if last is None or usual is None:
             return []
         fields: list[tuple[Value, Value]] = [
@@ -338,7 +355,8 @@ class ContentModel(QAbstractTableModel):
         self.endResetModel()
 
     def _visible_rows(self) -> Sequence[int]:
-        rows, flagged = self._sorted, self.flagged
+        rows = self._sorted
+        flagged = self.flagged
         if self._query:
             self.index_rows(len(self.entries))
             rows = [row for row in rows if self._query in self._search_texts[row]]
@@ -353,7 +371,8 @@ class ContentModel(QAbstractTableModel):
 
     def index_rows(self, count: int) -> bool:
         """Prepare more rows for searching, and return whether all rows are prepared."""
-        entries, start = self.entries, len(self._search_texts)
+        entries = self.entries
+        start = len(self._search_texts)
         for row in range(start, min(start + count, len(entries))):
             texts = [cell_text(value) for _heading, value in entries.fields(row)]
             if entries.payments:
@@ -378,7 +397,8 @@ class ContentModel(QAbstractTableModel):
 
     def set_font(self, font: QFont, name_scale: float = 1.0) -> None:
         """Set the font. Its size in the name column is multiplied by ``name_scale``."""
-        self._font, self._name_scale = QFont(font), name_scale
+        self._font = QFont(font)
+        self._name_scale = name_scale
 
     def font_of(self, row: int, column: _ListColumn) -> QFont:
         font = QFont(self._font)
@@ -404,7 +424,8 @@ class ContentModel(QAbstractTableModel):
         """
         if column in self.text_widths:
             return self._wrapped_lines(position, column)
-        lines, row = [self.shown(position, column)], self.rows[position]
+        lines = [self.shown(position, column)]
+        row = self.rows[position]
         kind = self.columns[column].kind if self.is_stacked else ""
         if kind == "name":
             lines.append(self.shown(position, column + 1))
@@ -481,7 +502,8 @@ class ContentModel(QAbstractTableModel):
 
     def _decoration(self, row: int, kind: str, role: int) -> object:  # noqa: PLR0911
         """Return a cell's colour or icon."""
-        is_flagged, is_status = row in self.flagged, kind == "status"
+        is_flagged = row in self.flagged
+        is_status = kind == "status"
         is_stopped = self.number(row) in self.row_flags.stops
         match role:
             case _Role.BackgroundRole if is_stopped:
@@ -555,7 +577,8 @@ class ContentTable(QTableView):
 
     def _find_longest(self) -> None:
         """Find a transaction's longest address, so that rows do not grow while scrolling."""
-        model, payments = self.rows, self.rows.entries.payments
+        model = self.rows
+        payments = self.rows.entries.payments
         rows = model.rows if model.entries.is_transaction else ()
         lengths = [len(payments[row].payee.account) for row in rows]
         self._longest = (lengths.index(max(lengths)),) if lengths else ()
@@ -571,9 +594,11 @@ class ContentTable(QTableView):
 
     def _open_menu(self, place: QPoint) -> None:
         """Offer sorting in a menu, so that it also works from the keyboard."""
-        menu, header = QMenu(self), self.horizontalHeader()
+        menu = QMenu(self)
+        header = self.horizontalHeader()
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        ascending, descending = Qt.SortOrder.AscendingOrder, Qt.SortOrder.DescendingOrder
+        ascending = Qt.SortOrder.AscendingOrder
+        descending = Qt.SortOrder.DescendingOrder
         menu.addAction(tr("Original order"), partial(self._unsort, has_file_order=True))
         if self.rows.row_flags.last_amounts:
             menu.addAction(
@@ -618,7 +643,8 @@ class ContentTable(QTableView):
 
     def _measure(self) -> None:
         """Widen the columns for the rows that are visible now."""
-        model, first = self.rows, max(self.rowAt(0), 0)
+        model = self.rows
+        first = max(self.rowAt(0), 0)
         model.set_font(self.font())
         positions = range(first, min(first + _ROWS_MEASURED, len(model.rows)))
         if (font := self.font().key()) != self._measured_font:
@@ -649,9 +675,12 @@ class ContentTable(QTableView):
 
     def _fit_transaction(self, positions: range) -> None:
         """Set the column widths, and wrap addresses and amounts that do not fit on one line."""
-        model, widths = self.rows, dict(enumerate(self._needed))
+        model = self.rows
+        widths = dict(enumerate(self._needed))
         at = {column.kind: index for index, column in enumerate(model.columns)}
-        address, amount, status = at["account"], at["amount"], at.get("status", -1)
+        address = at["account"]
+        amount = at["amount"]
+        status = at.get("status", -1)
         # The scroll bar's width is always reserved, because taller rows could make it appear.
         available = self.contentsRect().width() - self.verticalScrollBar().sizeHint().width()
         if status in widths and sum(widths.values()) > available:  # one word on each line
@@ -689,7 +718,8 @@ class ContentTable(QTableView):
         full_width = self.width() - self.verticalScrollBar().sizeHint().width()
         self._stack("name" in kinds and sum(widths.values()) > full_width)
         flexible = [at for at in widths if kinds[at] in ("name", "text")]
-        least, self.rows.findings_place = scaled(_LEAST_NAME), None
+        least = scaled(_LEAST_NAME)
+        self.rows.findings_place = None
         if self.rows.is_stacked:
             name = kinds.index("name")
             least = widths.pop(name + 1) + _PADDING  # the account is bold in a flagged row
@@ -751,7 +781,8 @@ class ContentTable(QTableView):
 
     def _fit_heights(self, positions: range) -> None:
         """Make each of the given rows as tall as its wrapped findings."""
-        model, usual = self.rows, self.verticalHeader().defaultSectionSize()
+        model = self.rows
+        usual = self.verticalHeader().defaultSectionSize()
         kind = model.findings_place[0] if model.findings_place else ""
         columns = [at for at, column in enumerate(model.columns) if column.kind == kind]
         if columns:  # a wrapped row can be taller than the table

@@ -50,7 +50,8 @@ from approver_gui.ui.payload.sections import (
 )
 
 _INSET = 14
-_SEARCH_WIDTH, _NARROW = 150, 520
+_SEARCH_WIDTH = 150
+_NARROW = 520
 _DETAIL_LINES = 3
 _FEW_PAYMENTS = 5
 """A transaction with up to this many payments has no search field."""
@@ -160,7 +161,8 @@ class ContentView(Surface):
         ticks are kept only if the sheet and the warnings about rows are unchanged.
         """
         before, self._attached = self._attached, attached
-        earlier_warnings, ticked = self.row_warnings, self._ticked
+        earlier_warnings = self.row_warnings
+        ticked = self._ticked
         preview = preview_with_names(attached)
         entries = MainList(preview) if preview else None
         self._show_list(attached, entries, warnings)
@@ -196,13 +198,15 @@ class ContentView(Surface):
     def _show_list(
         self, attached: AttachedSheet, entries: MainList | None, warnings: Sequence[Finding]
     ) -> None:
-        self.table, self.row_warnings = None, ()
+        self.table = None
+        self.row_warnings = ()
         self._indexer.stop()
         self.search.clear()
         clear(self._table_slot)
         clear(self._notes)
         self._detail_box.hide()
-        preview, compared = attached.picture, attached.compared or Comparison()
+        preview = attached.picture
+        compared = attached.compared or Comparison()
         if not entries or preview is None:
             return
         numbers = {payment.number for payment in entries.payments}
@@ -227,7 +231,9 @@ class ContentView(Surface):
             self._notes.addWidget(widget)
 
     def _show_details(self, attached: AttachedSheet, entries: MainList | None) -> None:
-        sheet, preview, compared = attached.file.sheet, attached.picture, attached.compared
+        sheet = attached.file.sheet
+        preview = attached.picture
+        compared = attached.compared
         checksum = checksum_state(attached) if is_checksum_the_content(attached) else None
         self._checksum.setVisible(checksum is not None)
         if checksum:
@@ -288,7 +294,8 @@ class ContentView(Surface):
         if self.table and selected:
             model = self.table.rows
             row = model.rows[selected[0].row()]
-            entries, is_stopped = model.entries, model.number(row) in model.row_flags.stops
+            entries = model.entries
+            is_stopped = model.number(row) in model.row_flags.stops
             if entries.is_transaction and not is_stopped:  # the cells already show their values
                 self._detail_box.setVisible(len(entries.fields(row)) > len(entries.cells(row)))
             findings = [(mark.message,) for mark in model.marks(row)]

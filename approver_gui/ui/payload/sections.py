@@ -64,7 +64,9 @@ A larger preview is built one section at a time to keep the window responsive.
 """
 _MAX_NOTE_LABELS = 4
 _FIELDS_IN_CELL = 12
-_MAX_FIELD_LABELS, _SHORT_TEXT, _CAPTION_WIDTH = 16, MAX_LABEL_CHARACTERS, 130
+_MAX_FIELD_LABELS = 16
+_SHORT_TEXT = MAX_LABEL_CHARACTERS
+_CAPTION_WIDTH = 130
 
 Cells = Sequence[Value]
 
@@ -149,7 +151,9 @@ class ExpandingTable(QWidget):
         other_fields: Sequence[Sequence[Field]] = (),
     ) -> None:
         super().__init__()
-        self._headings, self._lines, self._other_fields = headings, lines, other_fields
+        self._headings = headings
+        self._lines = lines
+        self._other_fields = other_fields
         self.table = cells_table(title, headings, lines, whole, other_fields)
         self.detail: PagedText | None = None
         self._caption = Label(role="small", wrap=True)
@@ -209,7 +213,8 @@ def _section_widgets(section: PreviewSection) -> Iterator[QWidget]:
     if section.rows:
         yield ExpandingTable(title, (), section.rows)
     if section.lines:
-        whole, other_fields = section.whole_columns, section.other_fields
+        whole = section.whole_columns
+        other_fields = section.other_fields
         yield ExpandingTable(title, section.columns, section.lines, whole, other_fields)
     elif section.columns:
         yield ExpandingTable(title, (), [(heading,) for heading in section.columns])
@@ -238,7 +243,8 @@ def _whole_section(section: PreviewSection) -> Iterator[QWidget]:
 
 
 def _field_labels(title: str, fields: Sequence[Cells]) -> QWidget:
-    rows, top = grid(12, 4), Qt.AlignmentFlag.AlignTop
+    rows = grid(12, 4)
+    top = Qt.AlignmentFlag.AlignTop
     for row, (heading, value) in enumerate(fields):
         caption = Label(_one_line(heading), role="muted", wrap=True, focus=not row, align=top)
         if not row:  # one Tab stop announces the whole section
@@ -284,7 +290,8 @@ class SectionsView(QWidget):
         clear(self._content)
         self.more.hide()
         self._builder.stop()
-        self._preview, self._shown = None, 0
+        self._preview = None
+        self._shown = 0
         if preview is None:
             return
         notes = preview.notes if with_notes else ()
@@ -324,7 +331,8 @@ class DifferencesView(QWidget):
     def __init__(self) -> None:
         super().__init__()
         self.setAccessibleName(tr("Changes since the last payload"))
-        self._about, self._content = Label(role="muted", wrap=True), vbox()
+        self._about = Label(role="muted", wrap=True)
+        self._content = vbox()
         self.content_layout = vbox(None, self._about, self._content, grows=1)
         area = ScrollArea(self.content_layout)
         area.setObjectName("content")

@@ -62,7 +62,8 @@ class PracticeWindows(QObject):
     ) -> None:
         """``screen_area`` is the space for the windows. It defaults to the whole screen."""
         super().__init__()
-        self._display, self._network_state = display, network_state
+        self._display = display
+        self._network_state = network_state
         self.session = (PracticeSession if is_alone else _session_class())(
             folder, clock, translate
         )
@@ -70,7 +71,8 @@ class PracticeWindows(QObject):
         self.first_lesson: FirstLessonGuide | None = None
         self._has_first_lesson = has_first_lesson
         self.windows: list[BaseWindow] = []
-        self._is_closing, self._screen_area = False, screen_area
+        self._is_closing = False
+        self._screen_area = screen_area
         self._closed_windows: list[QWidget] = []
         self.splash = PracticeSplash(self.session, self._open)
         self.splash.show()
@@ -78,7 +80,9 @@ class PracticeWindows(QObject):
     def _open(self) -> None:
         from approver_gui.ui.approver.window import ApproverController, MainWindow
 
-        session, user, window = self.session, self.session.user, MainWindow()
+        session = self.session
+        user = self.session.user
+        window = MainWindow()
         context = ApproverContext(
             places=user.places,
             settings=session.settings(self._display),

@@ -16,7 +16,8 @@ from approver_gui.ui.practice.coordinator import ClusterPracticeGuide
 from approver_gui.ui.practice.first_lesson import FirstLessonGuide, FirstLessonStep
 from approver_gui.ui.shell.window import Page
 
-_LOG_TAB, _APPROVAL_EVENT = 2, "CN_APPROVE_TOKEN"
+_LOG_TAB = 2
+_APPROVAL_EVENT = "CN_APPROVE_TOKEN"
 
 
 class _AttemptsPage(Page):
@@ -83,20 +84,27 @@ class ClusterLessonGuide(FirstLessonGuide):
                 )
                 text = text.format(name=COLLEAGUE)
                 label = tr("Add {name}'s signature").format(name=COLLEAGUE)
-                chapter, job = 2, lesson.add_colleague
+                chapter = 2
+                job = lesson.add_colleague
             case FirstLessonStage.QUORUM:
                 text = tr("Both approvals count. Have the HSM sign.")
                 label = tr("Show the approvals")
                 return FirstLessonStep(2, text, label, self._show_stage, self._sign)
             case FirstLessonStage.SIGNED:
                 text = tr("The HSM has signed. Could you have done it without approvals?")
-                chapter, label, job = 2, tr("Sign without a token"), lesson.sign_without_token
+                chapter = 2
+                label = tr("Sign without a token")
+                job = lesson.sign_without_token
             case FirstLessonStage.REFUSED_WITHOUT_TOKEN:
                 text = tr("The cluster enforces the quorum. Does the token work twice?")
-                chapter, label, job = 3, tr("Use the token again"), lesson.reuse_token
+                chapter = 3
+                label = tr("Use the token again")
+                job = lesson.reuse_token
             case FirstLessonStage.REFUSED_USED_TOKEN:
                 text = tr("A token works only once. Every signature needs new approvals.")
-                chapter, label, job = 3, tr("Show the audit log"), lesson.continue_to_log
+                chapter = 3
+                label = tr("Show the audit log")
+                job = lesson.continue_to_log
             case FirstLessonStage.AUDIT_LOG:
                 text = tr(
                     "The filter shows the approvals that the HSMs logged. An HSM never logs the"

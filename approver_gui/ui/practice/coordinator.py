@@ -34,7 +34,8 @@ class ClusterPracticeGuide(PracticeGuide):
         display: Settings,
     ) -> None:
         super().__init__(session, approver, context)
-        places, recognition = session.coordinator_places, session.recognition
+        places = session.coordinator_places
+        recognition = session.recognition
         self.coordinator = CoordinatorWindow()
         # Without set-up ports, the window cannot reach AWS or create other clusters.
         self._coordinating = CoordinatorContext(
@@ -79,7 +80,8 @@ class ClusterPracticeGuide(PracticeGuide):
 
     def _show_progress(self, before: PracticeProgress) -> None:
         super()._show_progress(before)
-        ceremony, request = self.session.ceremony, self.session.request
+        ceremony = self.session.ceremony
+        request = self.session.request
         if (
             request
             and request is not self._shown_request

@@ -104,7 +104,9 @@ class FirstLessonGuide(QObject):
 
     def __init__(self, lesson: FirstLesson, guide: PracticeGuide) -> None:
         super().__init__(guide)
-        self.lesson, self.guide, self.stage = lesson, guide, FirstLessonStage.NO_TOKEN
+        self.lesson = lesson
+        self.guide = guide
+        self.stage = FirstLessonStage.NO_TOKEN
         self.banners: dict[BaseWindow, PracticeBanner] = {}
         self._approving = cast("ApproverController", guide.approver.controller)
         self._page = page = self._approving.approve
@@ -112,7 +114,9 @@ class FirstLessonGuide(QObject):
         self._chapters = [tr("You are an approver"), tr("Combine signatures")]
         self._hand_in_label = tr("Add {name}'s signature").format(name=COLLEAGUE)
         self._demotion, self._timer = _Demotion(self), Timer(self, POLL_MS, self._poll)
-        self._pending, self._is_acting, self._is_stopped = 0, False, False
+        self._pending = 0
+        self._is_acting = False
+        self._is_stopped = False
         self._add_banner(guide.approver)
 
     def start(self) -> None:
@@ -150,7 +154,8 @@ class FirstLessonGuide(QObject):
                 return FirstLessonStep(1, text, tr("Open the token"), self._show_stage, approve)
             case FirstLessonStage.APPROVED:
                 text = tr("You signed the token's digest. That signature is your approval.")
-                hand_in, label = partial(self._run, self.lesson.hand_in), self._hand_in_label
+                hand_in = partial(self._run, self.lesson.hand_in)
+                label = self._hand_in_label
                 return FirstLessonStep(1, text, label, hand_in, self._page.done.next)
             case FirstLessonStage.COMBINED:
                 text = tr(

@@ -84,12 +84,17 @@ class PracticeBanner(Panel):
 
     def __init__(self, window: BaseWindow, *, marks_title: bool = True) -> None:
         super().__init__("tint", tr("Practice"))
-        self.title, self.text = Label(tr("Practice"), role="accent"), Label(wrap=True)
-        self.words, self.note = Label(role="strong", wrap=True), Label(role="small", wrap=True)
-        self.step, self.other = button("", role="primary"), button("")
-        self.skip, self.switch = button(tr("Skip"), role="link"), button("", role="link")
+        self.title = Label(tr("Practice"), role="accent")
+        self.text = Label(wrap=True)
+        self.words = Label(role="strong", wrap=True)
+        self.note = Label(role="small", wrap=True)
+        self.step = button("", role="primary")
+        self.other = button("")
+        self.skip = button(tr("Skip"), role="link")
+        self.switch = button("", role="link")
         self.end = button(tr("End practice"), role="link")
-        links, answers = (self.switch, self.skip, self.end), (self.other, self.step)
+        links = (self.switch, self.skip, self.end)
+        answers = (self.other, self.step)
         controls = FlowLayout(self.title, *links, *answers, apart=len(answers))
         vbox(self, controls, self.text, self.words, self.note, spacing=2, margin=(12, 4, 8, 6))
         for part in (self.words, self.note, self.other, self.switch):
@@ -109,7 +114,8 @@ class PracticeBanner(Panel):
 class PracticeEndDialog(TaskDialog):
     """The dialog that ends practice and suggests the next step for each role."""
 
-    has_badge, enter_acts = False, True
+    has_badge = False
+    enter_acts = True
 
     def __init__(
         self, left_out: str, parent: QWidget | None, more: Sequence[QWidget] = ()
@@ -144,7 +150,9 @@ class PracticeGuide(QObject):
         self, session: PracticeSession, approver: BaseWindow, context: ApproverContext
     ) -> None:
         super().__init__(approver)
-        self.session, self.approver, self._context = session, approver, context
+        self.session = session
+        self.approver = approver
+        self._context = context
         self._approving = cast("ApproverController", approver.controller)
         self.progress = PracticeProgress(0, PracticeStage.REVIEW)
         self.banners: list[PracticeBanner] = []
@@ -198,7 +206,8 @@ class PracticeGuide(QObject):
 
     def _unlock(self) -> None:
         """Unlock the practice key whenever it is locked. The user has no passphrase for it."""
-        context, user = self._context, self.session.user
+        context = self._context
+        user = self.session.user
         if context.unlocked is None:
             context.worker.run(
                 lambda: context.approving.unlock(user.name, user.passphrase()),
@@ -286,7 +295,9 @@ class PracticeGuide(QObject):
             self._perform(self.step.action)
 
     def _perform(self, action: LessonAction | None) -> None:
-        session, progress, page = self.session, self.progress, self._approving.approve
+        session = self.session
+        progress = self.progress
+        page = self._approving.approve
         jobs: dict[LessonAction | None, Callable[[], object]] = {
             LessonAction.COPY: session.copy_to_drive,
             LessonAction.CARRY_REQUEST: session.drive.carry_to_approver,
@@ -321,7 +332,8 @@ class PracticeGuide(QObject):
     @property
     def step(self) -> LessonStep:
         """The step that the banners show."""
-        progress, state = self.progress, self._approving.approve.state
+        progress = self.progress
+        state = self._approving.approve.state
         return lesson_step(
             self.session.samples[progress.index],
             progress.stage,
@@ -331,7 +343,8 @@ class PracticeGuide(QObject):
         )
 
     def _render(self) -> None:
-        step, progress = self.step, self.progress
+        step = self.step
+        progress = self.progress
         title = tr("Practice {number} of {count}").format(
             number=progress.index + 1, count=len(self.session.samples)
         )

@@ -82,11 +82,13 @@ def lesson_step(
         )
         return LessonStep(" ".join(filter(None, parts)), LessonAction.RETRY, kind="stop")
     if stage in (PracticeStage.REJECTED, PracticeStage.FINISHED):
-        result, kind = tr("You approved it."), "good"
+        result = tr("You approved it.")
+        kind = "good"
         if sample.is_tampered:
             result = tr("You caught it.")
         elif stage is PracticeStage.REJECTED:
-            result, kind = tr("You rejected it."), "tint"
+            result = tr("You rejected it.")
+            kind = "tint"
         return LessonStep(f"{result} {translate(sample.lesson)}", onward, kind=kind)
     if stage in (PracticeStage.REVIEW, PracticeStage.CONFIRM) and not is_open:
         return LessonStep(_arrival(sample, stage), LessonAction.OPEN)
@@ -112,7 +114,8 @@ def _arrival(sample: PracticeSample, stage: PracticeStage) -> str:
 
 
 def _review_step(sample: PracticeSample, answer: LessonAction | None) -> LessonStep:
-    match, differ = LessonAction.WORDS_MATCH, LessonAction.WORDS_DIFFER
+    match = LessonAction.WORDS_MATCH
+    differ = LessonAction.WORDS_DIFFER
     if answer is None:
         text = tr(
             "Compare the approver's eight words with the coordinator's, one by one. In real"

@@ -31,7 +31,8 @@ class WindowArrangement:
     """Windows that are either side by side or shown one at a time in the same place."""
 
     def __init__(self, windows: Sequence[QWidget], free: QRect) -> None:
-        self._windows, self._current = windows, windows[-1]
+        self._windows = windows
+        self._current = windows[-1]
         self.is_switching = False  # a window is being hidden, but not closed
         areas = halves(free, QGuiApplication.platformName()) if windows[1:] else ()
         self.takes_turns = len(windows) > 1 and not areas

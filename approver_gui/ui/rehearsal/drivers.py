@@ -84,7 +84,9 @@ class ApproverDriver:
     def __init__(
         self, hand: WindowDriver, name: str, home: Path, props: RehearsalFiles, secret: Secret
     ) -> None:
-        self.name, self._driver, self._passphrase = name, hand, secret.reveal().decode()
+        self.name = name
+        self._driver = hand
+        self._passphrase = secret.reveal().decode()
         places = AppFolders.under(home)
         journal = Journal(places.journal_file, props.clock)
         self.window = MainWindow()
@@ -210,7 +212,8 @@ class CoordinatorDriver:
 
         The coordinator must be logged in.
         """
-        context, username = self.context, self.state.who.username
+        context = self.context
+        username = self.state.who.username
         rules = PolicyChanging(context.keeper, context.journal, context.clock)
         context.do(lambda _flow: rules.require_sheets(username, NEEDED))
         context.do(lambda flow: flow.reload_roster())
@@ -258,7 +261,8 @@ class CoordinatorDriver:
 
     def fill_in(self, payload: Path, label: str) -> None:
         self.controller.new_operation()
-        page, form = self.controller.operation, self.controller.operation.sign
+        page = self.controller.operation
+        form = self.controller.operation.sign
         page.choose(form)
         form.key.setCurrentIndex(form.key.findText(label, Qt.MatchFlag.MatchContains))
         page.panel.reason.setText("For practice")
@@ -266,7 +270,8 @@ class CoordinatorDriver:
         self._wait_for(page.ask.isEnabled, "the file to be read")
 
     def ask(self) -> Ceremony:
-        before, pages = len(self.state.ceremonies), self.controller
+        before = len(self.state.ceremonies)
+        pages = self.controller
         pages.operation.ask.click()
         self._wait_for(lambda: len(self.state.ceremonies) > before, "the token")
         self._wait_for(
@@ -356,7 +361,8 @@ class ReceiptChecker:
     def check(self, receipt: Path, payload: Path, needed: int) -> tuple[str, ...]:
         """Verify a receipt as ``receipt verify`` does, and return the approvers' names."""
         roster = read_roster(self._context / ROSTER)
-        file, signed = self._take(receipt), self._take(payload)
+        file = self._take(receipt)
+        signed = self._take(payload)
         _receipt, judged = verify(file, roster, need=needed, payload=signed)
         for bad in (
             finding for finding in judged.findings if finding.verdict is not Verdict.GOOD

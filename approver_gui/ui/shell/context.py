@@ -27,7 +27,9 @@ class WindowContext(QObject):
         self, places: AppFolders, settings: Settings, clock: Callable[[], datetime]
     ) -> None:
         super().__init__()
-        self.places, self.settings, self.clock = places, settings, clock
+        self.places = places
+        self.settings = settings
+        self.clock = clock
         self.worker = Worker(self)
         self._last_save_succeeded = True
 

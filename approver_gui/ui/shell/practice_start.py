@@ -20,7 +20,8 @@ class _PracticeMonitor(QObject):
 
     def __init__(self, process: PracticeProcess, window: QWidget) -> None:
         super().__init__(window)
-        self.process, self._window = process, window
+        self.process = process
+        self._window = window
         self._timer = Timer(self, _POLL_MS, self._poll)
         self._timer.start()
 

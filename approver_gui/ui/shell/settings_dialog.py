@@ -23,7 +23,8 @@ from approver_gui.ui.shell.context import WindowContext
 class SettingsDialog(TaskDialog):
     """The dialog for timeouts, appearance, text size, language and recent files."""
 
-    has_badge, enter_acts = False, True
+    has_badge = False
+    enter_acts = True
 
     def __init__(
         self, context: WindowContext, parent: QWidget | None, *, has_keys: bool = True
@@ -31,9 +32,11 @@ class SettingsDialog(TaskDialog):
         super().__init__(tr("Settings"), tr("Save settings"), parent)
         self._context = context
         settings = context.settings
-        least, most = SHORTEST_IDLE_LOCK_S, LONGEST_IDLE_LOCK_S
+        least = SHORTEST_IDLE_LOCK_S
+        most = LONGEST_IDLE_LOCK_S
         self.idle = NumberField(least, most, settings.idle_lock_s, tr(" seconds"))
-        least, most = SHORTEST_COMMAND_TIMEOUT_S, LONGEST_COMMAND_TIMEOUT_S
+        least = SHORTEST_COMMAND_TIMEOUT_S
+        most = LONGEST_COMMAND_TIMEOUT_S
         self.patience = NumberField(least, most, settings.command_timeout_s, tr(" seconds"))
         for seconds in (self.idle, self.patience):
             seconds.setSingleStep(30)

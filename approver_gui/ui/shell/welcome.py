@@ -24,7 +24,8 @@ from approver_gui.ui.controls.widgets import Icon, Label, button
 CONTENT_WIDTH = 1040
 """The maximum width of a centred page, in pixels at the default font size."""
 _WIDEST_BUTTON = 320
-_NARROWEST_CARD, _LOW_WINDOW = 180, 480
+_NARROWEST_CARD = 180
+_LOW_WINDOW = 480
 
 
 def centred(content: QWidget, width: int = CONTENT_WIDTH) -> QWidget:
@@ -100,7 +101,8 @@ class WelcomeView(QWidget):
 
     def __init__(self, cards: Sequence[WelcomeCard], links: Sequence[QPushButton] = ()) -> None:
         super().__init__()
-        self.cards, self.links = tuple(cards), tuple(links)
+        self.cards = tuple(cards)
+        self.links = tuple(links)
         self.headline = Label(tr("No one signs alone."), role="hero", wrap=True)
         subtitle = Label(
             tr("Offline quorum approvals for AWS CloudHSM"), role="muted", wrap=True

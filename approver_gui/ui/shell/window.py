@@ -168,7 +168,8 @@ class MenuRowStatus(QStatusBar):
     def __init__(self) -> None:
         super().__init__(sizeGripEnabled=False)
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Ignored)
-        self._icon, self._words = Icon("note", lambda: colours().accent, 14), ElidedLabel()
+        self._icon = Icon("note", lambda: colours().accent, 14)
+        self._words = ElidedLabel()
         self._words.setObjectName("status")
         self._content = QWidget(self)
         self._content.setLayout(hbox(None, self._icon, self._words, spacing=6))
@@ -202,7 +203,8 @@ class BaseWindow(QMainWindow):
         self.setWindowTitle(title)
         self.resize(opening_size(self, WIDTH, HEIGHT))
         self.pills = (StatusButton(), StatusButton())
-        self._menu_bar, self._status = QMenuBar(nativeMenuBar=False), MenuRowStatus()
+        self._menu_bar = QMenuBar(nativeMenuBar=False)
+        self._status = MenuRowStatus()
         self._menu_bar.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Fixed)
         self.menus = [self.menuBar().addMenu(menu_title) for menu_title in menus]
         self.tabs = Tabs(title, tabs)
@@ -219,7 +221,8 @@ class BaseWindow(QMainWindow):
             # Otherwise the shortest widget sets the row height and taller ones are clipped.
             line.setAlignment(part, Qt.AlignmentFlag.AlignVCenter)
         menu_row = hbox(self._menu_bar, self._status, margin=(16, 0, 24, 0), grows=1)
-        self._menu_row, self._tab_row = menu_row, line
+        self._menu_row = menu_row
+        self._tab_row = line
         vbox(header, menu_row, line, spacing=0)
         header.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Fixed)
         self._stripe = ColourStripe()
@@ -319,7 +322,8 @@ class WindowController(QObject):
 
     def __init__(self, window: BaseWindow, context: WindowContext) -> None:
         super().__init__(window)
-        self.window, self.context = window, context
+        self.window = window
+        self.context = context
         window.setWindowIcon(QIcon(str(resources() / "icons" / "app.svg")))
         window.page_asked.connect(self.turn_to)
         window.help_asked.connect(self.open_help)
@@ -431,7 +435,8 @@ class WindowController(QObject):
     def say(self, words: str) -> None:
         """Announce a message, and show it next to the menus unless the page shows it."""
         text = safe_text(words)
-        forms, labels = (text, breakable(text)), self.window.pages.findChildren(Label)
+        forms = (text, breakable(text))
+        labels = self.window.pages.findChildren(Label)
         is_on_page = any(label.isVisible() and label.text() in forms for label in labels)
         self.window.statusBar().showMessage("" if is_on_page else text, STATUS_MS)
         announce(self.window, words)

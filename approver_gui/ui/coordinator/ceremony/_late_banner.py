@@ -63,14 +63,18 @@ class LateRejectionBanner(QWidget):
         self, context: CoordinatorContext, drives: Callable[[], Sequence[Path]]
     ) -> None:
         super().__init__()
-        self._context, self._drives = context, drives
+        self._context = context
+        self._drives = drives
         self._worker = Worker(self)  # A slow drive must not delay the session's steps.
-        self._folders, self._is_looking = RecentFolders(context.journal), False
-        self._is_due, self._silent = True, set[Path]()
+        self._folders = RecentFolders(context.journal)
+        self._is_looking = False
+        self._is_due = True
+        self._silent = set[Path]()
         self._errors: dict[str, ApproverError] = {}  # by cause
         self.rejections: tuple[LateRejection, ...] = ()  # including the closed ones
         self.close_warning = button(tr("Close warning..."), self._ask_reason)
-        self.panel, self.trouble = MessagePanel("stop", acts=[self.close_warning]), MessageBar()
+        self.panel = MessagePanel("stop", acts=[self.close_warning])
+        self.trouble = MessageBar()
         vbox(self, self.panel, self.trouble, margin=(24, 8, 24, 0))
         self.trouble.shown_changed.connect(self._render)
         self._render()
@@ -97,7 +101,8 @@ class LateRejectionBanner(QWidget):
     def _poll(self) -> None:
         if not self._is_looking:
             self._is_looking, context = True, self._context
-            chosen, now = context.settings.hand_over_folder, context.clock()
+            chosen = context.settings.hand_over_folder
+            now = context.clock()
             roots = [Path(chosen)] if chosen else []
             is_due, self._is_due = self._is_due, False
             with watching():
@@ -108,7 +113,8 @@ class LateRejectionBanner(QWidget):
                 )
 
     def _record(self, has_unchecked: bool) -> None:
-        context, state = self._context, self._context.state
+        context = self._context
+        state = self._context.state
         self.show_silent(self._folders.silent)
         if not has_unchecked:
             self._read()
@@ -130,7 +136,8 @@ class LateRejectionBanner(QWidget):
         for cause in sorted(before.keys() ^ errors.keys()):
             self.trouble.add_trouble(errors.get(cause), cause=cause)
         if late != self.rejections:
-            known, self.rejections = self._open(), late
+            known = self._open()
+            self.rejections = late
             self._render()
             self.changed.emit()
             if self._open().keys() - known.keys():
@@ -162,7 +169,9 @@ class LateRejectionBanner(QWidget):
         return next(reversed(self._open().values()), ())
 
     def _render(self) -> None:
-        groups, caption, text = [*self._open().values()], "", ""
+        groups = [*self._open().values()]
+        caption = ""
+        text = ""
         if groups:
             caption = translate(late_status(groups[-1]))
             text = f"{translate(groups[-1][0].words())}\n{translate(LATE_ADVICE)}"
@@ -173,7 +182,8 @@ class LateRejectionBanner(QWidget):
 
     def _ask_reason(self) -> None:
         group = [*self._open().values()][-1]
-        dialog, journal = CloseWarningDialog(group[0], self), self._context.journal
+        dialog = CloseWarningDialog(group[0], self)
+        journal = self._context.journal
 
         def close(reason: str) -> None:
             job = partial(close_late_rejections, journal, group, reason)

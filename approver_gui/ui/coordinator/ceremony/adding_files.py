@@ -26,7 +26,8 @@ from approver_gui.ui.controls.theme import fixed_font, tr, translate
 from approver_gui.ui.coordinator.ceremony.ceremony_words import time_of_day
 from approver_gui.ui.coordinator.context import CoordinatorContext
 
-FIRST_PORTION, LARGEST_PORTION = 25, 400
+FIRST_PORTION = 25
+LARGEST_PORTION = 400
 PAINT_MS = 10
 
 
@@ -51,7 +52,9 @@ class FileImporter(QObject):
         super().__init__(parent)
         self._context = context
         self._queue: deque[FileToImport] = deque()
-        self._done, self._portion, self.is_adding = 0, FIRST_PORTION, False
+        self._done = 0
+        self._portion = FIRST_PORTION
+        self.is_adding = False
 
     def add(
         self, target_id: str, files: Sequence[Path | File], *, are_found: bool = False
@@ -73,14 +76,18 @@ class FileImporter(QObject):
 
     def _next(self) -> None:
         if not self._queue:
-            self._done, self._portion, self.is_adding = 0, FIRST_PORTION, False
+            self._done = 0
+            self._portion = FIRST_PORTION
+            self.is_adding = False
             self.progressed.emit(None)
             return
         self.progressed.emit(ImportProgress(self._done, self._done + len(self._queue)))
         count = min(self._portion, len(self._queue))
         portion = [self._queue.popleft() for _ in range(count)]
         self._portion = min(2 * self._portion, LARGEST_PORTION)
-        now, reviews, replies = self._context.clock(), self._context.reviews, list[AddedReply]()
+        now = self._context.clock()
+        reviews = self._context.reviews
+        replies = list[AddedReply]()
         updates = list[NoteUpdate]()
 
         def take(added: tuple[Mapping[str, NewEvents], Sequence[FileToImport]]) -> None:

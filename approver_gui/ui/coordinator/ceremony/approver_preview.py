@@ -25,7 +25,8 @@ from approver_gui.ui.controls.worker import Worker
 from approver_gui.ui.payload.checksum_view import is_checksum_the_content
 from approver_gui.ui.payload.content_view import ContentView, HeadlineView
 
-_CONTENT_HEIGHT, _CHOICE_CHARACTERS = 260, 24
+_CONTENT_HEIGHT = 260
+_CHOICE_CHARACTERS = 24
 _CONTENT_STRETCH = 1000  # While it is visible, the content takes all the spare height.
 
 
@@ -77,10 +78,13 @@ class ApproverPreview(QWidget):
         self.file = ComboBox(tr("File to preview"))
         self.file.set_width_in_characters(_CHOICE_CHARACTERS)
         self.file.currentIndexChanged.connect(lambda _index: self._update())
-        self.status, self.error = StatusLine(wrap=True), MessageBar()
-        self.headline, self.content = HeadlineView(), ContentView()
+        self.status = StatusLine(wrap=True)
+        self.error = MessageBar()
+        self.headline = HeadlineView()
+        self.content = ContentView()
         self.content.setMinimumHeight(scaled(_CONTENT_HEIGHT))
-        self._facts, self._findings = vbox(), vbox()
+        self._facts = vbox()
+        self._findings = vbox()
         self.checksum = _ChecksumCard()
         self.full = button(tr("Full preview"), self._unfold, role="link")
         self._is_unfolded = False
@@ -132,7 +136,8 @@ class ApproverPreview(QWidget):
 
     def _update(self) -> None:
         """Build the next missing preview, starting with the selected one."""
-        selected, shown = self._selected(), self._shown
+        selected = self._selected()
+        shown = self._shown
         if selected is None:
             self._shown = self.preview = None
             self._is_unfolded = False

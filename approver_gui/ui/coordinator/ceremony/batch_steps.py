@@ -35,7 +35,8 @@ class BatchRunner(PagePart):
 
     def __init__(self, model: CeremonyModel, new_reader: Callable[[], FinalReader]) -> None:
         super().__init__(model)
-        self._new_reader, self._numbers = new_reader, count(1)
+        self._new_reader = new_reader
+        self._numbers = count(1)
         self._stopped: set[str] = set()  # batches that the user has asked to stop
 
     def add(self, batch: Batch) -> None:
@@ -86,7 +87,8 @@ class BatchRunner(PagePart):
         )
 
     def _end(self, batch_id: str, error: ApproverError | None) -> None:
-        state, shown = self._state, self._state.trouble or error
+        state = self._state
+        shown = self._state.trouble or error
         self._model.set(replace(state, stepping=state.stepping - {batch_id}, trouble=shown))
         if error and error is not shown:
             self._model.noticed.emit(error)
@@ -103,7 +105,8 @@ class ExecutionStage(PagePart):
 
     def __init__(self, model: CeremonyModel, new_reader: Callable[[], FinalReader]) -> None:
         super().__init__(model)
-        self._new_reader, self.batches = new_reader, BatchRunner(model, new_reader)
+        self._new_reader = new_reader
+        self.batches = BatchRunner(model, new_reader)
 
     def execute(self) -> None:
         ceremony = self._state.ceremony

@@ -53,7 +53,8 @@ from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch
 from approver_gui.ui.payload.content_view import ContentView, HeadlineView
 
 SCALE = 2.0
-WORDS_A_LINE, TICK_MS = 4, 1000
+WORDS_A_LINE = 4
+TICK_MS = 1000
 
 
 class ReadAloudDialog(PlainDialog):
@@ -118,9 +119,11 @@ def _digests(ceremony: Ceremony, parts: Sequence[Ceremony]) -> list[tuple[str, b
         digests.pop()
     if isinstance(ceremony.operation, SignPayload):
         payload = ceremony.operation.payload
-        label, digest = tr("SHA-256 of {name}"), payload.sha256
+        label = tr("SHA-256 of {name}")
+        digest = payload.sha256
         if payload.given is PayloadSource.DIGEST and not transaction_of(ceremony.operation):
-            label, digest = tr("Digest in {name}"), payload.digest
+            label = tr("Digest in {name}")
+            digest = payload.digest
         digests.append((label.format(name=payload.name), digest))
     return digests
 
@@ -137,7 +140,8 @@ class ContentDialog(PlainDialog):
     def __init__(self, content: AttachedSheet, parent: QWidget | None) -> None:
         super().__init__(tr("Content"), parent)
         self.resize(maximum_window_size(self).boundedTo(QSize(scaled(1000), scaled(660))))
-        self.headline, self.content = HeadlineView(), ContentView()
+        self.headline = HeadlineView()
+        self.content = ContentView()
         self.finish = button(tr("Close"), self.reject)
         vbox(
             self,
@@ -173,7 +177,9 @@ class ConfirmExecutionDialog(TaskDialog):
         elif warnings:
             question = tr("Execute despite the warning?")
         super().__init__(question, tr("Execute anyway"), parent, role="")
-        self._ceremonies, self._execute, self._warnings = ceremonies, execute, warnings
+        self._ceremonies = ceremonies
+        self._execute = execute
+        self._warnings = warnings
         is_one = len(ceremonies) == 1 or bool(transaction_of(ceremonies[0].operation))
         if is_one:
             self.note(translate(sentence_of_whole(ceremonies[0])))
@@ -246,7 +252,9 @@ class MediumField(QWidget):
 
     def __init__(self, watch: FolderWatch, own: tuple[Path, ...], title: str) -> None:
         super().__init__()
-        self._watch, self._own, self._title = watch, own, title
+        self._watch = watch
+        self._own = own
+        self._title = title
         self.list = ComboBox(tr("Drive or folder"))
         self.list.currentIndexChanged.connect(lambda _at: self.changed.emit())
         self.choose = button(tr("Choose a folder..."), self._choose)
@@ -307,10 +315,12 @@ class CopyDialog(TaskDialog):
         own: Iterable[Path] = (),
     ) -> None:
         super().__init__(question, "", parent)
-        self._context, self._words = context, words
+        self._context = context
+        self._words = words
         watched = (watch.watch.folder,) if watch.watch else ()
         self.where = MediumField(watch, tuple(own) or watched, where)
-        self.choose, self._is_for_approvers = self.where.choose, not own
+        self.choose = self.where.choose
+        self._is_for_approvers = not own
         if watch.watch and watch.watch.folder_is_there and not own:
             self.where.list.choose(watch.watch.folder)
         self.add_folder = self.where.add_folder
@@ -374,7 +384,9 @@ class ShowCodeDialog(TaskDialog):
         super().__init__(
             tr("Show this QR code to the approvers"), tr("Scan response..."), parent
         )
-        self._context, self._live, self._read = context, list(ceremonies), read
+        self._context = context
+        self._live = list(ceremonies)
+        self._read = read
         self.code = CodePanel(f"token-{ceremonies[0].id}", LARGE_PX)
         self.left = Label(role="strong")
         self.payload = QCheckBox(tr("Include the payload"))
@@ -400,7 +412,8 @@ class ShowCodeDialog(TaskDialog):
         self.look()
 
     def _draw(self) -> None:
-        content, warning = b"", ""
+        content = b""
+        warning = ""
         if self._live:
             try:
                 codes = pack_tokens(self._live, with_payloads=self.payload.isChecked())
@@ -470,7 +483,9 @@ class HandOutDialog(CopyDialog):
         super().__init__(
             tr("Send the token to approvers"), where, labels, context, watch, parent=parent
         )
-        self._ceremony, self._on_success, self._is_live = ceremony, done, True
+        self._ceremony = ceremony
+        self._on_success = done
+        self._is_live = True
         note = tr(
             "The token file from the cluster is copied unchanged, then read back and compared."
             " It replaces the operation's earlier token, if there is one."
@@ -501,7 +516,8 @@ class HandOutDialog(CopyDialog):
             self.refresh()
 
     def act(self) -> None:
-        folder, ceremony = self.folder() or Path(), self._ceremony
+        folder = self.folder() or Path()
+        ceremony = self._ceremony
 
         def copied(handed_out: Sequence[HandedOutToken]) -> None:
             message = handed_out[0].words()
@@ -530,7 +546,8 @@ class HandOutBatchDialog(CopyDialog):
         super().__init__(
             tr("Send the tokens to approvers"), where, labels, context, watch, parent=parent
         )
-        self._read, self._on_success = read, done
+        self._read = read
+        self._on_success = done
         self._compared: dict[bytes, bytes] = {}  # comparison digests by token digest
         note = tr(
             "A new folder is created for all the tokens and their sheets. Approvers open the"
@@ -555,10 +572,8 @@ class HandOutBatchDialog(CopyDialog):
     def act(self) -> None:
         status = self._read()
         if not status.live:
-            title, what = (
-                say("No valid tokens remain"),
-                say("There are no tokens to send."),
-            )
+            title = say("No valid tokens remain")
+            what = say("There are no tokens to send.")
             self.fail(
                 RefusedError(title, what, say("Close this dialog and request new tokens."))
             )
@@ -596,14 +611,13 @@ class SaveBatchDialog(CopyDialog):
         done: Callable[[Batch], None],
         parent: QWidget | None,
     ) -> None:
-        self._status, self._done = found, done
+        self._status = found
+        self._done = done
         self._signed = [
             entry for entry in found.places if entry.receipt and not entry.item.saved
         ]
-        question, where = (
-            tr("Choose where to save the signatures"),
-            tr("Destination for the signatures"),
-        )
+        question = tr("Choose where to save the signatures")
+        where = tr("Destination for the signatures")
         labels = tr("Save the signatures"), tr("Save the signatures in {folder}")
         # A reviewed file is known only by its name.
         default = watch.watch.folder if watch.watch else Path.home()
@@ -636,10 +650,8 @@ class SaveBatchDialog(CopyDialog):
 
     def act(self) -> None:
         """Save the signatures. Any error is reported next to the affected file."""
-        context, executions = (
-            self._context,
-            [entry.deed for entry in self._status.places if entry.deed],
-        )
+        context = self._context
+        executions = [entry.deed for entry in self._status.places if entry.deed]
         args = self._status.batch, executions, self.folder() or Path(), self.output.form()
 
         def saved(after: Batch) -> None:

@@ -56,7 +56,9 @@ class CeremonyList(QWidget):
             self.list.addItems([""] * len(row_ids))
         for at, row in enumerate(rows.values()):
             if isinstance(row, RequestRow):
-                what, status, verdict = row.title, row.status, row.verdict
+                what = row.title
+                status = row.status
+                verdict = row.verdict
             else:
                 what, status, verdict = row_of(row, board.deeds, now)
                 members = (
@@ -67,10 +69,13 @@ class CeremonyList(QWidget):
                     verdict = Verdict.DOUBT
                 ids = {member.id for member in members}
                 if own := [it for it in late if it.ceremony in ids]:
-                    status, verdict = late_status(own), late_verdict(own)
-            name, how = translate(what), translate(status)
+                    status = late_status(own)
+                    verdict = late_verdict(own)
+            name = translate(what)
+            how = translate(status)
             op_id = board.operation_id(row.id)
-            item, text = self.list.item(at), f"{safe_text(name)}\n{how}\n{op_id}".rstrip()
+            item = self.list.item(at)
+            text = f"{safe_text(name)}\n{how}\n{op_id}".rstrip()
             if item.text() != text:
                 item.setText(text)
                 item.setToolTip(plain_tip(safe_text(f"{name}: {how} ({op_id or row.id})")))

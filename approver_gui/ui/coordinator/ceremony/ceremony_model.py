@@ -36,7 +36,8 @@ class CeremonyModel(QObject):
 
     def __init__(self, context: CoordinatorContext, page: QWidget) -> None:
         super().__init__(page)
-        self.context, self.page = context, page
+        self.context = context
+        self.page = page
         self.state = CeremonyPageState().after(context.state, context.clock())
         self.notes = tuple[ReplyNote, ...]()
         self.contents = DecodedContents(self)
@@ -83,7 +84,9 @@ class PagePart(QObject):
 
     def __init__(self, model: CeremonyModel) -> None:
         super().__init__(model.page)
-        self._model, self._context, self._page = model, model.context, model.page
+        self._model = model
+        self._context = model.context
+        self._page = model.page
 
     @property
     def _state(self) -> CeremonyPageState:

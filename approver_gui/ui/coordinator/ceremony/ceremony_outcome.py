@@ -270,19 +270,19 @@ class OutcomeView(EndedView):
         return path.stem.startswith(f"{Path(usual).stem}-")
 
     def _draw_steps(self, execution: Execution, *, is_reviewed: bool) -> None:
-        step, verdict = CeremonyStep.SIGN, status_of(execution.stage).verdict
+        step = CeremonyStep.SIGN
+        verdict = status_of(execution.stage).verdict
         if isinstance(execution.stage, Executed):
             step = CeremonyStep.RECEIPT
         elif isinstance(execution.stage, TokenUnusable):
             step = CeremonyStep.COLLECT
-        signs, mark = (
-            isinstance(execution.operation, SignPayload),
-            verdict.value if verdict else "note",
-        )
+        signs = isinstance(execution.operation, SignPayload)
+        mark = verdict.value if verdict else "note"
         self.steps.show_step(step, is_reviewed=is_reviewed, signs=signs, mark=mark)
 
     def _draw_stage(self, execution: Execution) -> None:
-        stage, ended = execution.stage, status_of(execution.stage)
+        stage = execution.stage
+        ended = status_of(execution.stage)
         if ended.verdict is None:
             raise AssertionError("the operation has not finished")
         kind = ended.verdict.value
@@ -313,13 +313,15 @@ class OutcomeView(EndedView):
         if forms is None:
             self.signature.clear()
             return
-        form, label = self.form.form(), tr("Save the signature...")
+        form = self.form.form()
+        label = tr("Save the signature...")
         if form is OutputForm.PEM:
             text = forms.artefact.decode("ascii")
             labels = {"CSR": tr("Save CSR..."), "CRL": tr("Save CRL...")}
             label = labels.get(str(artefact_name(forms.artefact)), tr("Save certificate..."))
         elif form is OutputForm.CMS:
-            text, label = grouped_hex(forms.artefact, 16), tr("Save CMS signature...")
+            text = grouped_hex(forms.artefact, 16)
+            label = tr("Save CMS signature...")
         elif form is OutputForm.BASE64:
             text = forms.base64
         else:
@@ -333,7 +335,8 @@ class OutcomeView(EndedView):
     def _draw_footer(
         self, execution: Execution, *, is_logged_in: bool, is_request_open: bool
     ) -> None:
-        stage, may_ask_again = execution.stage, is_logged_in and may_repeat(execution)
+        stage = execution.stage
+        may_ask_again = is_logged_in and may_repeat(execution)
         advice = translate(self._receipt.next_step) if self._receipt else ""
         had_approvals = isinstance(execution, Ceremony) and bool(execution.tally.votes)
         if isinstance(execution, Ceremony) and execution.review:

@@ -144,7 +144,8 @@ class DropBox(DropArea):
         for widget in (self._bar, self._count, self.cancel):
             widget.setVisible(progress is not None)
         if progress:
-            done, most = progress.done, progress.all
+            done = progress.done
+            most = progress.all
             self._bar.setRange(0, most)
             self._bar.setValue(done)
             self._count.show_text(tr("{done} of {all} files added").format(done=done, all=most))
@@ -182,7 +183,8 @@ def in_line(facts: Iterable[Sentence]) -> str:
 
 def summary_of(attached: AttachedSheet) -> str:
     """Return an operation's main facts and its key on one line."""
-    summary, key = overview(attached), attached.file.sheet.key
+    summary = overview(attached)
+    key = attached.file.sheet.key
     parts = [translate(summary.headline), translate(summary.detail)]
     if attached.picture and summary.headline == CONTENT_NOT_SHOWN:  # a binary file
         del parts[0]
@@ -269,7 +271,8 @@ class ApprovalSegments(QWidget):
 
     def __init__(self) -> None:
         super().__init__()
-        self.done, self.needed = 0, 1
+        self.done = 0
+        self.needed = 1
         self.setFixedHeight(scaled(8))
 
     def show_count(self, done: int, needed: int) -> None:
@@ -277,7 +280,8 @@ class ApprovalSegments(QWidget):
         self.update()
 
     def paintEvent(self, _event: QPaintEvent) -> None:
-        step, height = self.width() / self.needed, self.height()
+        step = self.width() / self.needed
+        height = self.height()
         gap = min(4.0, step / 4)
         with QPainter(self) as painter:
             painter.setRenderHint(QPainter.RenderHint.Antialiasing)
@@ -378,7 +382,8 @@ class ApproverCards(QWidget):
         super().__init__()
         self._has_rules = has_rules
         self.cards: list[ApproverCard] = []
-        self._rows, self._more = vbox(spacing=_ROW_GAP), Label(role="muted")
+        self._rows = vbox(spacing=_ROW_GAP)
+        self._more = Label(role="muted")
         vbox(self, self._rows, self._more)
         self._more.hide()
 

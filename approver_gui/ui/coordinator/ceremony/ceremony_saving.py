@@ -45,10 +45,12 @@ class OutcomeStage(PagePart):
         self, model: CeremonyModel, requests: OpenRequests, review: ReviewStage
     ) -> None:
         super().__init__(model)
-        self._requests, self._review = requests, review
+        self._requests = requests
+        self._review = review
 
     def show(self, view: OutcomeView, execution: Execution) -> None:
-        state, ceremony = self._state, self._state.ceremony
+        state = self._state
+        ceremony = self._state.ceremony
         view.show_outcome(
             execution,
             state.event_log(execution.id),
@@ -68,7 +70,8 @@ class OutcomeStage(PagePart):
             self._model.run(partial(request_again, ceremony=ceremony))
 
     def sign_more(self) -> None:
-        batch, execution = self._state.batch, self._state.deed
+        batch = self._state.batch
+        execution = self._state.deed
         operation = batch.items[0].wish if batch else execution and execution.operation
         if isinstance(operation, SignPayload):
             self.like_asked.emit(operation)
@@ -127,7 +130,8 @@ class ResultSaver(PagePart):
         """
         if (execution := self._state.deed) is None:
             return
-        form, artefact_title = view.form.form(), view.save.text().removesuffix("...")
+        form = view.form.form()
+        artefact_title = view.save.text().removesuffix("...")
         forms = execution.stage.receipt.forms if isinstance(execution.stage, Executed) else None
         if forms is None or not isinstance(execution.operation, SignPayload):
             return
@@ -138,7 +142,8 @@ class ResultSaver(PagePart):
         target = folder or self._ask_path(title, name, ending)
         if target is None:
             return
-        journal, signatures = self._context.journal, self._context.made
+        journal = self._context.journal
+        signatures = self._context.made
 
         def step() -> tuple[Path, Path | None]:
             path = target
@@ -202,7 +207,8 @@ class ResultSaver(PagePart):
         """
         if (status := idle_batch(self._state)) is None:
             return
-        first, context = status.batch.items[0], self._context
+        first = status.batch.items[0]
+        context = self._context
         executions = [entry.deed for entry in status.places if entry.deed]
         items = tuple(replace(item, saved=None) for item in status.batch.items)
         batch = replace(status.batch, items=items)  # a further copy can be saved

@@ -71,7 +71,9 @@ class CollectingStage(PagePart):
         self, model: CeremonyModel, requests: OpenRequests, hand_over: HandOver
     ) -> None:
         super().__init__(model)
-        self._requests, self._hand_over, self._is_expiring = requests, hand_over, False
+        self._requests = requests
+        self._hand_over = hand_over
+        self._is_expiring = False
 
     def status(self) -> PageStatus:
         """Return the present state of the selection."""
@@ -150,7 +152,8 @@ class CollectingStage(PagePart):
             if isinstance(result, ApproverError):
                 self._model.noticed.emit(result)
 
-        context, live = self._context, self._state.live
+        context = self._context
+        live = self._state.live
         if self._is_expiring or not live:
             return
         is_quiet = context.asked and abs(now - context.asked[1]) >= _SESSION_CHECK
@@ -162,10 +165,12 @@ class CollectingStage(PagePart):
             context.do(lambda flow: flow.check_session(), done, done)
 
     def show_code(self) -> None:
-        status, ceremony = idle_batch(self._state), self._state.ceremony
+        status = idle_batch(self._state)
+        ceremony = self._state.ceremony
         live = [*status.live] if status else [ceremony] if ceremony else []
         if live and self._model.has_codes():
-            scan, is_reviewed = self.scan_asked.emit, all(c.review for c in live)
+            scan = self.scan_asked.emit
+            is_reviewed = all(c.review for c in live)
             dialog = ShowCodeDialog(
                 self._context, live, scan, self._page, is_reviewed=is_reviewed
             )
@@ -188,7 +193,8 @@ class ReplyIntake(PagePart):
 
     def __init__(self, model: CeremonyModel, requests: OpenRequests, watch: DriveWatch) -> None:
         super().__init__(model)
-        self._requests, self._watch = requests, watch
+        self._requests = requests
+        self._watch = watch
         self.importer = FileImporter(model.context, self)
         self.importer.told.connect(self._on_imported)
         self.importer.noted.connect(self._on_noted)

@@ -31,7 +31,8 @@ class DefaultKey(QObject):
 
     def __init__(self, choice: KeyChoice, context: CoordinatorContext) -> None:
         super().__init__(choice)
-        self._choice, self._context = choice, context
+        self._choice = choice
+        self._context = context
         self._worker = Worker(self)  # A large file must not delay the session.
         self.keys = KeyPurposes()
         self._purposes: Sequence[Purpose | None] = ()
@@ -66,12 +67,15 @@ class DefaultKey(QObject):
 
         With ``only_for``, it fits exactly the files that have this purpose.
         """
-        self._is_chosen, self._suggested, self._only_for = False, suggested, only_for
+        self._is_chosen = False
+        self._suggested = suggested
+        self._only_for = only_for
         self._select()
 
     def look_up(self, find_purposes: FindPurposes) -> None:
         """Find the purposes of the files and keys in the background, then select a key."""
-        context, state = self._context, self._context.state
+        context = self._context
+        state = self._context.state
         cluster = state.face if isinstance(state, LoggedIn) else None
 
         def find() -> tuple[Sequence[Purpose | None], KeyPurposes]:
@@ -84,21 +88,24 @@ class DefaultKey(QObject):
         self._worker.run(find, partial(self._finish, find), self._worker.crashed.emit)
 
     def forget_files(self) -> None:
-        self._pending, self._purposes = None, ()
+        self._pending = None
+        self._purposes = ()
         self._select()
 
     def _finish(
         self, job: object, result: tuple[Sequence[Purpose | None], KeyPurposes]
     ) -> None:
         if job is self._pending:
-            self._pending, (self._purposes, self.keys) = None, result
+            self._pending = None
+            (self._purposes, self.keys) = result
             self._select()
             self.changed.emit()
 
     def _select(self) -> None:
         if self._is_chosen:
             return
-        names, suggested = self._choice.names, self._suggested
+        names = self._choice.names
+        suggested = self._suggested
         key = self.keys.default_key(
             self._purposes, names, None if self._only_for else suggested
         )

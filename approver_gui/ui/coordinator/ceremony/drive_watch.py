@@ -98,7 +98,8 @@ class DriveWatch(FolderWatch):
         """Set the IDs of the operations that expect replies, and of others to be found."""
         ids = frozenset((*collecting, *finished))
         if (frozenset(collecting), ids) != (self._collecting, self._ids):
-            self._collecting, self._ids = frozenset(collecting), ids
+            self._collecting = frozenset(collecting)
+            self._ids = ids
             self._timer.setInterval(_COLLECTING_MS if collecting else LOOK_MS)
             if ids:
                 self.look_again()
@@ -120,7 +121,8 @@ class DriveWatch(FolderWatch):
     def look(self) -> None:
         if not self._is_scanning:
             self._is_scanning = True
-            watch, arguments = self.watch, (self.others, self._collecting, self._ids)
+            watch = self.watch
+            arguments = (self.others, self._collecting, self._ids)
             take = partial(self._take_scan, watch, self._own)
             # The session's worker writes the files. Queue the result behind it, so that a
             # half-written copy is not mistaken for a missing one.

@@ -62,7 +62,8 @@ class HandOver(PagePart):
 
     def __init__(self, model: CeremonyModel, watch: DriveWatch, requests: OpenRequests) -> None:
         super().__init__(model)
-        self._watch, self._requests = watch, requests
+        self._watch = watch
+        self._requests = requests
         self._copies = DriveCopies(watch.name_of)
         self._dialog: SendDialog | None = None
         self._listed: set[str] | None = None  # the executed ceremonies on the page
@@ -86,7 +87,8 @@ class HandOver(PagePart):
 
     def _read_unlisted_receipts(self) -> None:
         """Read the waiting receipts at start-up, and when a ceremony has left the list."""
-        store, before = self._context.made, self._listed
+        store = self._context.made
+        before = self._listed
         if store is None:
             return
         self._listed = listed = {
@@ -114,7 +116,8 @@ class HandOver(PagePart):
         return self._copies.copied_ids(self._watch.found, self._requests.selected)
 
     def state(self) -> HandOverState:
-        watch, root = self._watch, self._watch.destination
+        watch = self._watch
+        root = self._watch.destination
         state = self._copies.describe(self._state, watch.found, self._requests.selected)
         return replace(state, destination=watch.name_of(root) if root else "")
 
@@ -123,7 +126,8 @@ class HandOver(PagePart):
     def copy(self) -> None:
         """Copy the selected request or tokens, and ask for a destination if none is known."""
         self._model.clear_error()
-        root, (target_id, group) = self._watch.destination, selected_group(self._state)
+        root = self._watch.destination
+        (target_id, group) = selected_group(self._state)
         if not (self._requests.selected or any(ceremony.is_live for ceremony in group)):
             return
         if not (self._watch.media or self._watch.watch):  # The dialog's list would be empty.
@@ -161,7 +165,8 @@ class HandOver(PagePart):
     def dismiss(self) -> None:
         """Stop waiting for the absent destination that is shown as needing the receipt."""
         target_id, group = selected_group(self._state)
-        ids, name = {ceremony.operation_id for ceremony in group}, self.state().absent
+        ids = {ceremony.operation_id for ceremony in group}
+        name = self.state().absent
 
         def done(_none: None) -> None:
             message = say("The receipt is no longer due on {drive}.").put(drive=name)
@@ -174,7 +179,9 @@ class HandOver(PagePart):
 
     def ask_and_copy(self) -> None:
         """Open the dialog with the destination and options for the selection."""
-        state, context, watch = self._state, self._context, self._watch
+        state = self._state
+        context = self._context
+        watch = self._watch
         rest = watch, self._on_handed_out, self._page
         if requests := self._requests.groups.get(state.chosen):
             write = partial(self._write_requests, requests)
@@ -195,7 +202,8 @@ class HandOver(PagePart):
     def save_receipts(self) -> None:
         """Save the selection's receipts in its folder, which is created if it is missing."""
         self._model.clear_error()
-        root, (target_id, group) = self._watch.destination, selected_group(self._state)
+        root = self._watch.destination
+        (target_id, group) = selected_group(self._state)
         if root is None:
             root = ask_folder(self._page, tr("Drive or folder for the receipt"), None)
         if root and with_receipts(group):
@@ -239,7 +247,8 @@ class HandOver(PagePart):
             )
 
     def _write_unlisted_receipts(self) -> None:
-        found, context = self._watch.found, self._context
+        found = self._watch.found
+        context = self._context
         due = {
             (op_id, folder, found.places.ids[folder])
             for op_id, receipts in self._unlisted.items()

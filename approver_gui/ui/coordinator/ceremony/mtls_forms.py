@@ -65,7 +65,8 @@ class RegisterAnchorForm(OperationForm):
         self._context.worker.run(lambda: read_anchor(path), done, fail)
 
     def _show(self, path: Path | None, chain: AnchorChain | None) -> None:
-        self._path, self._chain = path, chain
+        self._path = path
+        self._chain = chain
         self.file.show_text(path.name if path else tr("No file selected"))
         self.changed.emit()
 

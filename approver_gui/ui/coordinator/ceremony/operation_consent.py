@@ -35,7 +35,9 @@ class ConsentFields(QWidget):
         asked = (operation, tuple(labels), is_unknown)
         if asked == self._asked:
             return
-        self._asked, self._is_unknown, self.labels = asked, is_unknown, {}
+        self._asked = asked
+        self._is_unknown = is_unknown
+        self.labels = {}
         clear(self._fields)
         for label in dict.fromkeys(labels):
             text = tr("To abandon key {label} permanently, type its label")

@@ -163,7 +163,8 @@ class KeyChoice(SearchableComboBox):
             for key in offered_keys
         ]
         private.sort(key=lambda entry: not entry[0])
-        approved, free = tr("{label} ({key}), {count} approvals"), tr("{label} ({key})")
+        approved = tr("{label} ({key}), {count} approvals")
+        free = tr("{label} ({key})")
         offered = []
         for needed, name in private:
             template = approved if needed else free
@@ -487,7 +488,8 @@ class NewKeyForm(OperationForm):
         self._users: tuple[str, ...] = ()
         self._set_aside: set[str] = set()  # a ticked user who is now the owner
         self.label = self.field(tr("Label"), QLineEdit(maxLength=MAX_LABEL_CHARACTERS))
-        self.kind, self.owner = self.field(tr("Type"), ComboBox()), ComboBox()
+        self.kind = self.field(tr("Type"), ComboBox())
+        self.owner = ComboBox()
         # Connect this first, so that later slots never see the owner also listed as a shared
         # user.
         self.owner.currentTextChanged.connect(lambda _text: self._offer_shares())

@@ -118,7 +118,8 @@ class OperationPreview:
 
 def preview_of(operation: Operation, state: LoggedIn) -> OperationPreview:
     """Return a preview of an operation, based on the last known cluster state."""
-    sentence, button = operation.sentence(), operation.button()
+    sentence = operation.sentence()
+    button = operation.button()
     found = worst_of(consequences([operation], state.survey, state.known_keys, state.roster))
     losses = tuple(item for item in found if item.key and item.verdict is Verdict.STOP)
     try:
@@ -215,7 +216,8 @@ class PreviewPanel(Panel):
         super().__init__("read")
         self.sentence = Label(role="strong", wrap=True)
         self.approvers = Label(wrap=True)
-        self._cautions, self.consent = vbox(), ConsentFields()
+        self._cautions = vbox()
+        self.consent = ConsentFields()
         hint = tr("Optional, shown to the approvers")
         self.reason = QLineEdit(maxLength=MAX_REASON_CHARACTERS, placeholderText=hint)
         self.reason_row = OperationForm()
@@ -327,13 +329,20 @@ class OperationPage(FileDropPage):
         self._reviewed_keys: frozenset[int | None] = frozenset()
         forms = forms or OperationForms(context)
         list(forms.steps)
-        self.sign, self.share, self.unshare = forms.sign, forms.share, forms.unshare
+        self.sign = forms.sign
+        self.share = forms.share
+        self.unshare = forms.unshare
         self.transaction = forms.transaction
-        self.attribute, self.password = forms.attribute, forms.password
-        self.create_user, self.delete_user = forms.create_user, forms.delete_user
-        self.quorum, self.new_key = forms.quorum, forms.new_key
-        self.remove_mfa, self.register_anchor = forms.remove_mfa, forms.register_anchor
-        self.deregister_anchor, self.enforcement = forms.deregister_anchor, forms.enforcement
+        self.attribute = forms.attribute
+        self.password = forms.password
+        self.create_user = forms.create_user
+        self.delete_user = forms.delete_user
+        self.quorum = forms.quorum
+        self.new_key = forms.new_key
+        self.remove_mfa = forms.remove_mfa
+        self.register_anchor = forms.register_anchor
+        self.deregister_anchor = forms.deregister_anchor
+        self.enforcement = forms.enforcement
         self._titles: dict[OperationForm, str] = {
             self.sign: tr("Sign a file"),
             self.transaction: tr("Sign a transaction"),
@@ -476,7 +485,8 @@ class OperationPage(FileDropPage):
 
     def _on_as_transaction(self) -> None:
         """Move the key and the file from the signing form to the transaction form."""
-        key, paths = self.sign.key.name(), self.sign.files.paths
+        key = self.sign.key.name()
+        paths = self.sign.files.paths
         self.sign.clear()
         self.choose(self.transaction)
         self.transaction.fill(key, paths[0] if len(paths) == 1 else None)
@@ -499,7 +509,9 @@ class OperationPage(FileDropPage):
             return error
 
     def _on_ask(self) -> None:
-        form, preview, reason = self._form(), self._preview, self.panel.reason.text()
+        form = self._form()
+        preview = self._preview
+        reason = self.panel.reason.text()
         at_once = preview is not None and not preview.needed
         files = self._files()
         if len(files) > 1 or form is self.transaction:
@@ -528,8 +540,10 @@ class OperationPage(FileDropPage):
         self._begin(lambda flow: _ask_first(flow, batch), self.many_begun)
 
     def _on_review(self) -> None:
-        operations, reviews = self._operations(), self._context.reviews
-        reason, period = self.panel.reason.text(), self.panel.review_period
+        operations = self._operations()
+        reviews = self._context.reviews
+        reason = self.panel.reason.text()
+        period = self.panel.review_period
         abandon = self.panel.consent.abandoned()
         self._begin(
             lambda flow: reviews.create(flow, operations, reason, period, abandon=abandon),
@@ -570,7 +584,8 @@ class OperationPage(FileDropPage):
     def _on_trust_new_key(self) -> None:
         """Trust the selected key's current public key from now on."""
         form = self.transaction if self._form() is self.transaction else self.sign
-        recognition, key = self._context.meeting, form.key.name()
+        recognition = self._context.meeting
+        key = form.key.name()
         self.anew.hide()
 
         def trusted(_none: object) -> None:
@@ -757,7 +772,8 @@ class OperationPage(FileDropPage):
 
     def _operations(self) -> tuple[Operation, ...]:
         """Return the form's operations for previews and reviews, without the real password."""
-        form, files = self._form(), tuple(file.wish for file in self._files())
+        form = self._form()
+        files = tuple(file.wish for file in self._files())
         if (field := form.password()) and not form.missing():
             password = Secret(field.text())
             try:

@@ -22,7 +22,8 @@ class ReceiptCodeDialog(TaskDialog):
     """
 
     def __init__(self, receipts: Mapping[str, ReceiptFile], parent: QWidget | None) -> None:
-        parcel, count = _pack(receipts), len(receipts)
+        parcel = _pack(receipts)
+        count = len(receipts)
         title = tr("Show this receipt to the approvers")
         if count > 1:
             title = tr("Show these {count} receipts to the approvers").format(count=count)

@@ -62,7 +62,8 @@ class OpenRequests(PagePart):
             self.reload()
 
     def reload(self, done: Callable[[], object] | None = None) -> None:
-        state, journal = self._context.state, self._context.journal
+        state = self._context.state
+        journal = self._context.journal
         if not isinstance(state, LoggedIn):
             self.groups = {}
             self.refresh()
@@ -172,7 +173,8 @@ class ReviewStage(PagePart):
 
     def __init__(self, model: CeremonyModel, requests: OpenRequests) -> None:
         super().__init__(model)
-        self._requests, self.reviews = requests, requests.reviews
+        self._requests = requests
+        self.reviews = requests.reviews
         self._acting = ""  # ID of the group whose token is being requested
         self._file_at = 0
 
@@ -221,7 +223,8 @@ class ReviewStage(PagePart):
         view.show_request(self.scene(group, at), state, at)
 
     def scene(self, group: RequestGroup, at: int) -> RequestScene:
-        sheet, now = group.requests[0].sheet, self._context.clock()
+        sheet = group.requests[0].sheet
+        now = self._context.clock()
         summary = [tr("Requested by {user}").format(user=sheet.requester), sheet.reason]
         if sheet.key:
             summary.insert(0, f"{sheet.key.label} ({sheet.key.reference})")
@@ -284,7 +287,8 @@ class ReviewStage(PagePart):
         A dialog opens first if too few approvers have accepted, an approver has rejected the
         request, or the operation needs a new password.
         """
-        scene, is_secret = self.scene(group, 0), needs_password(group.requests[0])
+        scene = self.scene(group, 0)
+        is_secret = needs_password(group.requests[0])
         if scene.obstacle or self._acting:
             return
         if group.needs_dialog:

@@ -164,7 +164,8 @@ class CopyRequestDialog(CopyDialog):
         parent: QWidget,
     ) -> None:
         labels = tr("Copy the request"), tr("Copy the request to {folder}")
-        question, where = tr("Send the request to approvers"), tr("Destination for the request")
+        question = tr("Send the request to approvers")
+        where = tr("Destination for the request")
         super().__init__(question, where, labels, context, watch, parent=parent)
         self._write = write
         self.add_results()
@@ -202,10 +203,8 @@ class RequestCodeDialog(TaskDialog):
             tr("Show this QR code to the approvers"), tr("Scan response..."), parent
         )
         self._pack = pack
-        self.code, self.left_out = (
-            CodePanel(f"request-{request.id}", LARGE_PX),
-            MessagePanel("doubt"),
-        )
+        self.code = CodePanel(f"request-{request.id}", LARGE_PX)
+        self.left_out = MessagePanel("doubt")
         self.payload = QCheckBox(tr("Include the payload"))
         self.payload.setChecked(True)
         self.payload.toggled.connect(lambda _on: self._draw())

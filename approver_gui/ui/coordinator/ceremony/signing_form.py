@@ -60,7 +60,8 @@ if TYPE_CHECKING:
     from approver_gui.flows.certificates.root_ca import PreparedDraft
 
 
-ROW, FEWEST_ROWS = 26, 5
+ROW = 26
+FEWEST_ROWS = 5
 DIGEST_BYTES = 8
 """The number of digest bytes shown. The journal and reports have the full digest."""
 MAX_PEM_BYTES = 64 * 1024
@@ -145,7 +146,9 @@ class FileList(QWidget):
         If ``known`` already has a copy of a file, that copy is reused.
         """
         self._asked += 1
-        asked, self.paths, self.picks = self._asked, tuple(paths), ()
+        asked = self._asked
+        self.paths = tuple(paths)
+        self.picks = ()
 
         def go_on() -> None:
             if self.is_reading:
@@ -183,7 +186,8 @@ class SignForm(OperationForm):
         self._inspected: FileSource | None = None  # the last file that was tested for a draft
         self._is_draft = False
         self._algorithm: tuple[Mechanism, Hash] | None = None  # as named by the draft
-        self._asked, self._reading = 0, False
+        self._asked = 0
+        self._reading = False
         self._offered: object = None  # the signing options listed for the selected key
         self.key = KeyChoice(has_default=False)
         self.default_key = DefaultKey(self.key, context)
@@ -201,10 +205,8 @@ class SignForm(OperationForm):
         self.options = Disclosure(tr("Options and details"), details)  # placed by the page
         self.is_digest = QCheckBox(tr("Input is a pre-computed hash"))
         options.addRow("", self.is_digest)
-        self.mechanism, self.hash = (
-            ComboBox(tr("Signing mechanism")),
-            ComboBox(tr("Hash function")),
-        )
+        self.mechanism = ComboBox(tr("Signing mechanism"))
+        self.hash = ComboBox(tr("Hash function"))
         options.captioned(
             tr("Mechanism"), self.mechanism, hbox(self.mechanism, self.hash, None)
         )
@@ -275,21 +277,22 @@ class SignForm(OperationForm):
 
     def _offer_mechanisms(self) -> None:
         """List the mechanisms that the selected key supports, default first."""
-        key, state = self._chosen(), self._state
+        key = self._chosen()
+        state = self._state
         supported = mechanisms(key, state.survey) if key and state else ()
         self.mechanism.offer([(mechanism, mechanism.words) for mechanism in supported])
         self._offer_hashes()
 
     def _offer_hashes(self) -> None:
         """List the hash functions for the mechanism, and select the key's default."""
-        key, state, mechanism = self._chosen(), self._state, self._selected_mechanism()
+        key = self._chosen()
+        state = self._state
+        mechanism = self._selected_mechanism()
         if key is None or state is None or mechanism is None:
             self._offered = None
             return
-        hashes, usual = (
-            possible_hashes(key, state.survey, mechanism),
-            usual_hash(key, state.survey),
-        )
+        hashes = possible_hashes(key, state.survey, mechanism)
+        usual = usual_hash(key, state.survey)
         if (mechanism, hashes, usual) == self._offered:
             return
         self._offered = mechanism, hashes, usual
@@ -416,14 +419,16 @@ class SignForm(OperationForm):
 
         Returns None if no mechanism or hash function is selected.
         """
-        mechanism, hashed = self._selected_mechanism(), self.hash.thing()
+        mechanism = self._selected_mechanism()
+        hashed = self.hash.thing()
         if mechanism is None or not isinstance(hashed, Hash):
             return None
         is_digest = self.is_digest.isChecked() and bool(mechanism.ready)
         return lambda source: payload_of(source, mechanism, hashed, is_digest=is_digest)
 
     def _run(self, job: Callable[[], object], done: Callable[..., None]) -> None:
-        self._asked, self._reading = self._asked + 1, True
+        self._asked = self._asked + 1
+        self._reading = True
         asked = self._asked
 
         def end(callback: Callable[..., None], value: object) -> None:
@@ -451,7 +456,8 @@ class SignForm(OperationForm):
         self._run(lambda: read_file(path, MAX_PEM_BYTES), done)
 
     def _render_transaction_note(self) -> None:
-        key, text = self._chosen(), ""
+        key = self._chosen()
+        text = ""
         sources = (file.source for file in self.files.picks)
         if any(source and looks_like_transaction(source.data or b"") for source in sources):
             text = tr(
@@ -487,16 +493,19 @@ class SignForm(OperationForm):
         for widget in (self._digest_title, self.digest):
             widget.setVisible(payload is not None)
         if payload:
-            title, digest = "SHA-256", payload.sha256
+            title = "SHA-256"
+            digest = payload.sha256
             if payload.given is PayloadSource.DIGEST:
-                title, digest = tr("Digest"), payload.digest
+                title = tr("Digest")
+                digest = payload.digest
             self._digest_title.show_text(title)
             self.digest.show_digest(digest)
 
     # --- Building the operation ---
 
     def missing(self) -> str:
-        done, count = len(self.files.picks), len(self.files.paths)
+        done = len(self.files.picks)
+        count = len(self.files.paths)
         if not self.key.names:
             return self.key.lacks_key()
         if self._reading or self.default_key.is_busy or done < count == 1:
@@ -517,7 +526,8 @@ class SignForm(OperationForm):
 
     def batch_files(self) -> tuple[BatchFile, ...]:
         """Return the batch of files to sign, omitting those that cannot be signed."""
-        key, output = self.key.name(), self.output.form()
+        key = self.key.name()
+        output = self.output.form()
         sign = partial(
             SignPayload, certificate=self._certificate if output.is_finished else b""
         )
@@ -545,14 +555,17 @@ class SignForm(OperationForm):
         self.choose.setFocus()
 
     def clear(self) -> None:
-        self._asked, self._reading = self._asked + 1, False
+        self._asked = self._asked + 1
+        self._reading = False
         self._public_pem = None
         self.is_digest.setChecked(False)
         self.pem.show_text(tr("Matches the selected key"))
         self.files.read((), None)
         if self.output.form() is OutputForm.PEM:
             self.output.choose(OutputForm.BASE64)
-        self._inspected, self._is_draft, self._algorithm = None, False, None
+        self._inspected = None
+        self._is_draft = False
+        self._algorithm = None
         self._set_certificate("", b"")
         self.default_key.reset()
 

@@ -86,7 +86,8 @@ class NetworkChoice(QWidget):
 
     def name(self) -> str:
         """Return the name of the selected network, or "" if the choice is incomplete."""
-        chosen, chain_id = str(self.list.thing() or ""), self.chain.text().strip()
+        chosen = str(self.list.thing() or "")
+        chain_id = self.chain.text().strip()
         if chosen != _ANY_CHAIN:
             return chosen
         return chosen + chain_id if _CHAIN_ID.fullmatch(chain_id) else ""
@@ -149,7 +150,8 @@ class TransactionForm(OperationForm):
             self.take(path)
 
     def take(self, path: Path) -> None:
-        self._path, self._source = path, None
+        self._path = path
+        self._source = None
         self.default_key.look_up(lambda: [Purpose.TRANSACTIONS])
         self.retry()
 
@@ -175,18 +177,23 @@ class TransactionForm(OperationForm):
 
         The jobs read the file, export the public key and parse the transaction, in that order.
         """
-        name, network = self.key.name(), self.network.name()
+        name = self.key.name()
+        network = self.network.name()
         key = self._state.survey.key(name) if self._state and name else None
-        path, source = self._path, self._source
+        path = self._path
+        source = self._source
         pem = self._exported[1] if self._exported and self._exported[0] == key else None
         inputs = (path, source, key, pem, network) if source else (path,)
         if inputs == self._inputs:
             if source is None:
                 self.changed.emit()
             return
-        self._inputs, self._operations, self._is_busy = inputs, (), True
+        self._inputs = inputs
+        self._operations = ()
+        self._is_busy = True
         self.error.show_trouble(None)
-        finish, run = partial(self._finish, inputs), self._context.worker.run
+        finish = partial(self._finish, inputs)
+        run = self._context.worker.run
         if path and source is None:
             run(partial(read_source, path), finish, finish)
         elif not (source and name and key and network):

@@ -49,7 +49,8 @@ def _show_transaction(
 ) -> None:
     """Update the widgets that a transaction's live and outcome screens have in common."""
     items = status.batch.items
-    name, sentence = items[0].wish.payload.name, translate(sentence_of(items))
+    name = items[0].wish.payload.name
+    sentence = translate(sentence_of(items))
     view.show_title(name, sentence, state.content)
     line = tr("Signature {part}: ID in the journal {id}, digest {digest}")
     parts = (
@@ -74,7 +75,8 @@ class TransactionView(LiveView):
         self.lay_out((self.signatures,), self.bar)
 
     def show_scene(self, status: BatchStatus, state: CeremonyViewState, now: datetime) -> None:
-        count, has_tokens = len(status.places), status.batch.next is None
+        count = len(status.places)
+        has_tokens = status.batch.next is None
         slowest = max(status.live, key=lambda c: (not c.tally.is_complete, c.tally.missing))
         _show_transaction(self, status, state)
         step = CeremonyStep.SIGN if status.ready else CeremonyStep.COLLECT
@@ -125,8 +127,10 @@ class TransactionOutcomeView(EndedView):
         self._lay_out_result(ResultRow(tr("Result"), self.save_button))
 
     def show_scene(self, status: BatchStatus, state: CeremonyViewState, _now: datetime) -> None:
-        batch, count = status.batch, len(status.places)
-        is_signed, saved = status.signed == count, batch.items[0].saved
+        batch = status.batch
+        count = len(status.places)
+        is_signed = status.signed == count
+        saved = batch.items[0].saved
         is_idle = state.is_logged_in and not state.is_acting
         mark = "note" if state.is_acting else (verdict_of(status) or Verdict.DOUBT).value
         _show_transaction(self, status, state)
@@ -190,7 +194,9 @@ class HandOutTransactionDialog(CopyDialog):
         question = tr("Send the transaction to approvers")
         where = tr("Destination for the tokens")
         super().__init__(question, where, labels, context, watch, parent=parent)
-        self._status, self._on_success, self._is_live = status, done, True
+        self._status = status
+        self._on_success = done
+        self._is_live = True
         self.note(
             tr(
                 "A new folder is created for the transaction and its tokens. Approvers need"
@@ -212,7 +218,8 @@ class HandOutTransactionDialog(CopyDialog):
             self.refresh()
 
     def act(self) -> None:
-        batch, folder = self._status.batch, self.folder() or Path()
+        batch = self._status.batch
+        folder = self.folder() or Path()
 
         def copied(handed_out: Sequence[HandedOutToken]) -> None:
             message = say("The transaction was copied to {folder}, read back and compared.")

@@ -34,8 +34,11 @@ from approver_gui.ui.controls.widgets import DigestLabel, Label
 from approver_gui.ui.coordinator.ceremony.operation_forms import KeyChoice, is_secp256k1
 from approver_gui.ui.coordinator.context import CoordinatorContext
 
-ROOT_YEARS, MAX_ROOT_YEARS, CRL_DAYS = 20, 40, 180
-FEWEST_NAME_LINES, MOST_NAME_LINES = 2, 8
+ROOT_YEARS = 20
+MAX_ROOT_YEARS = 40
+CRL_DAYS = 180
+FEWEST_NAME_LINES = 2
+MOST_NAME_LINES = 8
 MAX_NAME_CHARACTERS = 64  # RFC 5280, appendix A.1
 
 
@@ -48,7 +51,8 @@ class OrderDialog(TaskDialog):
         self, question: str, context: CoordinatorContext, ca: CaFolder, parent: QWidget
     ) -> None:
         super().__init__(question, tr("Continue to preview"), parent)
-        self._context, self._ca = context, ca
+        self._context = context
+        self._ca = ca
         self.key = self.field(
             tr("HSM key"), KeyChoice(lambda key: not is_secp256k1(key), has_default=False)
         )
@@ -80,7 +84,10 @@ class OrderDialog(TaskDialog):
         raise NotImplementedError
 
     def act(self) -> None:
-        ca, key, build, clock = self._ca, self.key.chosen(), self.order(), self._context.clock
+        ca = self._ca
+        key = self.key.chosen()
+        build = self.order()
+        clock = self._context.clock
 
         def step(flow: CoordinateFlow) -> PreparedDraft:
             return root_ca.prepare_draft(flow, ca, build(), key, clock())
@@ -153,7 +160,8 @@ class IssueCertificateDialog(OrderDialog):
         self._csr: CsrSummary | None = None
         self._suggested = ""
         self.file = CsrField(tr("CSR"), self)
-        self.subject, self.public_key = Label(wrap=True), Label(wrap=True)
+        self.subject = Label(wrap=True)
+        self.public_key = Label(wrap=True)
         self.fingerprint = DigestLabel(groups_per_line=8)
         self._requested = Surface()
         facts = (
@@ -220,7 +228,8 @@ class IssueCertificateDialog(OrderDialog):
         self._on_names()
 
     def _on_names(self) -> None:
-        csr, names = self._csr, self.names.toPlainText()
+        csr = self._csr
+        names = self.names.toPlainText()
         lines = min(max(self.names.blockCount(), FEWEST_NAME_LINES), MOST_NAME_LINES)
         self.names.setFixedHeight((lines + 1) * self.names.fontMetrics().lineSpacing() + 8)
         hint = tr("Write one name on each line.")

@@ -32,7 +32,10 @@ from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import Label, button, copy_text, set_property
 from approver_gui.ui.payload.sections import SectionsView
 
-_ROW_HEIGHT, _LEAST_HEIGHT, _SEARCH_WIDTH, _MOST_NAMES = 40, 130, 170, 12
+_ROW_HEIGHT = 40
+_LEAST_HEIGHT = 130
+_SEARCH_WIDTH = 170
+_MOST_NAMES = 12
 _DIALOG_WIDTH = 860
 
 
@@ -129,7 +132,8 @@ class CertificateList(Surface):
         self.bar.show_rows([row for row in self._rows if matches(row)])
 
     def _on_arranged(self) -> None:
-        rows, wanted = self.view.rows.rows, self._selected
+        rows = self.view.rows.rows
+        wanted = self._selected
         self.search.setVisible(bool(self._rows))
         text = tr("No certificate matches the search.")
         if not self._rows:
@@ -157,7 +161,8 @@ class CertificateCard(Surface):
     def __init__(self) -> None:
         super().__init__()
         self._pem = b""
-        self.title, self.status = Label(role="question", wrap=True), StatusLine(wrap=True)
+        self.title = Label(role="question", wrap=True)
+        self.status = StatusLine(wrap=True)
         self.subject = CaptionedValue(tr("Subject"))
         self.names = CaptionedValue(tr("Alternative names"))
         self.kind = CaptionedValue(tr("Kind and public key"))
@@ -165,7 +170,8 @@ class CertificateCard(Surface):
         self.approvers = CaptionedValue(tr("Approved by"))
         self.view = icon_button("more", tr("View certificate"), role="link")
         self.receipt = icon_button("more", tr("Receipt"), role="link")
-        self.serial, self.file = CaptionedValue(tr("Serial number")), CaptionedValue(tr("File"))
+        self.serial = CaptionedValue(tr("Serial number"))
+        self.file = CaptionedValue(tr("File"))
         self.fingerprint = Label(fixed=True)
         caption = Label(tr("SHA-256 fingerprint"), role="small")
         digest = vbox(None, caption, self.fingerprint, spacing=1)
@@ -214,7 +220,8 @@ class CertificateCard(Surface):
             self.title.show_text(title if rows else tr("No certificate selected"))
             return
         (row,), self._pem = rows, details.pem
-        start, end = root_ca.day_of(details.valid_from), root_ca.day_of(row.expiry)
+        start = root_ca.day_of(details.valid_from)
+        end = root_ca.day_of(row.expiry)
         self.title.show_text(row.name)
         self.status.show_status(row.verdict.value, translate(row.full_status))
         names = [name.removeprefix("DNS:") for name in details.names[:_MOST_NAMES]]

@@ -64,7 +64,8 @@ class CertificatesPage(Page):
         super().__init__()
         self._context = context
         self.ca: CaFolder | None = None
-        self.trouble, self.news = MessageBar(), MessageBar()
+        self.trouble = MessageBar()
+        self.news = MessageBar()
         self._receipt: CertificateReceipt | None = None
         self._shown: tuple[IssuedRow, ...] = ()
         self.root = Label(role="muted", wrap=True)
@@ -148,10 +149,13 @@ class CertificatesPage(Page):
 
     def reload(self, then: Callable[[CaFolder], None] | None = None) -> None:
         """Read the folder and the open requests again, then call ``then`` on success."""
-        context, folder = self._context, self.folder
+        context = self._context
+        folder = self.folder
         if folder is None:
             return
-        store, state, now = context.reviews.store, context.state, context.clock()
+        store = context.reviews.store
+        state = context.state
+        now = context.clock()
 
         def show(ca: CaFolder | None, error: ApproverError | None = None) -> None:
             if folder != self.folder:
@@ -238,14 +242,17 @@ class CertificatesPage(Page):
     def _on_selection(self) -> None:
         rows = self.issued.selected
         if rows != self._shown or not rows:
-            self._shown, self._receipt = rows, None
+            self._shown = rows
+            self._receipt = None
             self.card.show_rows(rows)
             self.card.show_receipt(None, tr("Checking the receipt..."))
             self._find_receipt()
         self._render_actions()
 
     def _find_receipt(self) -> None:
-        rows, keeper, journal = self._shown, self._context.keeper, self._context.journal
+        rows = self._shown
+        keeper = self._context.keeper
+        journal = self._context.journal
         if len(rows) != 1 or (details := rows[0].details) is None:
             return
 
@@ -341,8 +348,10 @@ class CertificatesPage(Page):
     # --- Rendering ---
 
     def _render(self) -> None:
-        ca, folder = self.ca, self.folder
-        has_root, needs_root = bool(ca and ca.root), ca is not None and ca.root is None
+        ca = self.ca
+        folder = self.folder
+        has_root = bool(ca and ca.root)
+        needs_root = ca is not None and ca.root is None
         self.refresh.setVisible(folder is not None)
         self.change.setVisible(folder is not None and not has_root)
         self._start.setVisible(folder is None or needs_root)
@@ -393,7 +402,8 @@ class CertificatesPage(Page):
     def _render_crl(self, ca: CaFolder) -> None:
         verdict, status = ca.crl_status(self._context.clock())
         is_due = verdict is not Verdict.GOOD
-        caption, text = tr("No CRL yet"), translate(status)
+        caption = tr("No CRL yet")
+        text = translate(status)
         if ca.crl:
             is_current = not (is_due or ca.warnings)
             caption = tr("CRL {number} is current") if is_current else tr("CRL {number}")

@@ -21,7 +21,8 @@ from approver_gui.ui.coordinator.ceremony.operation_forms import cosigner_advice
 from approver_gui.ui.coordinator.ceremony.transaction_form import NetworkChoice
 from approver_gui.ui.coordinator.context import CoordinatorContext
 
-LINES, PADDING_PX = 2, 24
+LINES = 2
+PADDING_PX = 24
 
 
 class CopyableValue(QWidget):
@@ -56,7 +57,8 @@ class AddressDialog(TaskDialog):
     ) -> None:
         title = tr("Addresses of {key}").format(key=translate(key.words()))
         super().__init__(title, tr("Close"), parent)
-        self._public_key, self._is_new = public_key, is_new
+        self._public_key = public_key
+        self._is_new = is_new
         self.cancel.hide()
         if is_embedded:
             warning = tr(
@@ -76,7 +78,8 @@ class AddressDialog(TaskDialog):
         self._render()
 
     def _render(self) -> None:
-        values, network = [], self.network.name()
+        values = []
+        network = self.network.name()
         self.trouble.show_trouble(None)
         try:
             if network:

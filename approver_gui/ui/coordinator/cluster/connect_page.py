@@ -116,7 +116,8 @@ class LoginForm(QWidget):
 
     def show_users(self, users: "Sequence[User]") -> None:
         """List the users, crypto users first, and keep the current selection."""
-        chosen, is_typed = self._chosen(), bool(self._users) and self._is_typed()
+        chosen = self._chosen()
+        is_typed = bool(self._users) and self._is_typed()
         able = [user for user in users if user.role in ROLES]
         self._users = sorted(
             able, key=lambda user: (ROLES.index(Role(user.role)), user.username)
@@ -307,7 +308,9 @@ class SshDestinationField(QLineEdit):
         return over_ssh(self.text(), tool, cluster)
 
 
-LOCAL, SSH, EXECUTOR = 1, 2, 3
+LOCAL = 1
+SSH = 2
+EXECUTOR = 3
 
 
 class ConnectionForm(ConnectionKindForm):
@@ -340,7 +343,8 @@ class ConnectionForm(ConnectionKindForm):
         self.start()
 
     def _explain_executor(self) -> None:
-        text, role = tr("An SSH destination, or home=DIR for tests (no isolation)."), "small"
+        text = tr("An SSH destination, or home=DIR for tests (no isolation).")
+        role = "small"
         typed = self.executor.text().strip()
         try:
             if via_executor(typed).home is not None:
@@ -351,7 +355,8 @@ class ConnectionForm(ConnectionKindForm):
                 )
         except ValueError:
             if typed and (error := destination_error(typed)):
-                text, role = f"{translate(error)}.", "stop"
+                text = f"{translate(error)}."
+                role = "stop"
         self.executor_note.show_text(text)
         set_property(self.executor_note, "role", role)
 
@@ -437,7 +442,9 @@ class ConnectPage(Page):
         self._working = False
         self.headline = Label(role="headline", wrap=True)
         self.words = Label(role="muted", wrap=True)
-        self.known, self.way, self.login = KnownClusterList(), ConnectionForm(), LoginForm()
+        self.known = KnownClusterList()
+        self.way = ConnectionForm()
+        self.login = LoginForm()
         self._clusters: Sequence[KnownCluster] = ()
         self.phrase = ComparisonPhrase()
         self.trouble = MessageBar()
@@ -459,7 +466,8 @@ class ConnectPage(Page):
         self._buttons = (*buttons, self.disconnect_button, self.set_up)
         title = vbox(None, self.headline, self.words, spacing=2)
         icon = Icon("shield", lambda: colours().accent, 32)
-        card, hint = Surface(), widget_of(vbox(None, self.missing))
+        card = Surface()
+        hint = widget_of(vbox(None, self.missing))
         vbox(
             card,
             *(self.known, self.way, self.login, self.phrase, self._progress, Rule()),
@@ -535,7 +543,8 @@ class ConnectPage(Page):
         self.connect_now()
 
     def connect_now(self) -> None:
-        connection, is_new = self.way.connection(), self.way.is_new
+        connection = self.way.connection()
+        is_new = self.way.is_new
         if connection is None or self._working or not self.connect_button.isEnabled():
             return
 
@@ -557,7 +566,8 @@ class ConnectPage(Page):
 
     def _on_accept_cluster(self) -> None:
         """Confirm that the responding cluster is the intended one, and connect to it."""
-        recognition, connection = self._context.meeting, self._context.connection
+        recognition = self._context.meeting
+        connection = self._context.connection
         if recognition and connection:
             self._do(lambda _flow: recognition.mean_other(connection), self.connect_now)
 

@@ -27,7 +27,8 @@ class ExportPeriodDialog(TaskDialog):
 
     def __init__(self, context: CoordinatorContext, worker: Worker, parent: QWidget) -> None:
         super().__init__(tr("Export a period for an auditor"), tr("Export..."), parent)
-        self._context, self._worker = context, worker
+        self._context = context
+        self._worker = worker
         text = tr(
             "This creates an unencrypted folder with the operations of all clusters, their"
             " receipts and reports, and instructions for verifying them. It includes the"
@@ -37,7 +38,8 @@ class ExportPeriodDialog(TaskDialog):
         periods = usual_periods(context.clock().astimezone(UTC).date())
         self._periods = [*periods.values()]
         self.preset = ComboBox(items=[*map(translate, periods), tr("Other dates")])
-        self.first, self.last = QLineEdit(), QLineEdit()
+        self.first = QLineEdit()
+        self.last = QLineEdit()
         self.field(tr("Period"), self.preset)
         for caption, field in (
             (tr("First day (UTC)"), self.first),
@@ -70,7 +72,8 @@ class ExportPeriodDialog(TaskDialog):
         return ""
 
     def act(self) -> None:
-        period, context = self._period(), self._context
+        period = self._period()
+        context = self._context
         name = f"audit-{period.first}-{period.last}"
         if (out := ask_new_file(self, tr("Name the new folder"), name)) is None:
             self.go_on()

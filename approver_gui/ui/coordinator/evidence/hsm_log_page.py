@@ -71,7 +71,8 @@ LOG_OF = 3
 """The index of the column that shows the log stream."""
 _WIDTHS = (28, 24, 30, 18, 30)
 """The column widths in characters. The last column takes the remaining space."""
-_USER, _TARGET = "user name", "target user name"
+_USER = "user name"
+_TARGET = "target user name"
 _SHORT = {
     MatchKind.NOT_LOGGED: say("logging not expected"),
     MatchKind.NOT_COVERED: say("outside log period"),
@@ -138,7 +139,8 @@ def details(row: TimelineRow) -> str:
     lines = []
     if row.hsm_at and row.at:
         apart = f"{abs(row.hsm_at - row.at) / timedelta(seconds=1):.1f}"
-        hsm_time, here = local_time(row.hsm_at), local_time(row.at)
+        hsm_time = local_time(row.hsm_at)
+        here = local_time(row.at)
         template = tr("HSM time {there}, journal time {here} ({ahead} s apart)")
         lines.append(template.format(there=hsm_time, here=here, ahead=apart))
     if row.raw:
@@ -163,7 +165,8 @@ def _event(row: TimelineRow) -> str:
         return ""
     lines = (line.partition(":") for line in row.raw.split("\n"))
     fields = {name.strip().casefold(): value.strip() for name, _, value in lines}
-    user, target = fields.get(_USER, ""), fields.get(_TARGET, "")
+    user = fields.get(_USER, "")
+    target = fields.get(_TARGET, "")
     by = tr("by {user}").format(user=user) if user and target else ""
     return " ".join(filter(None, (row.opcode or tr("unknown"), target or user, by)))
 
@@ -251,7 +254,8 @@ def progress(reading: ReadingProgress) -> str:
 
 def nothing_open(fetching: CommandLines) -> Panel:
     """Return the panel that explains how to get a log, shown when none is open."""
-    panel, title = Panel("read"), tr("No log is open")
+    panel = Panel("read")
+    title = tr("No log is open")
     intro = tr(
         "The audit log records what the HSMs did, and the journal records what Approver GUI"
         " did. Comparing them reveals events that appear in only one."
@@ -286,7 +290,8 @@ def how_to_fetch(connection: Connection | None, set_up: str) -> Instruction:
 SCALE = 1000
 LOOK_MS = 100
 """The interval between progress updates. Each update briefly delays the reading."""
-DETAIL_PX, LEAST_TABLE_PX = 110, 220
+DETAIL_PX = 110
+LEAST_TABLE_PX = 220
 RowFilter = tuple[str, frozenset[MatchKind]]
 CompareLogs = Callable[[ProgressCallback, IsCancelled], LogBesideJournal | None]
 
@@ -327,7 +332,8 @@ class TimelinePage(QWidget):
         self.show_unexplained = button(tr("Show these events"), self._show_unexplained)
         self.findings = MessagePanel("doubt", acts=(self.show_unexplained,))
         self.trouble = MessageBar()
-        self.bar, self.progress_words = progress_bar(tr("Reading the log")), Label(role="muted")
+        self.bar = progress_bar(tr("Reading the log"))
+        self.progress_words = Label(role="muted")
         self.stop = button(tr("Stop reading"), self.cancel)
         reading = hbox(self.bar, self.progress_words, self.stop, spacing=12, grows=0)
         self._progress, self._filters = widget_of(reading), self._filter_row()
@@ -376,7 +382,8 @@ class TimelinePage(QWidget):
         self._read(partial(compare_log_files, logs, self._context.places.journal_file))
 
     def read_embedded(self) -> None:
-        connection, journal = self._context.connection, self._context.places.journal_file
+        connection = self._context.connection
+        journal = self._context.places.journal_file
         if isinstance(connection, Embedded):
             self._read(partial(compare_embedded_log, connection.state_file, journal))
 
@@ -423,7 +430,8 @@ class TimelinePage(QWidget):
         """Filter the rows in the worker, and repeat if the filter changes meanwhile."""
         if self.beside is None or self._filtering:
             return
-        comparison, wanted = self.beside, self._wanted()
+        comparison = self.beside
+        wanted = self._wanted()
         self._filtering = wanted
 
         def done(numbers: Sequence[int]) -> None:
@@ -494,7 +502,8 @@ class TimelinePage(QWidget):
             toggle.setIcon(mark(VERDICTS.get(kind)))
 
     def _render_buttons(self) -> None:
-        connection, set_up = self._context.connection, self._context.settings.setup_target
+        connection = self._context.connection
+        set_up = self._context.settings.setup_target
         uses_executor = self._context.uses_executor
         self.executor_note.setVisible(uses_executor)
         self.embedded.setVisible(self._context.is_embedded)

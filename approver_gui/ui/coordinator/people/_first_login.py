@@ -68,8 +68,11 @@ class FirstLogin(QObject):
         window: QWidget,
     ) -> None:
         super().__init__(window)
-        self._context, self._page, self._add_keys = context, page, add_keys
-        self._window, self._is_asking = window, False
+        self._context = context
+        self._page = page
+        self._add_keys = add_keys
+        self._window = window
+        self._is_asking = False
 
     def ask(self) -> None:
         def is_open_question(flow: CoordinateFlow) -> bool:

@@ -55,7 +55,8 @@ class PublicKeysDialog(TaskDialog):
         self, context: CoordinatorContext, parent: QWidget, files: Sequence[File] = ()
     ) -> None:
         super().__init__(tr("Add the approvers' public keys"), tr("Add the key"), parent)
-        self._context, self._people = context, RosterChanges(context.keeper)
+        self._context = context
+        self._people = RosterChanges(context.keeper)
         self._keys: KeysReview | None = None
         self._is_reading = False
         self.users: list[ComboBox] = []
@@ -67,13 +68,15 @@ class PublicKeysDialog(TaskDialog):
         self._grid.setColumnStretch(2, 1)
         self._replacements = vbox()
         words = tr("Drop public key files here.")
-        self.add, area = button(tr("Add files..."), self._ask_files), DropArea(words)
+        self.add = button(tr("Add files..."), self._ask_files)
+        area = DropArea(words)
         area.setLayout(
             hbox(Label(words, role="muted", wrap=True), self.add, margin=12, grows=0)
         )
         area.dropped.connect(self.take_files)
         self.setAcceptDrops(True)
-        self.refused, self.warnings = MessagePanel("stop"), MessagePanel("doubt")
+        self.refused = MessagePanel("stop")
+        self.warnings = MessagePanel("doubt")
         text = tr("Owners of OpenSSL keys can print their fingerprint with:")
         self.command = Label(FINGERPRINT_COMMAND, fixed=True, wrap=True)
         how = vbox(None, Label(text, role="muted", wrap=True), self.command, spacing=4)
@@ -98,7 +101,8 @@ class PublicKeysDialog(TaskDialog):
             self.take_files(paths)
 
     def take_files(self, files: Sequence[File]) -> None:
-        known, errors = self._files, list[tuple[str, ApproverError]]()
+        known = self._files
+        errors = list[tuple[str, ApproverError]]()
 
         def read(flow: CoordinateFlow) -> Sequence[KeyFile]:
             keys, failed = read_keys(files, shown(flow.state, self._people.load()).members)
@@ -128,7 +132,8 @@ class PublicKeysDialog(TaskDialog):
         focus: KeyFile | None = None,
     ) -> None:
         def done(keys: KeysReview) -> None:
-            self._keys, self._is_reading = keys, False
+            self._keys = keys
+            self._is_reading = False
             line = say("{file}: {detail} {hint}")
             refused = [
                 line.put(file=name, detail=it.detail, hint=it.hint) for name, it in errors
@@ -154,7 +159,9 @@ class PublicKeysDialog(TaskDialog):
     def _render(self, keys: KeysReview) -> None:
         for layout in (self._grid, self._replacements):
             clear(layout)
-        self.users, self.replaced, first = [], [], []
+        self.users = []
+        self.replaced = []
+        first = []
         for row, file in enumerate(keys.files):
             self._add_row(row, file, keys)
             if (user := keys.user_of(file)) is None or user.key == file.key:
@@ -196,7 +203,8 @@ class PublicKeysDialog(TaskDialog):
         choice.set_width_in_characters(NAME_CHARACTERS)
         choice.activated.connect(partial(self._assign, file, choice))
         self.users.append(choice)
-        text, owner = file.name, keys.user_of(file)
+        text = file.name
+        owner = keys.user_of(file)
         if owner and owner.key == file.key:
             text = tr("{file} is already in the roster").format(file=file.name)
         fingerprint = Label(grouped_hex(file.key.fingerprint()), fixed=True, focus=True)

@@ -35,7 +35,9 @@ class RosterRepairDialog(TaskDialog):
         parent: QWidget,
     ) -> None:
         super().__init__(translate(error.title), tr("Save for the approvers..."), parent)
-        self._context, self._draft, self._said = context, draft, said
+        self._context = context
+        self._draft = draft
+        self._said = said
         self._changing = PolicyChanging(context.keeper, context.journal, context.clock)
         self.note(translate(error.detail))
         self.change = MessagePanel("doubt")

@@ -25,7 +25,8 @@ class NoRosterDialog(TaskDialog):
         super().__init__(
             question, tr("Continue without policy and rejections"), parent, role="stop"
         )
-        self._context, self._page = context, page
+        self._context = context
+        self._page = page
         self.is_asking = needs_roster(context.state)
         self.note(
             tr(

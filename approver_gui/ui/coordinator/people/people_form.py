@@ -85,14 +85,19 @@ class PeopleChangeDialog(TaskDialog):
         name = member.username if member else ""
         title, about = (text.format(user=name) for text in _wording(kind))
         super().__init__(title, tr("Start"), parent)
-        self._kind, self._member, self._overview = kind, member, overview
-        self._cluster_state, self._worker = cluster_state, worker
+        self._kind = kind
+        self._member = member
+        self._overview = overview
+        self._cluster_state = cluster_state
+        self._worker = worker
         self._is_checking = self._is_closed = False
         self._previewed: tuple[PeopleChange, Preview] | None = None
         self._keys = {f"{key.label} ({key.reference})": key for key in overview.known_keys.keys}
         self.note(about)
-        self.name, self.person = QLineEdit(), QLineEdit(maxLength=MAX_PERSON_CHARACTERS)
-        self.role, self.keys = ComboBox(), CheckList(tr("Keys to share"))
+        self.name = QLineEdit()
+        self.person = QLineEdit(maxLength=MAX_PERSON_CHARACTERS)
+        self.role = ComboBox()
+        self.keys = CheckList(tr("Keys to share"))
         self._no_keys = MessagePanel("doubt")
         if self._has_newcomer:
             self._add_newcomer_fields()
@@ -107,7 +112,8 @@ class PeopleChangeDialog(TaskDialog):
         self.removes_deleted = self.check_box(text.format(users=names), on=False)
         self.form.setRowVisible(self.removes_deleted, bool(self._deleted))
         self.stops = MessagePanel("stop", tr("What would be lost"))
-        self.warnings, self.steps = MessagePanel("doubt"), Label(role="small", wrap=True)
+        self.warnings = MessagePanel("doubt")
+        self.steps = Label(role="small", wrap=True)
         self.put_below(self.stops, self.warnings, self.steps)
 
     @property
@@ -164,7 +170,8 @@ class PeopleChangeDialog(TaskDialog):
         self.keys.changed.connect(self.refresh)
 
     def _change(self) -> PeopleChange:
-        member, kind = self._member, self._kind
+        member = self._member
+        kind = self._kind
         users = (UserConfig(member.username, Role(member.role)),) if member else ()
         joining: tuple[Newcomer, ...] = ()
         if self._has_newcomer:
@@ -195,7 +202,8 @@ class PeopleChangeDialog(TaskDialog):
             self._no_keys.setVisible(is_shared and not self._keys)
         if not (self._lacks_name or self._is_checking or self._preview()):
             self._is_checking = True
-            change, overview = self._change(), self._overview
+            change = self._change()
+            overview = self._overview
             job = partial(
                 preview, change, self._cluster_state, overview.known_keys, overview.roster
             )
@@ -205,7 +213,8 @@ class PeopleChangeDialog(TaskDialog):
     def _show_preview(self, change: PeopleChange, result: Preview) -> None:
         if self._is_closed:
             return
-        self._previewed, self._is_checking = (change, result), False
+        self._previewed = (change, result)
+        self._is_checking = False
         self.stops.tell(first_lines(result.stops))
         self.warnings.tell(first_lines(result.warnings))
         rows = (row for row in result.rows if row.state is not PartState.SKIPPED)

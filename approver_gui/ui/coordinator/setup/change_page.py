@@ -37,7 +37,8 @@ from approver_gui.ui.coordinator.setup.stop_view import (
     captioned,
 )
 
-_MOST_ROWS, _ROWS_BEFORE = 10, 3
+_MOST_ROWS = 10
+_ROWS_BEFORE = 3
 MOST_LINES = 6
 
 
@@ -60,7 +61,8 @@ class ChangeController(SetupController):
         self, change: PeopleChange, connection: Connection, shown: Collection[Sentence] = ()
     ) -> None:
         """Run a change. ``shown`` has the warnings that the user has already confirmed."""
-        earlier, ports = self._runner, self.context.office
+        earlier = self._runner
+        ports = self.context.office
         last_folder = self.context.settings.hand_over_folder
         if ports is None:
             raise AssertionError("the window offers no change of people without its ports")
@@ -78,8 +80,11 @@ class ChangeController(SetupController):
             if self._runs_when_open:
                 self.answer(ignore)
 
-        self.change, self.connection = change, connection
-        self.progress, self._runner, self._runs_when_open = None, None, True
+        self.change = change
+        self.connection = connection
+        self.progress = None
+        self._runner = None
+        self._runs_when_open = True
         self.drives.look()
         self.work(create, opened)
 
@@ -200,7 +205,8 @@ class _StepsCard(Surface):
     def __init__(self, controller: SetupController) -> None:
         super().__init__()
         self._shown: tuple[ChangeRow, ...] = ()
-        self._heading, self._rows = Label(role="strong", wrap=True), vbox(spacing=6)
+        self._heading = Label(role="strong", wrap=True)
+        self._rows = vbox(spacing=6)
         self._held = HeldSecrets(controller)
         vbox(self, self._heading, self._rows, None, self._held, margin=(16, 14, 16, 10))
 
@@ -241,7 +247,8 @@ class ChangeProgressPage(RunnerPage):
             stops.FinishedStop: _ChangeFinishedView,
         }
         super().__init__(controller, views)
-        self._changing, self.side = controller, _StepsCard(controller)
+        self._changing = controller
+        self.side = _StepsCard(controller)
         self.link = button(tr("Show people"), self.left.emit)
         self.abandon = button(tr("Abandon change..."), self._ask_to_abandon)
         self.summary.hide()

@@ -94,7 +94,8 @@ def _ask(view: StopView[Any], dialog: TaskDialog, job: Callable[[Any], object]) 
 class WaitingView(StopView[stops.WaitingStop]):
     """The state of a change that AWS is making."""
 
-    needs_person, keeps_input = False, True
+    needs_person = False
+    keeps_input = True
 
     def __init__(self, controller: SetupController, stop: stops.WaitingStop) -> None:
         about = tr("This can take ten minutes or more. The next step then starts by itself.")
@@ -394,7 +395,8 @@ class NewCaView(StopView[stops.PassphraseStop]):
         return self.passphrase.lacks() or self.protection.lacks()
 
     def act(self) -> None:
-        secret, protection = self.passphrase.secret(), self.protection.alone.protection
+        secret = self.passphrase.secret()
+        protection = self.protection.alone.protection
         self.forget()
         self.answer(lambda runner: runner.give_passphrase(secret, protection), secret)
 
@@ -407,10 +409,8 @@ class UnlockCaView(StopView[stops.PassphraseStop]):
             "{subject} signs the cluster's CSR. The certificate is checked against the CSR"
             " before it is stored."
         )
-        title, subject = (
-            tr("Enter the issuing CA's passphrase"),
-            stop.subject.removeprefix("CN="),
-        )
+        title = tr("Enter the issuing CA's passphrase")
+        subject = stop.subject.removeprefix("CN=")
         super().__init__(controller, stop, title, about.format(subject=subject))
         self.passphrase = SecretField()
         _input(self, self.passphrase).setMaximumWidth(scaled(FIELD_PX))
@@ -489,7 +489,8 @@ class DriveChoice(ComboBox):
 
     def __init__(self, view: StopView[Any]) -> None:
         super().__init__()
-        self._view, self._places = view, tuple[Path, ...]()
+        self._view = view
+        self._places = tuple[Path, ...]()
         self._folders: tuple[Path, ...] = ()
         self._chosen: Path | None = None
         self.browse = _link(tr("Choose a folder..."), self._on_browse)
@@ -533,7 +534,8 @@ class DriveChoice(ComboBox):
 
     def _on_browse(self) -> None:
         if folder := ask_folder(self, self.accessibleName(), self.folder):
-            self._chosen, self._folders = folder, (folder,)
+            self._chosen = folder
+            self._folders = (folder,)
             self.update_drives()
             self.setCurrentIndex(self._places.index(folder))
 
@@ -541,7 +543,8 @@ class DriveChoice(ComboBox):
 class BackupView(StopView[stops.BackupStop]):
     """The destination of the issuing CA's backup."""
 
-    act_icon, keeps_input = "usb", True
+    act_icon = "usb"
+    keeps_input = True
 
     def __init__(self, controller: SetupController, stop: stops.BackupStop) -> None:
         about = tr(
@@ -552,7 +555,8 @@ class BackupView(StopView[stops.BackupStop]):
         super().__init__(
             controller, stop, tr("Back up the issuing CA"), about.format(subject=subject)
         )
-        self.drive, self.passphrase = DriveChoice(self), SecretField()
+        self.drive = DriveChoice(self)
+        self.passphrase = SecretField()
         _input(self, self.passphrase).setMaximumWidth(scaled(FIELD_PX))
         line = FlowLayout(
             self.drive, self.drive.browse, _link(tr("Skip..."), self._skip), apart=1
@@ -617,7 +621,8 @@ class RecoveryCodeView(StopView[stops.RecoveryCodeStop]):
 class SignElsewhereView(StopView[stops.SignElsewhereStop]):
     """The CSR's transfer to the CA's computer, and the wait for the signed certificate."""
 
-    act_icon, keeps_input = "usb", True
+    act_icon = "usb"
+    keeps_input = True
 
     def __init__(self, controller: SetupController, stop: stops.SignElsewhereStop) -> None:
         about = tr(
@@ -713,7 +718,8 @@ class HostView(StopView[stops.HostStop]):
 
     def __init__(self, controller: SetupController, stop: stops.HostStop) -> None:
         super().__init__(controller, stop, tr("Connect cloudhsm-cli"), translate(stop.note))
-        self._shown_address, self._problem = stop.address, ""
+        self._shown_address = stop.address
+        self._problem = ""
         self._wants_manual = False
         self.address = _input(self, QLineEdit(stop.address, maxLength=100))
         self.address.setMaximumWidth(scaled(FIELD_PX))
@@ -744,7 +750,8 @@ class HostView(StopView[stops.HostStop]):
         self._sudo.hide()
 
     def _preview(self, typed: str) -> None:
-        address, run = typed.strip(), self.controller.context.worker.run
+        address = typed.strip()
+        run = self.controller.context.worker.run
         job = partial(self.controller.flow.host_plan, address)
         run(job, partial(self._show_commands, address), self._show_problem)
 
@@ -753,7 +760,8 @@ class HostView(StopView[stops.HostStop]):
         self.refresh()
 
     def _show_commands(self, address: str, plan: HostPlan) -> None:
-        self._shown_address, self._problem = address, ""
+        self._shown_address = address
+        self._problem = ""
         pairs = [(f"# {translate(step.words)}", step.line) for step in plan.steps]
         caption = tr("{where}, with your account").format(where=translate(plan.where))
         self.commands.show_lines([line for pair in pairs for line in pair if line], caption)

@@ -164,11 +164,13 @@ class TearDownDialog(TaskDialog):
     ) -> None:
         question = tr("Delete {cluster}?").format(cluster=plan.cluster_id)
         super().__init__(question, tr("Delete the cluster"), parent, role="stop")
-        self._worker, self._flow = worker, flow
+        self._worker = worker
+        self._flow = flow
         self.typed = self.field(
             tr("Type the cluster ID"), QLineEdit(placeholderText=plan.cluster_id)
         )
-        self._plan, self._cancelled = plan, Event()
+        self._plan = plan
+        self._cancelled = Event()
         parts = {tr("What will happen"): plan.steps(), tr("What will remain"): plan.stays()}
         for caption, lines in parts.items():
             bullets = (Label(f"\u2022 {translate(line)}", wrap=True) for line in lines)
@@ -189,13 +191,15 @@ class TearDownDialog(TaskDialog):
         self.progress.show_text(tr("Requesting the first deletion..."))
         for widget in (self.progress, self.stop):
             widget.show()
-        typed, pause = self.typed.text().strip(), self._cancelled.wait
+        typed = self.typed.text().strip()
+        pause = self._cancelled.wait
         job = partial(self._flow.tear_down, self._plan, typed, pause, self._report_progress)
         self._worker.run(job, self._done, self._failed)
 
     def _report_progress(self, described: Description, seconds: float) -> None:
         template = tr("{cluster}: {state}, {hsms} remaining. Waiting for {seconds} s so far...")
-        cluster, hsms = described.cluster_id, translate(cost.hsm_words(len(described.hsms)))
+        cluster = described.cluster_id
+        hsms = translate(cost.hsm_words(len(described.hsms)))
         text = template.format(
             cluster=cluster, state=described.state, hsms=hsms, seconds=int(seconds)
         )

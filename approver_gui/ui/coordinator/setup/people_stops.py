@@ -58,7 +58,8 @@ from approver_gui.ui.coordinator.setup.stop_view import (
     captioned,
 )
 
-TICK_MS, CODE_PX = 500, 420
+TICK_MS = 500
+CODE_PX = 420
 TokenStop = TypeVar("TokenStop", bound=stops.RegistrationStop | stops.ApprovalsStop)
 
 
@@ -197,7 +198,8 @@ class FailureView(StopView[stops.FailureStop]):
     """An error, or a change whose outcome is unknown."""
 
     def __init__(self, controller: SetupController, stop: stops.FailureStop) -> None:
-        title, about = self._title(), ""
+        title = self._title()
+        about = ""
         if stop.is_outcome_unknown:
             title = tr("The outcome of the last change is unknown")
             about = tr(
@@ -230,7 +232,8 @@ class OwnPasswordFields(QWidget):
 
     def __init__(self, view: "PasswordView | VisitView", user: str, *, is_new: bool) -> None:
         super().__init__()
-        self._user, self._view = user, view
+        self._user = user
+        self._view = view
         caption = tr("New password for {user}") if is_new else tr("Password for {user}")
         captions = [caption.format(user=user), tr("Repeat the password")][: 1 + is_new]
         self.fields = [SecretField() for _ in captions]
@@ -408,17 +411,15 @@ class TokenView(StopView[TokenStop]):
         self, controller: SetupController, stop: TokenStop, title: str, phrase: ComparisonPhrase
     ) -> None:
         super().__init__(controller, stop, title)
-        self.phrase, self.left, self.problem = phrase, TimeLeft(), MessageBar()
-        self._place, self._status = (
-            Label(role="strong", wrap=True),
-            Label(role="small", wrap=True),
-        )
+        self.phrase = phrase
+        self.left = TimeLeft()
+        self.problem = MessageBar()
+        self._place = Label(role="strong", wrap=True)
+        self._status = Label(role="small", wrap=True)
         choose = lambda: self._add(ask_files(self, tr("Open the returned files")))  # noqa: E731
         links = (button(tr("Add files..."), choose, role="link"), _folder_button(controller))
-        self.links, self.drop = (
-            FlowLayout(*links, spacing=4),
-            DropArea(tr("Drop replies here")),
-        )
+        self.links = FlowLayout(*links, spacing=4)
+        self.drop = DropArea(tr("Drop replies here"))
         self.drop.dropped.connect(self._add)
         text = vbox(None, self._place, self._status, self.links, spacing=2)
         vbox(self.drop, marked(Icon("usb"), text), margin=(12, 10, 12, 6))
@@ -487,7 +488,8 @@ class RegistrationView(TokenView[stops.RegistrationStop]):
                 " the same eight words for it."
             )
         if stop.warning:
-            title, about = tr("This key has been used before"), ""
+            title = tr("This key has been used before")
+            about = ""
         if stop.has_conflict:
             title = tr("Different keys signed this registration")
         phrase = ComparisonPhrase(
@@ -569,14 +571,17 @@ class ApprovalsView(TokenView[stops.ApprovalsStop]):
                 " quorum is raised as soon as there are enough approvals."
             )
         if stop.operation:
-            title, about = translate(stop.operation), _instruction(stop)
+            title = translate(stop.operation)
+            about = _instruction(stop)
         super().__init__(controller, stop, title, ComparisonPhrase())
         needs_sheet = isinstance(stop.tally, ApprovalCount) and stop.tally.policy.requires_sheet
         start = "" if needs_sheet else stop.token.start
         self.phrase.show_digest(stop.token.digest, token_start=start)
         self.about.tell(about)
-        self._segments, self._people = ApprovalSegments(), ApproverCards(has_rules=False)
-        self.findings, self.rejections = MessagePanel("doubt"), MessagePanel("stop")
+        self._segments = ApprovalSegments()
+        self._people = ApproverCards(has_rules=False)
+        self.findings = MessagePanel("doubt")
+        self.rejections = MessagePanel("stop")
         self._anyway = button(tr("Execute anyway..."), self._confirm)
         self._anyway_row = widget_of(hbox(self._anyway, None))
         self._is_login = stop.operation is not None and stop.kind is None
@@ -598,7 +603,8 @@ class ApprovalsView(TokenView[stops.ApprovalsStop]):
 
     def show_stop(self, stop: stops.ApprovalsStop) -> None:
         super().show_stop(stop)
-        needed, count = stop.tally.needed, stop.tally.needed - stop.tally.missing
+        needed = stop.tally.needed
+        count = stop.tally.needed - stop.tally.missing
         self.caption.tell(
             tr("Approvals: {count} of {needed}").format(count=count, needed=needed)
         )
@@ -647,10 +653,8 @@ class ApprovalsView(TokenView[stops.ApprovalsStop]):
 
     def _show_code(self) -> None:
         def show(parcel: bytes) -> None:
-            dialog, code = (
-                PlainDialog(tr("Show this QR code to the approvers"), self),
-                CodePanel("token", CODE_PX),
-            )
+            dialog = PlainDialog(tr("Show this QR code to the approvers"), self)
+            code = CodePanel("token", CODE_PX)
             phrase = ComparisonPhrase()
             phrase.show_digest(self.stop.token.digest)
             vbox(

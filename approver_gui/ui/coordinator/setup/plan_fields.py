@@ -144,7 +144,8 @@ class NameChips(QWidget):
     def _build_chips(self) -> None:
         # Qt would otherwise lay out the whole page again for each chip that it shows.
         self._column.setEnabled(False)
-        controls, self.remove_buttons = (self.show_all, self.field, self.add), {}
+        controls = (self.show_all, self.field, self.add)
+        self.remove_buttons = {}
         for chip in self._chips:
             chip.hide()
             chip.deleteLater()
@@ -169,7 +170,8 @@ class NameChips(QWidget):
     def _chip(self, name: str, *, is_fixed: bool) -> QWidget:
         label = ElidedLabel(name) if len(name) > _SHORT_NAME else Label(name)
         margin = (10, 5, 10, 5) if is_fixed else (10, 4, 4, 4)
-        chip, line = Surface("chip"), hbox(label, spacing=2, margin=margin)
+        chip = Surface("chip")
+        line = hbox(label, spacing=2, margin=margin)
         chip.setLayout(line)
         if not is_fixed:
             remove = button("\u00d7", lambda: self._remove(name), role="remove")

@@ -59,13 +59,15 @@ class PlanForm(QWidget):
 
     def __init__(self, state: PlanState) -> None:
         super().__init__()
-        self._state, self._is_rendering = state, False
+        self._state = state
+        self._is_rendering = False
         self._renderers: list[Callable[[PlanDraft], object]] = []
         self.chips: dict[Role, fields.NameChips] = {}
         self.column = vbox(self, self._where(), self._people(), self._key(), None, spacing=12)
 
     def show_state(self, state: PlanState) -> None:
-        self._state, self._is_rendering = state, True
+        self._state = state
+        self._is_rendering = True
         for render in self._renderers:
             render(state.draft)
         for row in self.findChildren(TurningRow):
@@ -200,7 +202,8 @@ class PlanForm(QWidget):
         return draft
 
     def _host_fields(self) -> QWidget:
-        fixed, automatic = partial(self._lock, Topic.WHERE), tr("Default")
+        fixed = partial(self._lock, Topic.WHERE)
+        automatic = tr("Default")
         profile = FieldCell(tr("AWS profile"), self._text("profile", tr("Default")))
         subnets = self._text("subnets", "subnet-0a1b2c3d, subnet-4e5f6a7b")
         ask_cluster = partial(ask_new_file, name="rehearsal.cluster")
@@ -278,10 +281,8 @@ class PlanForm(QWidget):
         admins = self._role(Role.ADMIN, *texts, tr("Approvals to change users"))
         texts = tr("Crypto users"), tr("approve signatures"), tr("Add a crypto user")
         users = self._role(Role.CRYPTO_USER, *texts, tr("Approvals to sign"))
-        caption, proposed = (
-            tr("Reason for no admin quorum"),
-            tr("The cluster has only one admin"),
-        )
+        caption = tr("Reason for no admin quorum")
+        proposed = tr("The cluster has only one admin")
         reason = self._text(
             "reason", get=lambda d: proposed if d.reason == ONE_ADMIN_REASON else d.reason
         )
@@ -294,7 +295,8 @@ class PlanForm(QWidget):
         return fields.section(tr("People"), (note,), others, TurningRow(admins, users), line)
 
     def _role(self, role: Role, title: str, duty: str, add: str, caption: str) -> QWidget:
-        is_admin, icon = role is Role.ADMIN, Icon("good", size=18)
+        is_admin = role is Role.ADMIN
+        icon = Icon("good", size=18)
         topic = Topic.ADMINS if is_admin else Topic.USERS
         chips = fields.NameChips(add, lambda n: translate(name_problem(self._state.draft, n)))
         chips.added.connect(partial(self._edit, lambda d, name: d.with_person(name, role)))

@@ -69,9 +69,11 @@ class RemarkList(QWidget):
         clear(self._list)
         for item in items:
             if isinstance(item, Need):
-                icon, labels = _NEED_ICONS[item.kind], [Label(translate(item.text), wrap=True)]
+                icon = _NEED_ICONS[item.kind]
+                labels = [Label(translate(item.text), wrap=True)]
             else:
-                icon, text = item.verdict.value, translate(item.text)
+                icon = item.verdict.value
+                text = translate(item.text)
                 title = Label(translate(item.title), role="strong", wrap=True)
                 kind = {"stop": tr("Problem"), "doubt": tr("Warning")}.get(icon, tr("Checked"))
                 title.setAccessibleDescription(f"{kind}. {text}")
@@ -86,7 +88,8 @@ class CostCard(Surface):
 
     def __init__(self, *more: QWidget) -> None:
         super().__init__("tint")
-        self._amount, self._unit = Label(role="headline", focus=True), Label(role="muted")
+        self._amount = Label(role="headline", focus=True)
+        self._unit = Label(role="muted")
         self._basis = Label(role="small", wrap=True)
         caption = FlowLayout(Label(tr("Estimated cost"), role="small"), *more, apart=len(more))
         amount = FlowLayout(self._amount, self._unit)
@@ -117,7 +120,8 @@ class StartDialog(TaskDialog):
     has_badge = False  # the window's session may belong to another cluster
 
     def __init__(self, state: PlanState, settings: Settings, parent: QWidget) -> None:
-        texts, warnings = (tr("Start the set-up?"), tr("Start")), state.findings(Verdict.DOUBT)
+        texts = (tr("Start the set-up?"), tr("Start"))
+        warnings = state.findings(Verdict.DOUBT)
         if state.running:
             texts = tr("Change the plan?"), tr("Apply changes")
         super().__init__(*texts, parent, role="doubt" if warnings else "primary")
@@ -125,7 +129,8 @@ class StartDialog(TaskDialog):
             self.note(tr("AWS charges for each HSM by the hour until you delete it."))
         if commands := state.custom_commands():
             self.note(tr("The plan runs these commands: {commands}").format(commands=commands))
-        card, remarks = CostCard(), RemarkList(tr("Warnings"))
+        card = CostCard()
+        remarks = RemarkList(tr("Warnings"))
         self.put_above(card, remarks)
         card.show_estimate(state.draft, settings)
         remarks.show_items(warnings)
@@ -241,7 +246,8 @@ class PlanPage(Page):
         self._check(PlanState(self.draft.with_connection(connection)))
 
     def _load(self, read: Callable[[], SetupPlan], show: Callable[[PlanDraft], None]) -> None:
-        context, list_authorities = self._context, self._authority_lister()
+        context = self._context
+        list_authorities = self._authority_lister()
 
         def job() -> PlanDraft:
             blank = new_draft(context.places, context.clock(), list_authorities())
@@ -263,7 +269,8 @@ class PlanPage(Page):
         if not self._commit_names():
             return
         if path := ask_new_file(self, tr("Save the plan"), PLAN_FILE):
-            draft, message = self.draft, tr("The plan was saved to {path}").format(path=path)
+            draft = self.draft
+            message = tr("The plan was saved to {path}").format(path=path)
             self.error.show_trouble(None)
             self._context.worker.run(
                 lambda: save_plan(draft.plan(), path),
@@ -302,7 +309,9 @@ class PlanPage(Page):
 
     def _check(self, state: PlanState) -> None:
         """Show a state, and start its checks unless they are current or already running."""
-        draft, ports, session = state.draft, self._context.office, self._context.state
+        draft = state.draft
+        ports = self._context.office
+        session = self._context.state
         lists = draft.where is Where.EXISTING and not (draft.is_rehearsal or state.running)
         if ports and lists and self._listed != (draft.region, draft.profile):
             self._listed = draft.region, draft.profile
@@ -344,7 +353,8 @@ class PlanPage(Page):
         if self.state.needs_checks:
             self._to_start = self.draft
             return
-        dialog, draft = StartDialog(self.state, self._context.settings, self), self.draft
+        dialog = StartDialog(self.state, self._context.settings, self)
+        draft = self.draft
         dialog.accepted.connect(lambda: self.started.emit(draft.plan()))
         dialog.open_for(dialog.succeed)
 

@@ -70,7 +70,8 @@ class PausedView(StopView[None]):
         super().__init__(controller, stop, "")
 
     def show_stop(self, stop: None) -> None:
-        title, about = tr("Working..."), ""
+        title = tr("Working...")
+        about = ""
         if self.controller.deleted_id:
             title = tr("The embedded cluster was deleted")
             about = tr(
@@ -101,7 +102,8 @@ class PausedView(StopView[None]):
 
 
 def _milestone_row(row: MilestoneProgress, plan: SetupPlan) -> QWidget:
-    is_real, admin = not plan.target.is_rehearsal, plan.wishes.admins[0].username
+    is_real = not plan.target.is_rehearsal
+    admin = plan.wishes.admins[0].username
     automatic = tr("Automatic")
     slow = tr("Automatic \u00b7 about 10 minutes") if is_real else automatic
     task, result, hint = {
@@ -150,7 +152,8 @@ def _milestone_row(row: MilestoneProgress, plan: SetupPlan) -> QWidget:
 
 def _summary(plan: SetupPlan) -> str:
     config = plan.wishes
-    admins, users = len(config.admins), len(config.crypto_users)
+    admins = len(config.admins)
+    users = len(config.crypto_users)
     parts = (
         tr("Rehearsal") if plan.target.is_rehearsal else plan.target.region,
         tr("1 admin") if admins == 1 else tr("{count} admins").format(count=admins),
@@ -184,11 +187,14 @@ class RunnerPage(QWidget):
 
     def __init__(self, controller: SetupController, views: StopViews) -> None:
         super().__init__()
-        self._controller, self._views = controller, views
+        self._controller = controller
+        self._views = views
         self._error = controller.error
         self.view: StopView[Any] = views[type(None)](controller, None)
-        self.title, self.summary = Heading(), Label(role="muted", wrap=True)
-        self.trouble, self.notes = MessageBar(), Label(role="small", wrap=True)
+        self.title = Heading()
+        self.summary = Label(role="muted", wrap=True)
+        self.trouble = MessageBar()
+        self.notes = Label(role="small", wrap=True)
         self.pause = button(tr("Pause"), controller.pause)
         self.note = OneLineLabel()
         self.primary = button("", lambda: self.view.submit(), role="primary")  # noqa: PLW0108
@@ -227,8 +233,10 @@ class RunnerPage(QWidget):
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
-        side, gap = side_margin(self.width()), 8 if self.height() < scaled(LOW_PX) else GAP
-        is_beside, is_tall = self.width() >= scaled(BESIDE_PX), self.height() > scaled(TALL_PX)
+        side = side_margin(self.width())
+        gap = 8 if self.height() < scaled(LOW_PX) else GAP
+        is_beside = self.width() >= scaled(BESIDE_PX)
+        is_tall = self.height() > scaled(TALL_PX)
         self._inside.setContentsMargins(side, 3 * GAP if is_tall else gap, side, gap)
         self._inside.setSpacing(gap * 3 // 4 + 2)
         self._inside.setStretchFactor(self._both, int(not is_tall))
@@ -264,7 +272,8 @@ class RunnerPage(QWidget):
 
     def _render(self) -> None:
         controller = self._controller
-        progress, is_working = controller.progress, controller.is_working
+        progress = controller.progress
+        is_working = controller.is_working
         is_new = not self.view.accepts(controller.stop)
         if is_new:
             self._replace_view()
@@ -285,7 +294,8 @@ class RunnerPage(QWidget):
 
     def _render_focus(self, *, is_new: bool) -> None:
         """Disable the view during a job, and give it the focus or show the error afterwards."""
-        error, is_idle = self._controller.error, not self._controller.is_working
+        error = self._controller.error
+        is_idle = not self._controller.is_working
         was_idle = self.view.isEnabled()
         if was_idle and not is_idle and self.isAncestorOf(self.window().focusWidget() or self):
             self.title.begin()  # otherwise Qt would move the focus to a button
@@ -301,7 +311,8 @@ class RunnerPage(QWidget):
                 self.trouble.setFocus()
 
     def _replace_view(self) -> None:
-        old, stop = self.view, self._controller.stop
+        old = self.view
+        stop = self._controller.stop
         old.forget()
         self.view = self._views[type(stop)](self._controller, stop)
         self._slot.replaceWidget(old, self.view)
@@ -334,8 +345,10 @@ class RunnerPage(QWidget):
             self._render_footer()
 
     def _render_footer(self) -> None:
-        view, is_working = self.view, self._controller.is_working
-        label, lacking = view.act_words(), view.lacks()
+        view = self.view
+        is_working = self._controller.is_working
+        label = view.act_words()
+        lacking = view.lacks()
         self.primary.setText(label)
         self.primary.setVisible(bool(label))
         self.primary.setEnabled(not (lacking or is_working))
@@ -357,7 +370,8 @@ class ProgressPage(RunnerPage):
         self._rows: tuple[MilestoneProgress, ...] = ()
         self._is_named = False  # whether the current milestone has a row above the view
         self.view_plan = self.link = button(tr("View plan"), self.plan_asked.emit)
-        self.stages, self.side = StepBar(len(Stage)), SideCard(controller)
+        self.stages = StepBar(len(Stage))
+        self.side = SideCard(controller)
         self.delete = button(tr("Delete cluster..."), self._ask_to_delete)
         self.new_plan = button(tr("New plan"), self.new_plan_asked.emit)
         self._lay_out(self.stages, self.delete, self.new_plan)
@@ -380,7 +394,8 @@ class ProgressPage(RunnerPage):
         controller.work(flow.tear_down_plan, ask)
 
     def _render_progress(self, progress: Progress | None) -> None:
-        controller, plan = self._controller, self._controller.plan
+        controller = self._controller
+        plan = self._controller.plan
         if plan is None:
             return
         cluster = (progress.facts.cluster_id if progress else "") or plan.target.cluster_id

@@ -55,12 +55,11 @@ class CostSummary(QWidget):
 
     def __init__(self, controller: SetupController) -> None:
         super().__init__()
-        self._controller, context = controller, controller.context
+        self._controller = controller
+        context = controller.context
         self._seen_at: datetime | None = None
-        self.amount, self.words = (
-            Label(role="headline"),
-            Label(role="small", wrap=True, focus=True),
-        )
+        self.amount = Label(role="headline")
+        self.words = Label(role="small", wrap=True, focus=True)
         self.price = button(
             tr("Price..."), lambda: PriceDialog(context, self).open(), role="link"
         )
@@ -72,13 +71,16 @@ class CostSummary(QWidget):
         context.settings_changed.connect(self.read)
 
     def read(self) -> None:
-        progress, plan = self._controller.progress, self._controller.plan
+        progress = self._controller.progress
+        plan = self._controller.plan
         if not (plan and progress and progress.facts.cluster_id) or plan.target.is_rehearsal:
             self.hide()
             self.reminded.emit("")
             return
-        facts, context = progress.facts, self._controller.context
-        price, now = cost.price_of(context.settings), context.clock()
+        facts = progress.facts
+        context = self._controller.context
+        price = cost.price_of(context.settings)
+        now = context.clock()
 
         def count() -> cost.CostMeter:
             entries = context.journal.find(cluster=facts.cluster_id)
@@ -92,7 +94,8 @@ class CostSummary(QWidget):
         self.amount.tell(f"{meter.price.currency} {meter.cost}" if meter.is_known else "")
         text = translate(meter.words())
         if meter.is_known and meter.is_complete and meter.since:
-            hsms, since = translate(cost.hsm_words(meter.running)), local_time(meter.since)
+            hsms = translate(cost.hsm_words(meter.running))
+            since = local_time(meter.since)
             text = tr("{hsms} since {time}").format(hsms=hsms, time=since)
         self.words.show_text(text)
         self.setToolTip(plain_tip(f"{translate(meter.words())} {translate(meter.basis())}"))
@@ -136,7 +139,8 @@ class SideCard(Surface):
         super().__init__()
         self._controller = controller
         self._progress: Progress | None = None
-        self.cost, self.heading = CostSummary(controller), Label(role="strong", wrap=True)
+        self.cost = CostSummary(controller)
+        self.heading = Label(role="strong", wrap=True)
         self.people = ApproverCards(has_rules=False)
         captions = (
             tr("To activate the cluster"),
@@ -217,10 +221,8 @@ class SideCard(Surface):
             "The plan is saved and the set-up is paused. This command continues at the same"
             " step. You can return to this window when it has ended."
         )
-        lines, close = (
-            CommandLines(tr("Run this command in a terminal")),
-            button(tr("Close"), dialog.accept),
-        )
+        lines = CommandLines(tr("Run this command in a terminal"))
+        close = button(tr("Close"), dialog.accept)
         vbox(
             dialog,
             Label(text, wrap=True),
@@ -279,7 +281,8 @@ class SetupReportDialog(PlainDialog):
 
     def __init__(self, controller: SetupController, parent: QWidget) -> None:
         super().__init__(tr("Set-up report"), parent, 860, 640)
-        self._context, self._flow = controller.context, controller.flow
+        self._context = controller.context
+        self._flow = controller.flow
         self._name = f"setup-{controller.facts.cluster_id}.html"
         self.browser = with_accessible_name(ReportBrowser(), tr("Set-up report"))
         self.message = MessageBar()

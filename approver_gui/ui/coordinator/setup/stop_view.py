@@ -72,7 +72,8 @@ class SetupController(QObject):
 
     changed = Signal()  # the progress, the error, the drives or ``is_working`` changed
     authorities_changed = Signal()  # a CA was added on this computer
-    finish_asked, report_asked = Signal(), Signal()
+    finish_asked = Signal()
+    report_asked = Signal()
     poll_ended = Signal(object)  # the error of a background check, or None
     idle = Signal()  # typed secrets must be cleared
 
@@ -92,7 +93,8 @@ class SetupController(QObject):
         self._runner: SetupRunner | None = None
         self._backup_folder: Path | None = None
         self._remembered: Path | None = None  # the folder last stored in the settings
-        self._jobs, self._runs_when_open = 0, False
+        self._jobs = 0
+        self._runs_when_open = False
         self._timer = Timer(self, POLL_MS, self.poll)
 
     @property
@@ -144,7 +146,8 @@ class SetupController(QObject):
 
     def open(self, plan: SetupPlan, *, run: bool) -> None:
         """End the current set-up, store a plan, and then show or run it."""
-        earlier, ports = self._runner, self.context.office
+        earlier = self._runner
+        ports = self.context.office
         store = PlanStore(self.context.places)
         if ports is None:
             raise AssertionError("the window offers no set-up without its ports")
@@ -162,7 +165,10 @@ class SetupController(QObject):
             else:
                 self.look()
 
-        self.plan, self.progress, self._runner, self._runs_when_open = plan, None, None, run
+        self.plan = plan
+        self.progress = None
+        self._runner = None
+        self._runs_when_open = run
         self.deleted_id = ""
         self.drives.look()
         self.work(create, opened)
@@ -172,7 +178,8 @@ class SetupController(QObject):
 
         The changed plan is then shown paused.
         """
-        store, runner = PlanStore(self.context.places), self._runner
+        store = PlanStore(self.context.places)
+        runner = self._runner
 
         def compare(stored: SetupPlan | None) -> None:
             if stored and runner and stored != runner.plan:
@@ -280,7 +287,9 @@ class SetupController(QObject):
             self._jobs -= 1
             self.fail(error)
 
-        self._jobs, self.error, self._was_offer = self._jobs + 1, None, False
+        self._jobs = self._jobs + 1
+        self.error = None
+        self._was_offer = False
         self.context.worker.run(job, finished, failed, secrets)
         self.changed.emit()
 
@@ -344,7 +353,8 @@ class SetupController(QObject):
 
     def _remember_folder(self, token: OpenToken, plan: SetupPlan) -> None:
         """Use a token's drive or folder for later requests, unless it is the default folder."""
-        folder, context = token.folder, self.context
+        folder = token.folder
+        context = self.context
         is_default = folder == plan.registrations and folder.is_relative_to(context.places.data)
         if token.saved and not is_default and folder != self._remembered:
             self._remembered = folder
@@ -366,10 +376,12 @@ class StopView(QWidget, Generic[S]):
         self, controller: SetupController, stop: S, title: str, about: str = ""
     ) -> None:
         super().__init__()
-        self.controller, self.stop = controller, stop
+        self.controller = controller
+        self.stop = stop
         self.first: QWidget | None = None  # the widget that gets the focus
         self.footer_buttons: Sequence[QPushButton] = ()
-        self.caption, self.about = Label(role="muted", wrap=True), Label(wrap=True)
+        self.caption = Label(role="muted", wrap=True)
+        self.about = Label(wrap=True)
         self.heading = Heading(title)
         set_property(self.heading, "role", "finding")
         self.title_line = hbox(vbox(None, self.caption, self.heading, spacing=0), grows=0)
