@@ -2,6 +2,7 @@
 """Tests for the sampling, test selection and results of ``dev.py mutate``."""
 
 import os
+import re
 import signal
 from pathlib import Path
 
@@ -23,6 +24,14 @@ def test_sample_depends_only_on_the_seed_and_has_no_duplicates():
 
 def test_sample_larger_than_the_population_contains_every_mutant():
     assert draw("abc", 1, 200) == ["a", "b", "c"]
+
+
+def test_every_file_on_a_tokens_way_is_a_target():
+    guide = (ROOT / "approver_gui/README.md").read_text(encoding="utf-8")
+    section = guide.split("## One token's way")[1].split("\n## ")[0]
+    files = {f"approver_gui/{name}" for name in re.findall(r"`(\S+\.py)`", section)}
+    assert files
+    assert files <= nearest_tests(ROOT).keys()
 
 
 def test_every_target_and_its_tests_exist():
