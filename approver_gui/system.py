@@ -149,7 +149,8 @@ else:
                 resource.setrlimit(kind, (most, most))
 
 
-_UNLOCK, _LOCK_NOW = 0, 2  # LK_UNLCK and LK_NBLCK of msvcrt
+_UNLOCK = 0  # LK_UNLCK of msvcrt
+_LOCK_NOW = 2  # LK_NBLCK of msvcrt
 
 
 def _windows_lock(descriptor: int, locking: Callable[[int, int, int], None]) -> None:

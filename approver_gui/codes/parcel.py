@@ -20,7 +20,8 @@ from pathlib import Path
 
 from approver_gui.codes.series import CodeError
 
-FILES, ANSWER = b"AG1", b"AS1"  # the markers for a parcel of files and of signatures
+FILES = b"AG1"  # marks a parcel of files
+ANSWER = b"AS1"  # marks a parcel of signatures
 ANSWERS = b"AT1"  # the marker for the signatures on all tokens of a transaction
 MAX_BYTES = 256 * 1024
 MAX_NAME = 120

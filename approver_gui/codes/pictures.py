@@ -34,8 +34,11 @@ PATIENCE_S = 40.0
 """The time allowed for the process to start and read an image, even on a busy computer."""
 MESSAGE = struct.Struct(">cI")  # the message header: kind and data length
 _MIDDLE = 128  # the threshold between black and white
-TEXT, CAMERA, SEEN = b"T", b"C", b"S"  # QR code text; a camera's name; a preview frame
-IMAGE, RESULT = b"I", b"R"  # an image sent to the process; the ImageResult that ends its reply
+TEXT = b"T"  # QR code text
+CAMERA = b"C"  # a camera's name
+SEEN = b"S"  # a preview frame
+IMAGE = b"I"  # an image sent to the process
+RESULT = b"R"  # the ImageResult that ends its reply
 IMAGE_HEADER_BYTES = 16
 _SUPPORTED_IMAGE = re.compile(rb"\x89PNG|\xff\xd8\xff|BM.{4}\0{4}|RIFF.{4}WEBP", re.DOTALL)
 _OTHER_IMAGE = re.compile(rb"GIF8[79]a|II\*\0|MM\0\*|.{4}ftyp(?:hei|mif1|avif)", re.DOTALL)

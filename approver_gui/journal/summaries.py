@@ -82,7 +82,9 @@ class SummaryReader(Generic[S]):
         self._restart()
 
     def _restart(self) -> None:
-        self._summary, self._length, self._digest = self._kind(), 0, hashlib.sha256()
+        self._summary = self._kind()
+        self._length = 0
+        self._digest = hashlib.sha256()
 
     def read(self, path: Path, changes: int, size: int) -> S:
         """Add the new entries, or start again if the part already read has changed.

@@ -87,7 +87,8 @@ def make(
     issuer_name = cloud_name
     intermediate_pem = b""
     if has_intermediate:
-        issuer, issuer_name = key(), _name("Rehearsal intermediate CA of an embedded cluster")
+        issuer = key()
+        issuer_name = _name("Rehearsal intermediate CA of an embedded cluster")
         intermediate = about(issuer_name, cloud_name, issuer, 18)
         intermediate = _with_extensions(
             intermediate, is_authority=True, key=issuer, issuer=cloud

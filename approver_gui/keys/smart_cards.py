@@ -163,7 +163,8 @@ class SmartCardKeys:
     """The references to smart card keys, stored in the folder of the encrypted keys."""
 
     def __init__(self, folder: Path, connect: Connect | None = None) -> None:
-        self._folder, self._connect = folder, connect  # None if smart cards cannot be used
+        self._folder = folder
+        self._connect = connect  # None if smart cards cannot be used
         # folders of keys with another purpose; a key has only one
         self.others: tuple[Path, ...] = ()
 

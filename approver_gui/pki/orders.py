@@ -374,7 +374,8 @@ def _root(order: OrderTable, now: datetime) -> bytes:
             raise order.error("public_key", say("it differs from the root that is renewed"))
         if "subject" in order and order.subject() != old.subject:
             raise order.error("subject", say("it differs from the root that is renewed"))
-        name, identifier = old.subject, key_identifier(old)  # The name keeps its string types.
+        name = old.subject  # The name keeps its string types.
+        identifier = key_identifier(old)
     else:
         key = order.file("public_key", _read_key)
         name = order.subject()

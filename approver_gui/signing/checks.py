@@ -297,7 +297,9 @@ def _agreement(records: tuple[Record, ...]) -> Iterator[Finding]:
 def _service(claim: ServiceToken, record: Record) -> Finding:
     # Files use several names for one service, or omit it, so the signed code is authoritative.
     # Only the name of a different known service counts as a contradiction.
-    signed, named, code = record.service, known_service(claim.service), record.service_code
+    signed = record.service
+    named = known_service(claim.service)
+    code = record.service_code
     shown = signed or say("code {code}").put(code=code)
     values = {"claimed": claim.service, "signed": shown, "code": code}
     if named and named != signed and (signed in _SERVICES_SEEN or named in _SERVICES_SEEN):
@@ -469,7 +471,8 @@ def _approvals(token: ServiceToken, whose: FindOwnKey) -> Iterator[Finding]:
         message = say("The same signature is listed under two names: {first} and {second}.")
         yield stop("T10", message, first=first, second=second)
     for approval in token.approvals:
-        name, own_key = approval.username, whose(token.digest, approval.signature)
+        name = approval.username
+        own_key = whose(token.digest, approval.signature)
         if own_key is not None:
             message = say("The approval listed as {name} was made with your own key {key}.")
             yield doubt("T11", message, name=name, key=own_key)

@@ -121,10 +121,8 @@ class FirstPage(QWidget):
         self.keys = SearchableComboBox()
         self.journal = CheckBox("")
         self.note = Label(role="muted", wrap=True)
-        self.off, self.start = (
-            button("", self._switch_off),
-            button("", self._start, role="primary"),
-        )
+        self.off = button("", self._switch_off)
+        self.start = button("", self._start, role="primary")
         self.fields = (
             *(self.language, self.letters, self.keyboard, self.trial, self.zone, self.clock),
             self.keys,
@@ -132,15 +130,7 @@ class FirstPage(QWidget):
         self.captions = [Label() for _field in self.fields]
         self._lay_out()
         self.clock.setDisplayFormat("yyyy-MM-dd  HH:mm")
-        self.language.offer(LANGUAGES)
-        self.letters.offer([(percent, f"{percent} %") for percent in LETTERS])
-        self.keyboard.offer(KEYBOARDS)
-        self.zone.offer(zones())
-        self.language.choose(begun.language)
-        self.letters.choose(begun.letters)
-        self.keyboard.choose(begun.keyboard)
-        self.zone.choose(begun.zone or _LANGUAGE_DEFAULTS[begun.language][1])
-        self.journal.setChecked(begun.keeps_journal)
+        self._offer_choices(begun)
         self._retranslate()
         if begun.stick in self._drives:
             self.keys.choose(begun.stick)
@@ -157,6 +147,17 @@ class FirstPage(QWidget):
         self._clock.timeout.connect(self._on_tick)
         self._clock.start()
         self.start.setFocus()
+
+    def _offer_choices(self, begun: Choices) -> None:
+        self.language.offer(LANGUAGES)
+        self.letters.offer([(percent, f"{percent} %") for percent in LETTERS])
+        self.keyboard.offer(KEYBOARDS)
+        self.zone.offer(zones())
+        self.language.choose(begun.language)
+        self.letters.choose(begun.letters)
+        self.keyboard.choose(begun.keyboard)
+        self.zone.choose(begun.zone or _LANGUAGE_DEFAULTS[begun.language][1])
+        self.journal.setChecked(begun.keeps_journal)
 
     def _lay_out(self) -> None:
         form = QGridLayout()

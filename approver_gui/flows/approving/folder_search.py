@@ -49,7 +49,8 @@ from approver_gui.tokens.sheet import (
 
 # --- Searching a folder ---
 
-MOST_NAMES, MOST_FILES = 50_000, 5_000  # the most names listed, and files examined
+MOST_NAMES = 50_000  # the most names listed
+MOST_FILES = 5_000  # the most files examined
 MOST_READ, MOST_READ_BYTES = 200, 32 * 1024 * 1024  # limits on reading small files
 MOST_READ_FOR_TRANSACTION = 2_500
 """The limit for a transaction: 100 tokens and sheets, and a signed copy from 11 approvers."""

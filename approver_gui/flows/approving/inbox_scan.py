@@ -231,7 +231,9 @@ class InboxScanner:
         folder.links = links
         folder.inner = inner
         # Set last, so that the files are read again if the scan is abandoned at a ``yield``.
-        folder.watch, folder.parsed, folder.changed_ns = watch, parsed, changed_ns
+        folder.watch = watch
+        folder.parsed = parsed
+        folder.changed_ns = changed_ns
         if is_changed := is_changed or watch.state is not before.state:
             folder.files = _listing(folder, is_place=is_place)
             folder.changed_in = self._scans

@@ -376,21 +376,31 @@ def _check_files(
     return files, damage, warnings
 
 
+def _read_text(path: Path) -> str:
+    return read_file(path, _MAX_LIST_BYTES).decode("utf-8-sig", "replace")
+
+
+def _stated_period(folder: Path) -> ExportPeriod:
+    """Return the period that an export's README names."""
+    dates = re.findall(r"\d{4}-\d\d-\d\d", _read_text(folder / _README))
+    first, last = map(date.fromisoformat, dates[:2])
+    return ExportPeriod(first, last)
+
+
 def verify_export(folder: Path) -> VerifiedExport:
     """Verify an export using only its own files. Raises FileAccessError or JournalError."""
-
-    def text(name: str) -> str:
-        return read_file(folder / name, _MAX_LIST_BYTES).decode("utf-8-sig", "replace")
-
-    listed = {line[66:]: line[:64] for line in text(_SUMS).splitlines()}
+    listed = {line[66:]: line[:64] for line in _read_text(folder / _SUMS).splitlines()}
     try:
-        first, last = map(date.fromisoformat, re.findall(r"\d{4}-\d\d-\d\d", text(_README))[:2])
-        period = ExportPeriod(first, last)
-        reader = csv.DictReader(StringIO(text(_INDEX), newline=""), restval="")
+        period = _stated_period(folder)
+        reader = csv.DictReader(StringIO(_read_text(folder / _INDEX), newline=""), restval="")
         index = [*reader]
         columns = reader.fieldnames or ()
         is_old = _COVERAGE not in listed and "operation_id" not in columns  # version 0.4.0
-        stated = {} if is_old else json.loads(text(_COVERAGE), object_hook=_without_words)
+        stated = (
+            {}
+            if is_old
+            else json.loads(_read_text(folder / _COVERAGE), object_hook=_without_words)
+        )
         origin = ("", None) if is_old else _origin(stated)
     except (ValueError, LookupError, TypeError, OverflowError, UsageError, csv.Error) as error:
         raise FileAccessError(

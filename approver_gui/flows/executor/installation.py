@@ -146,7 +146,9 @@ class Installation:
         self, request: InstallationRequest, hsm: HsmSession, passwords: Passwords, now: datetime
     ) -> None:
         """Log in as the owner, and check the folder, the cluster, the roster and the keys."""
-        self._request, self._hsm, owner = request, hsm, request.config.username
+        self._request = request
+        self._hsm = hsm
+        owner = request.config.username
         self._may_write = self._check_folders() and not request.is_dry_run
         if self._may_write:
             self._folder.require_intact_journal()
@@ -170,6 +172,29 @@ class Installation:
         self._request = request = replace(request, config=config)
         self._check_coordinator(request, config, roster)
         progress = self._locker.progress
+        self._choose_users_to_lock(request)
+        keys = self._log_in(owner, passwords)
+        if keys is not None:
+            self._state = replace(self._state, keys=keys)
+            self._check_keys(roster)
+        if unlocked - self.to_lock:
+            self.warnings.append(readiness.lock_lost(unlocked - self.to_lock))
+        registered = registered_users(self._state.users)
+        existing = {user.username for user in self._state.users}
+        lost = (progress.registered & progress.remaining & existing) - registered
+        if lost and (request.is_init or request.lock):
+            self.failures.append(key_lost(lost))
+            self._hint = AFTER_KEY_LOSS
+        if keyless := tuple(sorted((self.to_lock & existing) - registered - lost - {owner})):
+            message = say("No quorum key is registered for {users}, and locking prevents it.")
+            self.warnings.append(message.put(users=keyless))
+        if active := {token.username for token in self._state.tokens} & self.to_lock:
+            message = say("End the sessions of {users}: locking does not end active tokens.")
+            self.warnings.append(message.put(users=tuple(sorted(active))))
+
+    def _choose_users_to_lock(self, request: InstallationRequest) -> None:
+        owner = request.config.username
+        progress = self._locker.progress
         lock = request.lock
         if request.is_init or lock:
             is_resumed = lock == progress.requested
@@ -181,24 +206,6 @@ class Installation:
             self.warnings.append(message.put(users=tuple(sorted(progress.remaining))))
         if request.is_init and owner not in request.config.locked:
             self.to_lock |= {owner}
-        keys = self._log_in(owner, passwords)
-        if keys is not None:
-            self._state = replace(self._state, keys=keys)
-            self._check_keys(roster)
-        if unlocked - self.to_lock:
-            self.warnings.append(readiness.lock_lost(unlocked - self.to_lock))
-        registered = registered_users(self._state.users)
-        existing = {user.username for user in self._state.users}
-        lost = (progress.registered & progress.remaining & existing) - registered
-        if lost and (request.is_init or lock):
-            self.failures.append(key_lost(lost))
-            self._hint = AFTER_KEY_LOSS
-        if keyless := tuple(sorted((self.to_lock & existing) - registered - lost - {owner})):
-            message = say("No quorum key is registered for {users}, and locking prevents it.")
-            self.warnings.append(message.put(users=keyless))
-        if active := {token.username for token in self._state.tokens} & self.to_lock:
-            message = say("End the sessions of {users}: locking does not end active tokens.")
-            self.warnings.append(message.put(users=tuple(sorted(active))))
 
     def check_passwords(self, passwords: Passwords | None) -> None:
         """Log in as each of the other users. If ``passwords`` is None, check only accounts."""

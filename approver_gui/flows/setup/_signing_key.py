@@ -16,7 +16,8 @@ from approver_gui.journal import Entry, Task, TaskOutcome, act_of
 
 def checked_key(entries: Iterable[Entry], config: NewKeyConfig | None) -> KnownKey | None:
     """Return the key with the configured label that the set-up last generated or found."""
-    own, requested = list[Entry](), ""  # the cluster may have given the key another label
+    own = list[Entry]()
+    requested = ""  # the cluster may have given the key another label
     for entry in entries:
         if entry.act == act_of(Task.KEY_MAKING, TaskOutcome.BEGUN):
             requested = entry.text("label")

@@ -176,22 +176,26 @@ class SavedView(QWidget):
         parts = (self._pager, self._about, self._file_row, self.stick, self.problem)
         below = (self._afterwards, self.code.controls, None, self.manual, self.details)
         vbox(card, *parts, *below, spacing=8, margin=GAP)
-        self.next = button("", role="primary")
-        self.save = button(tr("Save the signed file..."), role="primary")
-        self.show_code = icon_button("qr", "", role="link")
-        self.show_code.setCheckable(True)
-        self.show_code.clicked.connect(lambda: self._show_reply(self._at))
-        self.countdown = TokenCountdown()
+        footer = self._build_footer()
         title = hbox(
             self._mark, vbox(None, self.headline, self.what, spacing=0), spacing=12, grows=1
         )
         self._cards = TurningRow(self._code_card, card)
         self._content = content = widget_of(vbox(None, title, self._cards, spacing=12))
         page = vbox(None, None, centred(content), None, spacing=0, margin=PAGE_MARGIN)
+        vbox(self, ScrollArea(page), footer, spacing=0, grows=0)
+
+    def _build_footer(self) -> QWidget:
+        self.next = button("", role="primary")
+        self.save = button(tr("Save the signed file..."), role="primary")
+        self.show_code = icon_button("qr", "", role="link")
+        self.show_code.setCheckable(True)
+        self.show_code.clicked.connect(lambda: self._show_reply(self._at))
+        self.countdown = TokenCountdown()
         footer = EdgeFrame("footer")
         buttons = FlowLayout(self.countdown, self.show_code, self.next, self.save, apart=3)
         vbox(footer, buttons, margin=(24, 12, 24, 12))
-        vbox(self, ScrollArea(page), footer, spacing=0, grows=0)
+        return footer
 
     def _build_file_row(self) -> QWidget:
         self.files = Label(role="strong", wrap=True, focus=True)

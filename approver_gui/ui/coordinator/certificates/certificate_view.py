@@ -80,7 +80,9 @@ class CertificateList(Surface):
         self.search.setMaximumWidth(scaled(_SEARCH_WIDTH))
         set_property(self.export, "role", "link")
         self._chips = QButtonGroup(self)
-        self.all, self.expiring, self.revoked = self._chip(), self._chip(), self._chip()
+        self.all = self._chip()
+        self.expiring = self._chip()
+        self.revoked = self._chip()
         self._filters: dict[QPushButton, tuple[str, Callable[[IssuedRow], bool]]] = {
             self.all: (tr("All {count}"), lambda _row: True),
             self.expiring: (tr("Expiring {count}"), lambda row: row.verdict is Verdict.DOUBT),
