@@ -5,6 +5,9 @@ import sys
 
 import pytest
 from PySide6.QtGui import QColor, QPalette
+from PySide6.QtWidgets import QTableView
+
+from approver_gui.ui.controls.widgets import set_property
 
 CALLS = 500
 
@@ -21,3 +24,15 @@ def test_void_qt_calls_do_not_decrease_the_reference_count_of_none(qapp):
         qapp.processEvents()
 
     assert sys.getrefcount(None) > before - CALLS // 2
+
+
+def test_table_is_restyled_even_if_its_update_needs_an_index(qtbot):
+    class OldTable(QTableView):
+        def update(self, index):  # the only overload in PySide6 6.10.0
+            super().update(index)
+
+    table = OldTable()
+    qtbot.addWidget(table)
+    table.ensurePolished()
+    set_property(table, "card", True)
+    assert table.property("card")

@@ -12,9 +12,10 @@ from approver_gui.payloads.formats import Purpose
 from approver_gui.payloads.preview import MAX_DRAWN_BYTES
 from approver_gui.tokens.mechanisms import AS_DATA, LARGE_AS_DIGEST, Hash, Mechanism
 from approver_gui.tokens.sheet import SheetPayload
-from tests.flows.approving.operation import WAY, a_sheet, key_token
+from tests.flows.approving.operation import WAY, a_sheet, key_token, open_next
 from tests.flows.approving.test_profiles import set_profile
 from tests.flows.approving.test_reviews import accept, marks, open_token, send_request, warnings
+from tests.flows.approving.transactions import Transaction
 from tests.flows.harness import ACKNOWLEDGED
 from tests.keys.stand_ins import secret
 
@@ -98,3 +99,19 @@ def test_coordinators_preview_of_a_large_file_has_no_warning(tmp_path):
     preview = preview_draft(OperationDraft(a_sheet(key_token(), LARGE), payload, frozenset()))
     assert {finding.mark for finding in preview.findings} <= {"good", "note"}
     assert "unverified" not in str(preview.overview.kicker)
+
+
+def test_missing_transaction_is_not_compared_as_a_bare_digest(approver):
+    approver.approve(open_next(approver), ACKNOWLEDGED)
+    paths = Transaction().write(approver.stick / "transaction", with_payload=False)
+    assert approver.flow.open(paths[0]).enclosed.compared is None
+
+
+def test_altered_file_is_not_compared_as_a_bare_digest(approver):
+    path = send_request(approver, b"original")
+    approver.approve(open_next(approver), ACKNOWLEDGED)
+    payload = next(file for file in path.parent.iterdir() if file != path)
+    payload.write_bytes(b"altered")
+    assert approver.flow.open(path).enclosed.compared is None
+    payload.unlink()
+    assert approver.flow.open(path).enclosed.compared.doubts

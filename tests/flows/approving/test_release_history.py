@@ -9,6 +9,7 @@ from itertools import permutations
 
 import pytest
 
+from approver_gui.flows.approving.earlier_payloads import EarlierPayloads
 from approver_gui.flows.approving.history_types import ClusterKey
 from approver_gui.flows.approving.profile_options import ProfileChange
 from approver_gui.flows.approving.setup_test_file import setup_test
@@ -189,3 +190,20 @@ def test_number_of_a_platform_is_not_a_version(name):
 )
 def test_version_is_found_next_to_a_platform(name):
     assert release_file(name, "ab" * 32)
+
+
+@pytest.mark.parametrize(
+    ("approved", "has_purpose"),
+    [
+        (SETUP_TEST, False),
+        (Request(b"Release notes\n", "notes.txt"), True),
+        (replace(MARCH, name=SETUP_TEST.name), True),
+    ],
+    ids=["set-up test", "other text", "payments with its name"],
+)
+def test_setup_test_is_recognised_by_both_kind_and_name(approver, approved, has_purpose):
+    opened = open_next(approver, approved)
+    approver.approve(opened, AT_ANY_RATE)
+    sheet = opened.enclosed.file.sheet
+    earlier = EarlierPayloads.beside(approver.journal.path)
+    assert bool(earlier.purposes(ClusterKey.of(sheet, sheet.key))) is has_purpose

@@ -5,8 +5,10 @@ from dataclasses import replace
 
 import pytest
 
+from approver_gui.tokens.sheet import SheetKey
 from approver_gui.ui.approver.review import ReviewView
 from approver_gui.ui.approver.token_facts import DecodedToken, TokenFacts
+from approver_gui.ui.controls.widgets import Label
 from tests.builders import (
     a_login_token,
     a_record,
@@ -132,3 +134,23 @@ def test_window_quotes_the_start_of_a_text_and_commands_keep_their_wording(harne
     opened = harness.flow.open(send_request(harness, b"Go.\n"))
     assert ', a text file that starts with "Go.", with ' in str(opened.window_question)
     assert ", text starting with: Go., with " in str(opened.question)
+
+
+@pytest.mark.parametrize(
+    ("label", "is_request", "claim"),
+    [
+        ("treasury", True, "treasury (0x220d)"),
+        ("treasury", False, "treasury (0x220d)"),
+        ("", True, "0x220d"),
+        ("", False, None),
+    ],
+)
+def test_key_is_a_claim_unless_it_only_repeats_the_token(
+    show, harness, label, is_request, claim
+):
+    opened = open_token(harness, key=SheetKey("0x220d", label))
+    view = show(ReviewView())
+    panel = view.claims
+    panel.show_claims(opened.enclosed, is_request=is_request)
+    shown = [it.text() for it in panel.findChildren(Label)]
+    assert [text for text in shown if "0x220d" in text] == ([claim] if claim else [])

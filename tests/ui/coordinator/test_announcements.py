@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for the announcements during a ceremony."""
 
+import pytest
+
 from tests.ui.coordinator.ceremony.test_objections import rejected
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
 from tests.ui.listener import Listener, spoken_name
@@ -41,3 +43,14 @@ def test_approval_rejection_and_expiry_are_announced_once(coordinator_ui, qtbot,
         env.settle()
         heard = listener.heard()
         assert ["expired" in message for message in heard] == [True] * count, heard
+
+
+@pytest.mark.parametrize("is_visible", [True, False])
+def test_rejection_gets_a_message_only_if_its_page_is_hidden(coordinator_ui, is_visible):
+    env = CoordinatorEnv(coordinator_ui)
+    ceremony = env.begin()
+    messages = []
+    env.page.said.connect(messages.append)
+    env.page.setVisible(is_visible)
+    env.add(rejected(ceremony.token))
+    assert any("Rejected by user1" in message for message in messages) is not is_visible
