@@ -84,6 +84,8 @@ class RecipientFiles:
             ).put(mechanism=self.payload.mechanism.words)
         if self.payload.mechanism in _RECENT_MECHANISMS:
             return say("Use OpenSSL 3.5 or newer.")
+        if self.payload.mechanism is Mechanism.ED25519:
+            return say("Use OpenSSL 3.0 or newer.")
         if self.payload.given is PayloadSource.DIGEST:
             return say(
                 "This verifies only the pre-computed hash. Recipients must also compare it"

@@ -41,7 +41,7 @@ _OVERWRITES: dict[UserChangeKind, tuple[UserChangeKind, ...]] = {
 _WARNINGS = {
     UserChangeKind.CREATION: say(
         "The creation of {user} may have missed an HSM. When all HSMs are reachable, create the"
-        " user again if they are listed as inconsistent."
+        " user again with the same password if they are listed as inconsistent."
     ),
     UserChangeKind.DELETION: say(
         "The deletion may have missed an HSM, on which {user} could still log in. When all HSMs"

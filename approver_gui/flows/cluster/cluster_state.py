@@ -208,7 +208,7 @@ _REPAIRS = {
     "role": say("Delete the user in both roles, then create it again with the correct role."),
     "cluster-coverage": say(
         "Repeat the last change to this user (creation or deletion) when all HSMs are"
-        " reachable."
+        " reachable. If you create the user again, use the same password."
     ),
     "locked": say("Have an admin change the user's password, which unlocks it on every HSM."),
     "mfa": say(

@@ -69,6 +69,7 @@ def test_command_verifies_only_the_signed_file(coordinator, tmp_path, kind, payl
     coordinator.make_key("new-key", kind)
     coordinator.log_in()
     files = publish(coordinator, execute(coordinator, payload, "new-key"), tmp_path)
+    assert ("-rawin" in str(files.command)) == ("Use OpenSSL 3" in str(files.limitation))
     version = [int(number) for number in re.findall(rb"\d+", openssl("version"))]
     if "OpenSSL 3.5" in str(files.limitation) and version < [3, 5]:
         pytest.skip("needs OpenSSL 3.5")
