@@ -5,7 +5,7 @@ QR codes are drawn in the terminal or saved as images, and are read from images.
 """
 
 from argparse import Namespace
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Hashable, Mapping, Sequence
 from contextlib import suppress
 from hashlib import sha256
 from itertools import count
@@ -91,11 +91,12 @@ def _report_unused(terminal: Terminal, name: str, reason: str) -> None:
 
 def _answers(terminal: Terminal, paths: Sequence[Path]) -> dict[CodeSeries, Path]:
     """Encode each distinct reply, and name the other files. Raises an error if none is one."""
-    answers: dict[CodeSeries, Path] = {}
+    answers: dict[Hashable, tuple[CodeSeries, Path]] = {}
     errors: dict[Path, ApproverError] = {}
     for path in paths:
         try:
-            answers.setdefault(_answer(path), path)
+            series, identity = _answer(path)
+            answers.setdefault(identity, (series, path))
         except ApproverError as error:
             errors[path] = error
     sheets = {sheet_path_for(path) for path in paths if path not in errors}
@@ -104,7 +105,7 @@ def _answers(terminal: Terminal, paths: Sequence[Path]) -> dict[CodeSeries, Path
             _report_unused(terminal, str(path), f"{cause.title}. {cause.detail}")
     if not answers:
         raise errors[paths[0]]
-    return answers
+    return dict(answers.values())
 
 
 def _show_series(
@@ -198,16 +199,19 @@ def _report_payloads(terminal: Terminal, hand_out: CodeHandOut) -> None:
         terminal.remark(str(left_out_words(hand_out.left_out)))
 
 
-def _answer(path: Path) -> CodeSeries:
+def _answer(path: Path) -> tuple[CodeSeries, Hashable]:
+    """Return a reply's QR codes, and a value that all tokens of that reply share."""
     if is_rejection(read_file(path, MAX_FILE_BYTES)):
-        return split(rejection_parcel(path), ANSWER_VERSION)
+        rejection = rejection_parcel(path)
+        return split(rejection, ANSWER_VERSION), rejection
     token = _service_token(path)
     sheet = _saved_sheet(path)
     others = []
     if token.approvals and sheet and sheet.sheet.parts > 1:
         others = _other_signed_parts(path, token.approvals[-1].username, sheet.sheet.parts)
     if answer := last_answer(token, sheet, others):
-        return split(answer, ANSWER_VERSION)
+        parts = frozenset(last_answer(*part) for part in ((token, sheet), *others))
+        return split(answer, ANSWER_VERSION), parts
     raise RefusedError(
         say("The token has not been signed"),
         say("{file} contains no approvals.").put(file=path.name),

@@ -6,8 +6,10 @@ import pytest
 from approver_gui.codes import parcel
 from approver_gui.codes.pictures import MAX_PICTURE_BYTES
 from approver_gui.codes.series import split
+from approver_gui.flows.approving.batches import save_all
 from tests.builders import a_file, a_login_token
-from tests.flows.approving.operation import SALARIES, lay
+from tests.flows.approving.operation import AT_ANY_RATE, SALARIES, lay
+from tests.flows.approving.test_inbox import Approver, transaction
 from tests.flows.harness import pem_of
 from tests.headless.codes import DONE, FILE, REFUSED
 from tests.keys.stand_ins import PASSPHRASE, a_key
@@ -129,3 +131,14 @@ def test_files_with_the_same_name_are_all_transferred(console, folders):
     shown = console.run("code", "show", *paths, *paths, "--out", pictures, "--json")
     console.run("code", "read", *shown.json["files"], "--out", pictures)
     assert sorted(path.read_text() for path in pictures.glob("*.txt")) == ["here", "there"]
+
+
+def test_signed_tokens_of_one_transaction_are_one_reply(console, tmp_path):
+    approver = Approver(tmp_path)
+    signed = approver.approve(transaction(approver), AT_ANY_RATE)
+    save_all(approver.flow, [signed])
+    paths = sorted(signed.opened.path.parent.glob("*.signed.json"))
+    assert len(paths) > 1
+    together = console.run("code", "show", "--answer", *paths)
+    assert together.code == DONE
+    assert together.out == console.run("code", "show", "--answer", paths[0]).out
