@@ -70,6 +70,7 @@ class InputFile:
     given_username: str | None = None  # replaces the user name in the file name
     modified_s: float | None = None  # when it was written or pasted, as a POSIX timestamp
     is_earlier_version: bool = False  # whether the path has since been added with other content
+    is_carried_over: bool = False  # a public key or roster from a finished operation
 
     @property
     def username(self) -> str:
@@ -209,13 +210,13 @@ def require_one_roster(files: Sequence[InputFile]) -> None:
 
 
 def with_files(
-    listed: Iterable[InputFile], new: Iterable[InputFile], version_label: str
+    listed: Iterable[InputFile], new: Sequence[InputFile], version_label: str
 ) -> tuple[InputFile, ...]:
     """Add files to a list, keeping a path's earlier content if it may still matter.
 
     ``version_label`` names that content, and has the fields ``file`` and ``number``.
     """
-    files = {file.name: file for file in listed}
+    files = {file.name: file for file in listed if not _is_replaced(file, new)}
     for file in new:
         earlier = files.setdefault(file.name, file)
         if earlier.untrusted == file.untrusted:
@@ -236,6 +237,16 @@ def with_files(
         for file in files.values()
         if not (file.is_earlier_version and (file.path, file.data) in live)
     )
+
+
+def _is_replaced(file: InputFile, new: Sequence[InputFile]) -> bool:
+    """Return whether a roster or user's key that was carried over has a successor."""
+    if not file.is_carried_over:
+        return False
+    alike = [it for it in new if it.kind is file.kind]
+    if file.kind is InputKind.ROSTER:
+        return bool(alike)
+    return any(it.username and it.username == file.username for it in alike)
 
 
 def _would_lose_approval(earlier: InputFile, later: InputFile) -> bool:

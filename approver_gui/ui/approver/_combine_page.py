@@ -504,8 +504,13 @@ class CombinePage(FileDropPage):
         return ask_to_discard(self, tr("Combine signatures"), question)
 
     def _leave(self) -> None:
+        def carry_over(state: _PageState) -> _PageState:
+            files = (replace(file, is_carried_over=True) for file in state.files)
+            return replace(state, files=tuple(files))
+
         if self._state.saved:  # The next visit is for another token.
             self._keep_only(lambda file: file.kind in _KEY_KINDS)
+            self._change(carry_over)
         self.closed.emit()
 
     # --- Rendering ---

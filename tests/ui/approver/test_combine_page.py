@@ -423,3 +423,24 @@ def test_too_many_files_are_refused(custodian, limit):
     custodian.stage.take(*(custodian.stage.stick / str(number) for number in range(limit + 1)))
 
     assert (custodian.page.bar.isVisible(), custodian.page.rows) == (True, [])
+
+
+@pytest.mark.parametrize("has_roster", [False, True])
+def test_keys_from_the_last_visit_give_way_to_new_ones(custodian, has_roster):
+    stage = custodian.stage
+    for day, token, key in (("mon", TOKEN, key_of("ann")), ("tue", NEXT, key_of("cat"))):
+        (stage.stick / day).mkdir()
+        stage.lay(token, f"{day}/token.json")
+        stage.lay(key.sign(token.digest), f"{day}/ann.sig")
+        if has_roster:
+            roster = Roster((RosterUser("ann", key=key.public),))
+            stage.lay(dump(roster), f"{day}/roster.json")
+        else:
+            stage.lay(key.public.pem(), f"{day}/ann.pub")
+        stage.controller.at_combine()
+        stage.take(stage.stick / day)
+        custodian.page.need.setValue(1)
+        stage.settle()
+        custodian.out = stage.stick / f"{day}.json"
+        assert custodian.save() == [("ann", key.sign(token.digest))]
+        stage.click(custodian.page.back)
