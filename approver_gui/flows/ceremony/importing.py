@@ -10,10 +10,19 @@ from functools import partial
 from hashlib import sha256
 from itertools import islice
 from pathlib import Path
+from time import monotonic
 from typing import NamedTuple
 
-from approver_gui.errors import FileAccessError
-from approver_gui.flows.approving.code_exchange import CodeContent, is_image_file
+from approver_gui.codes.pictures import ImageScanner
+from approver_gui.errors import ApproverError, FileAccessError, TokenFileError
+from approver_gui.flows.approving.code_exchange import (
+    CodeContent,
+    ScannedInput,
+    content_of,
+    is_image_file,
+    scan_file,
+    sort_scans,
+)
 from approver_gui.flows.ceremony._reply_notes import (
     NoteCause,
     NoteUpdate,
@@ -53,6 +62,7 @@ MAX_FILES = 50_000
 MAX_IMAGES = 64
 """The number of dropped files that are opened to recognise an image. The rest go by name."""
 _IMAGE_SUFFIXES = (".png", ".jpg", ".jpeg", ".bmp", ".gif", ".webp", ".heic")
+_SCAN_S = 3.0
 File = tuple[str, bytes]
 _NOT_A_REPLY = say("These files are damaged or are not replies to an open request: {files}")
 
@@ -249,19 +259,45 @@ def _folder_paths(folder: Path) -> Iterator[Path]:
 
 
 def code_images(files: Sequence[Path | File]) -> list[Path]:
-    """Return the files that may be images of QR codes, including those in folders."""
+    """Return the files that may be images of QR codes."""
     paths = [file for file in files if isinstance(file, Path)]
-    images = []
-    for path in paths[:MAX_IMAGES]:
-        with suppress(OSError, FileAccessError):  # Importing the file reports the error.
-            images += in_folder(path, partial(_images_at, path))
-    return [*images, *filter(_has_image_suffix, paths[MAX_IMAGES:])]
+    opened = filter(is_image_file, paths[:MAX_IMAGES])
+    return [*opened, *filter(_has_image_suffix, paths[MAX_IMAGES:])]
 
 
-def _images_at(path: Path) -> list[Path]:
-    if path.is_dir():
-        return sorted(filter(_has_image_suffix, _folder_paths(path)))
-    return [path] if is_image_file(path) else []
+def scan_folders(files: Sequence[Path | File]) -> tuple[list[CodeContent], list[str]]:
+    """Return the QR codes in the folders among ``files``, and the names of unread images.
+
+    Images are scanned newest first for a limited time, so that photos cannot delay a ceremony.
+    """
+    images: list[Path] = []
+    for path in (file for file in files[:MAX_IMAGES] if isinstance(file, Path)):
+        with suppress(OSError, FileAccessError):  # Importing the folder reports the error.
+            images += in_folder(path, partial(_images_in, path))
+    scans: dict[Path, ScannedInput] = {}
+    deadline = None
+    with ImageScanner() as scanner:
+        for image in images:
+            with suppress(ApproverError):
+                require_response(image.parent)
+                scans[image] = scan_file(image, scanner)
+            deadline = deadline or monotonic() + _SCAN_S  # after the reader has started
+            if monotonic() > deadline:
+                break
+    result = sort_scans([(image.name, scan) for image, scan in scans.items()])
+    unread = [name for name, _scan in result.incomplete]
+    contents = []
+    for parcel, names in result.parcels.items():
+        try:
+            contents.append(content_of(parcel))
+        except TokenFileError:
+            unread += names
+    return contents, [*unread, *(image.name for image in images if image not in scans)]
+
+
+def _images_in(path: Path) -> list[Path]:
+    images = filter(_has_image_suffix, _folder_paths(path) if path.is_dir() else ())
+    return sorted(images, key=lambda image: image.lstat().st_mtime, reverse=True)
 
 
 def _has_image_suffix(path: Path) -> bool:

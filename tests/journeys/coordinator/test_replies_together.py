@@ -230,3 +230,21 @@ def test_combining_names_a_picture(approver, tmp_path):
     drop_on(page, approval, image)
     stage.settle()
     assert image.name in told(page)
+
+
+def test_other_images_in_a_folder_raise_no_alarm(table, tmp_path):
+    original = table.ask_to_sign().original
+    folder = tmp_path / "replies"
+    write_replies(folder, parse(original))[1].unlink()
+    (token := folder / "token.json").write_bytes(original)
+    images_of(token)
+    (folder / "photo.png").write_bytes(png(encode_grid("HOLIDAY", 2)))
+    (folder / "phone.heic").write_bytes(b"unsupported")
+    messages = []
+    table.page.replies._model.said.connect(messages.append)
+    drop_on(table.page, folder)
+    table.settle()
+    assert not table.stage.dialogs(ReadCodeDialog)
+    assert "Approved" in table.seat("user2")
+    assert not table.page.collecting.status().problems
+    assert any("phone.heic" in message for message in messages)

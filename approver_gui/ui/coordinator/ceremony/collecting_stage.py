@@ -2,6 +2,7 @@
 """The stage in which a token is sent to the approvers and their replies are collected."""
 
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import partial
@@ -29,6 +30,7 @@ from approver_gui.flows.ceremony.importing import (
     File,
     add_late_rejections,
     code_images,
+    scan_folders,
     scanned_files,
 )
 from approver_gui.flows.ceremony.page_state import (
@@ -41,7 +43,8 @@ from approver_gui.flows.ceremony.page_state import (
 from approver_gui.flows.people._public_keys import public_keys_among
 from approver_gui.signing.checks import Verdict
 from approver_gui.system import IS_LINUX
-from approver_gui.text import Sentence
+from approver_gui.text import Sentence, say
+from approver_gui.tokens.rejection import is_rejection
 from approver_gui.ui.controls._speech import announce
 from approver_gui.ui.controls.codes import ReadCodeDialog, not_expected
 from approver_gui.ui.controls.dialogs import ask_files
@@ -221,6 +224,7 @@ class ReplyIntake(PagePart):
             self._model.clear_error()
             images = code_images(files)
             if others := [file for file in files if file not in images]:
+                self._add_folder_codes(target_id, others)  # first, as one may be a rejection
                 self.importer.add(target_id, others)
             if images:
                 self._scan(images=images)
@@ -228,10 +232,33 @@ class ReplyIntake(PagePart):
             images = code_images(files)
             if others := [file for file in files if file not in images]:
                 self._add_late_files(others)
+                self._add_folder_codes("", others)
             if images:
                 self._scan(images=images)
         else:
             self._on_late_files(())
+
+    def _add_folder_codes(self, target_id: str, files: Sequence[Path | File]) -> None:
+        """Import the QR codes in folders like any other file that is found there."""
+
+        def add(result: tuple[list[CodeContent], list[str]]) -> None:
+            contents, unread = result
+            groups = self._requests.groups.values()
+            found: list[File] = []
+            for content in contents:
+                with suppress(RefusedError):  # an approval of an earlier token
+                    if scanned := scanned_files(content, self._state, groups):
+                        found += scanned[1]
+            if found and target_id:
+                self.importer.add(target_id, found, are_found=True)
+            elif rejections := [file for file in found if is_rejection(file[1])]:
+                self._add_late_files(rejections)
+            if unread:
+                message = say("Images not read: {files}. If one is a reply, add it separately.")
+                self._model.said.emit(translate(message.put(files=tuple(unread))))
+
+        if any(isinstance(file, Path) for file in files):
+            self._context.worker.run(partial(scan_folders, files), add, self._model.fail)
 
     def _target_id(self) -> str:
         """Return the selection if it takes replies, or the open request of its ended tokens."""
