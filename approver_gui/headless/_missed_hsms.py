@@ -31,7 +31,7 @@ def warn_of_missed_hsms(
             terminal.said.warnings.append(warning)
         else:
             terminal.warn(warning)
-    if any(warning not in shown for warning in new) and str(IF_GONE) not in shown:
+    if new and str(IF_GONE) not in shown:
         terminal.remark(f"  {IF_GONE}")
     return bool(warnings)
 

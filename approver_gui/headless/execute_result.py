@@ -23,6 +23,7 @@ from approver_gui.flows.ceremony.ceremony import (
 )
 from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.signatures import OutputForm, artefact_name
+from approver_gui.flows.cluster._missed_hsms import IF_GONE
 from approver_gui.headless._late_result import late_fields
 from approver_gui.headless.exit_codes import ExitCode, error_fields, exit_code
 from approver_gui.headless.terminal import Terminal
@@ -68,7 +69,8 @@ def outcome(result: Result) -> tuple[ExitCode, str]:
             findings = result.tally.findings if isinstance(result, Ceremony) else ()
             unmet = (str(finding.words) for finding in findings if finding.check_id == "M19")
             return code, " ".join((text, *unmet))
-        return code, str(status_of(result.stage).words)
+        # The advice about a missed HSM goes to standard error.
+        return code, str(status_of(result.stage).words).removesuffix(f" {IF_GONE}")
     codes = {_code_of_file(file, result.halt) for file in result.found.places}
     codes |= {exit_code(file.trouble) for file in result.left_out if file.trouble}
     worst = next((candidate for candidate in _WORST_FIRST if candidate in codes), ExitCode.DONE)

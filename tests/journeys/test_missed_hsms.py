@@ -287,7 +287,8 @@ def test_added_hsm_does_not_confirm_a_missed_deletion(tmp_path, has_credentials)
         run.site.aws = refuse
     disconnect(run.site.state, 1)
     first = execute(run, "--delete-user", "user3")
-    assert (first.out + first.err).count("hsm gone") == 1
+    assert first.err.count("hsm gone") == 1
+    assert "hsm gone" not in first.out
     add_an_hsm(run.site)
     run.plane.zones.append("zone-a")
     assert "user3" in doubts(execute(run, "--json", "--change-password", "user2"))[0]
