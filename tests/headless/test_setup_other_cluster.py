@@ -117,3 +117,14 @@ def test_needless_option_is_explained_for_a_cluster_first_met_without_its_id(tmp
     site.plan.write_text(PLAN.format(id=TEST, user="user2"))
     assert "omit --other-cluster" in site.run("--wait", 0, "--other-cluster").out
     assert "Signed files from user1" in site.run("--wait", 0).out
+
+
+@pytest.mark.parametrize("serials", ["AB", "AC"], ids=["corrected ID", "restored"])
+def test_refusal_names_the_way_out_if_the_host_is_right(tmp_path, serials):
+    site = TwoClusters(tmp_path)
+    site.reach(TEST, serials)
+    assert f"cluster={LIVE}" in site.run("--wait", 0).out
+    site.plan.write_text(
+        site.plan.read_text().replace("/bin/true", f"/bin/true cluster={LIVE}")
+    )
+    assert "Signed files from user1" in site.run("--wait", 0).out

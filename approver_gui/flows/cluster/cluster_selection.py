@@ -602,7 +602,13 @@ def _require_distinct(
             "Check the cluster ID in the plan, and run configure-cli -a on the host with"
             " the address of one of that cluster's HSMs."
         )
-        if not other.cluster_id:
+        if other.cluster_id:
+            hint = say(
+                "{hint} If both are right, for example after a corrected ID or a restore, run"
+                " configure-cli add-cluster for {cluster}. Then add that ID to the connection"
+                " (in a plan file, cluster={cluster})."
+            ).put(hint=hint, cluster=marks.cluster_id)
+        else:
             hint = say(
                 "{hint} If you have done that and these are the same cluster, omit"
                 " --other-cluster."
