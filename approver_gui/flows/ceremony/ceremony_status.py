@@ -493,8 +493,9 @@ def _with_cancelled_tokens(
             " refuses another one for the same service. To continue now, use Delete tokens..."
             " on the Cluster tab."
         )
-    elif any(it.id in unused for it in valid):
-        action = NextAction.NEW_OPERATION  # Some clusters also allow only one key token.
+    elif any(it.id in unused or (facts.requests and facts.requests.has(it)) for it in valid):
+        # Some clusters also allow only one key token.
+        action = NextAction.NEW_OPERATION if unused else status.next_action
         message = say(
             "A cancelled token stays valid on the cluster until it expires or you log out."
         )

@@ -248,6 +248,18 @@ def test_review_takes_replies_after_its_token_expires(coordinator_ui):
     assert (row(window, "user3"), problems(window)) == ("Ready", [])
 
 
+def test_review_says_that_its_cancelled_token_stays_valid(coordinator_ui):
+    window = CoordinatorEnv(coordinator_ui)
+    (stored,) = reviews.send(window)
+    window.add(reviews.reply(stored, "user1"), reviews.reply(stored, "user2"))
+    window.press(window.page.request_view.act)
+    window.do(lambda flow: flow.forget(flow.require_login().live()[0].id))
+    window.press(window.page.outcome.view_review)
+    assert "stays valid" in told(window.page.request_view.problems)
+    expire(window)
+    assert "stays valid" not in told(window.page.request_view.problems)
+
+
 def test_acceptance_ends_only_the_warning_about_its_senders_acceptance(coordinator_ui):
     window = CoordinatorEnv(coordinator_ui)
     (stored,) = reviews.send(window)
