@@ -321,7 +321,7 @@ class SignForm(OperationForm):
             self.take_all([chosen])
 
     def take(self, path: Path) -> None:
-        self._asked = self._asked + 1  # supersede any read in progress
+        self._asked += 1  # supersede any read in progress
         self._reading = False
         self.files.read([path], self._payload_factory())
 
