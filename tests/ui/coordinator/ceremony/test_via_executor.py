@@ -212,7 +212,8 @@ def test_rejected_transaction_is_signed_only_after_the_same_person_approves(wind
     window.press(pages.operation.ask)
     view, outcome = pages.ceremony.transaction_view, pages.ceremony.transaction_outcome
     window.add(rejected(window.state.live()[-1].token, "user3"))
-    assert "(E4)" in told(outcome)
+    assert told(outcome).count("user3 rejected this operation") == 1
+    assert "ask the person who rejected the operation to approve it" in told(outcome)
     window.press(outcome.again)
     window.approve("user1", "user2")
     assert (view.act.isEnabled(), view.act.accessibleDescription()) == (
