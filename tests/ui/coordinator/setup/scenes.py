@@ -88,6 +88,7 @@ def _other_stops(stage: SetupStage) -> Iterator[Scene]:
         stops.WarningsStop((doubt("C7", text), doubt("C8", text))),
         stops.PassphraseStop("ours", SUBJECT, is_new=False, warning=text),
         stops.BackupStop("ours", SUBJECT, needs_passphrase=True),
+        stops.PassphraseStop("ours", SUBJECT, is_new=False, rehearsal_warning=text),
         stops.SignElsewhereStop(certificate, f"{CLUSTER}_CustomerHsmCertificate.crt", "ca.crt"),
         stops.IssuerStop(),
         stops.InitialiseStop(CLUSTER, certificate, certificate, is_manual=False),
