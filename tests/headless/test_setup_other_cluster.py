@@ -5,6 +5,7 @@ from dataclasses import replace
 
 import pytest
 
+from approver_gui.cluster.aws_answers import no_cluster
 from approver_gui.flows.cluster.cluster_identity import KnownClusters
 from approver_gui.flows.cluster.embedded_cluster import EmbeddedPlane
 from approver_gui.hsm.requests import CreateUser, DescribeHsms
@@ -16,6 +17,7 @@ pytestmark = pytest.mark.linux_only("coordinators need Linux")
 
 TEST = "cluster-testtest234"
 LIVE = "cluster-livelive234"
+MISTYPED = "cluster-testtset234"
 PLAN = """\
 version = 1
 users = [{{name = "user1", role = "crypto-user"}}, {{name = "{user}", role = "crypto-user"}}]
@@ -34,20 +36,22 @@ connect = "local: tool=/bin/true"
 class TwoClusters(NearSite):
     """A host that reaches either cluster. It is also their control plane."""
 
-    def __init__(self, folder) -> None:
+    def __init__(self, folder, first_id: str = TEST) -> None:
         super().__init__(folder)
         owned_cluster(folder / TEST)
         owned_cluster(folder / LIVE)
         self.aws = lambda _choice: self
         self.book = KnownClusters(self.places.clusters_file)
         self.reach(TEST, "AB")
-        self.plan.write_text(PLAN.format(id=TEST, user="user2"))
+        self.plan.write_text(PLAN.format(id=first_id, user="user2"))
         ended = self.run("--wait", 0)
         assert self.changes, ended.out + ended.err
         self.plan.write_text(PLAN.format(id=LIVE, user="user3"))
         self.asked.clear()
 
     def describe(self, cluster_id):
+        if cluster_id not in (TEST, LIVE):
+            raise no_cluster(cluster_id)
         (described,) = EmbeddedPlane(self.folder / cluster_id, now).clusters()
         return replace(described, cluster_id=cluster_id, state="ACTIVE")
 
@@ -128,3 +132,46 @@ def test_refusal_names_the_way_out_if_the_host_is_right(tmp_path, serials):
         site.plan.read_text().replace("/bin/true", f"/bin/true cluster={LIVE}")
     )
     assert "Signed files from user1" in site.run("--wait", 0).out
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("first_id", "is_new_connection"),
+    [(MISTYPED, False), (MISTYPED, True), (TEST[:-1], False)],
+)
+def test_set_up_continues_after_a_typo_in_the_id_is_corrected(
+    tmp_path, first_id, is_new_connection
+):
+    site = TwoClusters(tmp_path, first_id)
+    (known,) = site.book.faces()
+    if is_new_connection:
+        site.book.update(known.ident, lambda it: replace(it, ways=()))
+    site.plan.write_text(PLAN.format(id=TEST, user="user2"))
+    assert "Signed files from user1" in site.run("--wait", 0).out
+    assert [(it.ident, it.cluster_id) for it in site.book.faces()] == [(known.ident, TEST)]
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("first_id", "next_id", "plane", "serials"),
+    [
+        pytest.param(MISTYPED, LIVE, "aws", "AB", id="another cluster's plan"),
+        pytest.param(MISTYPED, TEST, "aws", "CD", id="other HSMs"),
+        pytest.param(TEST, MISTYPED, "aws", "AB", id="new typo"),
+        pytest.param("cluster-2", "cluster-3", "by-hand", "AB", id="invented IDs"),
+    ],
+)
+def test_changed_id_that_is_no_correction_changes_nothing(
+    tmp_path, first_id, next_id, plane, serials
+):
+    site = TwoClusters(tmp_path, first_id)
+    known = site.book.faces()
+    site.reach(TEST, serials)
+    plan = PLAN.format(id=next_id, user="user3")
+    if plane == "by-hand":
+        plan = plan.replace('"aws"', '"by-hand"\npapers = "papers"')
+    site.plan.write_text(plan)
+    site.run("--wait", 0)
+    assert "other_cluster_answered" in site.acts()
+    assert not site.changes
+    assert site.book.faces() == known

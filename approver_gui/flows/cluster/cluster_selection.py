@@ -10,11 +10,13 @@ cluster on which it was registered, or else to the first cluster seen that has t
 """
 
 import hashlib
+import re
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from dataclasses import replace
 from datetime import datetime
+from difflib import SequenceMatcher
 from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, cast
@@ -61,6 +63,8 @@ if TYPE_CHECKING:
     from approver_gui.keys.roster import Roster, RosterUser
 
 CLUSTER = "cluster"  # name of the fact that identifies the cluster in each journal entry
+_GENERATED_ID = re.compile(r"cluster-[2-7a-zA-Z]{11,16}")  # ClusterId in the AWS API
+_MAX_MISTYPED_CHARACTERS = 2
 
 
 class ClusterJournal(Journal):
@@ -193,12 +197,19 @@ class ClusterRecognition:
         return cluster
 
     def meet_planned(
-        self, state: "ClusterState", cluster_id: str, *, is_activated: bool, may_switch: bool
+        self,
+        state: "ClusterState",
+        cluster_id: str,
+        *,
+        is_activated: bool,
+        may_switch: bool,
+        may_correct_id: bool,
     ) -> KnownCluster:
         """Identify the cluster of a set-up. The plan's ID does not prove what the host reaches.
 
         With ``may_switch``, the user has confirmed that the connection reached another cluster
         before. Raises OtherClusterError if it still does, or if the change is not confirmed.
+        With ``may_correct_id``, the plan's ID replaces a mistyped one for the same HSMs.
         """
         connection = self._connection
         earlier = self.book.expected(connection)
@@ -210,6 +221,11 @@ class ClusterRecognition:
         marks = replace(marks, cluster_id=cluster_id, users=_names(state.users))
         known = self.book.faces()
         others = [it for it in known if it.cluster_id not in ("", cluster_id)]
+        if may_correct_id:
+            mistyped = [it for it in others if _has_mistyped_id(it, marks)]
+            if earlier in mistyped:
+                return self.met(state, cluster_id)
+            others = [it for it in others if it not in mistyped]
         if earlier is None:  # ``met`` distinguishes the clusters if any HSM is new.
             is_known = any(it.cluster_id == cluster_id and it.hsms & marks.hsms for it in known)
             others = [] if is_known else [it for it in others if not _doubtful(it, marks)]
@@ -589,6 +605,20 @@ def _doubtful(cluster: KnownCluster, marks: ClusterIdentity) -> tuple[str, ...]:
     """Return the reported serial numbers that are not known to be the cluster's."""
     known = {*cluster.hsms, *(cluster.former_hsms or ())} - {*(cluster.unproven_hsms or ())}
     return tuple(sorted(marks.hsms - known))
+
+
+def _has_mistyped_id(cluster: KnownCluster, marks: ClusterIdentity) -> bool:
+    """Return whether the connected cluster was recorded with a typo in its ID.
+
+    The IDs that AWS generates are long and random, so no two clusters have nearly the same one.
+    """
+    if cluster.hsms.isdisjoint(marks.hsms) or not _GENERATED_ID.fullmatch(marks.cluster_id):
+        return False
+    recorded = cluster.cluster_id.lower()
+    planned = marks.cluster_id.lower()
+    blocks = SequenceMatcher(a=recorded, b=planned).get_matching_blocks()
+    matching = sum(block.size for block in blocks)
+    return max(len(recorded), len(planned)) - matching <= _MAX_MISTYPED_CHARACTERS
 
 
 def _require_distinct(
