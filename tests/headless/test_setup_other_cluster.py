@@ -175,3 +175,13 @@ def test_changed_id_that_is_no_correction_changes_nothing(
     assert "other_cluster_answered" in site.acts()
     assert not site.changes
     assert site.book.faces() == known
+
+
+@pytest.mark.long
+def test_similar_id_is_no_correction_if_the_user_means_another_cluster(tmp_path):
+    site = TwoClusters(tmp_path, MISTYPED)
+    known = site.book.faces()
+    site.plan.write_text(PLAN.format(id=TEST, user="user3"))
+    site.run("--wait", 0, "--other-cluster")
+    assert not site.changes
+    assert site.book.faces() == known

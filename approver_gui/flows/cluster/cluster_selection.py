@@ -221,7 +221,7 @@ class ClusterRecognition:
         marks = replace(marks, cluster_id=cluster_id, users=_names(state.users))
         known = self.book.faces()
         others = [it for it in known if it.cluster_id not in ("", cluster_id)]
-        if may_correct_id:
+        if may_correct_id and not may_switch:
             mistyped = [it for it in others if _has_mistyped_id(it, marks)]
             if earlier in mistyped:
                 return self.met(state, cluster_id)
