@@ -4,8 +4,9 @@
 QR codes are drawn in the terminal or saved as images, and are read from images.
 """
 
+import os
 from argparse import Namespace
-from collections.abc import Collection, Hashable, Mapping, Sequence
+from collections.abc import Collection, Hashable, Iterator, Sequence
 from contextlib import suppress
 from hashlib import sha256
 from itertools import count
@@ -20,6 +21,8 @@ from approver_gui.flows.approving.code_exchange import (
     ANSWER_VERSION,
     CodeHandOut,
     OptionalPayload,
+    ScannedInput,
+    SortedScans,
     content_of,
     last_answer,
     left_out_words,
@@ -74,13 +77,16 @@ def _show(terminal: Terminal, arguments: Namespace) -> list[Path]:
     return written
 
 
+def _prefixes() -> Iterator[str]:
+    return (f"{number}-" if number > 1 else "" for number in count(1))
+
+
 def _free_prefix(names: Collection[str], taken: Collection[str]) -> str:
     """Return a prefix, empty if possible, with which none of the names is taken."""
     folded = {name.casefold() for name in taken}
-    prefixes = (f"{number}-" if number > 1 else "" for number in count(1))
     return next(
         prefix
-        for prefix in prefixes
+        for prefix in _prefixes()
         if folded.isdisjoint(prefix + name.casefold() for name in names)
     )
 
@@ -260,36 +266,67 @@ def _service_token(path: Path) -> ServiceToken:
 
 
 def _read(terminal: Terminal, arguments: Namespace) -> list[Path]:
-    """Save the files of every parcel. One that is refused does not hold back the others."""
-    saved: dict[str, bytes] = {}
-    errors = []
-    parcels = _scan_parcels(terminal, arguments.pictures)
-    for content, pictures in parcels.items():
+    """Save the files of every parcel. One that is refused does not hold back the others.
+
+    Versions up to 0.7.0 read only the last parcel. It therefore keeps its file names, and an
+    earlier approval that is refused does not change the exit code.
+    """
+    scans = _scan_images(terminal, arguments.pictures)
+    result = sort_scans(scans)
+    _report_unread(terminal, result, len(scans))
+    codes = TypedCodes()
+    for _name, scan in scans:
+        codes = scan.added_to(codes)
+    last = codes.content(parcel.is_whole)
+    paths: list[Path] = []
+    errors: list[ApproverError] = []
+    refusals: list[ApproverError] = []
+    if not result.parcels or (last is None and result.incomplete):
+        errors.append(_incomplete_error(codes.best))
+    for content in sorted(result.parcels, key=lambda content: content != last):
         try:
-            carried = content_of(content)
-            files = carried.files
-            if carried.answer:
-                files = _answer_files(carried.answer, arguments.token)
-            new = [name for name, data in files.items() if saved.get(name) != data]
-            prefix = _free_prefix(new, saved)
-            for name, data in files.items():
-                if saved.get(prefix + name) != data:
-                    write_file(arguments.out / (prefix + name), data)
-                    saved[prefix + name] = data
+            saved = _save_parcel(content, arguments, is_last=content == last)
+            paths += (path for path in saved if path not in paths)
+            reason = "" if saved else "Its files are already in the output folder."
         except ApproverError as error:
-            errors.append(error)
-            for picture in pictures if len(parcels) > 1 else ():
-                _report_unused(terminal, picture, f"{error.title}.")
-    paths = [arguments.out / name for name in saved]
-    if errors:
+            is_harmless = isinstance(error, RefusedError) and content != last
+            (refusals if is_harmless else errors).append(error)
+            reason = f"{error.title}."
+        for picture in result.parcels[content] if reason else ():
+            if content != last or len(result.parcels) > 1:
+                _report_unused(terminal, picture, reason)
+    if errors or (refusals and not paths):
         for path in paths:
             terminal.remark(f"Saved {safe_text(str(path))}.")
-        raise errors[0]
+        raise (errors or refusals)[0]
     return paths
 
 
-def _scan_parcels(terminal: Terminal, paths: Sequence[Path]) -> Mapping[bytes, Sequence[str]]:
-    """Return each parcel with the names of its images, and report the other images."""
+def _save_parcel(content: bytes, arguments: Namespace, *, is_last: bool) -> list[Path]:
+    """Save a parcel, and return the paths of its new files and of any rejection.
+
+    Unless it is the last parcel, identical files are skipped and used names get a prefix.
+    """
+    carried = content_of(content)
+    files = _answer_files(carried.answer, arguments.token) if carried.answer else carried.files
+    for prefix in _prefixes():
+        targets = {arguments.out / (prefix + name): data for name, data in files.items()}
+        existing = [] if is_last else [path for path in targets if os.path.lexists(path)]
+        if all(_has_content(path, targets[path]) for path in existing):
+            break
+    for path, data in targets.items():
+        if path not in existing:
+            write_file(path, data)
+    return [path for path in targets if path not in existing or is_rejection(targets[path])]
+
+
+def _has_content(path: Path, data: bytes) -> bool:
+    with suppress(FileAccessError):
+        return read_file(path, len(data) + 1) == data
+    return False
+
+
+def _scan_images(terminal: Terminal, paths: Sequence[Path]) -> list[tuple[str, ScannedInput]]:
     scans = []
     with ImageScanner() as scanner:
         for path in paths:
@@ -298,17 +335,14 @@ def _scan_parcels(terminal: Terminal, paths: Sequence[Path]) -> Mapping[bytes, S
             except FileAccessError:
                 terminal.remark(f"Stopped at {safe_text(str(path))}.")
                 raise
-    result = sort_scans(scans)
-    for name in result.without_code if len(paths) > 1 else ():
+    return scans
+
+
+def _report_unread(terminal: Terminal, result: SortedScans, image_count: int) -> None:
+    for name in result.without_code if image_count > 1 else ():
         _report_unused(terminal, name, "No QR code from Approver GUI was found in it.")
-    codes = TypedCodes()
-    for name, scan in result.incomplete:
-        codes = scan.added_to(codes)
-        if result.parcels:
-            _report_unused(terminal, name, "Its QR code series is incomplete.")
-    if not result.parcels:
-        raise _incomplete_error(codes.best)
-    return result.parcels
+    for name, _scan in result.incomplete if result.parcels else ():
+        _report_unused(terminal, name, "Its QR code series is incomplete.")
 
 
 def _answer_files(answer: SignedAnswer, path: Path | None) -> dict[str, bytes]:

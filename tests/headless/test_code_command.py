@@ -7,9 +7,10 @@ from approver_gui.codes import parcel
 from approver_gui.codes.pictures import MAX_PICTURE_BYTES
 from approver_gui.codes.series import split
 from approver_gui.flows.approving.batches import save_all
-from tests.builders import a_file, a_login_token
+from tests.builders import a_file, a_login_token, a_service_token
 from tests.flows.approving.operation import AT_ANY_RATE, SALARIES, lay
 from tests.flows.approving.test_inbox import Approver, transaction
+from tests.flows.evidence.test_receipt_rejections import a_rejection
 from tests.flows.harness import pem_of
 from tests.headless.codes import DONE, FILE, REFUSED
 from tests.keys.stand_ins import PASSPHRASE, a_key
@@ -142,3 +143,71 @@ def test_signed_tokens_of_one_transaction_are_one_reply(console, tmp_path):
     together = console.run("code", "show", "--answer", *paths)
     assert together.code == DONE
     assert together.out == console.run("code", "show", "--answer", paths[0]).out
+
+
+TODAY = a_service_token()
+OTHER = a_service_token(requester="user3")
+
+
+def answer_to(token, username):
+    return parcel.pack_answer(
+        parcel.SignedAnswer(token.digest, username, "crypto-user", (bytes(range(256)),))
+    )
+
+
+@pytest.fixture
+def read(console, tmp_path):
+    """Return a function that reads parcels from ``0.txt`` and so on into the token's folder."""
+    (token := tmp_path / "token.json").write_bytes(a_file(TODAY))
+
+    def reading(*contents, is_cut=False):
+        scans = [tmp_path / f"{at}.txt" for at in range(len(contents))]
+        for scan, content in zip(scans, contents, strict=True):
+            texts = split(content, 7).texts
+            scan.write_text("\n".join(texts[1:] if is_cut and scan == scans[-1] else texts))
+        return console.run("code", "read", *scans, "--token", token, "--out", tmp_path)
+
+    return reading
+
+
+@pytest.mark.parametrize(
+    "earlier",
+    [
+        answer_to(OTHER, "ben"),
+        answer_to(TODAY, "ann"),
+        parcel.pack({"token.json": a_file(TODAY)}),
+    ],
+    ids=["other token", "saved reply", "the token"],
+)
+def test_read_names_an_unused_earlier_image_and_succeeds(read, tmp_path, earlier):
+    read(answer_to(TODAY, "ann"))
+    result = read(earlier, answer_to(TODAY, "ben"))
+    assert result.code == DONE
+    assert result.out.splitlines() == [str(tmp_path / "token.ben.signed.json")]
+    assert "0.txt" in result.err
+
+
+@pytest.mark.parametrize("is_cut", [False, True], ids=["other token", "incomplete"])
+def test_read_saves_the_others_and_fails_if_the_last_reply_is_unusable(read, is_cut):
+    last = answer_to(TODAY if is_cut else OTHER, "ben")
+    result = read(parcel.pack({"a.json": b"a"}), last, is_cut=is_cut)
+    assert result.code == REFUSED
+    assert "1.txt" in result.err
+    assert "a.json" in result.err
+
+
+def test_read_keeps_the_file_name_of_the_last_image(read, tmp_path):
+    read(*(parcel.pack({"a.json": data}) for data in (b"old", b"new")))
+    assert (tmp_path / "a.json").read_bytes() == b"new"
+    assert (tmp_path / "2-a.json").read_bytes() == b"old"
+
+
+def test_read_lists_an_earlier_rejection_each_time_even_if_its_name_is_used(read, tmp_path):
+    name = "token.rejected.json"
+    (tmp_path / name).write_bytes(a_rejection(OTHER.digest).data)
+    rejection = a_rejection(TODAY.digest).data
+    for username in ("ann", "ben"):
+        result = read(parcel.pack({name: rejection}), answer_to(TODAY, username))
+        assert result.code == DONE
+        assert f"2-{name}" in result.out
+    assert (tmp_path / f"2-{name}").read_bytes() == rejection
