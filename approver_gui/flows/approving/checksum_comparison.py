@@ -235,6 +235,8 @@ def _with_line_results(
         return file
     contradiction, unlisted = _compare_lines(lines, reference)
     if contradiction:
+        facts: dict[str, Fact] = {**contradiction.facts, "unlisted": unlisted}
+        contradiction = replace(contradiction, facts=facts)
         return _ComparedFile(
             attached, file.result if file.is_mismatch else contradiction, unlisted
         )
@@ -379,20 +381,26 @@ def _record(
         if result.is_match and not ends_mismatch and _has_mismatch(attached, journal):
             return
         earlier = deciding_comparison(attached, records_of(journal))
-        if not (earlier and earlier.act == act and facts.items() <= earlier.facts.items()):
+        if not (
+            earlier
+            and earlier.act == act
+            and facts.items() <= earlier.facts.items()
+            and ("unlisted" in facts) == ("unlisted" in earlier.facts)
+        ):
             journal.record(act, **facts, signing_digests=digests)
 
 
 def _record_lines(journal: Journal, file: _ComparedFile, reference: _Reference) -> None:
-    """Record which lines of a signed list the reference lacks, if that has changed."""
+    """Record which lines of a signed list the reference lacks, unless nothing would change."""
     if file.unlisted is None:
         return
     scope = scope_of(file.attached)
     with journal.deciding():
         earlier = records_of(journal).in_scope(scope, Act.LIST_LINES_COMPARED)
-        if earlier and (
-            reference.is_on_drive or earlier[-1].texts("unlisted") == file.unlisted
-        ):
+        if earlier and reference.is_on_drive:
+            return
+        is_repeated = earlier and earlier[-1].texts("unlisted") == file.unlisted
+        if is_repeated and not _has_mismatch(file.attached, journal):
             return
         journal.record(
             Act.LIST_LINES_COMPARED,

@@ -155,7 +155,7 @@ def _copy_warnings(attached: AttachedSheet, records: OperationRecords) -> Iterat
 def deciding_comparison(attached: AttachedSheet, records: OperationRecords) -> Entry | None:
     """Return the recorded match or mismatch that applies to an operation, or None."""
     sheet = attached.file.sheet
-    entries = records.in_scope(scope_of(attached), *CHECKSUM_ACTS)
+    entries = _valid_comparisons(attached, records)
     latest_by_name = {entry.text("payload_name"): entry for entry in entries}
     own = latest_by_name.get(sheet.payload.name if sheet.payload else "")
     if own and own.act == Act.CHECKSUM_MISMATCHED:
@@ -168,6 +168,25 @@ def deciding_comparison(attached: AttachedSheet, records: OperationRecords) -> E
     # Sending the same data under another name does not end a mismatch.
     others = latest_by_name.values()
     return next((entry for entry in others if entry.act == Act.CHECKSUM_MISMATCHED), None)
+
+
+def _valid_comparisons(attached: AttachedSheet, records: OperationRecords) -> list[Entry]:
+    """Return the results, except contradicted lines of a list that was later fully confirmed.
+
+    Only a comparison of lines records the fact ``unlisted``.
+    """
+    entries: list[Entry] = []
+    for entry in records.in_scope(scope_of(attached), *CHECKSUM_ACTS, Act.LIST_LINES_COMPARED):
+        if entry.act in CHECKSUM_ACTS:
+            entries.append(entry)
+        elif not entry.texts("unlisted"):
+            digests = entry.texts("signing_digests")
+            entries = [
+                it
+                for it in entries
+                if "unlisted" not in it.facts or it.texts("signing_digests") != digests
+            ]
+    return entries
 
 
 def check_bare_token(digests: Sequence[str], records: OperationRecords) -> Iterator[Finding]:

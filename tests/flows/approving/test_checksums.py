@@ -463,3 +463,27 @@ def test_operation_in_documents_does_not_make_it_a_shared_folder(
     copy = own_file(approver, f"{name}/{NAME}", ARCHIVE)
     origin = ChecksumOrigin((folder.parent,) if is_watched else (), needs_confirmation=True)
     assert compare(approver, opened, copy, origin).outcome is expected
+
+
+def test_stop_for_a_line_ends_only_when_the_author_confirms_every_line(approver):
+    folder = approver.stick / "key-usage-app-0123abcd"
+    folder.mkdir()
+    text = f"{RIGHT}  {NAME}\n{WRONG}  b.zip\n"
+    signed_list = receive(approver, text.encode(), "SHA256SUMS", folder=folder)
+    opened = receive(approver, folder=folder)
+    message = f"The checksums:\n{text}"
+    files = [place / "message.txt" for place in (folder, approver.stick)]
+    for path in files:
+        path.write_text(message)
+
+    def outcome_after(source):
+        compare(approver, opened, source)
+        return approver.restart().open(signed_list.path).checksum.outcome
+
+    for _time in range(2):
+        for source in (f"{WRONG}  {NAME}", *files):
+            assert outcome_after(source) is MISMATCH
+        assert outcome_after(message) is NOT_COMPARED
+    whole_file = f"{WRONG}  SHA256SUMS"
+    for source in (f"{WRONG}  {NAME}", f"{WRONG}  b.zip", whole_file, message):
+        assert outcome_after(source) is MISMATCH
