@@ -216,7 +216,7 @@ def with_files(
 
     ``version_label`` names that content, and has the fields ``file`` and ``number``.
     """
-    files = {file.name: file for file in listed if not _is_replaced(file, new)}
+    files = {file.name: file for file in listed if not _is_outdated(file, new)}
     for file in new:
         earlier = files.setdefault(file.name, file)
         if earlier.untrusted == file.untrusted:
@@ -239,14 +239,18 @@ def with_files(
     )
 
 
-def _is_replaced(file: InputFile, new: Sequence[InputFile]) -> bool:
-    """Return whether a roster or user's key that was carried over has a successor."""
+def _is_outdated(file: InputFile, new: Sequence[InputFile]) -> bool:
+    """Return whether a roster or key that was carried over is replaced or no longer usable."""
     if not file.is_carried_over:
         return False
-    alike = [it for it in new if it.kind is file.kind]
-    if file.kind is InputKind.ROSTER:
-        return bool(alike)
-    return any(it.username and it.username == file.username for it in alike)
+    if any(it.kind is InputKind.ROSTER for it in new):
+        return True
+    keys = [it for it in new if it.kind is InputKind.PUBLIC_KEY]
+    if file.kind is InputKind.ROSTER:  # It is read for each count, and its drive may be gone.
+        return bool(keys) or not any(_public_keys((), file))
+    if file.given_username is None and any(it.data == file.data for it in keys):
+        return True
+    return any(it.username and it.username == file.username for it in keys)
 
 
 def _would_lose_approval(earlier: InputFile, later: InputFile) -> bool:

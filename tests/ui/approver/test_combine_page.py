@@ -444,3 +444,41 @@ def test_keys_from_the_last_visit_give_way_to_new_ones(custodian, has_roster):
         custodian.out = stage.stick / f"{day}.json"
         assert custodian.save() == [("ann", key.sign(token.digest))]
         stage.click(custodian.page.back)
+
+
+def finish_visit(custodian, *key_files):
+    """Save the first token, leave the page, and return to it."""
+    stage = custodian.stage
+    stage.lay(b'{"ann": "ann.pub", "ben": "ben.pub"}', "keys.json")
+    custodian.add("token.json", "ann.sig", "ben.sig", *key_files)
+    custodian.save()
+    stage.click(custodian.page.back)
+    stage.controller.at_combine()
+
+
+@pytest.mark.parametrize(
+    ("earlier", "new", "listed"),
+    [
+        ("keys.json", "cat.pub", {"cat.pub"}),
+        ("ann.pub", "keys.json", {"keys.json"}),
+        ("ann.pub", "boss.pub", {"boss.pub"}),
+        ("ann.pub", "cat.pub", {"ann.pub", "cat.pub"}),
+        ("keys.json", "token.json", {"keys.json", "token.json"}),
+    ],
+)
+def test_keys_from_the_last_visit_stay_unless_they_conflict(custodian, earlier, new, listed):
+    custodian.stage.lay(key_of("ann").public.pem(), "boss.pub")
+    finish_visit(custodian, earlier)
+
+    custodian.add(new)
+
+    assert {row.line.file.path.name for row in custodian.page.rows} == listed
+
+
+def test_roster_from_the_last_visit_is_removed_if_its_file_is_missing(custodian):
+    finish_visit(custodian, "keys.json")
+    (custodian.stage.stick / "keys.json").unlink()
+
+    custodian.add("token.json", "ann.sig", "ben.sig")
+
+    assert custodian.page.save.text() == "Save with 2 not verified..."
