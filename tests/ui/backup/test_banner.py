@@ -9,7 +9,7 @@ from pathlib import Path
 from threading import Event
 
 import pytest
-from PySide6.QtWidgets import QAbstractButton, QLineEdit, QMessageBox
+from PySide6.QtWidgets import QAbstractButton, QFileDialog, QLineEdit, QMessageBox
 
 from approver_gui.errors import WrongPassphraseError
 from approver_gui.flows.backup.archive import open_backup
@@ -587,8 +587,8 @@ def test_reminder_is_hidden_only_while_a_review_is_shown(stage):
 
 @pytest.mark.parametrize(
     ("stored", "chosen", "restored"),
-    [("a", "", "a"), ("ab", "b", "b"), ("ab", "ab", "a"), ("ab", "", "")],
-    ids=["only key", "one chosen", "two chosen", "cancelled"],
+    [("a", "", "a"), ("ab", "b", "b"), ("ab", "", "")],
+    ids=["only key", "one chosen", "cancelled"],
 )
 def test_folder_without_records_restores_at_most_one_key(stage, stored, chosen, restored):
     backup = stage.store.backup("user1", secret())
@@ -602,3 +602,19 @@ def test_folder_without_records_restores_at_most_one_key(stage, stored, chosen, 
     assert len(stage.window.findChildren(RestoreDialog)) == len(restored)
     if restored:
         assert paths[restored].name in user.text
+
+
+def test_key_backup_chooser_takes_one_file_and_starts_in_the_folder(stage):
+    backup = stage.store.backup("user1", secret())
+    for name in ("a", "b"):
+        stage.lay(backup.data, f"{name}.key-backup.json")
+    choosers = []
+
+    def cancel(dialog):
+        choosers.append((dialog.fileMode(), Path(dialog.directory().path())))
+        dialog.reject()
+
+    with_backups(stage).when_modal(QFileDialog, cancel)
+    stage.context.restore_asked.emit(stage.stick)
+    stage.settle()
+    assert choosers == [(QFileDialog.FileMode.ExistingFile, stage.stick)]
