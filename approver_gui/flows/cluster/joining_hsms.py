@@ -25,6 +25,7 @@ class HsmWatch:
         self._joining: dict[str, tuple[Description, datetime]] = {}  # and when AWS reported it
         self._failures: dict[str, tuple[Sentence, datetime]] = {}  # and when to try again
         self._warned: list[tuple[str, Callable[[Sentence], object]]] = []
+        self._count_retry_at: dict[str, datetime] = {}
         self.count = 0  # the HSMs that AWS listed at the last query; 0 if unknown
 
     def joining(
@@ -46,13 +47,24 @@ class HsmWatch:
         return self._recently_joining(cluster_id)
 
     def count_hsms(self, cluster_id: str) -> int:
-        """Return the number of HSMs that AWS lists now, or 0 if the query fails."""
-        return _count(self._query(cluster_id))
+        """Return the number of HSMs that AWS lists now, or 0 if the query fails.
+
+        A failure delays the next count, but never the check before a change.
+        """
+        now = self._clock()
+        if now < self._count_retry_at.get(cluster_id, now):
+            return 0
+        try:
+            return _count(self._describe(cluster_id))
+        except ApproverError:
+            self._count_retry_at[cluster_id] = now + _RETRY_AFTER
+            return 0
 
     def forget_failures(self) -> None:
         """Query AWS at the next change, and warn again if that fails."""
         self._failures.clear()
         self._warned.clear()
+        self._count_retry_at.clear()
 
     def _query(self, cluster_id: str) -> Description | None:
         now = self._clock()

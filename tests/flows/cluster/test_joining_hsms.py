@@ -46,6 +46,14 @@ def test_failures_cause_one_warning_for_each_login():
     assert (aws.queries, len(aws.warnings)) == (3, 2)
 
 
+def test_failed_count_delays_the_next_count_but_not_the_check_before_a_change():
+    aws = WatchedAws()
+    assert [aws.watch.count_hsms(CLUSTER) for _ in range(2)] == [0, 0]
+    assert aws.queries == 1
+    assert aws.is_joining(1, "CREATE_IN_PROGRESS")
+    assert aws.warnings == []
+
+
 @pytest.mark.parametrize("end", [(0, "ACTIVE"), (9, None)])
 def test_failure_does_not_end_the_wait_for_a_new_hsm(end):
     aws = WatchedAws()
