@@ -2,7 +2,7 @@
 """Reading the files, folders and QR codes that approvers return, and logging the result."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime
@@ -27,6 +27,7 @@ from approver_gui.flows.ceremony._reply_notes import (
     NoteCause,
     NoteUpdate,
     ReplyNote,
+    about_file,
     note_update,
     unread_note,
 )
@@ -51,9 +52,9 @@ from approver_gui.flows.ceremony.returned_files import (
 from approver_gui.flows.ceremony.review_requests import ReviewRequests, reply_files
 from approver_gui.flows.ceremony.sheets import answer_files, answered
 from approver_gui.flows.exchange.listing import list_folder
+from approver_gui.flows.exchange.operation_names import folder_id
 from approver_gui.flows.files import read_file
 from approver_gui.flows.folder_timeout import in_folder, require_response
-from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.rejection import is_rejection
@@ -96,7 +97,6 @@ def import_files(
     further files are the contents of any folders in the chunk.
     """
     notices: dict[str, list[CeremonyEvent]] = defaultdict(list)
-    unrelated: dict[str, list[str]] = defaultdict(list)
     files: list[ReturnedFile] = []
     more: list[FileToImport] = []
     notes: list[ReplyNote] = []
@@ -127,18 +127,45 @@ def import_files(
         message = say("{file}: {words}").put(file=returned.name, words=words)
         notices[returned.target].append(CeremonyEvent(now, verdict, message))
     requests = _request_ids(flow, reviews) if delivery.unrelated else ()
-    for returned in delivery.unrelated:
-        if returned.is_found or returned.target not in requests:
-            unrelated[returned.target].append(returned.name)
-        else:
-            message = _NOT_A_REPLY.put(files=returned.name)
-            notices[returned.target].append(CeremonyEvent(now, Verdict.DOUBT, message))
-            notes.append(
-                ReplyNote(returned.name, NoteCause.WRONG_FILE, message, returned.target)
-            )
+    unused, unrelated = _split_unrelated(delivery.unrelated, requests)
+    update = note_update(flow, _mark_found(files, portion), delivery, [*notes, *unused])
+    for note in unused:
+        notices[note.target].append(CeremonyEvent(now, note.verdict, _why_unused(note, update)))
     if updates is not None:
-        updates.append(note_update(flow, files, delivery, notes))
+        updates.append(update)
     return _events_by_target(delivery, notices, unrelated, now), more
+
+
+def _split_unrelated(
+    files: Iterable[ReturnedFile], request_ids: Container[str]
+) -> tuple[list[ReplyNote], dict[str, list[str]]]:
+    """Return notes on the files selected for a request, and the others' names by target."""
+    notes: list[ReplyNote] = []
+    names: dict[str, list[str]] = defaultdict(list)
+    for file in files:
+        if file.is_found or file.target not in request_ids:
+            names[file.target].append(file.name)
+        else:
+            message = _NOT_A_REPLY.put(files=file.name)
+            notes.append(ReplyNote(file.name, NoteCause.WRONG_FILE, message, file.target))
+    return notes, names
+
+
+def _mark_found(
+    files: Sequence[ReturnedFile], portion: Sequence[FileToImport]
+) -> list[ReturnedFile]:
+    """Mark files from an operation's folder as found, because it also has the sent ones."""
+    paths = (it.file for it in portion if isinstance(it.file, Path))
+    names = {path.name for path in paths if folder_id(path.parent.name)}
+    return [it._replace(is_found=True) if it.name in names else it for it in files]
+
+
+def _why_unused(note: ReplyNote, update: NoteUpdate) -> Sentence:
+    """Return a note's message, or the advice for an approval of a token that has ended."""
+    for other in update.notes:
+        if other.file == note.file and other.cause is NoteCause.EARLIER_TOKEN:
+            return about_file(other.file, other.words)
+    return note.words
 
 
 def _events_by_target(

@@ -248,6 +248,17 @@ def test_review_takes_replies_after_its_token_expires(coordinator_ui):
     assert (row(window, "user3"), problems(window)) == ("Ready", [])
 
 
+def test_late_approval_of_a_reviewed_token_is_not_called_damaged(coordinator_ui):
+    window = CoordinatorEnv(coordinator_ui)
+    (stored,) = reviews.send(window)
+    window.add(reviews.reply(stored, "user1"), reviews.reply(stored, "user2"))
+    window.press(window.page.request_view.act)
+    expire(window)
+    window.add(*approval(window.page.board.deed, "user2"))
+    assert window.said[-1] == "user2.signed.sheet.json: Ask user2 to sign the new token."
+    assert problems(window) == []
+
+
 def test_review_says_that_its_cancelled_token_stays_valid(coordinator_ui):
     window = CoordinatorEnv(coordinator_ui)
     (stored,) = reviews.send(window)
@@ -277,6 +288,12 @@ def test_unsigned_reply_stays_while_approvals_are_missing(table, is_own_copy):
     table.add(*approval(table.ceremony, "user2"))
     assert len(problems(table)) == (0 if is_own_copy else 1)
     table.add(*approval(table.ceremony, "user3"))
+    assert problems(table) == []
+
+
+def test_sent_files_are_not_unsigned_replies_if_selected_in_their_folder(table):
+    sent = table.hand_out().parent.glob("*-token-1*.json")
+    table.add(*sent, *approval(table.ceremony, "user2"))
     assert problems(table) == []
 
 
