@@ -42,6 +42,7 @@ from approver_gui.tokens.codec import parse
 from approver_gui.tokens.operation_file import is_sheet, parse_operation
 from approver_gui.tokens.rejection import Rejection, is_rejection, parse_rejection
 from approver_gui.tokens.statements import meaning, records
+from approver_gui.tokens.voters import Policy
 
 MAX_FILES = 100  # in the window's list
 MAX_READ_FILES = 2000  # at once, including those of earlier tokens
@@ -247,10 +248,17 @@ def _is_outdated(file: InputFile, new: Sequence[InputFile]) -> bool:
         return True
     keys = [it for it in new if it.kind is InputKind.PUBLIC_KEY]
     if file.kind is InputKind.ROSTER:  # It is read for each count, and its drive may be gone.
-        return bool(keys) or not any(_public_keys((), file))
+        return not _has_policy(file) and (bool(keys) or not any(_public_keys((), file)))
     if file.given_username is None and any(it.data == file.data for it in keys):
         return True
     return any(it.username and it.username == file.username for it in keys)
+
+
+def _has_policy(file: InputFile) -> bool:
+    with suppress(ApproverError):
+        roster = parse_roster(file.data)
+        return isinstance(roster, Roster) and (bool(roster.steps) or roster.policy != Policy())
+    return False
 
 
 def _would_lose_approval(earlier: InputFile, later: InputFile) -> bool:

@@ -482,3 +482,19 @@ def test_roster_from_the_last_visit_is_removed_if_its_file_is_missing(custodian)
     custodian.add("token.json", "ann.sig", "ben.sig")
 
     assert custodian.page.save.text() == "Save with 2 not verified..."
+
+
+@pytest.mark.parametrize("is_missing", [False, True])
+def test_roster_from_the_last_visit_stays_if_it_has_a_policy(custodian, is_missing):
+    users = tuple(RosterUser(name, key=key_of(name).public) for name in ("ann", "ben"))
+    roster = Roster(users, policy=Policy(needed=2))
+    path = custodian.stage.lay(dump(roster), "roster.json")
+    finish_visit(custodian, "roster.json")
+    if is_missing:
+        path.unlink()
+
+    custodian.add("token.json", "ann.sig", "ann.pub", "cat.sig", "cat.pub")
+
+    assert not custodian.page.save.isEnabled()
+    custodian.stage.click(custodian.row("roster.json").remove)
+    assert custodian.page.save.isEnabled()
