@@ -19,7 +19,7 @@ from approver_gui.incoming.checksum_lists import parse_checksums
 from approver_gui.journal import Act, Entry
 from approver_gui.signing.checks import Finding, Verdict, note
 from approver_gui.text import Sentence, say
-from approver_gui.tokens.content import content_digest
+from approver_gui.tokens.content import RejectionScope, content_digest
 from approver_gui.tokens.findings import featured
 from approver_gui.tokens.mechanisms import Hash
 from approver_gui.tokens.sheet import (
@@ -155,7 +155,7 @@ def _copy_warnings(attached: AttachedSheet, records: OperationRecords) -> Iterat
 def deciding_comparison(attached: AttachedSheet, records: OperationRecords) -> Entry | None:
     """Return the recorded match or mismatch that applies to an operation, or None."""
     sheet = attached.file.sheet
-    entries = _valid_comparisons(attached, records)
+    entries = _valid_comparisons(scope_of(attached), records)
     latest_by_name = {entry.text("payload_name"): entry for entry in entries}
     own = latest_by_name.get(sheet.payload.name if sheet.payload else "")
     if own and own.act == Act.CHECKSUM_MISMATCHED:
@@ -170,13 +170,13 @@ def deciding_comparison(attached: AttachedSheet, records: OperationRecords) -> E
     return next((entry for entry in others if entry.act == Act.CHECKSUM_MISMATCHED), None)
 
 
-def _valid_comparisons(attached: AttachedSheet, records: OperationRecords) -> list[Entry]:
+def _valid_comparisons(scope: RejectionScope, records: OperationRecords) -> list[Entry]:
     """Return the results, except contradicted lines of a list that was later fully confirmed.
 
     Only a comparison of lines records the fact ``unlisted``.
     """
     entries: list[Entry] = []
-    for entry in records.in_scope(scope_of(attached), *CHECKSUM_ACTS, Act.LIST_LINES_COMPARED):
+    for entry in records.in_scope(scope, *CHECKSUM_ACTS, Act.LIST_LINES_COMPARED):
         if entry.act in CHECKSUM_ACTS:
             entries.append(entry)
         elif not entry.texts("unlisted"):
@@ -189,9 +189,19 @@ def _valid_comparisons(attached: AttachedSheet, records: OperationRecords) -> li
     return entries
 
 
+def _last_valid_comparison(token: str, records: OperationRecords) -> Entry | None:
+    last = records.last_comparison(token)
+    if last is None or "unlisted" not in last.facts:
+        return last
+    scope = RejectionScope("", digests=frozenset(last.texts("signing_digests")))
+    entries = reversed(_valid_comparisons(scope, records))
+    name = last.text("payload_name")
+    return next((entry for entry in entries if entry.text("payload_name") == name), None)
+
+
 def check_bare_token(digests: Sequence[str], records: OperationRecords) -> Iterator[Finding]:
     """Yield S15 if a token had a mismatch, and is now opened without its sheet."""
-    for entry in map(records.last_comparison, digests):
+    for entry in (_last_valid_comparison(digest, records) for digest in digests):
         if entry and entry.act == Act.CHECKSUM_MISMATCHED:
             message = say("This token was for {name}, which did not match {source}.")
             message = message.put(name=entry.text("payload_name"), source=_source(entry))

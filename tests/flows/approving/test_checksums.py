@@ -487,3 +487,12 @@ def test_stop_for_a_line_ends_only_when_the_author_confirms_every_line(approver)
     whole_file = f"{WRONG}  SHA256SUMS"
     for source in (f"{WRONG}  {NAME}", f"{WRONG}  b.zip", whole_file, message):
         assert outcome_after(source) is MISMATCH
+
+
+@pytest.mark.parametrize(("digits", "expected"), [(WRONG, ["stop"]), (RIGHT, [])])
+def test_stop_for_a_line_also_ends_for_the_token_without_its_sheet(approver, digits, expected):
+    opened = receive(approver, f"{RIGHT}  {NAME}\n".encode(), "SHA256SUMS")
+    compare(approver, opened, f"{WRONG}  {NAME}")
+    compare(approver, opened, f"{digits}  {NAME}\n{WRONG}  b.zip")
+    opened.path.with_name("SHA256SUMS.sheet.json").unlink()
+    assert marks(approver.restart().open(opened.path), "S15") == expected
