@@ -70,10 +70,11 @@ def _show(terminal: Terminal, arguments: Namespace) -> list[Path]:
     stems: set[str] = set()
     for series, path in answers.items():
         stem = _free_prefix([path.stem], stems) + path.stem
-        stems.add(stem)
         if len(answers) > 1 and arguments.out is None:
             terminal.show(safe_text(str(path)))
         written += _show_series(terminal, series, arguments.out, stem)
+        if arguments.out:  # Only the first reply fails if its name is in use, as in 0.7.0.
+            stems = {it.name.rpartition(".code")[0] for it in arguments.out.glob("*.code*.png")}
     return written
 
 

@@ -211,3 +211,14 @@ def test_read_lists_an_earlier_rejection_each_time_even_if_its_name_is_used(read
         assert result.code == DONE
         assert f"2-{name}" in result.out
     assert (tmp_path / f"2-{name}").read_bytes() == rejection
+
+
+def test_show_numbers_the_image_of_a_further_reply_if_its_name_is_used(console, tmp_path):
+    paths = [tmp_path / "a.json", tmp_path / "b.json"]
+    for path, token in zip(paths, (TODAY, OTHER), strict=True):
+        path.write_bytes(a_rejection(token.digest).data)
+    console.run("code", "show", "--answer", paths[1], "--out", tmp_path)
+    result = console.run("code", "show", "--answer", *paths, "--out", tmp_path)
+    assert result.code == DONE
+    assert str(tmp_path / "a.code") in result.out
+    assert str(tmp_path / "2-b.code") in result.out
