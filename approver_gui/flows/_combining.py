@@ -13,6 +13,7 @@
 
 import json
 import os
+import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
@@ -75,6 +76,11 @@ BLOCKED = say("The policy blocks execution after a rejection, unless a reason is
 USUAL_QUORUM = 2
 KEY_LIST_EXAMPLE = '{"ann": "ann.pub", "ben": "ben.pub"}'
 _MAX_CLUSTERS_BYTES = 8 * 1024 * 1024
+# These words in a signature's file name identify no user.
+_GENERIC_WORD = re.compile(
+    r"(answer|approval|my|out|output|quorum|reply|request|response|sig|sign|signature"
+    r"|signed|token)?\d*"
+)
 _SUPERSEDED_CHECKS = ("T9", "T11")
 """Checks of approvals that run without public keys. The count supersedes them."""
 
@@ -511,9 +517,19 @@ class _SignerNames:
                 continue
             key = parse_public_pem(file.data)
             signed = [it for it, signature in self._bare if key.verify(self._digest, signature)]
-            if signed and all(name not in it.possible_names for it in signed):
+            if signed and all(_names_other_user(it, name) for it in signed):
                 message = _DISPUTED.put(name=name, other=min(it.username for it in signed))
                 yield FileFinding("M32", Verdict.GOOD, message, file.name, name, is_note=True)
+
+
+def _names_other_user(file: InputFile, owner: str) -> bool:
+    """Return whether a signature's file suggests a user other than the key's owner."""
+    if owner in file.possible_names:
+        return False
+    if file.given_username:
+        return True
+    words = [word for word in file.username.split("_") if not _GENERIC_WORD.fullmatch(word)]
+    return "_".join(words) not in ("", owner, "admin")  # AWS's examples use admin.sig.bin.
 
 
 _DISPUTED = say(

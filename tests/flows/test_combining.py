@@ -614,3 +614,20 @@ def test_example_in_roster_hint_works():
     result = combine(bare("ann"), bare("ben"), *keys, team=team, has_policy=True)
 
     assert result.can_save(with_unverified=False)
+
+
+@pytest.mark.parametrize(
+    ("name", "has_note"),
+    [
+        ("sig1.b64", False),
+        ("reply_2.sig", False),
+        ("admin.sig.bin", False),
+        ("ann_approval.sig", False),
+        ("ann2.sig", True),
+        ("ann_admin.sig", True),
+        ("reply_ben.sig", True),
+    ],
+)
+def test_signature_file_gets_a_note_only_if_it_may_name_another_user(name, has_note):
+    _names, checks = names_and_checks(given(name, bare("ann").data), key("ann"))
+    assert ("M32" in checks) is has_note
