@@ -529,7 +529,7 @@ def _names_other_user(file: InputFile, owner: str) -> bool:
     if file.given_username:
         return True
     words = [word for word in file.username.split("_") if not _GENERIC_WORD.fullmatch(word)]
-    return "_".join(words) not in ("", owner, "admin")  # AWS's examples use admin.sig.bin.
+    return "_".join(words) not in ("", owner)
 
 
 _DISPUTED = say(

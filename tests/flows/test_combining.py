@@ -621,7 +621,7 @@ def test_example_in_roster_hint_works():
     [
         ("sig1.b64", False),
         ("reply_2.sig", False),
-        ("admin.sig.bin", False),
+        ("admin.sig.bin", True),
         ("ann_approval.sig", False),
         ("ann2.sig", True),
         ("ann_admin.sig", True),
