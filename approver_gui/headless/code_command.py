@@ -6,7 +6,7 @@ QR codes are drawn in the terminal or saved as images, and are read from images.
 
 import os
 from argparse import Namespace
-from collections.abc import Collection, Hashable, Iterator, Sequence
+from collections.abc import Collection, Hashable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from hashlib import sha256
 from itertools import count
@@ -310,15 +310,23 @@ def _save_parcel(content: bytes, arguments: Namespace, *, is_last: bool) -> list
     """
     carried = content_of(content)
     files = _answer_files(carried.answer, arguments.token) if carried.answer else carried.files
-    for prefix in _prefixes():
-        targets = {arguments.out / (prefix + name): data for name, data in files.items()}
-        existing = [] if is_last else [path for path in targets if os.path.lexists(path)]
-        if all(_has_content(path, targets[path]) for path in existing):
-            break
+    candidates = (
+        {arguments.out / (prefix + name): data for name, data in files.items()}
+        for prefix in _prefixes()
+    )
+    targets = next(it for it in candidates if is_last or not _has_conflict(it))
+    existing = [] if is_last else [path for path in targets if os.path.lexists(path)]
     for path, data in targets.items():
         if path not in existing:
             write_file(path, data)
     return [path for path in targets if path not in existing or is_rejection(targets[path])]
+
+
+def _has_conflict(targets: Mapping[Path, bytes]) -> bool:
+    """Return whether any path exists with other content."""
+    return any(
+        os.path.lexists(path) and not _has_content(path, data) for path, data in targets.items()
+    )
 
 
 def _has_content(path: Path, data: bytes) -> bool:
