@@ -258,7 +258,7 @@ def add_late_rejections(
     )
     messages = [*added, *(notice.words for notice in delivery.notices)]
     if messages and unused:
-        message = say("{words} Not added, because only rejections can be added now: {files}")
+        message = say("{words} (Not added, because only rejections can be added now: {files})")
         messages[-1] = message.put(words=messages[-1], files=tuple(unused))
     return messages
 

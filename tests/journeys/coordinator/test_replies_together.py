@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QApplication
 
 from approver_gui.codes.pictures import encode_grid, png
 from approver_gui.codes.series import split
-from approver_gui.flows.approving.code_exchange import pack_files
+from approver_gui.flows.approving.code_exchange import content_of, last_answer, pack_files
 from approver_gui.keys.roster import dump
 from approver_gui.tokens.codec import parse
 from approver_gui.ui.controls.codes import ReadCodeDialog
@@ -20,6 +20,8 @@ from tests.flows.executor.harness import LABEL
 from tests.headless.conftest import Console
 from tests.hsm.approvers import key_of
 from tests.journeys.test_executor_commands import coordinator, signatures
+from tests.ui.coordinator.ceremony import test_request_screen as reviews
+from tests.ui.coordinator.ceremony.test_page_status import expire
 from tests.ui.findings import told
 from tests.ui.onlooker import drop_on
 
@@ -27,8 +29,8 @@ __all__ = ["coordinator"]
 pytestmark = pytest.mark.long
 
 
-def images_of(path):
-    series = split(pack_files({"reply.json": path.read_bytes()}))
+def images_of(path, parcel=None):
+    series = split(parcel or pack_files({"reply.json": path.read_bytes()}))
     images = [path.with_suffix(f".{at}.png") for at in range(len(series.texts))]
     for image, text in zip(images, series.texts, strict=True):
         image.write_bytes(png(encode_grid(text, series.version)))
@@ -215,7 +217,50 @@ def test_files_dropped_with_a_late_rejection_are_named(table, tmp_path):
     messages = []
     table.page.replies._model.said.connect(messages.append)
     add_replies(table, "drop", paths)
-    assert "only rejections can be added now: a.json" in messages[-1]
+    assert "(Not added, because only rejections can be added now: a.json)" in messages[-1]
+
+
+def reviewed_token(table):
+    (stored,) = reviews.send(table)
+    table.add(reviews.reply(stored, "user2"), reviews.reply(stored, "user3"))
+    table.press(table.page.request_view.act)
+    return table.ceremony.token
+
+
+def test_rejection_is_kept_if_scanned_while_a_late_approval_is_imported(table, tmp_path):
+    approval, rejection = write_replies(tmp_path, reviewed_token(table))
+    expire(table)
+    take_code = table.page.replies.take_code
+    dialog = ReadCodeDialog("Scan", take_code, table.page, with_camera=False)
+    for path in (approval, rejection):
+        take_code(dialog, content_of(pack_files({path.name: path.read_bytes()})))
+    table.settle()
+    assert "Wrong account" in told(table.page)
+
+
+@pytest.mark.parametrize(
+    ("kind", "expected"),
+    [
+        ("folder", "a.json: Ask user3 to sign the new token."),
+        ("images", "reply.json: Ask user2 to sign the new token."),
+        ("image folder", "user3 approved the token of ceremony"),
+        ("unread image", "Images not read: phone.heic"),
+    ],
+)
+def test_late_approval_of_a_reviewed_token_gets_a_status_line(table, tmp_path, kind, expected):
+    folder = tmp_path / "replies"
+    approval, rejection = write_replies(folder, reviewed_token(table))
+    rejection.unlink()
+    if kind == "image folder":
+        images_of(approval, last_answer(parse(approval.read_bytes()), None))
+        approval.unlink()
+    elif kind == "unread image":
+        (folder / "phone.heic").write_bytes(b"unsupported")
+    expire(table)
+    messages = [""]
+    table.page.said.connect(messages.append)
+    add_replies(table, "drop", images_of(approval) if kind == "images" else [folder])
+    assert expected in messages[-1]
 
 
 def test_combining_names_a_picture(approver, tmp_path):

@@ -2,7 +2,6 @@
 """The stage in which a token is sent to the approvers and their replies are collected."""
 
 from collections.abc import Sequence
-from contextlib import suppress
 from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import partial
@@ -15,7 +14,12 @@ from PySide6.QtWidgets import QApplication
 from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.approving.code_exchange import CodeContent
 from approver_gui.flows.ceremony._open_findings import without_accepted
-from approver_gui.flows.ceremony._reply_notes import NoteUpdate, unread_note
+from approver_gui.flows.ceremony._reply_notes import (
+    NoteCause,
+    NoteUpdate,
+    about_file,
+    unread_note,
+)
 from approver_gui.flows.ceremony.ceremony import Ceremony, LoggedIn, TokenUnusable
 from approver_gui.flows.ceremony.ceremony_status import (
     PageFacts,
@@ -198,9 +202,11 @@ class ReplyIntake(PagePart):
         super().__init__(model)
         self._requests = requests
         self._watch = watch
+        self._has_unread_images = False  # in the folders that were added last
         self.importer = FileImporter(model.context, self)
         self.importer.told.connect(self._on_imported)
         self.importer.noted.connect(self._on_noted)
+        self.importer.noted.connect(self._report_late_approval)
         self.importer.replied.connect(requests.take)
         self.importer.failed.connect(model.noticed)
         watch.fresh.connect(self._on_fresh)
@@ -215,6 +221,7 @@ class ReplyIntake(PagePart):
 
         Public keys are offered for the roster instead.
         """
+        self._has_unread_images = False
         if keys := public_keys_among(files):
             self._context.keys_dropped.emit(keys)
             files = [file for file in files if file not in keys]
@@ -243,12 +250,18 @@ class ReplyIntake(PagePart):
 
         def add(result: tuple[list[CodeContent], list[str]]) -> None:
             contents, unread = result
+            self._has_unread_images = bool(unread)
             groups = self._requests.groups.values()
             found: list[File] = []
+            refusal: RefusedError | None = None
             for content in contents:
-                with suppress(RefusedError):  # an approval of an earlier token
+                try:
                     if scanned := scanned_files(content, self._state, groups):
                         found += scanned[1]
+                except RefusedError as error:  # an approval of an earlier token
+                    refusal = refusal or error  # the newest image's
+            if refusal and not found and self._requests.of_ended_tokens():
+                self._model.said.emit(translate(refusal.detail))
             if found and target_id:
                 self.importer.add(target_id, found, are_found=True)
             elif rejections := [file for file in found if is_rejection(file[1])]:
@@ -296,6 +309,16 @@ class ReplyIntake(PagePart):
             self._model.said.emit(translate(events.entries[-1].words))
         if self._requests.groups and any(e.verdict is Verdict.DOUBT for e in events.entries):
             self._requests.reload()
+
+    def _report_late_approval(self, update: NoteUpdate) -> None:
+        """Name an approval of the selected, ended token, whose page lists no approvers."""
+        if self._has_unread_images or not self._requests.of_ended_tokens():
+            return  # An unread image may be a rejection, so its message stays.
+        op_ids = {it.operation_id for it in self._state.shown if isinstance(it, Ceremony)}
+        for note in reversed(update.notes):
+            if note.cause is NoteCause.EARLIER_TOKEN and note.operation_id in op_ids:
+                self._model.said.emit(translate(about_file(note.file, note.words)))
+                return
 
     def _on_noted(self, update: NoteUpdate) -> None:
         """File new notes under their operation, which outlasts a request and its tokens."""
@@ -366,9 +389,12 @@ class ReplyIntake(PagePart):
             return
         if scanned is None:
             dialog.fail(not_expected())
-        elif content.answer or self._target_id():
+        elif content.answer:
             dialog.succeed()
             self.importer.add(*scanned)
+        elif target_id := self._target_id():
+            dialog.succeed()
+            self.importer.add(target_id, scanned[1])
         else:
             dialog.succeed()
             self._add_late_files(scanned[1])
