@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from approver_gui.cluster.aws_answers import no_cluster
+from approver_gui.cluster.aws_answers import no_cluster, no_credentials
 from approver_gui.flows.cluster.cluster_identity import KnownClusters
 from approver_gui.flows.cluster.embedded_cluster import EmbeddedPlane
 from approver_gui.hsm.requests import CreateUser, DescribeHsms
@@ -185,3 +185,14 @@ def test_similar_id_is_no_correction_if_the_user_means_another_cluster(tmp_path)
     site.run("--wait", 0, "--other-cluster")
     assert not site.changes
     assert site.book.faces() == known
+
+
+@pytest.mark.long
+def test_typo_in_the_id_can_be_corrected_without_aws_credentials(tmp_path):
+    def describe(_cluster_id):
+        raise no_credentials("NoCredentialsError")
+
+    site = TwoClusters(tmp_path, MISTYPED)
+    site.describe = describe
+    site.plan.write_text(PLAN.format(id=TEST, user="user2"))
+    assert "Signed files from user1" in site.run("--wait", 0).out
