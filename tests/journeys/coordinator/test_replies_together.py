@@ -220,6 +220,15 @@ def test_files_dropped_with_a_late_rejection_are_named(table, tmp_path):
     assert "(Not added, because only rejections can be added now: a.json)" in messages[-1]
 
 
+def test_queued_rejection_is_kept_if_the_token_expires_during_an_import(table, tmp_path):
+    approval, rejection = write_replies(tmp_path, table.ask_to_sign().token)
+    table.stage.pass_time(660)
+    table.page.replies.take_files([approval])
+    table.page.replies.take_files([rejection])
+    table.settle()
+    assert "Wrong account" in told(table.page)
+
+
 def reviewed_token(table):
     (stored,) = reviews.send(table)
     table.add(reviews.reply(stored, "user2"), reviews.reply(stored, "user3"))
@@ -244,7 +253,7 @@ def test_rejection_is_kept_if_scanned_while_a_late_approval_is_imported(table, t
         ("folder", "a.json: Ask user3 to sign the new token."),
         ("images", "reply.json: Ask user2 to sign the new token."),
         ("image folder", "user3 approved the token of ceremony"),
-        ("unread image", "Images not read: phone.heic"),
+        ("unread image", "add it separately: phone.heic"),
     ],
 )
 def test_late_approval_of_a_reviewed_token_gets_a_status_line(table, tmp_path, kind, expected):

@@ -46,7 +46,7 @@ class FileImporter(QObject):
     replied = Signal(object)  # the AddedReply of each reply to an open request
     noted = Signal(object)  # the NoteUpdate of each chunk
     progressed = Signal(object)  # ImportProgress, or None when the import has finished
-    failed = Signal(object)  # a flow step failed; the remaining files are dropped
+    failed = Signal(object)  # the first error of an import
 
     def __init__(self, context: CoordinatorContext, parent: QObject) -> None:
         super().__init__(parent)
@@ -54,6 +54,7 @@ class FileImporter(QObject):
         self._queue: deque[FileToImport] = deque()
         self._done = 0
         self._portion = FIRST_PORTION
+        self._has_failed = False
         self.is_adding = False
 
     def add(
@@ -65,6 +66,7 @@ class FileImporter(QObject):
         )
         if not self.is_adding and self._queue:
             self.is_adding = True
+            self._has_failed = False
             self._next()
 
     @property
@@ -116,9 +118,12 @@ class FileImporter(QObject):
         )
 
     def _fail(self, error: ApproverError) -> None:
-        self.cancel()
+        """Continue with the queued files, because one of them may be a rejection."""
+        is_first = not self._has_failed
+        self._has_failed = True
         self._next()
-        self.failed.emit(error)
+        if is_first:
+            self.failed.emit(error)
 
 
 # --- Event table ---

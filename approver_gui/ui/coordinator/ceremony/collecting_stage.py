@@ -267,7 +267,9 @@ class ReplyIntake(PagePart):
             elif rejections := [file for file in found if is_rejection(file[1])]:
                 self._add_late_files(rejections)
             if unread:
-                message = say("Images not read: {files}. If one is a reply, add it separately.")
+                message = say(
+                    "If one of these unread images is a reply, add it separately: {files}"
+                )
                 self._model.said.emit(translate(message.put(files=tuple(unread))))
 
         if any(isinstance(file, Path) for file in files):
