@@ -88,13 +88,15 @@ def import_files(
     replies: list[AddedReply] | None = None,
     *,
     updates: list[NoteUpdate] | None = None,
+    folder_contents: list[FileToImport] | None = None,
 ) -> tuple[Mapping[str, NewEvents], Sequence[FileToImport]]:
     """Import one chunk of files, and append the replies to open requests to ``replies``.
 
     The notes on the files that were not used are appended to ``updates``.
 
     Returns two values: the new events, keyed by ceremony ID, and further files to import. The
-    further files are the contents of any folders in the chunk.
+    further files are the contents of any folders in the chunk. They are also appended to
+    ``folder_contents``, so that the caller has them if adding another file raises an error.
     """
     notices: dict[str, list[CeremonyEvent]] = defaultdict(list)
     files: list[ReturnedFile] = []
@@ -120,6 +122,8 @@ def import_files(
             files.append(ReturnedFile(file.name, content, asked, is_found))
         else:
             more += [FileToImport(asked, path, is_found=True) for path in content]
+    if folder_contents is not None:
+        folder_contents += more
     delivery = add_returned(flow, files, reviews)
     if replies is not None:
         replies += delivery.replies

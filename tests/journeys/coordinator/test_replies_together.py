@@ -229,6 +229,14 @@ def test_queued_rejection_is_kept_if_the_token_expires_during_an_import(table, t
     assert "Wrong account" in told(table.page)
 
 
+def test_folder_is_read_if_an_approval_that_was_added_with_it_fails(table, tmp_path):
+    approval, rejection = write_replies(tmp_path / "replies", table.ask_to_sign().token)
+    table.stage.pass_time(660)
+    table.page.replies.take_files([approval, rejection.parent])
+    table.settle()
+    assert "Wrong account" in told(table.page)
+
+
 def reviewed_token(table):
     (stored,) = reviews.send(table)
     table.add(reviews.reply(stored, "user2"), reviews.reply(stored, "user3"))

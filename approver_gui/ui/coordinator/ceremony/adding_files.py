@@ -91,6 +91,7 @@ class FileImporter(QObject):
         reviews = self._context.reviews
         replies = list[AddedReply]()
         updates = list[NoteUpdate]()
+        contents = list[FileToImport]()
 
         def take(added: tuple[Mapping[str, NewEvents], Sequence[FileToImport]]) -> None:
             news, more = added
@@ -112,13 +113,16 @@ class FileImporter(QObject):
             QTimer.singleShot(PAINT_MS, self, self._next)
 
         self._context.do(
-            lambda flow: import_files(flow, portion, now, reviews, replies, updates=updates),
+            lambda flow: import_files(
+                flow, portion, now, reviews, replies, updates=updates, folder_contents=contents
+            ),
             take,
-            self._fail,
+            lambda error: self._fail(error, contents),
         )
 
-    def _fail(self, error: ApproverError) -> None:
+    def _fail(self, error: ApproverError, folder_contents: Sequence[FileToImport]) -> None:
         """Continue with the queued files, because one of them may be a rejection."""
+        self._queue.extendleft(reversed(folder_contents))
         is_first = not self._has_failed
         self._has_failed = True
         self._next()
