@@ -44,6 +44,7 @@ def test_every_page_and_dialog_fits_the_screen(tmp_path, width, height, language
         "-q",
         "--tb=short",
         "--show-capture=no",
+        "--capture=sys",  # so that the C library's reason for an abort is not lost
         "-p",
         "no:cacheprovider",
         "--basetemp=scenes",

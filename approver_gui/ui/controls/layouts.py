@@ -19,6 +19,7 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
+from approver_gui.ui.controls._layout_items import layout_contents
 from approver_gui.ui.controls.page_stack import scaled
 
 # --- Rows and columns, with margins in steps of 4 pixels ---
@@ -107,13 +108,13 @@ def clear(layout: QLayout) -> None:
 
 def reading_order(layout: QLayout) -> Iterator[QWidget]:
     """Yield a layout's widgets that accept Tab focus, in reading order."""
-    items = (layout.itemAt(at) for at in range(layout.count()))
-    for item in (item for item in items if item):
-        widget = item.widget()
-        inner = widget.layout() if widget else item.layout()
-        if widget and (widget.focusPolicy() & Qt.FocusPolicy.TabFocus or widget.focusProxy()):
-            yield widget
-        if inner:
+    for part in layout_contents(layout):
+        if isinstance(part, QLayout):
+            yield from reading_order(part)
+            continue
+        if part.focusPolicy() & Qt.FocusPolicy.TabFocus or part.focusProxy():
+            yield part
+        if inner := part.layout():
             yield from reading_order(inner)
 
 

@@ -1,9 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Tests that FlowLayout moves buttons to the next row if they do not fit."""
+"""Tests for wrapping layouts and for reading the contents of a layout."""
 
-from PySide6.QtWidgets import QWidget
+import gc
 
-from approver_gui.ui.controls.layouts import FlowLayout
+import pytest
+import shiboken6
+from PySide6.QtWidgets import QFormLayout, QLineEdit, QSpacerItem, QWidget, QWidgetItem
+
+from approver_gui.ui.controls._layout_items import form_label
+from approver_gui.ui.controls.layouts import FlowLayout, hbox, reading_order, vbox, widget_of
 
 
 def test_flow_layout_wraps_items_and_can_right_align_last_one(show):
@@ -36,3 +41,55 @@ def test_flow_layout_reports_size_hints(qapp):
     assert row.takeAt(1)
     assert row.takeAt(0)
     assert (row.count(), row.heightForWidth(1000)) == (0, 0)
+
+
+@pytest.fixture
+def new_wrappers(qtbot):
+    """Provide a function that returns the layout item wrappers created during the test."""
+
+    def wrappers():
+        return {id(it): it for it in gc.get_objects() if type(it) in (QWidgetItem, QSpacerItem)}
+
+    before = wrappers()
+    return lambda: wrappers().keys() - before.keys()
+
+
+@pytest.mark.parametrize(
+    "remove",
+    [
+        pytest.param(lambda field, other: other.addWidget(field), id="moved"),
+        pytest.param(lambda field, _other: field.setParent(None), id="detached"),
+        pytest.param(lambda field, _other: shiboken6.delete(field), id="deleted"),
+    ],
+)
+def test_reading_order_leaves_no_wrapper_for_an_item_that_qt_deletes(new_wrappers, remove):
+    holder, other = QWidget(), QWidget()
+    first, second, third = (QLineEdit() for _ in range(3))
+    layout = vbox(holder, first, hbox(second, None), widget_of(hbox(third)))
+    assert list(reading_order(layout)) == [first, second, third]
+
+    remove(second, vbox(other))
+
+    assert not new_wrappers()
+    assert list(reading_order(layout)) == [first, third]
+
+
+def test_reading_order_keeps_the_widgets_of_a_layout_without_a_parent(qtbot):
+    layout = vbox(
+        None, QLineEdit("one"), hbox(QLineEdit("two")), FlowLayout(QLineEdit("three"))
+    )
+    for _ in range(2):
+        assert [field.text() for field in reading_order(layout)] == ["one", "two", "three"]
+    holder = widget_of(layout)
+    assert len(holder.findChildren(QLineEdit)) == 3
+
+
+def test_form_label_leaves_no_wrapper(new_wrappers):
+    holder = QWidget()
+    form = QFormLayout(holder)
+    form.addRow("Name", QLineEdit())
+    form.addRow(QLineEdit())
+
+    assert form_label(form, 0).text() == "Name"
+    assert form_label(form, 1) is None
+    assert not new_wrappers()

@@ -4,7 +4,7 @@
 from collections.abc import Callable, Sequence
 
 from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QComboBox, QFormLayout, QLineEdit, QSizePolicy, QWidget
+from PySide6.QtWidgets import QComboBox, QLineEdit, QSizePolicy, QWidget
 
 from approver_gui.flows.ceremony.ceremony import LoggedIn
 from approver_gui.flows.ceremony.operations import (
@@ -41,6 +41,7 @@ from approver_gui.hsm.types import (
 )
 from approver_gui.keys.algorithms import kind_of
 from approver_gui.signing.messages import Secret
+from approver_gui.ui.controls._layout_items import form_label
 from approver_gui.ui.controls.dialogs import SecretField
 from approver_gui.ui.controls.fields import CheckBox, CheckList, ComboBox, SearchableComboBox
 from approver_gui.ui.controls.panels import MessagePanel
@@ -80,8 +81,7 @@ class OperationForm(QWidget):
     def captions(self) -> list[QWidget]:
         """Return the captions of the visible rows."""
         rows = filter(self.form.isRowVisible, range(self.form.rowCount()))
-        items = (self.form.itemAt(row, QFormLayout.ItemRole.LabelRole) for row in rows)
-        return [caption for item in items if item and (caption := item.widget())]
+        return [caption for row in rows if (caption := form_label(self.form, row))]
 
     def show_state(self, state: LoggedIn) -> None:
         """Update the choices from the cluster state, keeping the current selection."""
