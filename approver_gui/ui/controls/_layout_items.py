@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Safe access to the contents of layouts. No other module calls ``itemAt``.
 
-PySide6 keeps the wrapper of each item that ``itemAt`` returns, and does not notice when Qt
+PySide6 keeps the wrapper of each item that ``itemAt`` returns, and is not notified when Qt
 deletes the item because its widget was moved or deleted. If another object then gets the item's
 address, destroying that object corrupts the heap. The wrappers are therefore released at once.
 """
@@ -9,13 +9,14 @@ address, destroying that object corrupts the heap. The wrappers are therefore re
 from types import MethodType
 
 from PySide6.QtWidgets import QFormLayout, QLayout, QLayoutItem, QVBoxLayout, QWidget
+from shiboken6 import createdByPython
 
 
 def layout_contents(layout: QLayout) -> list[QWidget | QLayout]:
     """Return a layout's widgets and nested layouts, in order."""
     items = [item for index in range(layout.count()) if (item := layout.itemAt(index))]
     contents = [content for item in items if (content := item.widget() or item.layout())]
-    if not isinstance(layout.itemAt, MethodType):  # A layout written in Python uses its items.
+    if not isinstance(layout.itemAt, MethodType):  # A Python layout stores these wrappers.
         _release_wrappers(items)
     return contents
 
@@ -38,5 +39,6 @@ def _release_wrappers(items: list[QLayoutItem]) -> None:
     """
     empty_layout = QVBoxLayout()
     for item in items:
-        if item.layout() is None:
+        # An item that was created in Python would be deleted with its wrapper.
+        if item.layout() is None and not createdByPython(item):
             empty_layout.removeItem(item)

@@ -84,6 +84,16 @@ def test_reading_order_keeps_the_widgets_of_a_layout_without_a_parent(qtbot):
     assert len(holder.findChildren(QLineEdit)) == 3
 
 
+def test_reading_order_keeps_a_spacer_that_was_created_in_python(qtbot):
+    holder = QWidget()
+    layout = vbox(holder)
+    spacer = QSpacerItem(10, 20)
+    layout.addItem(spacer)
+
+    assert not list(reading_order(layout))
+    assert not shiboken6.ownedByPython(spacer)
+
+
 def test_form_label_leaves_no_wrapper(new_wrappers):
     holder = QWidget()
     form = QFormLayout(holder)
