@@ -92,12 +92,14 @@ def import_files(
 ) -> tuple[Mapping[str, NewEvents], Sequence[FileToImport]]:
     """Import one chunk of files, and append the replies to open requests to ``replies``.
 
-    The notes on the files that were not used are appended to ``updates``.
+    The notes on the files that were not used are appended to ``updates``. If adding a file
+    raises an error, both lists still receive the results up to that point.
 
     Returns two values: the new events, keyed by ceremony ID, and further files to import. The
     further files are the contents of any folders in the chunk. They are also appended to
     ``folder_contents``, so that the caller has them if adding another file raises an error.
     """
+    updates = [] if updates is None else updates
     notices: dict[str, list[CeremonyEvent]] = defaultdict(list)
     files: list[ReturnedFile] = []
     more: list[FileToImport] = []
@@ -124,9 +126,15 @@ def import_files(
             more += [FileToImport(asked, path, is_found=True) for path in content]
     if folder_contents is not None:
         folder_contents += more
-    delivery = add_returned(flow, files, reviews)
-    if replies is not None:
-        replies += delivery.replies
+    delivery = Delivery()
+    try:
+        add_returned(flow, files, reviews, delivery=delivery)
+    except ApproverError:
+        updates.append(note_update(flow, (), delivery, notes))
+        raise
+    finally:
+        if replies is not None:
+            replies += delivery.replies
     for returned, verdict, words in delivery.notices:
         message = say("{file}: {words}").put(file=returned.name, words=words)
         notices[returned.target].append(CeremonyEvent(now, verdict, message))
@@ -135,8 +143,7 @@ def import_files(
     update = note_update(flow, _mark_found(files, portion), delivery, [*notes, *unused])
     for note in unused:
         notices[note.target].append(CeremonyEvent(now, note.verdict, _why_unused(note, update)))
-    if updates is not None:
-        updates.append(update)
+    updates.append(update)
     return _events_by_target(delivery, notices, unrelated, now), more
 
 

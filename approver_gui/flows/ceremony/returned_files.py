@@ -107,14 +107,19 @@ class Delivery:
 
 
 def add_returned(
-    flow: CoordinateFlow, files: Iterable[ReturnedFile], reviews: ReviewRequests | None = None
+    flow: CoordinateFlow,
+    files: Iterable[ReturnedFile],
+    reviews: ReviewRequests | None = None,
+    *,
+    delivery: Delivery | None = None,
 ) -> Delivery:
     """Add each file to the request, ceremony or operation that it belongs to.
 
-    Without ``reviews``, a reply is added only if its request has an active ceremony.
+    Without ``reviews``, a reply is added only if its request has an active ceremony. If
+    ``delivery`` is given, the results are added to it, so that an error does not lose them.
     """
     flow.tick()
-    router = _FileRouter(flow, reviews)
+    router = _FileRouter(flow, reviews, delivery or Delivery())
     for file in files:
         router.route(file)
     for ceremony_id, ceremony_files in router.files_by_ceremony().items():
@@ -128,7 +133,9 @@ def add_returned(
 class _FileRouter:
     """Stores replies and rejections at once, and groups the other files by ceremony ID."""
 
-    def __init__(self, flow: CoordinateFlow, reviews: ReviewRequests | None) -> None:
+    def __init__(
+        self, flow: CoordinateFlow, reviews: ReviewRequests | None, delivery: Delivery
+    ) -> None:
         self._rejections = flow.rejections
         self._reviews = reviews
         self._state = flow.require_login()
@@ -143,7 +150,7 @@ class _FileRouter:
         }
         self._signed: dict[str, list[ReturnedFile]] = defaultdict(list)
         self._unsigned: dict[str, list[ReturnedFile]] = defaultdict(list)
-        self.delivery = Delivery()
+        self.delivery = delivery
 
     def route(self, file: ReturnedFile) -> None:
         """Assign a file to a request or a ceremony, or else report or ignore it."""

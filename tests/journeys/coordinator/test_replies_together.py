@@ -237,6 +237,17 @@ def test_folder_is_read_if_an_approval_that_was_added_with_it_fails(table, tmp_p
     assert "Wrong account" in told(table.page)
 
 
+@pytest.mark.parametrize("is_in_folder", [False, True])
+def test_rejection_is_shown_if_an_approval_in_its_chunk_fails(table, tmp_path, is_in_folder):
+    approval, rejection = write_replies(tmp_path / "replies", table.ask_to_sign().token)
+    table.stage.pass_time(660)
+    files = [rejection.parent, *[approval] * 30] if is_in_folder else [approval, rejection]
+    table.page.replies.take_files(files)
+    table.settle()
+    assert "Wrong account" in told(table.page)
+    assert "This ceremony has ended" in told(table.page)
+
+
 def reviewed_token(table):
     (stored,) = reviews.send(table)
     table.add(reviews.reply(stored, "user2"), reviews.reply(stored, "user3"))

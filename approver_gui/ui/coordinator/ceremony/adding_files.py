@@ -103,22 +103,29 @@ class FileImporter(QObject):
                 report(news)
 
         def report(news: Mapping[str, NewEvents]) -> None:
-            for update in updates:
-                self.noted.emit(update)
-            if replies:
-                self.replied.emit(replies)
+            self._report_replies(updates, replies)
             for ceremony_id, events in news.items():
                 self.told.emit(ceremony_id, events)
             # after the window has painted the new events
             QTimer.singleShot(PAINT_MS, self, self._next)
+
+        def fail(error: ApproverError) -> None:
+            self._report_replies(updates, replies)
+            self._fail(error, contents)
 
         self._context.do(
             lambda flow: import_files(
                 flow, portion, now, reviews, replies, updates=updates, folder_contents=contents
             ),
             take,
-            lambda error: self._fail(error, contents),
+            fail,
         )
+
+    def _report_replies(self, updates: list[NoteUpdate], replies: list[AddedReply]) -> None:
+        for update in updates:
+            self.noted.emit(update)
+        if replies:
+            self.replied.emit(replies)
 
     def _fail(self, error: ApproverError, folder_contents: Sequence[FileToImport]) -> None:
         """Continue with the queued files, because one of them may be a rejection."""
