@@ -93,7 +93,7 @@ def import_files(
     """Import one chunk of files, and append the replies to open requests to ``replies``.
 
     The notes on the files that were not used are appended to ``updates``. If adding a file
-    raises an error, both lists still receive the results up to that point.
+    raises an error, each rejection that has no result yet gets a note too.
 
     Returns two values: the new events, keyed by ceremony ID, and further files to import. The
     further files are the contents of any folders in the chunk. They are also appended to
@@ -130,7 +130,7 @@ def import_files(
     try:
         add_returned(flow, files, reviews, delivery=delivery)
     except ApproverError:
-        updates.append(note_update(flow, (), delivery, notes))
+        updates.append(_update_after_error(flow, files, delivery, notes))
         raise
     finally:
         if replies is not None:
@@ -145,6 +145,27 @@ def import_files(
         notices[note.target].append(CeremonyEvent(now, note.verdict, _why_unused(note, update)))
     updates.append(update)
     return _events_by_target(delivery, notices, unrelated, now), more
+
+
+def _update_after_error(
+    flow: CoordinateFlow,
+    files: Sequence[ReturnedFile],
+    delivery: Delivery,
+    notes: Sequence[ReplyNote],
+) -> NoteUpdate:
+    """Return the notes on a chunk that failed, including one on each rejection it missed."""
+    reported = [notice.file for notice in delivery.notices]
+    reported += (reply.file for reply in delivery.replies)
+    message = say("This rejection may not have been recorded. Add it again.")
+    missed = [
+        ReplyNote(file.name, NoteCause.UNREAD, about_file(file.name, message), file.target)
+        for file in files
+        if file not in reported and is_rejection(file.data)
+    ]
+    try:
+        return note_update(flow, reported, delivery, [*notes, *missed])
+    except ApproverError:  # The session may have ended. The caller raises the original error.
+        return NoteUpdate((*notes, *missed))
 
 
 def _split_unrelated(

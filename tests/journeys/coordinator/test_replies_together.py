@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests that no reply is lost when several are added together."""
 
+import errno
+import os
 from itertools import chain, zip_longest
 
 import pytest
@@ -9,7 +11,9 @@ from PySide6.QtWidgets import QApplication
 
 from approver_gui.codes.pictures import encode_grid, png
 from approver_gui.codes.series import split
+from approver_gui.errors import ApproverError
 from approver_gui.flows.approving.code_exchange import content_of, last_answer, pack_files
+from approver_gui.flows.ceremony.importing import FileToImport, import_files
 from approver_gui.keys.roster import dump
 from approver_gui.tokens.codec import parse
 from approver_gui.ui.controls.codes import ReadCodeDialog
@@ -246,6 +250,45 @@ def test_rejection_is_shown_if_an_approval_in_its_chunk_fails(table, tmp_path, i
     table.settle()
     assert "Wrong account" in told(table.page)
     assert "This ceremony has ended" in told(table.page)
+
+
+def signed_rejection(ceremony):
+    codec = reviews.rejection
+    made_at = ceremony.sheet.sheet.made_at
+    body = codec.body_of(
+        codec.Rejection(ceremony.token.digest, "user3", "Wrong account", made_at)
+    )
+    signature = reviews.signature_over(key_of("user3"), codec.signed_bytes(body))
+    return "no.json", codec.dump(body, signature)
+
+
+def test_rejection_that_met_a_full_disk_is_named_until_it_is_added_again(table, monkeypatch):
+    def write(*_arguments):
+        raise OSError(errno.ENOSPC, "No space left on device")
+
+    rejection = signed_rejection(table.ask_to_sign())
+    with monkeypatch.context() as patched:
+        patched.setattr(os, "write", write)
+        table.add(rejection)
+    (problem,) = table.page.collecting.status().problems
+    assert problem.may_be_rejection
+    assert "no.json: This rejection may not have been recorded." in told(table.page)
+
+    table.add(rejection)
+    assert "may not have been recorded" not in told(table.page)
+    assert "Wrong account" in told(table.page)
+
+
+def test_rejection_gets_a_note_if_the_session_has_ended(table):
+    ceremony = table.ask_to_sign()
+    context = table.stage.context
+    context.do(lambda flow: flow.log_out())
+    table.settle()
+    files = [FileToImport(ceremony.id, signed_rejection(ceremony), is_found=True)]
+    updates = []
+    with pytest.raises(ApproverError):
+        import_files(context.flow, files, context.clock(), updates=updates)
+    assert [note.file for update in updates for note in update.notes] == ["no.json"]
 
 
 def reviewed_token(table):
