@@ -16,6 +16,7 @@ from typing import Any, Generic, TypeVar
 from weakref import WeakSet
 
 from PySide6.QtCore import QObject, QRunnable, Qt, QThreadPool, QTimer, Signal, Slot
+from shiboken6 import isValid
 
 from approver_gui.errors import ApproverError
 from approver_gui.signing.messages import Secret
@@ -83,7 +84,8 @@ def workers_of(*tops: QObject) -> "list[Worker]":
 
 def pending_jobs() -> set[object]:
     """Return the tickets of all workers' undelivered jobs."""
-    return {ticket for worker in tuple(_WORKERS) for ticket in worker.tickets}
+    busy = (worker for worker in tuple(_WORKERS) if worker.is_busy)
+    return {ticket for worker in busy for ticket in worker.tickets}
 
 
 def _is_descendant(part: QObject | None, top: QObject) -> bool:
@@ -115,7 +117,8 @@ class Worker(QObject):
 
     @property
     def is_busy(self) -> bool:
-        return bool(self.tickets)
+        """Whether a job is still to be delivered. A deleted worker delivers nothing."""
+        return bool(self.tickets) and isValid(self)
 
     def run(
         self,

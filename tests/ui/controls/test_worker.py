@@ -8,12 +8,19 @@ import threading
 from collections.abc import Iterator
 
 import pytest
+import shiboken6
 from PySide6.QtCore import QObject
 
 from approver_gui.errors import RefusedError
 from approver_gui.signing.messages import Secret
 from approver_gui.text import say
-from approver_gui.ui.controls.worker import BackgroundSearch, Preloader, Worker
+from approver_gui.ui.controls.worker import (
+    BackgroundSearch,
+    Preloader,
+    Worker,
+    ignore,
+    pending_jobs,
+)
 
 
 @pytest.fixture
@@ -174,3 +181,16 @@ def test_preloader_loads_in_the_background_then_runs_steps_on_main_thread_if_all
     qtbot.waitUntil(lambda: preloader.is_finished)
     assert events == [("load", False), ("one", True), ("two", True)]
     assert not list(permissions)
+
+
+def test_deleted_worker_is_not_busy_with_a_job_that_it_cannot_deliver(qtbot):
+    worker = Worker()
+    worker.run(lambda: None, ignore, ignore)
+    (ticket,) = worker.tickets
+    worker.finish()
+    assert worker.is_busy
+
+    shiboken6.delete(worker)
+
+    assert not worker.is_busy
+    assert ticket not in pending_jobs()
