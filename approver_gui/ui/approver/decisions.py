@@ -42,6 +42,7 @@ from approver_gui.ui.controls.dialogs import (
     ask_folder,
     ask_new_file,
     ask_to_discard,
+    if_open,
 )
 from approver_gui.ui.controls.panels import MessageBar
 from approver_gui.ui.controls.theme import tr, translate
@@ -449,7 +450,7 @@ class DecisionSteps:
             ReplyCodeDialog(content, self._parent).open()
             self.note_shown(decision.texts("digests"))
 
-        self._run(pack, show, dialog.fail)
+        self._run(pack, if_open(dialog, show), if_open(dialog, dialog.fail))
 
     def note_shown(self, digests: Sequence[str]) -> None:
         note = partial(self._flow.replies.note_shown, digests, self._context.clock())

@@ -6,7 +6,7 @@ A task dialog stays open while its action runs, so that no input is lost if it f
 
 from collections.abc import Callable, Sequence
 from pathlib import Path
-from typing import Any
+from typing import Any, ParamSpec
 
 from PySide6 import QtWidgets
 from PySide6.QtCore import QCoreApplication, QEvent, QMetaObject, QObject, QSize, Qt, Signal
@@ -19,6 +19,7 @@ from PySide6.QtGui import (
     QShowEvent,
 )
 from PySide6.QtWidgets import QCheckBox, QDialog, QFormLayout, QLayout, QLineEdit, QWidget
+from shiboken6 import isValid
 
 from approver_gui.errors import ApproverError, WrongPassphraseError
 from approver_gui.flows.files import unused_path
@@ -39,7 +40,7 @@ from approver_gui.ui.controls.layouts import (
     vbox,
 )
 from approver_gui.ui.controls.page_stack import ScrollArea, maximum_window_size, opening_size
-from approver_gui.ui.controls.panels import MessageBar
+from approver_gui.ui.controls.panels import MessageBar, show_error
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import (
     FormRows,
@@ -56,6 +57,8 @@ GAP, MARGIN = 16, 24
 """The spacing between a dialog's parts and the margin around them, in pixels."""
 LINE_CHARACTERS = 77
 _OPTIONAL = "approver_optional"
+_IS_CLOSED = "approver_is_closed"
+_P = ParamSpec("_P")
 
 
 class PlainDialog(QDialog):
@@ -71,10 +74,45 @@ class PlainDialog(QDialog):
             add_help_key(self)
         if size:
             self.resize(opening_size(self, *size))
+        while parent and parent.parentWidget():
+            parent = parent.parentWidget()
+        self._main_window = parent
+
+    def done(self, result: int) -> None:
+        self.setProperty(_IS_CLOSED, True)  # Qt deletes the dialog only later.
+        super().done(result)
+
+    def _report_in_window(self, error: ApproverError) -> None:
+        """Show an error over the main window. This also works after the dialog is deleted."""
+        if self._main_window and _is_open(self._main_window):
+            show_error(error, self._main_window)
 
     def showEvent(self, event: QShowEvent) -> None:
         watch_input(self)
         super().showEvent(event)
+
+
+def if_open(
+    dialog: QWidget,
+    callback: Callable[_P, object],
+    otherwise: Callable[_P, object] | None = None,
+) -> Callable[_P, None]:
+    """Wrap the callback of a job that may end after its dialog is closed or deleted.
+
+    A late outcome is passed to ``otherwise``, or dropped. Never drop the error of a write.
+    """
+
+    def deliver(*args: _P.args, **kwargs: _P.kwargs) -> None:
+        if _is_open(dialog):
+            callback(*args, **kwargs)
+        elif otherwise:
+            otherwise(*args, **kwargs)
+
+    return deliver
+
+
+def _is_open(widget: QWidget) -> bool:
+    return isValid(widget) and not widget.property(_IS_CLOSED)
 
 
 class TaskDialog(PlainDialog):
@@ -82,6 +120,7 @@ class TaskDialog(PlainDialog):
 
     Subclasses add fields to ``form`` and either override :meth:`act` or leave the action to the
     caller. The code that performs the action then calls :meth:`succeed` or :meth:`fail`.
+    Both are safe after the dialog has closed. Wrap a job's other callbacks in :func:`if_open`.
     """
 
     wanted = Signal(object)  # carries the entered values
@@ -280,15 +319,22 @@ class TaskDialog(PlainDialog):
             self.primary.setFocus()
 
     def succeed(self, _answer: object = None) -> None:
-        self._set_working(working=False)
-        self.accept()
+        if _is_open(self):
+            self._set_working(working=False)
+            self.accept()
 
     def go_on(self) -> None:
         """Finish the current step and keep the dialog open for the next."""
         self._set_working(working=False)
 
     def fail(self, error: ApproverError) -> None:
-        """Show an error until the input is corrected or the action is retried."""
+        """Show an error until the input is corrected or the action is retried.
+
+        If the dialog has been closed, the main window shows the error.
+        """
+        if not _is_open(self):
+            self._report_in_window(error)
+            return
         is_from_action = self._working
         self._set_working(working=False)
         self.trouble.fail(error)
