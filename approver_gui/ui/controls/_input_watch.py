@@ -11,12 +11,13 @@ from functools import cache
 
 from PySide6.QtCore import QEvent, QObject, QPoint, Qt, QTimer
 from PySide6.QtGui import QGuiApplication, QKeyEvent, QMouseEvent, QWindow
-from PySide6.QtWidgets import QAbstractButton, QApplication, QWidget
+from PySide6.QtWidgets import QAbstractButton, QApplication, QMenuBar, QWidget
 
 from approver_gui.ui.controls.worker import pending_jobs
 
 _IS_NAVIGATING = "approver_is_navigating"
 _CLICK_MARK = "approver_click_mark"
+_REPEATS = "approver_repeats"
 
 
 @dataclass(frozen=True)
@@ -24,14 +25,16 @@ class _MousePress:
     time_ms: int
     position: QPoint
     window_id: int
+    is_on_menu: bool
 
     def repeats(self, earlier: "_MousePress") -> bool:
         hints = QGuiApplication.styleHints()
         if not 0 <= self.time_ms - earlier.time_ms < hints.mouseDoubleClickInterval():
             return False
         is_wayland = QGuiApplication.platformName().startswith("wayland")
-        if is_wayland and self.window_id != earlier.window_id:
-            return True  # Wayland does not reveal the positions of windows.
+        if is_wayland and self.window_id != earlier.window_id and not self.is_on_menu:
+            # Wayland reveals a menu's position in its window, but not the positions of windows.
+            return True
         distance = (self.position - earlier.position).manhattanLength()
         return distance <= 2 * hints.mouseDoubleClickDistance()
 
@@ -41,9 +44,14 @@ def takes_one_click(button: QAbstractButton) -> bool:
     return button.property("role") in ("primary", "stop") or button.text().endswith("...")
 
 
+def allow_repeated_clicks(button: QAbstractButton) -> None:
+    """Let a harmless button take quick clicks although each one changes its text."""
+    button.setProperty(_REPEATS, True)
+
+
 def _click_mark(widget: QWidget, series: int) -> str:
     """Identify a series of clicks and a widget's meaning. Return "" if it takes one click."""
-    if not isinstance(widget, QAbstractButton):
+    if not isinstance(widget, QAbstractButton) or widget.property(_REPEATS):
         return str(series)
     if takes_one_click(widget) or not widget.isEnabled():
         return ""
@@ -99,7 +107,9 @@ class _InputFilter(QObject):
             self._is_discarding = False
         elif event.type() == QEvent.Type.MouseButtonPress:
             widget = popup or window.childAt(event.position().toPoint()) or window
-            self._on_press(_MousePress(event.timestamp(), position, window.winId()), widget)
+            is_on_menu = widget is popup or isinstance(widget, QMenuBar)
+            press = _MousePress(event.timestamp(), position, window.winId(), is_on_menu)
+            self._on_press(press, widget)
         return self._is_discarding
 
     def _on_press(self, press: _MousePress, widget: QWidget) -> None:

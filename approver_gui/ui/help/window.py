@@ -53,6 +53,7 @@ from approver_gui.flows.manual import (
     match_spans,
     name_spans,
 )
+from approver_gui.ui.controls._input_watch import allow_repeated_clicks
 from approver_gui.ui.controls.blocks import Rule, Surface, icon_button
 from approver_gui.ui.controls.dialogs import PlainDialog, ask_new_file
 from approver_gui.ui.controls.layouts import hbox, set_tab_order, vbox
@@ -304,6 +305,7 @@ class HelpWindow(PlainDialog):
         for link, side in ((self.previous, "left"), (self.next, "right")):
             link.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
             link.setProperty("side", side)
+            allow_repeated_clicks(link)
         card = Surface()
         parts = (self.notice, self.browser, Rule(), hbox(self.previous, self.next))
         vbox(card, *parts, margin=(16, 12, 16, 8), grows=1)

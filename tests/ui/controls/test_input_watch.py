@@ -7,7 +7,7 @@ from threading import Event
 import pytest
 import shiboken6
 from PySide6.QtCore import QEvent, QPoint, Qt
-from PySide6.QtGui import QMouseEvent
+from PySide6.QtGui import QGuiApplication, QMouseEvent
 from PySide6.QtTest import QSignalSpy, QTest
 from PySide6.QtWidgets import (
     QCheckBox,
@@ -24,6 +24,7 @@ from approver_gui.ui.controls.layouts import vbox
 from approver_gui.ui.controls.more_menu import MoreMenu
 from approver_gui.ui.controls.widgets import Label, button
 from approver_gui.ui.controls.worker import Worker, ignore
+from approver_gui.ui.help.window import HelpWindow
 
 POINT = QPoint(8, 8)
 
@@ -201,3 +202,48 @@ def test_handler_may_delete_its_button(window):
     target = place(window, button("Remove...", lambda: shiboken6.delete(target)))
     target.click()
     assert not shiboken6.isValid(target)
+
+
+def test_help_turns_a_page_for_each_quick_click(show, qapp):
+    help_window = show(HelpWindow("T1", "en", None))
+    qapp.processEvents()
+    for link in (help_window.next, help_window.previous):
+        clicks = QSignalSpy(link.clicked)
+        for delay_ms in (1000, 100, 100, 100):
+            click(link, after_ms=delay_ms)
+        assert clicks.count() == 4
+
+
+@pytest.fixture
+def wayland(monkeypatch):
+    monkeypatch.setattr(QGuiApplication, "platformName", lambda: "wayland")
+
+
+@pytest.mark.usefixtures("wayland")
+@pytest.mark.parametrize(("offset", "count"), [(60, 1), (0, 0)])
+def test_wayland_menu_takes_a_quick_click_if_the_mouse_has_moved(window, qapp, offset, count):
+    link = place(window, button("More"))
+    menu = QMenu(window)
+    chosen = QSignalSpy(menu.addAction("Refresh").triggered)
+    link.clicked.connect(lambda: menu.popup(link.mapToGlobal(QPoint(0, offset))))
+    click(link)
+    qapp.processEvents()
+    for x in range(20, 10, -1):
+        QTest.mouseMove(menu.windowHandle(), QPoint(x, POINT.y()))
+    click(menu, after_ms=100)
+    menu.close()
+    assert chosen.count() == count
+
+
+@pytest.mark.usefixtures("wayland")
+def test_wayland_dialog_ignores_a_quick_click_at_any_position(window):
+    click(place(window, button("Confirm")))
+    dialog = PlainDialog("Approve", window, 300, 200)
+    approve = place(dialog, button("Approve"))
+    approve.move(100, 100)
+    clicks = QSignalSpy(approve.clicked)
+    dialog.open()
+    click(approve, after_ms=100)
+    assert clicks.count() == 0
+    click(approve)
+    assert clicks.count() == 1
