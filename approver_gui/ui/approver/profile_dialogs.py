@@ -36,7 +36,12 @@ from approver_gui.payloads.preview import Value
 from approver_gui.text import Sentence, safe_text
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.controls.blocks import Disclosure, StatusLine, icon_button
-from approver_gui.ui.controls.dialogs import TaskDialog, ask_files, ask_to_discard
+from approver_gui.ui.controls.dialogs import (
+    TaskDialog,
+    ask_files,
+    ask_to_discard,
+    if_open,
+)
 from approver_gui.ui.controls.fields import ComboBox
 from approver_gui.ui.controls.layouts import FlowLayout, clear, hbox, vbox
 from approver_gui.ui.controls.tables import Column, Table
@@ -251,7 +256,7 @@ class BaselineDialog(TaskDialog):
         self.refresh()
         profiles = self._context.approving.profiles
         now = self._context.clock()
-        self._context.worker.run(compare, finish, finish)
+        self._context.worker.run(compare, if_open(self, finish), if_open(self, finish))
 
     def _show_details(self) -> None:
         self.details.setVisible(bool(self._compared))
@@ -290,10 +295,6 @@ class BaselineDialog(TaskDialog):
             return tr("Choose other columns for {file}, or remove it.").format(file=unusable[0])
         return "" if self.files else tr("Add at least one file.")
 
-    def reject(self) -> None:
-        if not self._reading:  # The result is delivered to this dialog.
-            super().reject()
-
     def act(self) -> None:
         def done(_none: None) -> None:
             self.changed.emit()
@@ -326,7 +327,6 @@ class KeyProfileDialog(TaskDialog):
         self._context = context
         self._reviewed = reviewed
         self._profiles = context.approving.profiles
-        self._jobs = 0
         self._stored = profiles
         self.note(tr("A profile records what an HSM key is for. Only you can change it."))
         self.key = self.field(tr("HSM key"), ComboBox())
@@ -391,19 +391,13 @@ class KeyProfileDialog(TaskDialog):
         self.refresh()
 
     def _with_key(self, job: Callable[[ClusterKey], T], done: Callable[[T], None]) -> None:
-        """Run a job for the selected or typed key in the background."""
+        """Run a job for the selected or typed key. Set the working state before a write."""
         profile = self._selected
         typed = (self.reference.text().strip(), self.cluster.text().strip())
-
-        def finish(callback: Callable[..., None], result: object) -> None:
-            self._jobs -= 1
-            callback(result)
-
-        self._jobs += 1
         self._context.worker.run(
             lambda: job(profile.key if profile else self._profiles.resolve(*typed)),
-            partial(finish, done),
-            partial(finish, self.fail),
+            if_open(self, done),
+            self.fail if self._working else if_open(self, self.fail),
         )
 
     def _confirm_key(self, then: Callable[[ClusterKey], None]) -> None:
@@ -431,7 +425,7 @@ class KeyProfileDialog(TaskDialog):
 
         self._with_key(self._profiles.learned, show)
 
-    def _on_baseline_changed(self, _result: object = None) -> None:
+    def _on_baseline_changed(self) -> None:
         self.load.setFocus()
         self._read_baseline()
         self.changed.emit()
@@ -445,9 +439,14 @@ class KeyProfileDialog(TaskDialog):
         self._confirm_key(ask)
 
     def _clear(self) -> None:
+        def done(_is_cleared: bool) -> None:
+            self.go_on()
+            self._on_baseline_changed()
+
         question = tr("Delete this key's baseline? Your own earlier approvals are kept.")
         if ask_to_discard(self, tr("Key profile"), question, tr("Clear baseline")):
-            self._with_key(self._profiles.clear, self._on_baseline_changed)
+            self._set_working(working=True)
+            self._with_key(self._profiles.clear, done)
 
     def _remove(self) -> None:
         def done(_is_removed: bool) -> None:
@@ -460,14 +459,11 @@ class KeyProfileDialog(TaskDialog):
             " next decision on this key creates a new profile."
         ).format(key=safe_text(self.key.currentText()))
         if ask_to_discard(self, tr("Key profile"), question, tr("Remove profile")):
+            self._set_working(working=True)
             self._with_key(partial(self._profiles.clear, with_profile=True), done)
 
     def is_complete(self) -> bool:
         return self.is_filled_in()
-
-    def reject(self) -> None:
-        if not self._jobs:  # Their results are delivered to this dialog.
-            super().reject()
 
     def act(self) -> None:
         def lines(field: QPlainTextEdit) -> list[str]:

@@ -24,7 +24,7 @@ from approver_gui.journal import Journal
 from approver_gui.settings import AppFolders
 from approver_gui.text import Sentence, local_time, say
 from approver_gui.ui.controls._folder_wait import run_with_notice
-from approver_gui.ui.controls.dialogs import ask_file, ask_folder
+from approver_gui.ui.controls.dialogs import ask_file, ask_folder, if_open
 from approver_gui.ui.controls.layouts import vbox
 from approver_gui.ui.controls.panels import MessagePanel, show_error
 from approver_gui.ui.controls.theme import tr, translate
@@ -186,6 +186,7 @@ class BackupBanner(QWidget):
 
         context = self._context
         store = self._keys.store
+        owner = parent or self._controller.window
 
         def look() -> tuple[BackupStatus, dict[str, bool], KeyCoverage]:
             keys = keys_to_offer(store, self._journal, key) if store else {}
@@ -208,7 +209,7 @@ class BackupBanner(QWidget):
                 then(backup.key_files[key])
 
         def ask(found: tuple[BackupStatus, dict[str, bool], KeyCoverage]) -> None:
-            (status, keys, coverage), owner = found, parent or self._controller.window
+            status, keys, coverage = found
             dialog = RecordsBackupDialog(
                 context,
                 self._journal,
@@ -224,7 +225,7 @@ class BackupBanner(QWidget):
             dialog.made.connect(made)
             dialog.open()
 
-        context.worker.run(look, ask, self._controller.report)
+        context.worker.run(look, if_open(owner, ask), self._controller.report)
 
     def _restore(self, given: Path | None) -> None:
         from approver_gui.flows.backup._with_keys import find_backups
@@ -256,7 +257,9 @@ class BackupBanner(QWidget):
         def proceed(step: Callable[[], object]) -> None:
             step()
 
-        self._dialog_worker.run(lambda: in_folder(path, look), proceed, self._controller.report)
+        self._dialog_worker.run(
+            lambda: in_folder(path, look), if_open(parent, proceed), self._controller.report
+        )
 
     def _restore_folder(self, folder: Path, parent: QWidget, found: "BackupFolder") -> None:
         from approver_gui.flows.backup._with_keys import no_backup_error

@@ -42,7 +42,12 @@ from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, local_time
 from approver_gui.ui.backup._key_fields import KeyFields
 from approver_gui.ui.controls._keyring_status import KeyringStatus
-from approver_gui.ui.controls.dialogs import TaskDialog, ask_file, ask_folder
+from approver_gui.ui.controls.dialogs import (
+    TaskDialog,
+    ask_file,
+    ask_folder,
+    if_open,
+)
 from approver_gui.ui.controls.fields import ComboBox
 from approver_gui.ui.controls.layouts import hbox, marked, vbox
 from approver_gui.ui.controls.page_stack import scaled
@@ -181,12 +186,7 @@ class RecordsBackupDialog(TaskDialog):
         self._timer.start()
         self._is_watching = True
         self._list_folders([])
-        self._worker.run(drives, self._list_folders, ignore)
-
-    def done(self, result: int) -> None:
-        """Close the dialog and ignore the result of a check that is still running."""
-        self._is_watching = False
-        super().done(result)
+        self._worker.run(drives, if_open(self, self._list_folders), ignore)
 
     def _included(self) -> list[KeyFields]:
         return [key for key in self.keys if key.is_checked]
@@ -245,7 +245,7 @@ class RecordsBackupDialog(TaskDialog):
 
     def _poll(self) -> None:
         if self._is_watching and not self._worker.is_busy:
-            self._worker.run(self._drives, self._list_folders, ignore)
+            self._worker.run(self._drives, if_open(self, self._list_folders), ignore)
             self._check_folder()  # The same path may now be another drive.
 
     def _list_folders(self, drives: Sequence[Path]) -> None:
@@ -275,7 +275,7 @@ class RecordsBackupDialog(TaskDialog):
             inspect = partial(
                 _inspect_folder, self._context.places, self._coverage, folder, self._remembered
             )
-            self._worker.run(inspect, self._show_folder, ignore)
+            self._worker.run(inspect, if_open(self, self._show_folder), ignore)
 
     def _show_folder(self, state: _FolderState) -> None:
         if (
@@ -466,15 +466,12 @@ class RestoreRecordsDialog(TaskDialog):
                 wanted = in_folder(place, lambda: preselected_keys(place, chosen))
                 return missing_keys(place, store), wanted
 
-            self._worker.run(search, lambda result: self._show_keys(*result), ignore)
-
-    def done(self, result: int) -> None:
-        """Close the dialog and ignore the result of a search that is still running."""
-        self._store = None
-        super().done(result)
+            self._worker.run(
+                search, if_open(self, lambda result: self._show_keys(*result)), ignore
+            )
 
     def _show_keys(self, found: Sequence[Sequence[GivenBackup]], wanted: set[bytes]) -> None:
-        if self._store is None or list(found) == [backups for _key, backups in self._keys]:
+        if list(found) == [backups for _key, backups in self._keys]:
             return
         for key, _backups in self._keys:
             key.remove()

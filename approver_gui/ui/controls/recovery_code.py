@@ -164,9 +164,11 @@ class RecoveryCodeDialog(TaskDialog):
 
         def discarded(_result: None) -> None:
             self._recovery.clear()
+            self.go_on()
             self.reject()
 
         discard = partial(self._writer.discard_backup, self._name, self._path)
+        self._set_working(working=True)
         self._run(discard, discarded, self._lost)
 
     def _lost(self, error: ApproverError) -> None:

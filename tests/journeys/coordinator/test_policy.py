@@ -24,6 +24,7 @@ from tests.hsm.approvers import key_of
 from tests.ui.coordinator.ceremony.test_objections import rejected
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.findings import told
+from tests.ui.late_results import close_early
 
 
 class PolicyStage(CoordinatorStage):
@@ -198,3 +199,12 @@ def test_rolled_back_policy_is_refused_and_nothing_is_executed(policy_ui):
     policy_ui.settle()
     assert not policy_ui.page.trouble.isVisible()
     assert isinstance(policy_ui.context.state, LoggedIn)
+
+
+def test_approvals_dialog_drops_added_files_if_closed_early(policy_ui):
+    policy_ui.require_sheets()
+    path = policy_ui.request_relaxation()
+    dialog = policy_ui.add(path)
+    policy_ui.choose(path)
+    dialog.more.click()
+    assert close_early(policy_ui, dialog) == []

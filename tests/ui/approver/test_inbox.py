@@ -27,6 +27,7 @@ from tests.flows.approving.receipts import a_receipt, write_request
 from tests.keys.stand_ins import PASSPHRASE, secret
 from tests.ui.approver.requests import confirm, poll, send_operation, send_request, send_token
 from tests.ui.findings import told
+from tests.ui.late_results import close_early
 
 pytestmark = pytest.mark.long
 
@@ -604,3 +605,24 @@ def test_finished_row_names_an_earlier_token_until_it_is_closed(inbox):
     inbox.click(inbox.dialog(OperationDialog).primary)
     assert states(inbox) == ["Done"]
     assert "without a receipt" not in first(inbox).detail.text()
+
+
+@pytest.mark.parametrize("is_saved", [True, False])
+def test_stored_reply_is_saved_but_not_shown_if_closed_early(inbox, is_saved):
+    folder = send_operation(inbox, "a")
+    inbox.take(folder)
+    dialog = inbox.ask_to_reject()
+    dialog.reason.setText("Not agreed")
+    dialog.passphrase.setText(PASSPHRASE)
+    away = folder.rename(inbox.folder / "away")
+    inbox.click(dialog.primary)
+    inbox.click(first(inbox).open)
+    operation = inbox.dialog(OperationDialog)
+    if is_saved:
+        inbox.choose(away)
+        operation.save_reply.click()
+    else:
+        operation.show_code.click()
+    assert close_early(inbox, operation) == []
+    assert not inbox.dialogs(ReplyCodeDialog)
+    assert states(inbox) == ["Rejected" if is_saved else "Reply ready to return"]

@@ -11,6 +11,7 @@ from tests.flows.approving.operation import lay_payload
 from tests.keys.stand_ins import PASSPHRASE
 from tests.payloads.real_life import OTHER_IBAN, payments
 from tests.ui.findings import told
+from tests.ui.late_results import close_early
 from tests.ui.payload.test_content_view import iban, staff
 
 pytestmark = pytest.mark.long
@@ -199,3 +200,12 @@ def test_bank_column_can_be_chosen(approver):
     approver.settle()
     assert dialog.details.samples.rows.rows[0][1] == "31926819 601613"
     assert "without a bank code" not in told(dialog)
+
+
+def test_profile_dialog_drops_its_question_if_closed_early(approver):
+    approver.page.edit_profile()
+    dialog = approver.dialog(KeyProfileDialog)
+    dialog.reference.setText("0x220e")
+    dialog.load.click()
+    assert close_early(approver, dialog) == []
+    assert not approver.dialogs(BaselineDialog)

@@ -30,9 +30,11 @@ from approver_gui.signing.messages import Secret
 from approver_gui.ui.approver.key_dialogs import RestoreDialog
 from approver_gui.ui.backup.banner import repeat_restore
 from approver_gui.ui.backup.dialogs import RecordsBackupDialog, RestoreRecordsDialog
+from approver_gui.ui.controls.dialogs import TaskDialog
 from tests.flows.backup.homes import NOW
 from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE, a_key, secret
 from tests.ui.backup.steps import back_up, banner_of, restore, user_of, with_backups, write_down
+from tests.ui.late_results import close_early
 from tests.ui.stage import Stage
 
 
@@ -618,3 +620,12 @@ def test_key_backup_chooser_takes_one_file_and_starts_in_the_folder(stage):
     stage.context.restore_asked.emit(stage.stick)
     stage.settle()
     assert choosers == [(QFileDialog.FileMode.ExistingFile, stage.stick)]
+
+
+def test_no_dialog_opens_if_its_parent_is_closed_early(stage):
+    parent = TaskDialog("Question", "Continue", with_backups(stage).window)
+    parent.open()
+    banner_of(stage).back_up("user1", parent)
+    stage.context.restore_asked.emit(stage.lay(b"", "records.backup"))
+    assert close_early(stage, parent) == []
+    assert not stage.dialogs(TaskDialog)

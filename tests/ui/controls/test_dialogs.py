@@ -2,6 +2,7 @@
 """Tests that TaskDialog stays open and keeps its input while its action runs."""
 
 import pytest
+import shiboken6
 from PySide6.QtCore import QCoreApplication, QEvent, Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtTest import QTest
@@ -9,7 +10,7 @@ from PySide6.QtWidgets import QLineEdit, QProgressBar, QSpinBox, QWidget
 
 from approver_gui.errors import RefusedError, WrongPassphraseError
 from approver_gui.text import say
-from approver_gui.ui.controls.dialogs import SecretField, TaskDialog
+from approver_gui.ui.controls.dialogs import SecretField, TaskDialog, if_open
 from approver_gui.ui.controls.widgets import Label, button
 from tests.ui.findings import told
 
@@ -163,3 +164,16 @@ def test_wrong_passphrase_clears_and_focuses_its_field(show):
     assert secret.accessibleDescription() == "Wrong passphrase. Again."
     QTest.keyClicks(secret, "x")
     assert secret.accessibleDescription() == ""
+
+
+@pytest.mark.parametrize("end", [TaskDialog.close, TaskDialog.succeed, shiboken6.delete])
+def test_if_open_diverts_outcomes_once_the_dialog_is_closed_or_deleted(show, end):
+    window = show(QWidget())
+    dialog = TaskDialog("Question", "Save", window)
+    shown, late = [], []
+    deliver = if_open(dialog, shown.append, late.append)
+    deliver("before opening")
+    dialog.open()
+    end(dialog)
+    deliver("late")
+    assert (shown, late) == (["before opening"], ["late"])

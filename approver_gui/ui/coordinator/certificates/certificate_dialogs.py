@@ -25,7 +25,7 @@ from approver_gui.flows.certificates.root_ca import (
 )
 from approver_gui.pki.ca_folder import CsrSummary, read_csr
 from approver_gui.ui.controls.blocks import Surface
-from approver_gui.ui.controls.dialogs import TaskDialog
+from approver_gui.ui.controls.dialogs import TaskDialog, if_open
 from approver_gui.ui.controls.fields import ComboBox, FileField, NumberField
 from approver_gui.ui.controls.layouts import vbox
 from approver_gui.ui.controls.panels import MessagePanel
@@ -256,7 +256,9 @@ class IssueCertificateDialog(OrderDialog):
         self.trouble.show_trouble(None)
         self._show_csr(None)
         if path:
-            self._context.worker.run(partial(read_csr, path), done, failed)
+            self._context.worker.run(
+                partial(read_csr, path), if_open(self, done), if_open(self, failed)
+            )
 
     def _show_csr(self, csr: CsrSummary | None) -> None:
         # The names for one CSR must never end up in the certificate for another.

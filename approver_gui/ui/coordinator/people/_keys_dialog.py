@@ -4,7 +4,6 @@
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial
-from typing import TypeVar
 
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QDragEnterEvent, QDropEvent
@@ -23,7 +22,7 @@ from approver_gui.flows.people._public_keys import (
 )
 from approver_gui.flows.people.roster import RosterChanges, shown
 from approver_gui.text import first_words, grouped_hex, say
-from approver_gui.ui.controls.dialogs import TaskDialog, ask_files
+from approver_gui.ui.controls.dialogs import TaskDialog, ask_files, if_open
 from approver_gui.ui.controls.fields import CheckBox, ComboBox
 from approver_gui.ui.controls.layouts import clear, hbox, vbox, widget_of
 from approver_gui.ui.controls.panels import (
@@ -40,7 +39,6 @@ from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.people.people_dialogs import TrustedKeyPanel
 from approver_gui.ui.coordinator.setup.change_page import first_lines
 
-T = TypeVar("T")
 MAX_WAITING_ROWS = 6
 NAME_CHARACTERS = 10
 
@@ -148,13 +146,7 @@ class PublicKeysDialog(TaskDialog):
 
         self._is_reading = True
         self.refresh()
-        self._context.do(step, self._if_open(done), self._if_open(self.fail))
-
-    def _if_open(self, show: Callable[[T], None]) -> Callable[[T], None]:
-        """Return a callback that does nothing once the dialog is closed, and so deleted."""
-        closed: list[int] = []
-        self.finished.connect(closed.append)
-        return lambda value: None if closed else show(value)
+        self._context.do(step, if_open(self, done), if_open(self, self.fail))
 
     def _render(self, keys: KeysReview) -> None:
         for layout in (self._grid, self._replacements):

@@ -15,7 +15,7 @@ from approver_gui.flows.people._roster_check import OutdatedRosterError
 from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy, renewed_policy
 from approver_gui.tokens.policy import change_of, question
 from approver_gui.tokens.policy_token import PolicyToken
-from approver_gui.ui.controls.dialogs import TaskDialog, ask_new_file
+from approver_gui.ui.controls.dialogs import TaskDialog, ask_new_file, if_open
 from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.coordinator.context import CoordinatorContext
@@ -44,7 +44,11 @@ class RosterRepairDialog(TaskDialog):
         self.put_above(self.change)
         who = context.state.who.username if isinstance(context.state, LoggedIn) else ""
         self.asked_by = self.field(tr("Your HSM user name"), QLineEdit(who, readOnly=bool(who)))
-        context.do(lambda flow: self._drafted(flow, "anyone"), self._show, self.fail)
+        context.do(
+            lambda flow: self._drafted(flow, "anyone"),
+            if_open(self, self._show),
+            if_open(self, self.fail),
+        )
 
     def _drafted(self, flow: CoordinateFlow, requester: str) -> PolicyToken:
         self._changing.refresh_users(flow)

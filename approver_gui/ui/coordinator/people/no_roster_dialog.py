@@ -7,7 +7,7 @@ from PySide6.QtWidgets import QWidget
 
 from approver_gui.flows.ceremony.ceremony import CoordinateState, LoggedIn
 from approver_gui.flows.people.roster import RosterReview
-from approver_gui.ui.controls.dialogs import TaskDialog, ask_file
+from approver_gui.ui.controls.dialogs import TaskDialog, ask_file, if_open
 from approver_gui.ui.controls.layouts import FlowLayout
 from approver_gui.ui.controls.theme import tr
 from approver_gui.ui.controls.widgets import button
@@ -67,7 +67,11 @@ class NoRosterDialog(TaskDialog):
 
         if path := ask_file(self, tr("Roster to import")):
             review = self._page().people.review_file
-            self._context.do(lambda flow: review(flow.state, path), show, self.fail)
+            self._context.do(
+                lambda flow: review(flow.state, path),
+                if_open(self, show),
+                if_open(self, self.fail),
+            )
 
     def _on_state(self, state: CoordinateState) -> None:
         if self.is_asking and not needs_roster(state):

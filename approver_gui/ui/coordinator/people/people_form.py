@@ -7,7 +7,6 @@ from typing import assert_never
 
 from PySide6.QtWidgets import QLineEdit, QWidget
 
-from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.operations import join_names
 from approver_gui.flows.cluster.cluster_state import ClusterState
 from approver_gui.flows.people._roster_check import check_roster, names_of
@@ -25,7 +24,7 @@ from approver_gui.flows.setup.stops import PartState
 from approver_gui.hsm.types import Role
 from approver_gui.keys.roster import RosterUser, present_terms
 from approver_gui.text import Sentence
-from approver_gui.ui.controls.dialogs import TaskDialog
+from approver_gui.ui.controls.dialogs import TaskDialog, if_open
 from approver_gui.ui.controls.fields import CheckList, ComboBox
 from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.theme import tr, translate
@@ -90,7 +89,7 @@ class PeopleChangeDialog(TaskDialog):
         self._overview = overview
         self._cluster_state = cluster_state
         self._worker = worker
-        self._is_checking = self._is_closed = False
+        self._is_checking = False
         self._previewed: tuple[PeopleChange, Preview] | None = None
         self._keys = {f"{key.label} ({key.reference})": key for key in overview.known_keys.keys}
         self.note(about)
@@ -207,12 +206,11 @@ class PeopleChangeDialog(TaskDialog):
             job = partial(
                 preview, change, self._cluster_state, overview.known_keys, overview.roster
             )
-            self._worker.run(job, partial(self._show_preview, change), self._on_error)
+            show = partial(self._show_preview, change)
+            self._worker.run(job, if_open(self, show), if_open(self, self.fail))
         super().refresh()
 
     def _show_preview(self, change: PeopleChange, result: Preview) -> None:
-        if self._is_closed:
-            return
         self._previewed = (change, result)
         self._is_checking = False
         self.stops.tell(first_lines(result.stops))
@@ -226,10 +224,6 @@ class PeopleChangeDialog(TaskDialog):
         self.primary.setText(tr("Start anyway") if result.warnings else tr("Start"))
         self.refresh()
 
-    def _on_error(self, error: ApproverError) -> None:
-        if not self._is_closed:
-            self.fail(error)
-
     def lacks(self) -> str:
         if self._lacks_name:
             return tr("Enter the newcomer's HSM user name.")
@@ -238,10 +232,6 @@ class PeopleChangeDialog(TaskDialog):
         if (result := self._preview()) is None:
             return tr("Checking the change...")
         return tr("This change cannot be started.") if result.stops else ""
-
-    def done(self, result: int) -> None:
-        self._is_closed = True  # a preview may still be running
-        super().done(result)
 
     def entered_values(self) -> tuple[PeopleChange, tuple[Sentence, ...]]:
         result = self._preview()

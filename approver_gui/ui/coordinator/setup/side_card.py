@@ -1,9 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """The side card of the Progress page, and the dialogs that its links open."""
 
-from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
@@ -21,7 +20,7 @@ from approver_gui.ui.controls.blocks import (
     Surface,
     icon_button,
 )
-from approver_gui.ui.controls.dialogs import PlainDialog, ask_new_file
+from approver_gui.ui.controls.dialogs import PlainDialog, ask_new_file, if_open
 from approver_gui.ui.controls.layouts import FlowLayout, hbox, vbox
 from approver_gui.ui.controls.page_stack import ScrollArea
 from approver_gui.ui.controls.panels import MessageBar, MessagePanel
@@ -38,7 +37,6 @@ from approver_gui.ui.coordinator.setup.stop_view import SetupController
 if TYPE_CHECKING:
     from datetime import datetime
 
-T = TypeVar("T")
 COST_MS = 60_000
 MARKS = {
     PartState.DONE: "good",
@@ -290,19 +288,8 @@ class SetupReportDialog(PlainDialog):
         self.save.setEnabled(False)
         buttons = FlowLayout(button(tr("Close"), self.accept), self.save, apart=2)
         vbox(self, self.browser, self.message, buttons, margin=20, spacing=12, grows=0)
-        self._is_closed = False
-        self._run(self._flow.report, self._show)
-
-    def done(self, result: int) -> None:
-        self._is_closed = True
-        super().done(result)
-
-    def _run(self, job: Callable[[], T], done: Callable[[T], None]) -> None:
-        """Run a job, and ignore its result if the dialog has been closed."""
         self._context.worker.run(
-            job,
-            lambda result: None if self._is_closed else done(result),
-            lambda error: None if self._is_closed else self.message.fail(error),
+            self._flow.report, if_open(self, self._show), if_open(self, self.message.fail)
         )
 
     def _show(self, report: Report) -> None:
@@ -313,4 +300,8 @@ class SetupReportDialog(PlainDialog):
         if path := ask_new_file(self, tr("Save report"), self._name):
             text = tr("Report saved to {path}").format(path=path)
             job = partial(self._flow.save_report, path, self.browser.source_html)
-            self._run(job, lambda _none: self.message.show_done(text))
+            self._context.worker.run(
+                job,
+                if_open(self, lambda _none: self.message.show_done(text)),
+                if_open(self, self.message.fail, self._report_in_window),
+            )

@@ -32,6 +32,7 @@ from tests.pki.authority import CRL, LEAF, SoftwareCa
 from tests.pki.foreign_drafts import STRANGER
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.findings import told
+from tests.ui.late_results import close_early
 
 __all__ = ["approver"]
 
@@ -521,3 +522,12 @@ def test_newest_crl_is_exported_as_der(qtbot, tmp_path):
     assert "CRL 2 is current" in told(page.crl)
     assert page.trouble.isHidden()
     stage.close()
+
+
+@pytest.mark.long
+def test_issue_dialog_drops_the_csr_if_closed_early(operator, tmp_path):
+    (tmp_path / "ca").mkdir()
+    create_root(operator, tmp_path / "ca")
+    dialog = open_csr(operator, "web", "DNS:web.example.com")
+    dialog.file.take(operator.stage.folder / "web.csr")
+    assert close_early(operator.stage, dialog) == []

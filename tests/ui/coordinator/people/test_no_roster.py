@@ -19,6 +19,7 @@ from approver_gui.ui.coordinator.people.people_dialogs import ReviewDialog
 from tests.flows.cluster_harness import a_roster
 from tests.headless.console import run_alone
 from tests.ui.coordinator.stage import CoordinatorStage
+from tests.ui.late_results import close_early
 
 pytestmark = pytest.mark.long
 
@@ -159,3 +160,12 @@ def test_admins_quorum_is_remembered_for_a_policy_change_without_a_session(stage
     keeper.save(a_roster(), [it.ident for it in a_roster().members])
     PolicyChanging(keeper, stage.context.journal, stage.clock).require_sheets("user1", 0)
     assert keeper.load().steps[-1].change.after.to_change == 3
+
+
+def test_roster_is_not_reviewed_if_closed_early(stage):
+    log_in(stage)
+    dialog = answer_yes(stage)
+    stage.choose(stage.lay(dump(a_roster()), "roster.json"))
+    dialog.load.click()
+    assert close_early(stage, dialog) == []
+    assert not stage.dialogs(ReviewDialog)

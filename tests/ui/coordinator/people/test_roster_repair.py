@@ -6,9 +6,11 @@ from dataclasses import replace
 import pytest
 from PySide6.QtWidgets import QCheckBox, QPushButton
 
+from approver_gui.errors import ApproverError
 from approver_gui.flows.cluster.cluster_identity import cluster_of
 from approver_gui.journal import Act
 from approver_gui.keys.roster import RosterUser, dump, present_terms, terms_of
+from approver_gui.signing.messages import say
 from approver_gui.tokens.policy import change_of, parse
 from approver_gui.tokens.voters import Policy
 from approver_gui.ui.controls.dialogs import TaskDialog
@@ -22,6 +24,7 @@ from tests.flows.people.test_forged_policy import FREE, extended
 from tests.hsm.approvers import key_of
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.findings import told
+from tests.ui.late_results import close_early
 
 LEAVER = RosterUser("user9", "crypto-user", key=key_of("new").public)
 
@@ -121,3 +124,15 @@ def test_recording_that_a_person_stays_ends_only_their_warning(stage):
         stage.press(dialog.primary)
         assert name not in told(page.warnings)
     assert not page.warnings.isVisible()
+
+
+def test_repair_dialog_drops_its_preview_if_closed_early(stage):
+    page = page_with(stage, with_policy(stage, Policy(needed=2), LEAVER))
+    error = ApproverError(say("Title"), say("Detail"), say("Hint"))
+
+    def draft(*_arguments):
+        raise error
+
+    dialog = RosterRepairDialog(stage.context, error, draft, page.said.emit, page)
+    dialog.open()
+    assert close_early(stage, dialog) == []

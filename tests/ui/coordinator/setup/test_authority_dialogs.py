@@ -7,6 +7,7 @@ The root CA and the subordinate CA are on separate computers.
 import pytest
 from PySide6.QtWidgets import QPushButton
 
+from approver_gui.ui.controls.dialogs import if_open
 from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.recovery_code import RecoveryCodeDialog
 from approver_gui.ui.coordinator.setup.authority_dialogs import (
@@ -33,6 +34,7 @@ from tests.ui.coordinator.setup.two_machines import (
 )
 from tests.ui.findings import told
 from tests.ui.habit import holding, type_everywhere
+from tests.ui.late_results import close_early
 from tests.ui.onlooker import type_twice
 
 pytestmark = pytest.mark.long
@@ -55,7 +57,7 @@ def below(stage):
     """Provide the CA dialog on the other computer."""
     listed = opened(stage)
     yield listed
-    listed.close()
+    if_open(listed, listed.close)()
 
 
 def test_ca_that_lost_its_accents_opens_and_gets_a_new_passphrase(stage, below):
@@ -191,7 +193,7 @@ def filled(stage):
     """Provide a CA dialog with a root, a subordinate and an uncertified CA."""
     listed = with_three_cas(stage)
     yield listed
-    listed.close()
+    if_open(listed, listed.close)()
 
 
 def show_recovery_code(stage, listed, name, path) -> RecoveryCodeDialog:
@@ -286,3 +288,25 @@ def test_ca_dialogs_are_usable_with_a_screen_reader(stage, filled):
     assert [
         f"{name}: {problem}" for name, window in scenes for problem in unheard(window)
     ] == []
+
+
+def test_ca_list_reports_a_failed_write_if_closed_early(stage, below):
+    make_root(stage, below)
+    (path := stage.stick / "root.crt").write_text("kept")
+    stage.choose(path)
+    below.export.click()
+    (title,) = close_early(stage, below)
+    assert title == "Cannot write the file"
+
+
+def test_backup_dialog_cannot_be_closed_early_by_discarding_twice(stage, below):
+    make_root(stage, below)
+    stage.choose(stage.stick / "first.json")
+    below.back_up.click()
+    backup = stage.dialog(RecoveryCodeDialog)
+    backup.passphrase.setText(PASSPHRASE)
+    stage.confirm(backup)
+    backup.cancel.click()
+    assert not backup.cancel.isEnabled()
+    stage.settle()
+    assert not stage.dialogs(RecoveryCodeDialog)

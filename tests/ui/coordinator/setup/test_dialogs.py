@@ -15,6 +15,7 @@ from tests.flows.setup.harness import SetupHarness, authority_pair
 from tests.keys.stand_ins import PASSPHRASE, secret
 from tests.ui.coordinator.setup.stage import SetupStage
 from tests.ui.findings import told
+from tests.ui.late_results import close_early
 
 
 def confirm(stage: SetupStage, dialog) -> None:
@@ -174,3 +175,11 @@ def test_csr_dialog_explains_how_to_get_a_ca_if_there_is_none(stage):
     assert "Session > Issuing CAs" in told(dialog)
     assert not dialog.primary.isEnabled()
     dialog.leave()
+
+
+def test_csr_dialog_drops_its_results_if_closed_early(stage):
+    dialog = open_csr(stage)
+    (path := stage.stick / "cluster.csr").write_text("damaged")
+    stage.choose(path)
+    dialog.choose.click()
+    assert close_early(stage, dialog) == []

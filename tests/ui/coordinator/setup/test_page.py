@@ -26,6 +26,7 @@ from tests.flows.cluster_harness import word
 from tests.ui.coordinator.setup.stage import PASSWORD, SetupStage
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.findings import told
+from tests.ui.late_results import close_early
 from tests.ui.onlooker import after_jobs
 
 pytestmark = pytest.mark.long
@@ -315,3 +316,14 @@ def test_default_plan_continues_with_one_click_after_pause(stage):
     stage.click(stage.page.progress.pause)
     stage.press("Continue the set-up")
     assert isinstance(stage.stop, stops.PassphraseStop)
+
+
+def test_report_dialog_reports_a_failed_write_if_closed_early(visiting):
+    visiting.click(visiting.page.progress.side.steps)
+    visiting.click(visiting.dialog(StepsDialog).report)
+    report = visiting.dialog(SetupReportDialog)
+    (path := visiting.folder / "setup.html").write_text("kept")
+    visiting.choose(path)
+    report.save.click()
+    (title,) = close_early(visiting, report)
+    assert title == "Cannot write the file"
