@@ -53,6 +53,13 @@ _ARMOUR = re.compile(r"-----(?:BEGIN|END) [A-Z ]+-----")
 _CONTROL = re.compile(r"[\x01-\x08\x0e-\x1f]")
 _MIN_CONTROLS = 5  # 256 random bytes contain about 16 different control characters
 _WITHOUT_ROLE = '{"username":null,"signature":null}'
+_MAX_HEX_BYTES = 8192
+_MAX_TEXT_AROUND_HEX = 300  # a label, or a shell's command and prompts
+# An offset, 16 bytes and their characters, as xxd, hexdump, od and Format-Hex print them.
+_DUMP_LINE = re.compile(r"^[0-9a-f]{3,15}0:?[ \t]((?: {0,3}[0-9a-f]{2}){16})(?:  .*)?$", re.M)
+_DUMP_EXTRAS = re.compile(r"^(?:0{3,}[14]00|.* 00 01 02 03 04 05 06 07 .*)$", re.M)
+_HEX_WORDS = re.compile(r"(?<![\w./])(?:(?:[0-9a-f]{2})+(?![\w@])[\s:,-]*)+")
+_CHECKSUM_DIGITS = (32, 40, 56, 64, 96, 128)  # MD5, SHA-1 and SHA-2
 
 
 @dataclass(frozen=True, slots=True)
@@ -114,6 +121,25 @@ def read_signatures(untrusted: bytes) -> tuple[LooseSignature, ...]:
         signature = copied_base64(_ARMOUR.sub("", decode_text(untrusted)))
         return (LooseSignature(signature),) if len(signature) == SIGNATURE_BYTES else ()
     return ()
+
+
+def hex_signature(untrusted: bytes) -> bytes | None:
+    """Decode a signature that was saved in hex. Returns None for any other content.
+
+    Lines that are as long as a hash are taken for checksums, even if they add up to 256 bytes.
+    """
+    if len(untrusted) > _MAX_HEX_BYTES:
+        return None
+    text = "\n".join(plain_bytes(untrusted).decode("ascii", "replace").lower().splitlines())
+    text = _DUMP_LINE.sub(r"\1", _DUMP_EXTRAS.sub("", text)).replace("0x", "")
+    run = max(_HEX_WORDS.findall(text), key=len, default="")
+    if len(text) - len(run) > _MAX_TEXT_AROUND_HEX or "modulus" in text:
+        return None
+    words = re.sub("[:,-]", "", run).split()
+    signature = bytes.fromhex("".join(words))
+    if len(signature) != SIGNATURE_BYTES or len(words[0]) in _CHECKSUM_DIGITS:
+        return None
+    return signature
 
 
 def wrong_size(untrusted: bytes) -> int | None:

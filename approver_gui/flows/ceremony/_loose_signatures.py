@@ -14,6 +14,7 @@ from approver_gui.flows.ceremony.ceremony import Ceremony
 from approver_gui.keys._loose_files import (
     LooseSignature,
     approval_of,
+    hex_signature,
     name_in,
     read_signatures,
     signed_with,
@@ -104,11 +105,15 @@ def is_meant_as_approval(file: File, live: Sequence[Ceremony], roster: Roster) -
     payloads = (it.sheet.sheet.payload for it in live if it.sheet)
     if any(payload and payload.sha256 == digest for payload in payloads):
         return False
+    signature = data[:SIGNATURE_BYTES] if size else None
+    if decoded := hex_signature(data):
+        signature = decoded
+        name = name.lower().removesuffix(".hex")
     return (
         _user_in(name, roster) in {member.username for member in roster.members}
         or b'"username"' in data
         or bool(_GENERIC_NAME.fullmatch(name))
-        or bool(size and ceremonies_signed(data[:SIGNATURE_BYTES], live, roster))
+        or bool(signature and ceremonies_signed(signature, live, roster))
     )
 
 

@@ -18,7 +18,7 @@ from approver_gui.errors import TokenFileError
 from approver_gui.incoming.file_types import identify_file
 from approver_gui.incoming.mail import is_mail
 from approver_gui.incoming.text import plain_bytes
-from approver_gui.keys._loose_files import read_signatures, wrong_size
+from approver_gui.keys._loose_files import hex_signature, read_signatures, wrong_size
 from approver_gui.keys._rejection_signers import attributed, unverified_cause, unverified_words
 from approver_gui.keys.operation_approvals import votes
 from approver_gui.keys.roster import RosterUser
@@ -43,8 +43,12 @@ A = TypeVar("A")
 _MAX_SIGNATURE_TEXT = 2048
 _SIGNATURE_TEXT = re.compile(rb"(?![0-9A-Fa-f]{64})[A-Za-z0-9+/]{64}")  # not a hex digest
 _SHORT_ENTRY = re.compile(rb'"signature"\s*:\s*"[A-Za-z0-9+/]{340}"')  # 255 bytes
+_HEX_ENTRY = re.compile(rb'"signature"\s*:\s*"[0-9A-Fa-f]{512}"')
 _LARGER_RSA_BYTES = (384, 512)
 _SEND_UNCHANGED = say("Ask for the signature exactly as OpenSSL wrote it.")
+_IN_HEX = DAMAGED_SIGNATURE.put(
+    why=say("It is in hex."), fix=say("Ask for the signature in binary or base64.")
+)
 
 
 class DamagedSheetError(TokenFileError):
@@ -72,13 +76,15 @@ def sort_returned(
 def _explained(name: str, untrusted: bytes, error: TokenFileError) -> TokenFileError:
     if is_sheet(untrusted) or ".sheet." in name.lower():
         return DamagedSheetError(error.title, error.detail, error.hint)
-    if damage := signature_damage(untrusted) or _short_entry(untrusted):
+    if damage := signature_damage(untrusted) or _entry_damage(untrusted):
         return TokenFileError(error.title, damage, error.hint)
     return error
 
 
 def signature_damage(untrusted: bytes) -> Sentence | None:
     """Return the problem and its fix if a file resembles a signature, or else None."""
+    if hex_signature(untrusted):
+        return _IN_HEX
     if len(untrusted) > _MAX_SIGNATURE_TEXT or read_signatures(untrusted):
         return None
     if size := wrong_size(untrusted):
@@ -89,12 +95,14 @@ def signature_damage(untrusted: bytes) -> Sentence | None:
     if is_other or not _SIGNATURE_TEXT.search(untrusted):
         return None
     why = say("It contains an incomplete signature, or other text as well.")
-    return _short_entry(untrusted) or DAMAGED_SIGNATURE.put(why=why, fix=_SEND_UNCHANGED)
+    return _entry_damage(untrusted) or DAMAGED_SIGNATURE.put(why=why, fix=_SEND_UNCHANGED)
 
 
-def _short_entry(untrusted: bytes) -> Sentence | None:
-    is_short = _SHORT_ENTRY.search(plain_bytes(untrusted))
-    return _size_message(SIGNATURE_BYTES - 1) if is_short else None
+def _entry_damage(untrusted: bytes) -> Sentence | None:
+    plain = plain_bytes(untrusted)
+    if _HEX_ENTRY.search(plain):
+        return _IN_HEX
+    return _size_message(SIGNATURE_BYTES - 1) if _SHORT_ENTRY.search(plain) else None
 
 
 def _size_message(size: int) -> Sentence:

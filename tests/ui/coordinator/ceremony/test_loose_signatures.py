@@ -177,12 +177,14 @@ def test_execute_counts_signatures_and_still_warns_about_missing_sheets(tmp_path
         for name, data in {"a": first, "b.b64": encodebytes(second), "c.sig": NOISE}.items():
             (command.stick / name).write_bytes(data)
         (command.stick / "user1.sig").write_bytes(first[:200])
+        (command.stick / "reply.txt").write_text(first.hex())
 
     result = command.sign("--json", meanwhile=[hand_in])
     assert (result.code, result.json["token_only"]) == (0, ["user2", "user3"])
     assert "WARNING: These users approved the token but not the sheet" in result.err
     assert "c.sig" not in result.err
     assert "user1.sig: This file looks like a damaged signature" in result.err
+    assert "It is in hex" in " ".join(result.err.split())
 
 
 def token_only_marks(table) -> dict[str, str]:
@@ -233,6 +235,8 @@ MISTAKES = {
     "user2.b64": (lambda good, _c: b64encode(good)[:301], "incomplete signature"),
     "user2.txt": (lambda good, _c: b"Here it is:\n" + b64encode(good), "other text"),
     "entry.json": (lambda good, _c: entry(good[:200])[:-2], "incomplete signature"),
+    "z.txt": (lambda good, _c: good.hex("\n", -30).encode(), "in hex"),
+    "user3.sig.hex": (lambda _good, _c: NOISE.hex(":").encode("utf-16"), "in hex"),
     "y.dat": (
         lambda _good, c: key_of("user2").sign(sha256(c.original).digest()),
         "whole token",
@@ -266,6 +270,9 @@ def test_digest_files_and_payload_cause_no_warning_and_no_delay(seated):
         "user3.bin": digest,
         "user3.b64": b64encode(digest),
         "user3.txt": digest.hex().encode(),
+        "user2.sha256": NOISE.hex("\n", 32).encode(),
+        "user2.txt": NOISE.hex("\n", 64).encode(),
+        "earlier.txt.hex": NOISE.hex().encode(),
         "earlier.txt.sig": NOISE[:71],
         "user2.sig": signature_of("user2", table.ceremony),
         "user3.sig": signature_of("user3", table.ceremony),

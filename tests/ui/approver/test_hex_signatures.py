@@ -1,0 +1,18 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for a signature in hex on the Combine signatures page."""
+
+from PySide6.QtWidgets import QApplication
+
+from tests.ui.approver.test_combine_page import Custodian, signature
+
+
+def test_combine_names_hex_in_a_file_and_in_pasted_text(bare):
+    custodian = Custodian(bare.open_window())
+    bare.lay(signature("ben").hex("\n", -30).encode("utf-16"), "ben.txt")
+    custodian.add("token.json", "ben.txt")
+    QApplication.clipboard().setText(signature("ann").hex(":"))
+    custodian.page.paste()
+    bare.settle()
+    statuses = [custodian.status(name)[1] for name in ("ben.txt", "Pasted text 1")]
+    bare.click(custodian.row("Pasted text 1").remove)  # Otherwise closing asks a question.
+    assert all("It is in hex" in status for status in statuses)
