@@ -6,13 +6,11 @@
 2. A signature without a public key never counts. It is written only on request and without a
    roster, and only as many are written as are missing: one wrong signature can make the cluster
    refuse the whole file.
-3. Only a roster contains the approval policy. It is therefore required if the files or this
-   computer's records show that the team has one.
-4. As before an execution, a window asks for a reason after any rejection of the operation.
+3. A team that has an approval policy needs its roster; see ``_roster_requirement``.
+4. As before an execution, a window asks for a reason after any rejection of the operation. A
+   command cannot ask, so it requires the roster instead.
 """
 
-import json
-import os
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -35,10 +33,9 @@ from approver_gui.flows._input_files import (
     InputKind,
     require_one_roster,
 )
+from approver_gui.flows._roster_requirement import require_no_policy, sheet_next_to
 from approver_gui.flows.approving.folder_search import related_files
 from approver_gui.flows.approving.folder_search import sheets as sheets_in
-from approver_gui.flows.approving.record import POLICY, records_of
-from approver_gui.flows.approving.sheet import sheet_path_for
 from approver_gui.flows.cluster.roster_keeper import PolicyMemory, read_roster
 from approver_gui.flows.exchange._returned import (
     HandedInRejection,
@@ -53,29 +50,26 @@ from approver_gui.journal import Act, Journal
 from approver_gui.keys import _loose_files
 from approver_gui.keys.pem import parse_public_pem
 from approver_gui.keys.roster import Roster, plain_roster
-from approver_gui.settings import AppFolders, LastUser
+from approver_gui.settings import LastUser
 from approver_gui.signing.checks import Verdict, is_hsm_name, service_of, worst_verdict
 from approver_gui.signing.rsa_key import PublicKey
 from approver_gui.signing.token_file import MAX_FILE_BYTES, Approval, ServiceToken
 from approver_gui.text import Sentence, say
-from approver_gui.tokens import EMBEDDED_ID_PREFIX, EMBEDDED_SERIAL_PREFIX, approval_count
+from approver_gui.tokens import approval_count
 from approver_gui.tokens.approval_count import ApprovalCount, FileFinding, HandedIn
 from approver_gui.tokens.codec import dump, parse
 from approver_gui.tokens.content import rejection_scope
-from approver_gui.tokens.operation_file import parse_operation
 from approver_gui.tokens.rejection import REJECTION_NAME
 from approver_gui.tokens.request_file import REQUEST_ENDING, ReviewRequest, parse_request
 from approver_gui.tokens.sheet import OperationRequest, SignedOperationRequest
 from approver_gui.tokens.statements import check
-from approver_gui.tokens.voters import Policy, role_for
+from approver_gui.tokens.voters import role_for
 
 SESSION_RULE = say(
     "The file works only in the cloudhsm-cli session that requested the token. Stay logged in."
 )
 BLOCKED = say("The policy blocks execution after a rejection, unless a reason is given.")
 USUAL_QUORUM = 2
-KEY_LIST_EXAMPLE = '{"ann": "ann.pub", "ben": "ben.pub"}'
-_MAX_CLUSTERS_BYTES = 8 * 1024 * 1024
 # These words in a signature's file name identify no user.
 _GENERIC_WORD = re.compile(
     r"(answer|approval|my|out|output|quorum|reply|request|response|sig|sign|signature"
@@ -181,6 +175,8 @@ class Combiner:
         Raises RosterRequiredError, UnclearKeyError, and the errors of ``read_roster``.
         """
         inputs = _sort_inputs(original, files)
+        if roster_file is None:
+            require_no_policy(inputs.all_files, inputs.token, self.has_policy, can_ask=False)
         keys = self._load_keys(inputs, roster_file)
         return _combination(inputs, keys, _quorum_value(keys, need), now)
 
@@ -202,6 +198,8 @@ class Combiner:
         if selection.original is None:
             return None
         inputs = _sort_inputs(selection.original, selection.others)
+        if selection.roster is None:
+            require_no_policy(inputs.all_files, inputs.token, self.has_policy, can_ask=True)
         keys = self._load_keys(inputs, selection.roster.path if selection.roster else None)
         needed = keys.roster.needed(need) or 0
         if need is None:
@@ -209,9 +207,8 @@ class Combiner:
         return _combination(inputs, keys, needed, now, (*selection.set_aside, *removed))
 
     def _load_keys(self, inputs: "_SortedInputs", roster_file: Path | None) -> "_VerifyingKeys":
-        """Read the roster or, if there is none and no policy needs one, the key files."""
+        """Read the roster or, if there is none, the key files."""
         if roster_file is None:
-            _require_no_policy(inputs.all_files, inputs.token, self.has_policy)
             keys = _read_key_files(inputs.key_files, inputs.names)
             return _with_own_keys(keys, self.own_keys, inputs)
         cluster = inputs.own_sheet.sheet.cluster if inputs.own_sheet else None
@@ -245,7 +242,7 @@ def _combination(
         has_roster=keys.has_roster,
         key_files=keys.files,
         unverified=unverified,
-        rejections=_describe_rejections(evidence, keys.roster, requests, tally),
+        rejections=_describe_rejections(evidence, keys, requests, tally),
         usernames=keys.owners | loose.usernames,
         own_users=frozenset(keys.files.keys() - keys.owners.values()),
     )
@@ -324,126 +321,10 @@ def _own_sheet(
     """
     digest = sha256(token.approval_data).digest()
     with suppress(ApproverError):
-        if (stored := _sheet_next_to(original)) and stored.sheet.token == digest:
+        if (stored := sheet_next_to(original)) and stored.sheet.token == digest:
             return stored
     submitted = (file for _name, file in sheets if file.sheet.token == digest)
     return min(submitted, key=lambda file: file.body, default=None)
-
-
-def _sheet_next_to(file: InputFile) -> SignedOperationRequest | None:
-    """Return the sheet that is named after a token file. Raises an error if it is damaged."""
-    path = sheet_path_for(file.path) if file.path else None
-    if not (path and os.path.lexists(path)):
-        return None
-    return parse_operation(read_file(path, MAX_FILE_BYTES))
-
-
-# --- Whether a roster is required ---
-
-
-class RosterRequiredError(RefusedError):
-    """The signatures may be subject to a policy, so the user must provide the roster."""
-
-
-def _require_no_policy(
-    files: Sequence[InputFile], token: ServiceToken, has_policy: Callable[[], bool]
-) -> None:
-    """Raise RosterRequiredError if the files or this computer's records suggest a policy."""
-    reason = _reason_for_roster(files, token)
-    if reason is None and has_policy():
-        reason = say("This computer has recorded an approval policy.")
-    if reason:
-        raise RosterRequiredError(
-            say("A roster is required"),
-            say("{why} Only the roster shows which approvals your team requires.").put(
-                why=reason
-            ),
-            say(
-                "Specify --roster: your team's roster or, if it has none, a JSON list of key"
-                " files. For example, save {example} as keys.json in the folder of the public"
-                " keys, and specify that file."
-            ).put(example=KEY_LIST_EXAMPLE),
-        )
-
-
-def _reason_for_roster(files: Sequence[InputFile], token: ServiceToken) -> Sentence | None:
-    """Name a file that shows that the team has a roster. Returns None if there is none."""
-    reasons = {
-        InputKind.SHEET: say("{file} is an operation sheet."),
-        InputKind.REJECTION: say("{file} is a rejection."),
-        InputKind.ROSTER: say("{file} is a roster."),
-    }
-    for file in files:
-        if file.kind in reasons:
-            return reasons[file.kind].put(file=PurePath(file.name).name)
-    token_files = [file for file in files if file.token]
-    sheet_path = next(_stored_sheets(token_files, token), None)
-    return reasons[InputKind.SHEET].put(file=sheet_path.name) if sheet_path else None
-
-
-def _stored_sheets(token_files: Sequence[InputFile], token: ServiceToken) -> Iterator[Path]:
-    """Yield the token's sheets in the folders of its files, and damaged ones named after it."""
-    folders: dict[Path, Path] = {}
-    for file in token_files:
-        if file.path:
-            folders.setdefault(file.path.parent, file.path)
-            try:
-                _sheet_next_to(file)
-            except ApproverError:
-                yield sheet_path_for(file.path)
-    digest = sha256(token.approval_data).digest()
-    for path in folders.values():
-        nearby = related_files(path, sheet_path_for(path).name, most_bytes=MAX_FILE_BYTES)
-        for sheet_path, sheet_file in sheets_in(nearby):
-            if sheet_file.sheet.token == digest:
-                yield sheet_path
-
-
-def has_recorded_policy(journal: Journal, places: AppFolders) -> bool:
-    """Return whether this computer has used, approved or stored an approval policy.
-
-    The policy of an embedded cluster is ignored only if this computer connected to that
-    cluster, because a received file can claim any cluster.
-    """
-    embedded = _own_embedded_ids(places)
-    for entry in (*journal.find(Act.RULES_SEEN), *records_of(journal).latest_approvals(POLICY)):
-        # A policy also applies to every cluster that has one of its HSMs.
-        if entry.text("cluster") not in embedded or not _are_simulated(entry.texts("hsms")):
-            return True
-    stored = (places.roster_file, *list_folder(places.rosters_folder).paths())
-    real = (path for path in stored if path.suffix == ".json" and path.stem not in embedded)
-    return any(map(_may_have_policy, real))
-
-
-def _own_embedded_ids(places: AppFolders) -> set[str]:
-    """Return the IDs of the embedded clusters that this computer has connected to.
-
-    ``KnownClusters`` writes the file, but the approver's process must not load the connection
-    code that it imports. A missing or damaged file has no clusters.
-    """
-    ids: set[str] = set()
-    try:
-        known = json.loads(read_file(places.clusters_file, _MAX_CLUSTERS_BYTES))
-        for cluster in known["clusters"]:
-            has_id = cluster["cluster_id"].startswith(EMBEDDED_ID_PREFIX)
-            has_file = any(way.startswith("embedded:") for way in cluster["ways"])
-            if (has_id or has_file) and _are_simulated(cluster["hsms"]):
-                ids.update((cluster["ident"], cluster["cluster_id"]))
-    except (ApproverError, ValueError, LookupError, TypeError, AttributeError, RecursionError):
-        return set()
-    return ids - {""}
-
-
-def _are_simulated(serials: Iterable[str]) -> bool:
-    return all(serial.startswith(EMBEDDED_SERIAL_PREFIX) for serial in serials)
-
-
-def _may_have_policy(roster_file: Path) -> bool:
-    try:
-        roster = read_roster(roster_file)
-    except ApproverError:
-        return os.path.lexists(roster_file)
-    return bool(roster.steps) or roster.policy != Policy()
 
 
 # --- Keys and signers ---
@@ -591,7 +472,7 @@ def _with_own_keys(
 
 
 def _user_of_own_key(key: OwnPublicKey, inputs: _SortedInputs) -> str:
-    """Return the user as whom a key has signed the token, or "" if it is unknown.
+    """Return the user as whom a key has signed or rejected the token, or "" if unknown.
 
     A key's name is not used, because it need not be that of an HSM user.
     """
@@ -602,7 +483,11 @@ def _user_of_own_key(key: OwnPublicKey, inputs: _SortedInputs) -> str:
         if key.public.verify(inputs.token.digest, entry.signature)
     ]
     if not signed:
-        return ""
+        rejections = (it.rejection_by(key.public) for it in inputs.documents)
+        names = (
+            it.username.lower() for it in rejections if it and it.token == inputs.token.digest
+        )
+        return next(filter(is_hsm_name, names), "")
     role = role_for(service_of(inputs.token))
     known = [user.username.lower() for user in key.users if role in (None, user.role)]
     stated = [(entry.username or file.given_username or "").lower() for file, entry in signed]
@@ -764,16 +649,18 @@ def _with_rejections(inputs: _SortedInputs, files: Iterable[InputFile]) -> _Sort
 
 def _describe_rejections(
     inputs: _SortedInputs,
-    roster: Roster,
+    keys: _VerifyingKeys,
     requests: Sequence[ReviewRequest],
     tally: ApprovalCount,
 ) -> tuple[Sentence, ...]:
     """Describe each rejection of the operation once, even if it is unverified or damaged."""
-    signers = roster.signers(service_of(inputs.token))
+    signers = keys.roster.signers(service_of(inputs.token))
     messages = []
     for name, file in inputs.rejections:
         digest = file.rejection.token
         finding = next(rejection_findings(digest, [(name, file)], signers))
+        if not keys.has_roster:
+            finding = _reworded(finding, {}, keys.files)
         rejected_sheets = [request.sheet for request in requests if request.digest == digest]
         # Approving this sheet ends the rejection of another token.
         if inputs.own_sheet and finding.username not in tally.sheet.names:
@@ -917,6 +804,9 @@ def _reworded(
     if finding.check_id == "M11":  # another user's key made the signature
         holder = str(dict(finding.words.values)["holder"])
         return replace(finding, words=_OTHER_KEY.put(name=name, file=key_files[holder]))
+    if finding.check_id == "M29" and "cause" in dict(finding.words.values):
+        cause = say("It matches none of the public keys in the list.")
+        return replace(finding, words=finding.words.put(cause=cause))
     if template := _WITH_KEY_FILE.get(finding.check_id):
         return replace(finding, words=template.put(name=name, file=key_files.get(name, "")))
     return finding

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Read and classify the files that a user wants to combine, and select the current token.
 
-The selection depends on the files and the time, and not on the order in which they were added.
+The selection depends on the files, the time and any switch by the user. It does not depend on
+the order in which the files were added.
 """
 
 import os
@@ -14,6 +15,7 @@ from enum import Enum, auto
 from functools import cached_property
 from itertools import count
 from pathlib import Path, PurePath
+from typing import Self
 
 from approver_gui.errors import (
     ApproverError,
@@ -107,6 +109,16 @@ class InputFile:
         time = meaning(self.token).issued_at if self.token else None
         return time if time and time < FAR_FUTURE else None
 
+    def has_expired(self, now: datetime) -> bool:
+        return self.issued_at is not None and now - self.issued_at >= TOKEN_LIFE
+
+    def rejection_by(self, key: PublicKey) -> Rejection | None:
+        """Return the file's rejection if ``key`` has signed it, otherwise None."""
+        if self.rejection is None:
+            return None
+        signed = parse_rejection(self.data)
+        return self.rejection if key.verify_sheet(signed.encoding, signed.signature) else None
+
     @cached_property
     def rejection(self) -> Rejection | None:
         """The content of an undamaged rejection, which is not verified."""
@@ -182,7 +194,16 @@ def read_inputs(paths: Sequence[Path]) -> list[InputFile]:
         file_paths += [path] if listing.error else listing.paths(with_links=True)
     if len(file_paths) > MAX_READ_FILES:
         raise too_many_files()
-    return [replace(read_input(path), modified_s=_modified_s(path)) for path in file_paths]
+    files = []
+    unrelated = 0  # These are never set aside, so each takes a place in the list.
+    for path in dict.fromkeys(file_paths):
+        file = replace(read_input(path), modified_s=_modified_s(path))
+        files.append(file)
+        if file.kind is InputKind.OTHER:
+            unrelated += 1
+        if unrelated > MAX_FILES:
+            raise too_many_files()
+    return files
 
 
 def _modified_s(path: Path) -> float | None:
@@ -289,14 +310,52 @@ def problem_of(file: InputFile) -> Sentence | None:
 # --- Selecting the current token ---
 
 
+def loose_signatures(files: Iterable[InputFile]) -> frozenset[bytes]:
+    """Return the signatures outside token files, which do not say which token they are for."""
+    return frozenset(it.signature for file in files if not file.token for it in file.signatures)
+
+
+def token_digests(files: Iterable[InputFile]) -> frozenset[bytes]:
+    return frozenset(file.token.digest for file in files if file.token)
+
+
+@dataclass(frozen=True, slots=True)
+class TokenSwitch:
+    """The tokens and signatures that the user has set aside by choosing another token."""
+
+    tokens: frozenset[bytes] = frozenset()  # their digests
+    signatures: frozenset[bytes] = frozenset()  # used only if a public key verifies them
+
+    @classmethod
+    def to(cls, digest: bytes, files: Sequence[InputFile]) -> Self:
+        return cls(token_digests(files) - {digest}, loose_signatures(files))
+
+    def after_adding(self, new: Sequence[InputFile], listed: Sequence[InputFile]) -> Self:
+        """Restore files that were added again, unless they are of several tokens."""
+        switch = self
+        digests = token_digests(new)
+        if digests & self.tokens:
+            if len(digests) > 1 or not any(file.is_unsigned_token for file in new):
+                return self
+            (digest,) = digests
+            switch = self.to(digest, listed)
+        return replace(switch, signatures=switch.signatures - loose_signatures(new))
+
+
+NO_SWITCH = TokenSwitch()
+
+
 @dataclass(frozen=True, slots=True)
 class FileSelection:
-    """A list of files, divided into those to combine and those of earlier tokens."""
+    """A list of files, divided into those to combine and those of other tokens."""
 
     original: InputFile | None = None  # the current token
     roster: InputFile | None = None
     others: tuple[InputFile, ...] = ()
     set_aside: tuple[InputFile, ...] = ()
+    # These signatures are in ``set_aside``, although nothing proves which token they are for.
+    dated_earlier: tuple[InputFile, ...] = ()
+    added_before_switch: tuple[InputFile, ...] = ()
 
     @property
     def listed(self) -> tuple[InputFile, ...]:
@@ -317,6 +376,7 @@ def select_files(
     now: datetime,
     own_keys: Sequence[PublicKey] = (),
     saved: Iterable[ServiceToken] = (),
+    switch: TokenSwitch = NO_SWITCH,
 ) -> FileSelection:
     """Choose the current token, and set aside the files of earlier ones.
 
@@ -326,13 +386,25 @@ def select_files(
     roster = next((it for it in ordered if it.kind is InputKind.ROSTER and it.path), None)
     rest = [file for file in ordered if file is not roster]
     signed = _signed_digests(rest, [*own_keys, *_public_keys(rest, roster)])
-    original = _current_token(rest, signed, own_keys, now)
+    candidates = rest
+    if token_digests(rest) - switch.tokens:
+        candidates = [file for file in rest if file.token_digest not in switch.tokens]
+    original = _current_token(candidates, signed, own_keys, now)
     if original is None:
         return FileSelection(None, roster, tuple(rest))
     rest.remove(original)
-    earlier = _EarlierTokens(original, rest, signed, saved)
+    earlier = _EarlierTokens(original, rest, signed, saved, switch)
     others = tuple(file for file in rest if not earlier.include(file))
-    return FileSelection(original, roster, others, tuple(filter(earlier.include, rest)))
+    set_aside = tuple(filter(earlier.include, rest))
+    unproven = [file for file in set_aside if earlier.unknown_signatures(file)]
+    return FileSelection(
+        original,
+        roster,
+        others,
+        set_aside,
+        dated_earlier=tuple(filter(earlier.is_older, unproven)),
+        added_before_switch=tuple(file for file in unproven if not earlier.is_older(file)),
+    )
 
 
 def _public_keys(files: Iterable[InputFile], roster: InputFile | None) -> Iterator[PublicKey]:
@@ -376,7 +448,7 @@ def _current_token(
     reused = {it.path for it in files if it.is_unsigned_token and not it.is_earlier_version}
 
     def rank(file: InputFile) -> tuple[bool, bool, bool, datetime, bool, int]:
-        has_expired = file.issued_at is not None and now - file.issued_at >= TOKEN_LIFE
+        has_expired = file.has_expired(now)
         is_overwritten = file.is_earlier_version and file.path in reused
         return (
             file.is_unsigned_token and not has_expired,
@@ -398,7 +470,10 @@ def _is_signed_by(file: InputFile, keys: Sequence[PublicKey]) -> bool:
 
 
 class _EarlierTokens:
-    """The tokens before the current one, and the evidence that a file belongs to them."""
+    """The tokens before the current one, and the evidence that a file belongs to them.
+
+    A token that the user has switched away from is treated as an earlier one.
+    """
 
     def __init__(
         self,
@@ -406,7 +481,9 @@ class _EarlierTokens:
         files: Sequence[InputFile],
         signed: Mapping[bytes, bytes],
         saved: Iterable[ServiceToken],
+        switch: TokenSwitch,
     ) -> None:
+        self._switch = switch
         self._current = current
         self._signed = signed
         tokens = [file.token for file in files if file.token and self._is_superseded(file)]
@@ -418,28 +495,37 @@ class _EarlierTokens:
         if file.token:
             return self._data.get(file.token.digest) == file.token.approval_data
         if file.signatures:
+            if self.unknown_signatures(file) & self._switch.signatures:
+                return True
             return all(self._include_signature(file, it.signature) for it in file.signatures)
         if file.token_digest in (None, self._current.token_digest):
             return False
         if file.token_digest in self._data:
             return True
-        return self._is_before(file.rejection.at) if file.rejection else self._is_older(file)
+        return self._is_before(file.rejection.at) if file.rejection else self.is_older(file)
+
+    def unknown_signatures(self, file: InputFile) -> set[bytes]:
+        """Return the loose signatures that neither a key nor an earlier token identifies."""
+        signatures = loose_signatures([file]) - self._signatures
+        return {signature for signature in signatures if signature not in self._signed}
 
     def _include_signature(self, file: InputFile, signature: bytes) -> bool:
         digest = self._signed.get(signature)
         if digest is None:
-            return signature in self._signatures or (bool(self._data) and self._is_older(file))
+            return signature in self._signatures or (bool(self._data) and self.is_older(file))
         is_other = digest != self._current.token_digest
-        return is_other and (digest in self._data or self._is_older(file))
+        return is_other and (digest in self._data or self.is_older(file))
 
     def _is_superseded(self, file: InputFile) -> bool:
+        if file.token_digest in self._switch.tokens:
+            return True
         return file.is_earlier_version or self._is_before(file.issued_at)
 
     def _is_before(self, time: datetime | None) -> bool:
         issued_at = self._current.issued_at
         return time is not None and issued_at is not None and time < issued_at
 
-    def _is_older(self, file: InputFile) -> bool:
+    def is_older(self, file: InputFile) -> bool:
         """Return whether a file predates both the token and its file, as clocks may differ."""
         current = self._current
         if not (file.modified_s and current.modified_s and current.issued_at):

@@ -19,7 +19,10 @@ MODULES = {
         *("errors", "files", "launcher", "no_network", "old_names", "system", "text"),
         *("translations", "windows_messages", "wordlist"),
     ),
-    "flows": ("_combining", "_input_files", "files", "folder_timeout", "manual"),
+    "flows": (
+        *("_combine_session", "_combining", "_input_files", "_roster_requirement"),
+        *("files", "folder_timeout", "manual"),
+    ),
     "flows.cluster": ("_roster_errors", "roster_keeper"),
     "flows.evidence": ("journal_terms",),
     "flows.practice": ("process",),

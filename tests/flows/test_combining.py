@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from approver_gui.errors import ApproverError, FileAccessError
-from approver_gui.flows._combining import Combiner, has_recorded_policy
+from approver_gui.flows._combining import Combiner
 from approver_gui.flows._input_files import (
     InputFile,
     InputKind,
@@ -21,6 +21,7 @@ from approver_gui.flows._input_files import (
     select_files,
     too_many_files,
 )
+from approver_gui.flows._roster_requirement import has_recorded_policy
 from approver_gui.flows.cluster.cluster_connection import Embedded, Local
 from approver_gui.flows.cluster.cluster_identity import (
     ClusterIdentity,
@@ -631,3 +632,13 @@ def test_example_in_roster_hint_works():
 def test_signature_file_gets_a_note_only_if_it_may_name_another_user(name, has_note):
     _names, checks = names_and_checks(given(name, bare("ann").data), key("ann"))
     assert ("M32" in checks) is has_note
+
+
+@pytest.mark.parametrize("has_policy", [False, True])
+def test_roster_advice_names_the_window_only_if_it_needs_no_roster(has_policy):
+    rejection = given("no.json", a_rejection(TOKEN.digest).data)
+
+    with pytest.raises(ApproverError, match="is a rejection") as caught:
+        combine(rejection, has_policy=has_policy)
+
+    assert ("Combine signatures" in str(caught.value.hint)) != has_policy

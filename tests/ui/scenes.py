@@ -439,6 +439,10 @@ def _combining(stage: Stage) -> Iterator[Scene]:
     page.add_files([stage.lay(a_service_token(), "another.json")])
     stage.settle()
     yield "combine: stop", stage.window
+    page.add_files([stage.lay(a_service_token(requester="ann"), f"2-{LONG_NAME}")])
+    stage.settle()
+    stage.click(page.other_tokens.links[-1])
+    yield "combine: switched", stage.window
     stage.click(page.back)
 
 

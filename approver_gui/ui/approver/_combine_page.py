@@ -9,46 +9,42 @@ from itertools import count
 from pathlib import Path, PurePath
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtGui import QKeySequence, QShortcut
+from PySide6.QtGui import QKeySequence, QShortcut, QShowEvent
 from PySide6.QtWidgets import QApplication, QLineEdit, QPushButton, QWidget
 
 from approver_gui.errors import ApproverError
+from approver_gui.flows._combine_session import KEY_KINDS, CombineSession, CombineState
 from approver_gui.flows._combining import (
     BLOCKED,
-    KEY_LIST_EXAMPLE,
     SESSION_RULE,
     USUAL_QUORUM,
     Combination,
-    Combiner,
     OwnPublicKey,
-    RosterRequiredError,
     UnclearKeyError,
-    has_recorded_policy,
 )
 from approver_gui.flows._input_files import (
-    MAX_FILES,
-    FileSelection,
     InputFile,
     InputKind,
     problem_of,
     read_inputs,
-    select_files,
-    too_many_files,
-    with_files,
 )
-from approver_gui.flows.cluster.roster_keeper import PolicyMemory
-from approver_gui.flows.files import free_name
+from approver_gui.flows._roster_requirement import KEY_LIST_EXAMPLE, RosterRequiredError
+from approver_gui.flows.files import free_name, write_file
 from approver_gui.flows.folder_timeout import ask_quickly
 from approver_gui.journal import Journal
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import ServiceToken
 from approver_gui.system import IS_WINDOWS
-from approver_gui.text import Sentence, safe_text, say
 from approver_gui.tokens.approval_count import FileFinding
-from approver_gui.tokens.codec import comparison_digest, token_start
-from approver_gui.tokens.rejection import Rejection
+from approver_gui.tokens.codec import comparison_digest, dump, token_start
 from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
-from approver_gui.tokens.statements import as_title, meaning
+from approver_gui.tokens.statements import meaning
+from approver_gui.ui.approver._combine_notes import (
+    OtherTokensPanel,
+    SetAsidePanel,
+    describe_rejection,
+    describe_token,
+)
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.token_facts import TokenCountdown, bare_token_words
 from approver_gui.ui.controls._speech import announce
@@ -83,39 +79,16 @@ from approver_gui.ui.controls.widgets import (
     Label,
     button,
     copy_text,
-    plain_tip,
     set_accessible,
 )
 from approver_gui.ui.controls.worker import Timer
 from approver_gui.ui.shell.welcome import centred
 from approver_gui.ui.shell.window import FileDropPage
 
-_KEY_KINDS = (InputKind.PUBLIC_KEY, InputKind.ROSTER)
-_MOST_QUOTED = 3  # rejections of earlier tokens
-_MOST_NAMED = 20  # files that were set aside
-_NO_FILES = FileSelection()
 _HIGHEST_QUORUM = 8  # AWS CloudHSM User Guide, "Quorum authentication"
 _WIDTH = 900
 _NAME_WIDTH = 120
 _TICK_MS = 1000
-
-
-@dataclass(frozen=True, slots=True)
-class _PageState:
-    """The files on the page and their count."""
-
-    files: tuple[InputFile, ...] = ()
-    selection: FileSelection = _NO_FILES
-    need: int | None = (
-        None  # None until the user sets the quorum value for this key and service
-    )
-    result: Combination | ApproverError | None = None  # None while there is no token
-    saved: Path | None = None
-    failure: ApproverError | None = None  # of the last attempt to add files or to save
-
-    def username_of(self, file: InputFile) -> str:
-        usernames = self.result.usernames if isinstance(self.result, Combination) else {}
-        return usernames.get(file.name, file.username)
 
 
 @dataclass(frozen=True, slots=True)
@@ -135,7 +108,7 @@ class _Line:
         return self.mark in ("key", "file") and self.file.kind in kinds
 
 
-def _lines(state: _PageState) -> Iterator[_Line]:
+def _lines(state: CombineState) -> Iterator[_Line]:
     result = state.result if isinstance(state.result, Combination) else None
     selection = state.selection
     descriptions = {
@@ -153,7 +126,7 @@ def _lines(state: _PageState) -> Iterator[_Line]:
         elif is_key and not selection.roster:
             yield _Line(file, state.username_of(file), "key", tr("Public key"), may_rename=True)
         elif file.rejection:
-            yield _Line(file, "", "doubt", _describe_rejection(file.rejection))
+            yield _Line(file, "", "doubt", describe_rejection(file.rejection))
         elif problem := problem_of(file):
             yield _Line(file, "", "doubt", translate(problem))
         else:
@@ -236,19 +209,16 @@ class CombinePage(FileDropPage):
     """A list of signatures and public keys, from which the custodian saves one token file."""
 
     closed = Signal()
+    tokens_opened = Signal(object)  # carries the paths to review
+    review_asked = Signal(object, object)  # carries a path and the token that was read from it
 
     def __init__(self, context: ApproverContext, journal: Journal) -> None:
         super().__init__()
         self._context = context
-        self._journal = journal
-        self._state = _PageState()
+        self._session = CombineSession(journal, context.places, context.clock)  # for the worker
+        self._state = self._session.state
         self._pending: object = None  # the last change, until it has been counted
-        self._latest = self._state  # only for the worker, which applies the changes in turn
-        self._saved_tokens = list[ServiceToken]()
-        self._removed_files: list[InputFile] = []  # only rejections
-        self._removed_rejections = dict[bytes, tuple[Sentence, ...]]()  # by token digest
-        has_policy = partial(has_recorded_policy, journal, context.places)
-        self._combiner = Combiner(PolicyMemory(journal), has_policy)
+        self._has_saved = False
         self.rows: list[_FileRow] = []
         self.back = icon_button("back", tr("Requests"), self._leave, role="link")
         self.headline = Heading(tr("Combine signatures"))
@@ -269,8 +239,9 @@ class CombinePage(FileDropPage):
         self.note = MessagePanel("note")
         self.copy = button(tr("Copy"), lambda: copy_text(self.argument, self.copy))
         self.saved = MessagePanel("good", acts=(self.copy,))
-        self.set_aside = MessagePanel("note")
-        messages = (self.bar, self.saved, self.set_aside, self.note)
+        self.set_aside = SetAsidePanel()
+        self.other_tokens = OtherTokensPanel(self._switch_to)
+        messages = (self.bar, self.saved, self.other_tokens, self.note, self.set_aside)
         parts = (TurningRow(title, self.words), *messages, self._list, area, self.details)
         self._content = vbox(None, hbox(self.back, None), *parts, None, spacing=12)
         page = vbox(None, centred(widget_of(self._content), _WIDTH), margin=PAGE_MARGIN)
@@ -286,8 +257,10 @@ class CombinePage(FileDropPage):
         self._folded_rows = vbox(spacing=8)
         self.inputs = Disclosure(tr("Token and public keys"), self._folded_rows)
         self._row_layout = vbox(None, self._open_rows, self.inputs, spacing=8)
+        self.review = button(tr("Review this token"), self._ask_for_review, role="link")
+        heading = hbox(self.counted, None, self.review, grows=0)
         card = Surface()
-        vbox(card, self.counted, self._row_layout, spacing=8, margin=(GAP, 12, GAP, 12))
+        vbox(card, heading, self._row_layout, spacing=8, margin=(GAP, 12, GAP, 12))
         return card
 
     def _build_footer(self) -> EdgeFrame:
@@ -297,7 +270,7 @@ class CombinePage(FileDropPage):
         caption.setBuddy(self.need)
         self.need.setAccessibleName(caption.text())
         self.need.valueChanged.connect(
-            lambda need: self._change(lambda state: replace(state, need=need))
+            lambda need: self._change(partial(self._session.set_need, need))
         )
         self.save: QPushButton = button("", self._save, role="primary")
         quorum = widget_of(hbox(self.missing, caption, self.need, spacing=12))
@@ -308,6 +281,53 @@ class CombinePage(FileDropPage):
             margin=(24, 8, 24, 8),
         )
         return footer
+
+    def showEvent(self, event: QShowEvent) -> None:
+        """Count again if the user has approved or rejected the token on another page."""
+
+        def update(has_new_decision: bool) -> None:
+            if has_new_decision:
+                self._change(self._session.recount)
+
+        super().showEvent(event)
+        self._context.worker.run(self._session.has_new_decision, update, self._fail)
+
+    # --- Going to the review ---
+
+    def open_files(self, paths: Sequence[Path]) -> None:
+        """Add files, unless the list has been saved and they are only new tokens to sign."""
+
+        def route(is_for_review: bool) -> None:
+            if is_for_review:
+                self.tokens_opened.emit(paths)
+            else:
+                self.add_files(paths)
+
+        if paths and self._state.saved:
+            self._context.worker.run(
+                lambda: self._session.belongs_in_review(read_inputs(paths)), route, self._fail
+            )
+        else:
+            self.add_files(paths)
+
+    def _ask_for_review(self) -> None:
+        original = self._state.selection.original
+        if not (original and (token := original.token)):
+            return
+
+        def review_copy(path: Path, _none: None) -> None:
+            self.add_files([path])
+            self._remove(original.name)
+            self.review_asked.emit(path, token)
+
+        if path := self._state.token_path:
+            self.review_asked.emit(path, token)
+        elif path := ask_new_file(self, tr("Save the token to review it"), "token.json"):
+            self._context.worker.run(
+                partial(write_file, path, dump(token)),
+                partial(review_copy, path),
+                self._fail,
+            )
 
     # --- Changing the files ---
 
@@ -338,65 +358,49 @@ class CombinePage(FileDropPage):
             self._add(pasted)
 
     def choose_files(self) -> None:
-        folders = [file.path.parent for file in self._state.files if file.path]
-        start = next(iter([*folders[-1:], *self._context.drives()]), None)
-        self.add_files(ask_files(self, tr("Add files"), start))
+        self.add_files(self.ask_for_files(tr("Add files")))
+
+    def ask_for_files(self, title: str) -> Sequence[Path]:
+        start = self._state.folder or next(iter(self._context.drives()), None)
+        return ask_files(self, title, start)
 
     def _add(self, read: Callable[[Sequence[InputFile]], Sequence[InputFile]]) -> None:
+        session = self._session
         version_label = tr("{file} (earlier version {number})")
-
-        def add(state: _PageState) -> _PageState:
-            new = read(state.files)
-            has_roster = any(file.kind is InputKind.ROSTER for file in new)
-            files = with_files(state.files, new, version_label)
-            return replace(state, files=files, need=None if has_roster else state.need)
-
-        self._change(add)
+        self._change(lambda: session.add(read(session.state.files), version_label))
 
     def _remove(self, name: str) -> None:
         self.add.setFocus()
-        self._keep_only(lambda file: file.name != name)
-
-    def _keep_only(self, is_kept: Callable[[InputFile], bool]) -> None:
-        """Remove files from the list. This does not end the rejections among them."""
-
-        def remove(state: _PageState) -> _PageState:
-            rejections = (file for file in state.files if file.kind is InputKind.REJECTION)
-            removed = [file for file in rejections if not is_kept(file)]
-            self._removed_files += removed
-            if removed and isinstance(result := state.result, Combination):
-                self._removed_rejections[result.tally.original.digest] = result.rejections
-            return replace(state, files=tuple(filter(is_kept, state.files)))
-
-        self._change(remove)
+        self._change(partial(self._session.remove, name))
 
     def _rename(self, line: _Line, username: str) -> None:
-        def rename(state: _PageState) -> _PageState:
-            files = (
-                replace(file, given_username=username) if file.name == line.file.name else file
-                for file in state.files
-            )
-            return replace(state, files=tuple(files))
-
         if username.lower() != line.username.lower():
-            self._change(rename)
+            self._change(partial(self._session.rename, line.file.name, username))
 
-    def _change(self, edit: Callable[[_PageState], _PageState]) -> None:
-        """Change the files or the quorum value, and count again, both in the worker."""
+    def _switch_to(self, token: ServiceToken) -> None:
+        self.counted.setFocus()
+        self._change(partial(self._session.switch_to, token))
+
+    def _change(self, edit: Callable[[], None]) -> None:
+        """Call a method of the session in the worker, and show the resulting state."""
         self._pending = edit
         self.save.setEnabled(False)
-        combiner = replace(self._combiner, own_keys=[*self._own_keys()])
+        session = self._session
+        own_keys = [*self._own_keys()]
+        quorum_values = dict(self._context.settings.quorum_values)
 
-        def change() -> _PageState:
+        def change() -> CombineState:
+            session.own_keys = own_keys
+            session.quorum_values = quorum_values
             try:
-                self._latest = self._counted(
-                    self._selected(edit(self._latest), combiner), combiner
-                )
+                edit()
             except ApproverError as error:
-                return replace(self._latest, failure=error)
-            return self._latest
+                return replace(session.state, failure=error)
+            return session.state
 
-        def take(state: _PageState) -> None:
+        def take(state: CombineState) -> None:
+            is_newly_saved = state.saved not in (None, self._state.saved)
+            self._has_saved |= is_newly_saved
             self._state = state
             if state.need and (scope := state.selection.quorum_scope):
                 settings = self._context.settings.with_quorum_value(scope, state.need)
@@ -404,10 +408,16 @@ class CombinePage(FileDropPage):
             if self._pending is edit:
                 self._pending = None
                 self._render()
+                if is_newly_saved:
+                    self.saved.setFocus()
 
         self._context.worker.run(
             change, take, lambda error: take(replace(self._state, failure=error))
         )
+
+    def _fail(self, error: ApproverError) -> None:
+        self._state = replace(self._state, failure=error)
+        self._render()
 
     def _own_keys(self) -> Iterator[OwnPublicKey]:
         remembered = self._context.settings.remembered
@@ -416,35 +426,7 @@ class CombinePage(FileDropPage):
             label = tr("{key} (this computer)").format(key=key_info.name)
             yield OwnPublicKey(label, key_info.public, users)
 
-    def _selected(self, state: _PageState, combiner: Combiner) -> _PageState:
-        """Select the current token. Raises RefusedError if the list would become too long."""
-        own_keys = [key.public for key in combiner.own_keys]
-        selection = select_files(
-            state.files, self._context.clock(), own_keys, self._saved_tokens
-        )
-        if len(selection.listed) > MAX_FILES and len(state.files) > len(self._latest.files):
-            raise too_many_files()
-        is_same_scope = state.selection.quorum_scope in ("", selection.quorum_scope)
-        return _PageState(state.files, selection, state.need if is_same_scope else None)
-
-    def _counted(self, state: _PageState, combiner: Combiner) -> _PageState:
-        try:
-            result = combiner.combine_selection(
-                state.selection,
-                self._context.clock(),
-                need=state.need,
-                remembered_need=self._remembered_need(state),
-                removed=self._removed_files,
-            )
-        except ApproverError as error:
-            return replace(state, result=error)
-        if result is None:
-            return state
-        removed = self._removed_rejections.get(result.tally.original.digest, ())
-        rejections = tuple(dict.fromkeys(removed + result.rejections))
-        return replace(state, result=replace(result, rejections=rejections))
-
-    def _remembered_need(self, state: _PageState) -> int | None:
+    def _remembered_need(self, state: CombineState) -> int | None:
         return dict(self._context.settings.quorum_values).get(state.selection.quorum_scope)
 
     # --- Saving and leaving ---
@@ -459,7 +441,7 @@ class CombinePage(FileDropPage):
         else:
             save("")
 
-    def _save_as(self, state: _PageState, result: Combination, reason: str) -> None:
+    def _save_as(self, state: CombineState, result: Combination, reason: str) -> None:
         original = state.selection.original
         name = "token.approved.json"
         if original and original.path:
@@ -467,25 +449,8 @@ class CombinePage(FileDropPage):
                 free_name, original.path.parent, original.path.stem, ".approved.json"
             )
             name = str(ask_quickly(original.path.parent, propose, Path(name)))
-        if not (path := ask_new_file(self, tr("Save the combined file"), name)):
-            return
-
-        def take(_none: None) -> None:
-            if self._state.result is result:
-                self._state = replace(state, saved=path, failure=None)
-                self._render()
-                self.saved.setFocus()
-
-        def save() -> None:
-            result.record_override(self._journal, reason, path)
-            result.save(path, with_unverified=True)  # The button says how many.
-            self._saved_tokens.append(result.merged())
-
-        def fail(error: ApproverError) -> None:
-            self._state = replace(self._state, failure=error)
-            self._render()
-
-        self._context.worker.run(save, take, fail)
+        if path := ask_new_file(self, tr("Save the combined file"), name):
+            self._change(partial(self._session.save, result, path, reason))
 
     @property
     def argument(self) -> str:
@@ -496,21 +461,14 @@ class CombinePage(FileDropPage):
     def may_leave(self) -> bool:
         """Return whether the window may close, asking first if pasted text would be lost."""
         pasted = [file for file in self._state.selection.listed if not file.path]
-        if self._state.saved or all(
-            self._saved_tokens and it.kind in _KEY_KINDS for it in pasted
-        ):
+        if self._state.saved or all(self._has_saved and it.kind in KEY_KINDS for it in pasted):
             return True
         question = tr("The text that you pasted has not been saved in a combined file.")
         return ask_to_discard(self, tr("Combine signatures"), question)
 
     def _leave(self) -> None:
-        def carry_over(state: _PageState) -> _PageState:
-            files = (replace(file, is_carried_over=True) for file in state.files)
-            return replace(state, files=tuple(files))
-
         if self._state.saved:  # The next visit is for another token.
-            self._keep_only(lambda file: file.kind in _KEY_KINDS)
-            self._change(carry_over)
+            self._change(self._session.start_next)
         self.closed.emit()
 
     # --- Rendering ---
@@ -518,6 +476,7 @@ class CombinePage(FileDropPage):
     def _render(self) -> None:
         state = self._state
         result = state.result if isinstance(state.result, Combination) else None
+        self._show_time()  # first, so that the tab order includes the links that it creates
         self._render_rows([*_lines(state)])
         self._render_messages(result)
         self.words.setVisible(result is not None)
@@ -534,7 +493,6 @@ class CombinePage(FileDropPage):
         need = state.need or self._remembered_need(state) or USUAL_QUORUM
         self.need.setValue(result.tally.needed if result else need)
         self.need.blockSignals(False)
-        self._show_time()
         if result is None:
             return
         token = result.tally.original
@@ -544,7 +502,7 @@ class CombinePage(FileDropPage):
         start = token_start(token) if is_bare or not result.tally.policy.requires_sheet else ""
         self.words.show_digest(digest, token_start=start, is_bare=is_bare)
         self.bare_words.show_digest(digest)
-        self.subject.tell(_describe(result))
+        self.subject.tell(describe_token(token))
         if missing := result.tally.missing - unverified:
             self.missing.tell(tr("Missing: {count}").format(count=missing))
         elif unverified:
@@ -612,7 +570,7 @@ class CombinePage(FileDropPage):
         elif isinstance(error, ApproverError):
             self.bar.show_trouble(state.failure or error)
         elif result is None:
-            has_replies = any(file.kind not in _KEY_KINDS for file in state.files)
+            has_replies = any(file.kind not in KEY_KINDS for file in state.files)
             note = (
                 tr("Add the token file that these signatures are for.") if has_replies else ""
             )
@@ -633,40 +591,28 @@ class CombinePage(FileDropPage):
             note = tr(
                 "Only the cluster can check these user names, their keys and the quorum value."
             )
+        if result is None and state.own_rejection:
+            mark = "doubt"
+            note = f"{note}\n{translate(state.own_rejection)}".strip()
         self.note.tell(note, mark, caption)
-        self._render_set_aside(state.selection.set_aside)
+        self.set_aside.show_state(state)
         saved = tr("Saved. Add this to the cloudhsm-cli command:")
         usage = f"{self.argument}\n{translate(SESSION_RULE)}"
         self.saved.tell(usage if state.saved else "", caption=saved)
 
-    def _render_set_aside(self, files: Sequence[InputFile]) -> None:
-        distinct = dict.fromkeys(file.rejection for file in files if file.rejection)
-        rejections = sorted(distinct, key=lambda rejection: rejection.at, reverse=True)
-        template = tr("Files of earlier tokens set aside: {count}.")
-        if rejections:
-            template += " " + tr("Number of rejections among them: {rejections}.")
-        summary = template.format(count=len(files), rejections=len(rejections))
-        lines = (summary, *map(_describe_rejection, rejections[:_MOST_QUOTED]))
-        self.set_aside.tell("\n".join(lines) if files else "")
-        newest = sorted(files, key=lambda file: file.modified_s or 0, reverse=True)
-        names = (PurePath(file.name).name for file in newest[:_MOST_NAMED])
-        self.set_aside.setToolTip(plain_tip(", ".join(map(safe_text, names))))
-
     def _show_time(self) -> None:
+        """Update the countdown, and the links that end when a token expires."""
+        now = self._context.clock()
+        has_key = bool(self._context.inventory.cards)
+        self.review.setVisible(has_key and self._state.awaits_decision(now))
+        self.other_tokens.show_state(self._state, now)
         result = self._state.result
         token = result.tally.original if isinstance(result, Combination) else None
         issued = meaning(token).issued_at if token else None
         self.countdown.setVisible(issued is not None)
-        self._ticking.turn(on=issued is not None)
+        self._ticking.turn(on=self._state.selection.original is not None)
         if issued:
-            self.countdown.show_age(issued, self._context.clock())
-
-
-def _describe_rejection(rejection: Rejection) -> str:
-    message = say("A file says that {name} rejected a token at {time}: {reason}")
-    return translate(
-        message.put(name=rejection.username, time=rejection.at, reason=rejection.reason)
-    )
+            self.countdown.show_age(issued, now)
 
 
 def _describe_count(result: Combination) -> str:
@@ -674,12 +620,3 @@ def _describe_count(result: Combination) -> str:
     if result.unverified:
         template = tr("{counted} of {needed} approvals verified")
     return template.format(counted=len(result.tally.votes), needed=result.tally.needed)
-
-
-def _describe(result: Combination) -> str:
-    summary = meaning(result.tally.original)
-    operation = as_title(translate(summary.question))
-    if not summary.requester:
-        return operation
-    template = tr("{operation}, requested by {name}")
-    return template.format(operation=operation, name=summary.requester)

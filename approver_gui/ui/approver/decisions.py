@@ -8,6 +8,7 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Protocol, cast
 
+from PySide6.QtCore import SignalInstance
 from PySide6.QtWidgets import QWidget
 
 from approver_gui.errors import ApproverError, RefusedError
@@ -82,6 +83,8 @@ class DecisionPage(Protocol):
 
     @property
     def review(self) -> "ReviewView": ...
+    @property
+    def combine_asked(self) -> SignalInstance: ...
     def is_batch(self, opened: TokenOpened) -> bool: ...
     def set_outcome(self, outcome: FileOutcome, path: Path) -> None: ...
     def open_next(self) -> None: ...
@@ -581,10 +584,18 @@ class DecisionSteps:
             is_list = isinstance(page.state, NoToken)
             problem = translate(signed.problem) if signed and signed.problem else ""
             page.show_done(what.format(file=name), f"{more * is_list} {problem}".strip())
+            self._offer_combining(opened, signed)
         if code and is_installed():
             page.trouble.offer(
                 tr("Show QR code..."), lambda: self._show_rejection(opened, code)
             )
+
+    def _offer_combining(self, opened: TokenOpened, signed: SignedRejection | None) -> None:
+        is_scanned = opened.path.is_relative_to(self._context.places.received_folder)
+        if opened.is_plain and not (is_scanned or opened.has_expired(self._context.clock())):
+            paths = (opened.path, signed.path) if signed else (opened.path,)
+            combine = partial(self._page.combine_asked.emit, paths)
+            self._page.trouble.offer(tr("Combine with other replies"), combine)
 
     def _ask_to_save_rejection(
         self, opened: TokenOpened, signed: SignedRejection, code: bytes, _checked: bool = False

@@ -125,6 +125,7 @@ class SavedView(QWidget):
 
     code_shown = Signal(object)  # carries the digests of the reply whose QR code is displayed
     copy_asked = Signal(object)  # carries the TokenSaved
+    combine_asked = Signal(object)  # carries the paths of the token and the reply
     signature_asked = Signal(object)  # carries the TokenSaved
 
     def __init__(
@@ -139,6 +140,7 @@ class SavedView(QWidget):
         self._received = received
         self._saved: tuple[TokenSaved, ...] = ()  # empty unless every signed file is saved
         self._issued: datetime | None = None
+        self._has_expired = False  # only for a plain token
         self.operation_id = Label(role="muted")
         self.replies: tuple[OutgoingReply, ...] = ()
         self._at = 0
@@ -193,7 +195,10 @@ class SavedView(QWidget):
         self.show_code.clicked.connect(lambda: self._show_reply(self._at))
         self.countdown = TokenCountdown()
         footer = EdgeFrame("footer")
-        buttons = FlowLayout(self.countdown, self.show_code, self.next, self.save, apart=3)
+        label = tr("Combine with other replies")
+        self.combine = icon_button("people", label, self._ask_to_combine, role="link")
+        links = (self.combine, self.show_code)
+        buttons = FlowLayout(self.countdown, *links, self.next, self.save, apart=4)
         vbox(footer, buttons, margin=(24, 12, 24, 12))
         return footer
 
@@ -223,11 +228,20 @@ class SavedView(QWidget):
     def _file(self) -> TokenSaved | None:
         return self.replies[self._at].saved
 
+    def _ask_to_combine(self) -> None:
+        if saved := self._file:
+            self.combine_asked.emit((saved.signed.opened.path, saved.path))
+
     def show_time(self, now: datetime) -> None:
         """Show the time until the first of the approved tokens expires."""
         self.countdown.setVisible(self._issued is not None)
         if self._issued:
             self.countdown.show_age(self._issued, now)
+        tokens = (saved.signed.opened for saved in self._saved)
+        has_expired = any(opened.is_plain and opened.has_expired(now) for opened in tokens)
+        if has_expired != self._has_expired:
+            self._has_expired = has_expired
+            self._render_next_step()
 
     def start_reading(self) -> None:
         self.headline.setAccessibleDescription(self.what.text())
@@ -288,7 +302,6 @@ class SavedView(QWidget):
                 else tr("Save the signed file...")
             )
             self.stick.hide()
-        self._mark.draw("good" if is_saved else "doubt")
         self._afterwards.tell(
             tr("Nothing is approved yet. When the token arrives, you only need to confirm it.")
             if is_request
@@ -305,6 +318,26 @@ class SavedView(QWidget):
 
     def _is_scanned(self, reply: OutgoingReply) -> bool:
         return bool(self._received and received_at(reply.opened.path, self._received))
+
+    def _render_next_step(self) -> None:
+        reply = self.replies[self._at]
+        has_code = bool(reply.code) and self.show_code.isChecked()
+        is_short = bool(self._saved) and self._show_next_step(has_code=has_code)
+        self._about.setVisible(not is_short)
+        for widget in (self.place, self.save_copy):
+            widget.setVisible(is_short)
+        if self._saved and self._has_expired:
+            self.headline.show_text(tr("Signed, but the token has expired"))
+            self.what.show_text(
+                tr(
+                    "You need a new token. If this computer's clock is wrong, this file may"
+                    " still work."
+                )
+            )
+        is_usable = bool(self._saved) and not self._has_expired
+        self._mark.draw("good" if is_usable else "doubt")
+        has_file = reply.saved is not None and not self._is_scanned(reply)
+        self.combine.setVisible(is_usable and has_file and reply.opened.is_plain)
 
     def _show_next_step(self, *, has_code: bool) -> bool:
         """Show how to return the saved files. Returns whether the short form is used.
@@ -375,10 +408,7 @@ class SavedView(QWidget):
         code = reply.code if self.show_code.isChecked() else b""
         self.show_code.setText(tr("Hide QR code") if code else tr("Show QR code"))
         self.show_code.setVisible(bool(reply.code))
-        is_short = bool(self._saved) and self._show_next_step(has_code=bool(code))
-        self._about.setVisible(not is_short)
-        for widget in (self.place, self.save_copy):
-            widget.setVisible(is_short)
+        self._render_next_step()
         self.files.show_text(_describe_files(reply.saved) if reply.saved else "")
         self._file_row.setVisible(reply.saved is not None)
         self.manual.show_saved(reply.saved)

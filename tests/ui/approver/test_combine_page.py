@@ -211,13 +211,13 @@ def test_file_of_another_token_blocks_saving_until_it_is_removed(custodian):
     assert custodian.page.save.isEnabled()
 
 
-def test_rejection_requires_roster_whose_policy_then_applies(custodian):
+def test_rejection_needs_no_roster_but_an_added_policy_applies(custodian):
     stage, page = custodian.stage, custodian.page
     users = tuple(RosterUser(name, key=key_of(name).public) for name in ("ann", "ben"))
     stage.lay(dump(Roster(users, policy=Policy(needed=3))), "roster.json")
     stage.lay(json.dumps({"payloadType": REJECTION_TYPE}).encode(), "no.json")
     custodian.add("token.json", "ann.sig", "ben.sig", "cat.sig", "cat.pub", "no.json")
-    assert ("Add your team's roster" in custodian.note, page.save.isEnabled()) == (True, False)
+    assert ("may be a rejection" in custodian.note, page.save.isEnabled()) == (True, True)
 
     custodian.add("roster.json")
 

@@ -2,6 +2,7 @@
 """Tests for the welcome page, and for using a key that was created elsewhere."""
 
 import re
+import shutil
 
 import pytest
 from PySide6.QtWidgets import QAbstractButton, QLabel
@@ -11,7 +12,7 @@ from approver_gui.ui.approver.key_dialogs import CardDialog, ImportKeyDialog, Re
 from approver_gui.ui.controls.dialogs import TaskDialog
 from tests.flows.harness import pem_of
 from tests.journeys.window_user import Effort, WindowUser
-from tests.keys.stand_ins import PASSPHRASE, another_key, secret
+from tests.keys.stand_ins import PASSPHRASE, another_key, openssl, secret
 from tests.ui.backup.steps import user_of, with_backups
 from tests.ui.findings import told
 
@@ -129,3 +130,15 @@ def test_start_page_opens_a_file_if_there_is_a_key(stage):
 def test_start_page_combines_signatures_if_there_is_a_key(stage):
     user_of(stage.open_window()).click("Combine signatures")
     assert stage.controller.combine.isVisible()
+
+
+@pytest.mark.skipif(shutil.which("openssl") is None, reason="needs openssl")
+@pytest.mark.parametrize("cipher", ["aes256", "aria256"])
+def test_key_with_an_empty_passphrase_is_imported_or_gets_a_command(bare, cipher):
+    encrypt = ("pkcs8", "-topk8", "-v2", cipher, "-passout", "pass:")
+    path = bare.lay(openssl(*encrypt, data=pem_of(another_key())), "ann.key")
+    user = user_of(bare.open_window())
+    user.click("Use a key I already have")
+    user.click_and_choose("PEM file or backup", path)
+    import_key(user)
+    user.read("Key ann imported" if cipher == "aes256" else "-passin pass:")

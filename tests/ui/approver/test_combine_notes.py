@@ -1,0 +1,167 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the tokens and signatures that Combine signatures sets aside and names."""
+
+import os
+from datetime import timedelta
+
+import pytest
+
+from approver_gui.errors import RefusedError
+from approver_gui.flows._input_files import MAX_FILES, read_inputs
+from tests.builders import NOW, a_service_token
+from tests.flows.evidence.test_receipt_rejections import a_rejection
+from tests.hsm.approvers import key_of
+from tests.journeys.window_user import plain
+from tests.ui.approver.test_combine_page import NEXT, Custodian, signature
+
+
+@pytest.fixture
+def custodian(bare):
+    custodian = Custodian(bare.open_window())
+    bare.lay(NEXT, "next.json")
+    for path in bare.stick.iterdir():
+        set_date(path, NOW)
+    return custodian
+
+
+def set_date(path, time):
+    os.utime(path, (time.timestamp(), time.timestamp()))
+
+
+def sign(custodian, user, token, name, time=NOW):
+    set_date(custodian.stage.lay(key_of(user).sign(token.digest), name), time)
+    return name
+
+
+def offered(custodian):
+    links = custodian.page.other_tokens.links
+    return {it.text().removeprefix("Switch to "): it for it in links if it.isVisible()}
+
+
+def switch(custodian, name):
+    custodian.stage.click(offered(custodian)[name])
+
+
+def set_aside(custodian):
+    return plain(custodian.page.set_aside.words.text())
+
+
+@pytest.mark.parametrize("age_s", [0, 20], ids=["same second", "older"])
+def test_other_valid_token_is_saved_after_one_click(custodian, age_s):
+    users = ("ann", "ben")
+    first = (sign(custodian, user, NEXT, f"next.{user}.sig") for user in users)
+    custodian.add("next.json", *first, "ann.pub", "ben.pub")
+    custodian.save()
+    other = a_service_token(service="key-usage", issued_at=NOW - timedelta(seconds=age_s))
+    custodian.stage.lay(other, "other.json")
+    custodian.add(
+        "other.json", *(sign(custodian, it, other, f"other.{it}.sig") for it in users)
+    )
+
+    switch(custodian, "other.json")
+
+    assert not offered(custodian)
+    custodian.out = custodian.stage.stick / "second.json"
+    assert custodian.save() == [(user, key_of(user).sign(other.digest)) for user in users]
+
+
+def test_each_of_three_tokens_can_be_reached(custodian):
+    (custodian.stage.stick / "docs").mkdir()
+    custodian.stage.lay(a_service_token(requester="eve"), "docs/token.json")
+    custodian.add("next.json", "token.json")
+    custodian.add("docs/token.json")
+    assert len(offered(custodian)) == 2
+
+    switch(custodian, f"docs{os.sep}token.json")
+
+    assert plain(custodian.page.subject.text()).endswith("eve")
+    assert len(offered(custodian)) == 2
+
+
+@pytest.mark.parametrize("advice", ["ben.pub", "ben.sig"])
+def test_unverified_signature_does_not_follow_a_switch_by_itself(custodian, advice):
+    files = ("next.json", "token.json", "ann.sig", "ann.pub", "ben.sig")
+    custodian.add(*files)
+
+    switch(custodian, "token.json")
+    custodian.add(*files)
+
+    assert plain(custodian.page.subject.text()).endswith("cus")
+    assert not custodian.page.save.isEnabled()
+    assert "ben.sig" in set_aside(custodian)
+    custodian.add(advice)
+    assert "ben.sig" not in set_aside(custodian)
+    assert custodian.save() == [("ann", signature("ann")), ("ben", signature("ben"))]
+
+
+@pytest.mark.parametrize("by_link", [False, True])
+def test_rejection_returns_with_its_token_but_unverified_signatures_do_not(custodian, by_link):
+    custodian.stage.lay(a_rejection(NEXT.digest).data, "no.json")
+    custodian.add("next.json", "no.json", "token.json")
+    switch(custodian, "token.json")
+    assert "Wrong account" not in custodian.note
+    assert "Wrong account" in set_aside(custodian)
+    custodian.add("ann.sig", "ben.sig")
+
+    if by_link:
+        switch(custodian, "next.json")
+    else:
+        custodian.add("next.json")
+
+    assert "Wrong account" in custodian.note
+    assert not custodian.page.save.isEnabled()
+
+
+def test_links_end_when_the_tokens_expire(custodian, qtbot):
+    custodian.add("next.json", "token.json")
+    assert offered(custodian)
+
+    custodian.stage.clock.move(minutes=10)
+
+    qtbot.waitUntil(custodian.page.other_tokens.isHidden)
+
+
+def test_signature_with_a_slow_clock_is_named_until_its_key_is_added(custodian):
+    sign(custodian, "ann", NEXT, "ann.sig", NOW - timedelta(minutes=3))
+    custodian.add("token.json", "next.json", "ann.sig")
+    custodian.add(sign(custodian, "ben", NEXT, "ben.sig"))
+    assert "ann.sig" in set_aside(custodian)
+
+    custodian.add("ann.pub")
+
+    assert "ann.sig" not in set_aside(custodian)
+    assert len(custodian.save()) == 2
+
+
+def test_surplus_signature_of_the_saved_token_is_not_named(custodian):
+    set_date(custodian.stage.stick / "cat.sig", NOW - timedelta(seconds=1))
+    custodian.add("token.json", "ann.sig", "ben.sig", "cat.sig")
+    custodian.save()
+
+    custodian.add("next.json")
+
+    assert set_aside(custodian) == "Files of earlier tokens set aside: 4."
+    assert not offered(custodian)
+
+
+@pytest.mark.parametrize("slow_hours", [0, 24])
+def test_yesterdays_files_are_not_named(custodian, slow_hours):
+    then = NOW - timedelta(hours=15)
+    old = a_service_token(issued_at=then)
+    custodian.stage.lay(old, "old.json")
+    custodian.stage.clock.move(hours=-slow_hours)
+
+    custodian.add("old.json", sign(custodian, "cat", old, "cat.sig", then), "next.json")
+
+    assert set_aside(custodian) == "Files of earlier tokens set aside: 2."
+    assert not offered(custodian)
+
+
+def test_reading_stops_once_there_are_too_many_unrelated_files(tmp_path):
+    for number in range(MAX_FILES + 1):
+        (tmp_path / f"{number}.jpg").write_bytes(b"\xff\xd8\xff\xe0")
+    photos = sorted(tmp_path.glob("*.jpg"))
+
+    assert len(read_inputs([*photos[1:], photos[1]])) == MAX_FILES
+    with pytest.raises(RefusedError, match="at most 100"):
+        read_inputs(photos)
