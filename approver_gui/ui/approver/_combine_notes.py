@@ -14,7 +14,7 @@ from approver_gui.text import safe_text, say
 from approver_gui.tokens.rejection import Rejection
 from approver_gui.tokens.statements import as_title, meaning
 from approver_gui.ui.controls._speech import announce
-from approver_gui.ui.controls.layouts import FlowLayout, clear
+from approver_gui.ui.controls.layouts import FlowLayout, clear, vbox
 from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import button, button_words, plain_tip
@@ -35,9 +35,8 @@ class OtherTokensPanel(MessagePanel):
         self._shown: tuple[InputFile, ...] = ()  # the current token and the others
         self.links: list[QPushButton] = []
         self._link_row = FlowLayout()
-        self._link_row.setContentsMargins(36, 0, 12, 6)
         self._line.setContentsMargins(12, 10, 12, 0)
-        self._rows.addLayout(self._link_row)
+        self._rows.addLayout(vbox(None, self._link_row, margin=(38, 0, 12, 4)))
 
     def show_state(self, state: CombineState, now: datetime) -> None:
         current = state.selection.original

@@ -329,10 +329,7 @@ class SavedView(QWidget):
         if self._saved and self._has_expired:
             self.headline.show_text(tr("Signed, but the token has expired"))
             self.what.show_text(
-                tr(
-                    "You need a new token. If this computer's clock is wrong, this file may"
-                    " still work."
-                )
+                tr("The cluster will refuse this file, unless this computer's clock is wrong.")
             )
         is_usable = bool(self._saved) and not self._has_expired
         self._mark.draw("good" if is_usable else "doubt")
