@@ -53,6 +53,7 @@ class CombineState:
     is_plain: bool = False  # whether the token is intact and has no sheet
     decision: Entry | None = None  # this computer's latest on the token
     own_rejection: Sentence | None = None  # that decision, unless its file is listed
+    was_saved: bool = False  # whether the token was saved before the last change
     saved: Path | None = None
     failure: ApproverError | None = None  # of the last attempt to add files or to save
 
@@ -70,7 +71,7 @@ class CombineState:
     def awaits_decision(self, now: datetime) -> bool:
         """Return whether the token is plain, valid, unsaved and undecided on this computer."""
         current = self.selection.original
-        if current is None or self.decision or self.saved:
+        if current is None or self.decision or self.saved or self.was_saved:
             return False
         return self.is_plain and not current.has_expired(now)
 
@@ -230,6 +231,10 @@ class CombineSession:
         selection = select_files(changed.files, self._clock(), own_keys, saved, changed.switch)
         if len(selection.listed) > MAX_FILES and len(changed.files) > len(self.state.files):
             raise too_many_files()
+        digest = selection.original.token_digest if selection.original else None
+        if digest and digest in changed.switch.tokens:  # The chosen token was removed.
+            self._update(replace(changed, switch=TokenSwitch.to(digest, changed.files)))
+            return
         is_same_scope = changed.selection.quorum_scope in ("", selection.quorum_scope)
         need = changed.need if is_same_scope else None
         state = CombineState(
@@ -242,6 +247,7 @@ class CombineSession:
             unsaved_tokens=_unsaved_tokens(selection, saved),
             recent_signatures=self._recent_signatures(selection),
             is_plain=_is_plain(selection),
+            was_saved=any(token.digest == digest for token in saved),
         )
         self.state = self._with_own_decision(state)
 
@@ -306,8 +312,8 @@ class CombineSession:
         return replace(state, result=result, own_rejection=message)
 
     def _has_file(self, state: CombineState, decision: Entry) -> bool:
-        """Return whether the signed file of this computer's rejection is in the list."""
-        files = state.selection.others
+        """Return whether the signed file of this computer's rejection has been added."""
+        files = (*state.selection.others, *self._removed_files)
         signed = (file.rejection_by(key.public) for file in files for key in self.own_keys)
         return any(
             it.token.hex() in decision.texts("digests") and it.reason == decision.text("reason")

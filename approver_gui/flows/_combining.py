@@ -200,7 +200,8 @@ class Combiner:
         inputs = _sort_inputs(selection.original, selection.others)
         if selection.roster is None:
             require_no_policy(inputs.all_files, inputs.token, self.has_policy, can_ask=True)
-        keys = self._load_keys(inputs, selection.roster.path if selection.roster else None)
+        evidence = _with_rejections(inputs, removed)
+        keys = self._load_keys(evidence, selection.roster.path if selection.roster else None)
         needed = keys.roster.needed(need) or 0
         if need is None:
             needed = max(needed, remembered_need or 0) or USUAL_QUORUM
@@ -483,9 +484,11 @@ def _user_of_own_key(key: OwnPublicKey, inputs: _SortedInputs) -> str:
         if key.public.verify(inputs.token.digest, entry.signature)
     ]
     if not signed:
-        rejections = (it.rejection_by(key.public) for it in inputs.documents)
         names = (
-            it.username.lower() for it in rejections if it and it.token == inputs.token.digest
+            file.rejection.username.lower()
+            for _name, file in inputs.rejections
+            if file.rejection.token == inputs.token.digest
+            and key.public.verify_sheet(file.encoding, file.signature)
         )
         return next(filter(is_hsm_name, names), "")
     role = role_for(service_of(inputs.token))

@@ -33,6 +33,7 @@ class OtherTokensPanel(MessagePanel):
         super().__init__("note")
         self._switch_to = switch_to
         self._shown: tuple[InputFile, ...] = ()  # the current token and the others
+        self._text = ""
         self.links: list[QPushButton] = []
         self._link_row = FlowLayout()
         self._line.setContentsMargins(12, 10, 12, 0)
@@ -42,22 +43,24 @@ class OtherTokensPanel(MessagePanel):
         current = state.selection.original
         others = state.other_tokens(now)
         shown = (current, *others) if current and others else ()
-        if shown == self._shown:
-            return
-        self._shown = shown
-        clear(self._link_row)
-        self.links = []
-        for file in others[:_MOST_NAMED]:
-            if file.token:
-                self._add_link(file, file.token)
+        if shown != self._shown:
+            self._shown = shown
+            clear(self._link_row)
+            self.links = []
+            for file in others[:_MOST_NAMED]:
+                if file.token:
+                    self._add_link(file, file.token)
         text = ""
         if shown:
-            template = tr(
-                "This page is for {file}. Other valid tokens not saved here: {count}."
-            )
+            template = tr("This page is for {file}.")
+            if state.was_saved:
+                template = tr("This page is for {file}, which you have already combined.")
+            template += " " + tr("Other valid tokens, not yet combined here: {count}.")
             text = template.format(file=self._name_of(shown[0]), count=len(others))
-        self.tell(text)
-        announce(self, text)
+        if text != self._text:
+            self._text = text
+            self.tell(text, "doubt" if state.was_saved else "note")
+            announce(self, text)
 
     def _add_link(self, file: InputFile, token: ServiceToken) -> None:
         label = tr("Switch to {file}").format(file=button_words(self._name_of(file)))
@@ -94,14 +97,15 @@ class SetAsidePanel(MessagePanel):
         lines += map(describe_rejection, rejections[:_MOST_QUOTED])
         if recent := state.recent_signatures:
             advice = tr(
-                "Set aside only because of a date before the token's: {files}. If a signature"
-                " is for this token, add the signer's public key."
+                "These signatures were set aside only because they are dated before the token:"
+                " {files}. If one is for this token, add the signer's public key."
             )
             lines.append(advice.format(files=_names(recent)))
         if unverified := state.selection.added_before_switch:
             advice = tr(
-                "Not verified, and added before you switched tokens: {files}. If a signature is"
-                " for this token, add the signer's public key, or add only that file again."
+                "These unverified signatures were set aside when you switched tokens: {files}."
+                " If one is for this token, add the signer's public key, or add the signature"
+                " again by itself."
             )
             lines.append(advice.format(files=_names(unverified)))
         self.tell("\n".join(lines) if files else "")

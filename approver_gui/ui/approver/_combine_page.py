@@ -467,8 +467,8 @@ class CombinePage(FileDropPage):
         return ask_to_discard(self, tr("Combine signatures"), question)
 
     def _leave(self) -> None:
-        if self._state.saved:  # The next visit is for another token.
-            self._change(self._session.start_next)
+        if self._state.saved and not self._state.other_tokens(self._context.clock()):
+            self._change(self._session.start_next)  # The next visit is for a new token.
         self.closed.emit()
 
     # --- Rendering ---

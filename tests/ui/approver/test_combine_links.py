@@ -171,7 +171,9 @@ def test_own_rejection_is_shown_once_and_needs_a_reason(custodian, is_signed):
         else "This token was rejected on this computer"
     )
     assert custodian.note == f"{start}: Nobody told me"
-    assert save_with_reason(custodian) == (custodian.note,)
+    if is_signed:
+        stage.click(custodian.row("rejected.json").remove)
+    assert save_with_reason(custodian) == (f"{start}: Nobody told me",)
 
 
 def test_own_rejection_appears_on_return_and_ends_with_a_later_approval(custodian):

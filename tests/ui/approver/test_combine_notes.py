@@ -58,6 +58,7 @@ def test_other_valid_token_is_saved_after_one_click(custodian, age_s):
         "other.json", *(sign(custodian, it, other, f"other.{it}.sig") for it in users)
     )
 
+    assert "already combined" in plain(custodian.page.other_tokens.words.text())
     switch(custodian, "other.json")
 
     assert not offered(custodian)
@@ -94,8 +95,8 @@ def test_unverified_signature_does_not_follow_a_switch_by_itself(custodian, advi
     assert custodian.save() == [("ann", signature("ann")), ("ben", signature("ben"))]
 
 
-@pytest.mark.parametrize("by_link", [False, True])
-def test_rejection_returns_with_its_token_but_unverified_signatures_do_not(custodian, by_link):
+@pytest.mark.parametrize("action", ["link", "add", "remove"])
+def test_rejection_returns_with_its_token_but_unverified_signatures_do_not(custodian, action):
     custodian.stage.lay(a_rejection(NEXT.digest).data, "no.json")
     custodian.add("next.json", "no.json", "token.json")
     switch(custodian, "token.json")
@@ -103,13 +104,26 @@ def test_rejection_returns_with_its_token_but_unverified_signatures_do_not(custo
     assert "Wrong account" in set_aside(custodian)
     custodian.add("ann.sig", "ben.sig")
 
-    if by_link:
+    if action == "remove":
+        custodian.stage.click(custodian.row("token.json").remove)
+    elif action == "link":
         switch(custodian, "next.json")
     else:
         custodian.add("next.json")
 
     assert "Wrong account" in custodian.note
     assert not custodian.page.save.isEnabled()
+
+
+def test_leaving_a_saved_list_keeps_another_valid_token(custodian):
+    custodian.add("next.json", "token.json", "ann.sig", "ben.sig", "ann.pub", "ben.pub")
+    switch(custodian, "token.json")
+    custodian.save()
+
+    custodian.stage.click(custodian.page.back)
+    custodian.stage.controller.at_combine()
+
+    assert [*offered(custodian)] == ["next.json"]
 
 
 def test_links_end_when_the_tokens_expire(custodian, qtbot):
