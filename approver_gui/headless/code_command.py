@@ -282,11 +282,14 @@ def _read(terminal: Terminal, arguments: Namespace) -> list[Path]:
     paths: list[Path] = []
     errors: list[ApproverError] = []
     refusals: list[ApproverError] = []
-    if not result.parcels or (last is None and result.incomplete):
+    is_incomplete = not result.parcels or (last is None and bool(result.incomplete))
+    if is_incomplete:
         errors.append(_incomplete_error(codes.best))
     for content in sorted(result.parcels, key=lambda content: content != last):
         try:
-            saved = _save_parcel(content, arguments, is_last=content == last)
+            saved = _save_parcel(
+                content, arguments, is_last=content == last, awaits_last=is_incomplete
+            )
             paths += (path for path in saved if path not in paths)
             reason = "" if saved else "Its files are already in the output folder."
         except ApproverError as error:
@@ -303,10 +306,13 @@ def _read(terminal: Terminal, arguments: Namespace) -> list[Path]:
     return paths
 
 
-def _save_parcel(content: bytes, arguments: Namespace, *, is_last: bool) -> list[Path]:
+def _save_parcel(
+    content: bytes, arguments: Namespace, *, is_last: bool, awaits_last: bool
+) -> list[Path]:
     """Save a parcel, and return the paths of its new files and of any rejection.
 
     Unless it is the last parcel, identical files are skipped and used names get a prefix.
+    With ``awaits_last``, unused names get one too, because the incomplete series may need them.
     """
     carried = content_of(content)
     files = _answer_files(carried.answer, arguments.token) if carried.answer else carried.files
@@ -314,6 +320,9 @@ def _save_parcel(content: bytes, arguments: Namespace, *, is_last: bool) -> list
         {arguments.out / (prefix + name): data for name, data in files.items()}
         for prefix in _prefixes()
     )
+    is_new = not all(os.path.lexists(arguments.out / name) for name in files)
+    if awaits_last and is_new and not carried.answer:  # An answer is always for --token.
+        next(candidates)
     targets = next(it for it in candidates if is_last or not _has_conflict(it))
     existing = [] if is_last else [path for path in targets if os.path.lexists(path)]
     for path, data in targets.items():

@@ -222,3 +222,26 @@ def test_show_numbers_the_image_of_a_further_reply_if_its_name_is_used(console, 
     assert result.code == DONE
     assert str(tmp_path / "a.code") in result.out
     assert str(tmp_path / "2-b.code") in result.out
+
+
+@pytest.mark.parametrize("repeats_all", [False, True])
+def test_incomplete_series_keeps_its_file_name_for_the_retry(
+    console, folders, dice, repeats_all
+):
+    yesterday, today, out = folders
+    series = []
+    for day in (yesterday, today):
+        (day / "payload.bin").write_bytes(dice.randbytes(1200))
+        shown = console.run("code", "show", day / "payload.bin", "--out", day, "--json")
+        series.append(shown.json["files"])
+    old, new = series
+
+    for _attempt in range(2):
+        assert console.run("code", "read", *old, *new[:-1], "--out", out).code != DONE
+        assert [path.name for path in out.iterdir()] == ["2-payload.bin"]
+
+    retry = ("code", "read", *(old if repeats_all else ()), *new, "--out", out)
+    assert console.run(*retry).code == DONE
+    assert (out / "payload.bin").read_bytes() == (today / "payload.bin").read_bytes()
+    assert console.run(*retry).code == FILE
+    assert len([*out.iterdir()]) == 2
