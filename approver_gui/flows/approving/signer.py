@@ -67,11 +67,14 @@ def expected_key(
 
     A key that has signed in the token's role comes first, preferably on this cluster. A key
     that has signed only in the other role comes last. Among equals, ``current`` is preferred,
-    and then the most recently used. Returns ``current`` if either role may sign the token.
+    and then the most recently used. If either role may sign, as for an MFA login, only
+    ``current`` and the last use count.
     """
     wanted = role_for(token)
     if wanted is None or not key_infos:
-        return current
+        names = {key_info.fingerprint.hex(): key_info.name for key_info in key_infos}
+        used = (names[it.fingerprint] for it in settings.remembered if it.fingerprint in names)
+        return current or next(used, "")
 
     def suitability(key_info: KeyInfo) -> tuple[int, ...]:
         fingerprint = key_info.fingerprint.hex()

@@ -557,6 +557,17 @@ def test_expected_key_ranks_by_role_cluster_and_last_use(both_keys, uses, curren
     assert expected_key(a_service_token(), "here", both_keys, known, current) == "user2"
 
 
+@pytest.mark.parametrize(("current", "expected"), [("", "user2"), ("user1", "user1")])
+def test_expected_key_for_a_login_is_the_unlocked_or_last_used_one(
+    both_keys, current, expected
+):
+    known = Settings()
+    deleted = bytes(32)
+    for fingerprint in (both_keys[0].fingerprint, both_keys[1].fingerprint, deleted):
+        known = known.with_user(fingerprint.hex(), "alex", "admin")
+    assert expected_key(a_login_token(), "", both_keys, known, current) == expected
+
+
 def test_folded_option_does_not_keep_another_key_unlocked(open_dialog, both_keys):
     dialog = open_dialog(keys=OwnKeys(both_keys, Settings(), "user2", "user2"))
     assert dialog.keep.isChecked()
