@@ -8,7 +8,7 @@ are recorded in the journal, from which ``checksums`` derives their effect.
 import hashlib
 import os
 import re
-from collections.abc import Callable, Generator, Iterator, Sequence
+from collections.abc import Callable, Collection, Generator, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from pathlib import Path
@@ -34,7 +34,8 @@ from approver_gui.flows.approving.record import records_of
 from approver_gui.flows.approving.reviews import scope_of
 from approver_gui.flows.approving.sheet import AttachedSheet, RelatedFiles, preview_for
 from approver_gui.flows.approving.warning_identity import KnownWarnings
-from approver_gui.flows.exchange.operation_names import drive_folder, folder_id
+from approver_gui.flows.exchange.listing import list_folder
+from approver_gui.flows.exchange.operation_names import drive_folder, folder_id, labelled_id
 from approver_gui.flows.files import ROOTS, drive_of, mount_table
 from approver_gui.flows.folder_timeout import time_limited, time_limited_steps
 from approver_gui.incoming.checksum_lists import MAX_LIST_BYTES, ListedChecksum, parse_checksums
@@ -59,6 +60,7 @@ _ARCHIVE_NAME = re.compile(
 _BINARY_CHARACTER = re.compile(r"[\x00-\x08\x0e-\x19]")
 _SHARE_FILE_SYSTEMS = ("cifs", "smb", "nfs", "fuse.", "9p", "vboxsf", "virtiofs")
 _DOCUMENTS_FOLDERS = ("Documents", "Dokumente")
+_PERSONAL_FOLDERS = (*_DOCUMENTS_FOLDERS, "Downloads", "Desktop", "Schreibtisch")
 _MISMATCH_STAYS = say(
     "The sender could have written this file, so it does not end the mismatch. Entering the"
     " right hash from the author does."
@@ -94,6 +96,7 @@ class ComparisonReport:
     warnings: tuple[Sentence, ...] = ()
     notes: tuple[Sentence, ...] = ()
     is_unconfirmed: bool = False  # a file on the operation's drive matches, origin unknown
+    is_batch: bool = False  # whether a confirmation would also cover other files
 
 
 @dataclass(frozen=True, slots=True)
@@ -188,6 +191,7 @@ def compare_and_report(
         tuple(_warnings(own, others, reference, journal)),
         tuple(_unlisted_notes(own, others)),
         is_unconfirmed and has_match and not (is_withheld and _has_mismatch(attached, journal)),
+        is_batch=bool(batch),
     )
 
 
@@ -436,7 +440,7 @@ def _read(
     checksums = _parse(file.head, path.name)
     if _is_from_sender(path, attached):
         return _Reference(checksums, file.head, file, is_from_sender=True)
-    roots = _bringing_places(attached, places)
+    roots = _bringing_places(attached, places) + _places_of_original(path, attached, places)
     # A link counts both where it is and where it leads.
     folders = [
         path.resolve(),
@@ -463,13 +467,50 @@ def _folder_state(chosen: Path) -> str:
 
 def _bringing_places(attached: AttachedSheet, places: Sequence[Path]) -> list[Path]:
     """Return the drives and shared folders that contain an operation, except the home."""
-    given = attached.path.parent.absolute()
+    parent = drive_folder(attached.path.parent.resolve())
+    # Any other folder in the home may be synchronised with the sender's computer.
+    if parent not in (Path.home().resolve() / name for name in _DOCUMENTS_FOLDERS):
+        places = (*places, parent)
+    return _places_around(attached.path.parent, places)
+
+
+def _places_of_original(
+    chosen: Path, attached: AttachedSheet, places: Sequence[Path]
+) -> list[Path]:
+    """Return a file's drives and shared folders that have the original of a local copy."""
+    if _shared_places(attached.path.parent, places):
+        return []
+    ids = {labelled_id(attached.path), folder_id(attached.path.parent.name)} - {""}
+    folders = {*chosen.resolve().parents, *places}
+    return [
+        root
+        for root in _shared_places(chosen, places)
+        if any(_has_operation(it, ids) for it in folders if it.is_relative_to(root))
+    ]
+
+
+def _has_operation(folder: Path, ids: Collection[str]) -> bool:
+    listing = list_folder(folder)
+    has_folder = any(folder_id(it.name) in ids for it in listing.folders)
+    return has_folder or any(labelled_id(path) in ids for path in listing.paths())
+
+
+def _shared_places(path: Path, places: Sequence[Path]) -> list[Path]:
+    """Return the places around a path, unless it is in Downloads, Documents or Desktop."""
+    personal = ((Path.home() / name).resolve() for name in _PERSONAL_FOLDERS)
+    return (
+        []
+        if any(map(path.resolve().is_relative_to, personal))
+        else _places_around(path, places)
+    )
+
+
+def _places_around(path: Path, places: Sequence[Path]) -> list[Path]:
+    """Return the drives, network shares and ``places`` that contain a path, except the home."""
+    given = path.absolute()
     folder = given.resolve()
     home = Path.home().resolve()
     roots = [*places]
-    # Any other folder in the home may be synchronised with the sender's computer.
-    if drive_folder(folder) not in (home / name for name in _DOCUMENTS_FOLDERS):
-        roots.append(drive_folder(folder))
     roots += (place.resolve() for place in places if given.is_relative_to(place))
     if drive := drive_of(folder):
         roots.append(drive.place)

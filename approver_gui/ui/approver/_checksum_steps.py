@@ -91,14 +91,14 @@ class ChecksumSteps:
             mark = "doubt" if is_inconclusive or update.warnings else "note"
             self._review.checksum.show_notice("\n".join(map(translate, remarks)), mark)
         if update.is_unconfirmed:
-            self._ask_about_origin(update.opened, Path(source))
+            self._ask_about_origin(update, Path(source))
 
-    def _ask_about_origin(self, opened: TokenOpened, path: Path) -> None:
+    def _ask_about_origin(self, result: ChecksumCompared, path: Path) -> None:
         def answered() -> None:
             self._question = None
             box.deleteLater()
             if box.clickedButton() is box.button(choices.Yes):
-                self.compare(opened, path, is_confirmed=True)
+                self.compare(result.opened, path, is_confirmed=True)
 
         choices = QMessageBox.StandardButton
         question = tr(
@@ -112,9 +112,10 @@ class ChecksumSteps:
             choices.Yes | choices.No,
             self._review,
         )
-        box.setInformativeText(
-            tr("For this batch, Yes also covers the other files in the same folder.")
-        )
+        if result.is_batch:
+            box.setInformativeText(
+                tr("For this batch, Yes also covers the other files in the same folder.")
+            )
         box.setTextFormat(Qt.TextFormat.PlainText)
         box.button(choices.Yes).setText(tr("Yes"))
         box.button(choices.No).setText(tr("No"))

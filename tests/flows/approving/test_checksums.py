@@ -496,3 +496,33 @@ def test_stop_for_a_line_also_ends_for_the_token_without_its_sheet(approver, dig
     compare(approver, opened, f"{digits}  {NAME}\n{WRONG}  b.zip")
     opened.path.with_name("SHA256SUMS.sheet.json").unlink()
     assert marks(approver.restart().open(opened.path), "S15") == expected
+
+
+@pytest.mark.parametrize(
+    ("opened_in", "list_in", "original_id", "is_asked"),
+    [
+        ("Documents", "share", "0123abcd", True),
+        ("work", "share", "0123abcd", True),
+        ("Documents", "share", "ffffffff", False),
+        ("drive", "share", "0123abcd", False),
+        ("work", "Downloads", "0123abcd", False),
+        ("work", "Documents", "0123abcd", False),
+        ("work", "Desktop", "0123abcd", False),
+    ],
+)
+def test_list_with_the_original_of_a_local_copy_needs_confirmation(
+    approver, monkeypatch, opened_in, list_in, original_id, is_asked
+):
+    home = approver.folder
+    for variable in ("HOME", "USERPROFILE"):
+        monkeypatch.setenv(variable, str(home))
+    folder = home / opened_in / "key-usage-app-0123abcd"
+    folder.mkdir(parents=True)
+    (home / list_in / f"key-usage-app-{original_id}").mkdir(parents=True)
+    path = own_file(approver, f"{list_in}/SHA256SUMS", f"{RIGHT}  {NAME}\n".encode())
+    origin = ChecksumOrigin((home / list_in, home / "drive"), needs_confirmation=True)
+
+    result = compare(approver, receive(approver, folder=folder), path, origin)
+
+    assert result.is_unconfirmed is is_asked
+    assert result.outcome is (NOT_COMPARED if is_asked else MATCH)

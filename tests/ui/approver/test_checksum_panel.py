@@ -262,3 +262,22 @@ def test_page_of_a_checksum_list_shows_whether_it_was_compared(approver):
     assert "Not compared" in visible_text(review)
     paste(approver, f"{OTHER}  a.zip")
     assert visible_text(review).count("lacks: b.zip") == 1
+
+
+@pytest.mark.parametrize("is_batch", [False, True])
+def test_question_about_the_author_mentions_a_batch_only_if_there_is_one(approver, is_batch):
+    folder = approver.stick / "key-usage-app-0123abcd"
+    token = Request(BINARY, NAME).laid(folder, 1)
+    if is_batch:
+        other = Request(b"other", "b.bin").laid(approver.folder / "other", 2)
+        for file in other.parent.iterdir():
+            file.rename(folder / f"b-{file.name}")
+    approver.take(token)
+
+    path = approver.lay(f"{DIGEST.hex()}  {NAME}\n".encode(), "SHA256SUMS")
+    approver.page.review.checksum.compare_requested.emit(path)
+    approver.settle()
+
+    question = approver.dialog(QMessageBox)
+    assert ("For this batch" in question.informativeText()) is is_batch
+    question.reject()
