@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The list of files in *Combine signatures*, and what is remembered from token to token."""
 
+import os
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
@@ -19,6 +20,7 @@ from approver_gui.flows._input_files import (
     InputKind,
     TokenSwitch,
     loose_signatures,
+    read_inputs,
     select_files,
     token_digests,
     too_many_files,
@@ -27,6 +29,13 @@ from approver_gui.flows._input_files import (
 from approver_gui.flows._roster_requirement import has_recorded_policy, has_sheet
 from approver_gui.flows.approving.record import records_of
 from approver_gui.flows.cluster.roster_keeper import PolicyMemory
+from approver_gui.flows.exchange._unread import (
+    PossibleReply,
+    content_id,
+    nested_rejections,
+    with_digests,
+)
+from approver_gui.flows.folder_timeout import SilentFolderError, in_folder, watching
 from approver_gui.journal import Act, Entry, Journal
 from approver_gui.settings import AppFolders
 from approver_gui.signing.token_file import ServiceToken
@@ -50,6 +59,7 @@ class CombineState:
     result: Combination | ApproverError | None = None  # None while there is no token
     unsaved_tokens: tuple[InputFile, ...] = ()  # other than the current one
     recent_signatures: tuple[InputFile, ...] = ()  # set aside only because of their dates
+    unread: tuple[Path, ...] = ()  # subfolders with a file that is named like a rejection
     is_plain: bool = False  # whether the token is intact and has no sheet
     decision: Entry | None = None  # this computer's latest on the token
     own_rejection: Sentence | None = None  # that decision, unless its file is listed
@@ -109,6 +119,7 @@ class CombineSession:
         has_policy = partial(has_recorded_policy, journal, places)
         self._combiner = Combiner(PolicyMemory(journal), has_policy)
         self._saved: list[_CombinedToken] = []
+        self._nested: dict[Path, Sequence[PossibleReply]] = {}  # by added folder
         self._removed_files: list[InputFile] = []  # only rejections
         self._removed_rejections: dict[bytes, tuple[Sentence, ...]] = {}  # by token digest
 
@@ -127,6 +138,12 @@ class CombineSession:
             folder=folders[-1] if folders else state.folder,
         )
         self._update(changed)
+
+    def add_paths(self, paths: Sequence[Path], version_label: str) -> None:
+        """Add files and folders, and look for rejections in the subfolders."""
+        self.add(read_inputs(paths), version_label)
+        self._nested |= {path: () for path in paths if os.path.isdir(path)}  # noqa: PTH112
+        self.state = replace(self.state, unread=self._unread_subfolders(self.state.files))
 
     def remove(self, name: str) -> None:
         files = self._keep_only(lambda file: file.name != name)
@@ -148,6 +165,7 @@ class CombineSession:
 
     def start_next(self) -> None:
         """Empty the list, except for the public keys and the roster."""
+        self._nested = {}
         keys = self._keep_only(lambda file: file.kind in KEY_KINDS)
         files = tuple(replace(file, is_carried_over=True) for file in keys)
         self._update(replace(self.state, files=files, switch=NO_SWITCH))
@@ -246,10 +264,27 @@ class CombineSession:
             result=self._count(selection, need),
             unsaved_tokens=_unsaved_tokens(selection, saved),
             recent_signatures=self._recent_signatures(selection),
+            unread=self._unread_subfolders(changed.files),
             is_plain=_is_plain(selection),
             was_saved=any(token.digest == digest for token in saved),
         )
         self.state = self._with_own_decision(state)
+
+    def _unread_subfolders(self, files: Sequence[InputFile]) -> tuple[Path, ...]:
+        """List the added folders again, and forget those that have no unread subfolder."""
+        if not self._nested:
+            return ()
+        known = {content_id(file.data) for file in (*files, *self._removed_files)}
+
+        def find(folder: Path) -> list[PossibleReply]:
+            nested = with_digests(nested_rejections(folder), known, ())
+            return [file for file in nested if not file.is_among(known)]
+
+        for folder in self._nested:
+            with suppress(SilentFolderError), watching():
+                self._nested[folder] = in_folder(folder, partial(find, folder))
+        self._nested = {folder: nested for folder, nested in self._nested.items() if nested}
+        return tuple(file.entry for nested in self._nested.values() for file in nested)
 
     def _count(
         self, selection: FileSelection, need: int | None

@@ -14,6 +14,7 @@ from approver_gui.errors import ApproverError, FileAccessError, JournalError
 from approver_gui.flows.ceremony import batch, objections, outputs, returned_files, signatures
 from approver_gui.flows.ceremony._late_rejections import RecentFolders, late_rejections
 from approver_gui.flows.ceremony._listed_keys import listed_keys_note
+from approver_gui.flows.ceremony._unread_replies import UnreadReplies, sheets_by_id
 from approver_gui.flows.ceremony.ceremony import Ceremony, LoggedIn, ReadyToExecute
 from approver_gui.flows.ceremony.checks import cautions, needed
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
@@ -24,6 +25,7 @@ from approver_gui.flows.ceremony.payload import large_file_note
 from approver_gui.flows.ceremony.review_requests import RequestStore, ReviewRequests
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.flows.cluster.joining_hsms import Describe
+from approver_gui.flows.exchange._unread import content_id, unread_words
 from approver_gui.flows.exchange.watched_folder import (
     FileKinds,
     Files,
@@ -115,6 +117,8 @@ class ApprovalSession:
         self._reader = FinalReader(
             None, watched=folders[:1], nearby=folders[1:], drives=office.drives
         )
+        self._unread = UnreadReplies(arguments.watch.absolute() if arguments.watch else None)
+        self._named_unread: set[Path] = set()
         # why an approved ceremony has not been executed, by ceremony ID
         self._obstacles: dict[str, ApproverError] = {}
         self._look_s = LOOK_S
@@ -238,6 +242,7 @@ class ApprovalSession:
             if all(watched.watch.state is not FolderState.BEHIND for watched in folders):
                 self._report_unrelated_files()
             self._report_rejections()
+            self._report_unread()
             execute()
             is_over = deadline is not None and clock() >= deadline
             if waiting() and (is_over or not self._obstacles):
@@ -282,6 +287,7 @@ class ApprovalSession:
             self._warn_once(warning)
         self._report_doubtful_keys()
         self._report_rejections()
+        self._report_unread()
         if obstacle is None:  # An unread approval may end a rejection.
             self._cancel_blocked()
             obstacle = joining
@@ -316,6 +322,14 @@ class ApprovalSession:
                     self._reported.add(file)
                     self._remark(f"*** REJECTED *** {objections.rejection_words(file)}")
 
+    def _report_unread(self) -> None:
+        """Name each unread image or subfolder once."""
+        pending = sheets_by_id(it for it in self._flow.state.ceremonies if it.is_live)
+        unread = self._unread.look(pending, self._reader.places)
+        if new := set[Path]().union(*unread.values()) - self._named_unread:
+            self._named_unread |= new
+            self._remark(f"Note: {unread_words(new)}")
+
     def _warn_once(self, warning: str) -> None:
         if warning not in self._warnings:
             self._warnings.add(warning)
@@ -342,6 +356,7 @@ class ApprovalSession:
         if not files:
             return
         state = self._flow.require_login()
+        self._unread.add_read(content_id(data) for _name, data in files)
         live = state.live()
         target = (live or state.ceremonies)[0].id
         returned = (returned_files.ReturnedFile(*file, target) for file in files)

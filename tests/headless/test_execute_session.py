@@ -47,6 +47,27 @@ def reject(terminal, pattern="token.json", name="user1"):
     return put
 
 
+def test_only_a_new_rejection_image_is_named_outside_an_operation_folder(terminal):
+    def put():
+        for name in ("rejection.png", "beach.jpg"):
+            (terminal.stick / name).write_bytes(b"blurred")
+
+    (terminal.stick / "rejection-old.png").write_bytes(b"old")
+    ended = terminal.sign(meanwhile=[put, both(terminal)])
+    assert re.findall("for a rejection: (.*)", ended.err) == ["rejection.png"]
+    assert ended.code == DONE
+
+
+def test_any_image_is_named_in_an_operation_folder(terminal):
+    def put():
+        op_id = parse(terminal.token.read_bytes()).digest.hex()[:8]
+        (folder := terminal.stick / f"key-usage-payment-{op_id}").mkdir()
+        (folder / "IMG_1.jpg").write_bytes(b"blurred")
+
+    ended = terminal.sign(meanwhile=[put, both(terminal)])
+    assert re.findall("for a rejection: (.*)", ended.err) == ["IMG_1.jpg"]
+
+
 def test_blocking_rejection_exits_with_3_until_a_reason_is_given(terminal):
     block_rejections(terminal)
     ended = terminal.sign("--json", meanwhile=[reject(terminal)])

@@ -22,6 +22,7 @@ from approver_gui.flows.ceremony._open_findings import (
     token_signers,
 )
 from approver_gui.flows.ceremony._reply_notes import NoteCause, ReplyNote, about_file
+from approver_gui.flows.ceremony._unread_replies import UnreadEntries, pending_operations
 from approver_gui.flows.ceremony.batch import BatchStatus, Execution, overview
 from approver_gui.flows.ceremony.ceremony import (
     Ceremony,
@@ -42,6 +43,7 @@ from approver_gui.flows.ceremony.objections import (
 from approver_gui.flows.ceremony.page_state import CeremonyPageState
 from approver_gui.flows.ceremony.request_groups import RequestGroup, request_title
 from approver_gui.flows.ceremony.request_replies import ReplyState, ReviewerStatus
+from approver_gui.flows.exchange._unread import unread_words
 from approver_gui.signing.checks import KEY_SERVICES, Verdict
 from approver_gui.signing.messages import MAX_SHOWN_CHARACTERS
 from approver_gui.text import Sentence, say, short_time, verbatim
@@ -111,6 +113,7 @@ class PageFacts:
     reviewed: Collection[str] | None = None  # who accepted; None if there was no review
     is_request_open: bool = False
     open_requests: RequestGroup | None = None  # those of the selected tokens, once these ended
+    unread: UnreadEntries = field(default_factory=dict, kw_only=True)
 
 
 _MAX_FINDINGS_PER_CHECK = 100
@@ -156,6 +159,8 @@ def page_status(state: CeremonyPageState, facts: PageFacts) -> PageStatus:
     group = facts.requests or facts.open_requests
     if group and group.repeat_warnings:
         status = _with_repeat_warnings(status, group)
+    if facts.unread:
+        status = _with_unread(status, state, facts)
     is_rejected = any(problem.check_id == "M28" for problem in status.problems)
     if is_rejected and status.next_action is NextAction.NEW_TOKEN:
         status = replace(status, next_action=NextAction.NONE)
@@ -166,6 +171,16 @@ def page_status(state: CeremonyPageState, facts: PageFacts) -> PageStatus:
         next_action=NextAction.NONE if is_acting else status.next_action,
         problems=tuple(problems),
     )
+
+
+def _with_unread(status: PageStatus, state: CeremonyPageState, facts: PageFacts) -> PageStatus:
+    """Add one note on the selection's unread images and subfolders."""
+    ids = pending_operations(state, filter(None, [facts.requests]), only_shown=True)
+    entries = {entry for op_id in ids for entry in facts.unread.get(op_id, ())}
+    if not entries:
+        return status
+    note = OpenProblem(None, unread_words(entries), may_be_rejection=True)
+    return replace(status, problems=(*status.problems, note))
 
 
 def without_sheet_notes(status: PageStatus) -> PageStatus:

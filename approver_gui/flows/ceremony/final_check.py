@@ -192,6 +192,7 @@ class FinalReader:
         self._recorded: set[RejectionFile] = set()
         self._unverified: list[RejectionFile] = []  # those in the scopes that were last read
         self.silent: tuple[Path, ...] = ()  # the folders that the last reading had to skip
+        self.places = ReplyPlaces()  # those of the last check
 
     def read(self, flow: _Session) -> None:
         """Check all active ceremonies. Raises RefusedError if there is an obstacle."""
@@ -212,7 +213,7 @@ class FinalReader:
         ]
         unread = next(filter(None, map(unread_error, (*self._watches, *scanned))), None)
         sheets = [ceremony.sheet.sheet for ceremony in ceremonies if ceremony.sheet]
-        places = self._places(flow.rejections, sheets)
+        self.places = places = self._places(flow.rejections, sheets)
         unreadable = self.record(flow.rejections, flow.require_login().roster, sheets, places)
         state = flow.refresh_rejections()
         index = flow.rejections.index

@@ -8,21 +8,15 @@ from dataclasses import replace
 from datetime import datetime
 from functools import partial
 from hashlib import sha256
-from itertools import islice
 from pathlib import Path
-from time import monotonic
 from typing import NamedTuple
 
-from approver_gui.codes.pictures import ImageScanner
-from approver_gui.errors import ApproverError, FileAccessError, TokenFileError
+from approver_gui.errors import ApproverError, FileAccessError
 from approver_gui.flows.approving.code_exchange import (
     CodeContent,
-    ScannedInput,
-    content_of,
     is_image_file,
-    scan_file,
-    sort_scans,
 )
+from approver_gui.flows.ceremony._dropped_folders import folder_paths, scan_drop
 from approver_gui.flows.ceremony._reply_notes import (
     NoteCause,
     NoteUpdate,
@@ -51,7 +45,7 @@ from approver_gui.flows.ceremony.returned_files import (
 )
 from approver_gui.flows.ceremony.review_requests import ReviewRequests, reply_files
 from approver_gui.flows.ceremony.sheets import answer_files, answered
-from approver_gui.flows.exchange.listing import list_folder
+from approver_gui.flows.exchange._unread import is_image_name
 from approver_gui.flows.exchange.operation_names import folder_id
 from approver_gui.flows.files import read_file
 from approver_gui.flows.folder_timeout import in_folder, require_response
@@ -62,8 +56,6 @@ from approver_gui.tokens.rejection import is_rejection
 MAX_FILES = 50_000
 MAX_IMAGES = 64
 """The number of dropped files that are opened to recognise an image. The rest go by name."""
-_IMAGE_SUFFIXES = (".png", ".jpg", ".jpeg", ".bmp", ".gif", ".webp", ".heic")
-_SCAN_S = 3.0
 File = tuple[str, bytes]
 _NOT_A_REPLY = say("These files are damaged or are not replies to an open request: {files}")
 
@@ -300,21 +292,10 @@ def candidate_files(folder: Path) -> Iterator[Path]:
 
     Subfolders are ignored, except the folders of operations.
     """
-    for path in _folder_paths(folder):
+    for path in folder_paths(folder):
         with suppress(OSError):  # the drive may have been removed
             if path.stat().st_size <= MAX_FILE_BYTES:
                 yield path
-
-
-def _folder_paths(folder: Path) -> Iterator[Path]:
-    inner = (path for path, _time in list_folder(folder).operation_folders())
-    places = (place for path in inner for place in (path, path / path.name))
-    paths = (
-        p
-        for place in (folder, *places)
-        for p in list_folder(place, MAX_FILES).paths(with_links=True)
-    )
-    return islice(paths, MAX_FILES)
 
 
 def code_images(files: Sequence[Path | File]) -> list[Path]:
@@ -329,38 +310,12 @@ def scan_folders(files: Sequence[Path | File]) -> tuple[list[CodeContent], list[
 
     Images are scanned newest first for a limited time, so that photos cannot delay a ceremony.
     """
-    images: list[Path] = []
-    for path in (file for file in files[:MAX_IMAGES] if isinstance(file, Path)):
-        with suppress(OSError, FileAccessError):  # Importing the folder reports the error.
-            images += in_folder(path, partial(_images_in, path))
-    scans: dict[Path, ScannedInput] = {}
-    deadline = None
-    with ImageScanner() as scanner:
-        for image in images:
-            with suppress(ApproverError):
-                require_response(image.parent)
-                scans[image] = scan_file(image, scanner)
-            deadline = deadline or monotonic() + _SCAN_S  # after the reader has started
-            if monotonic() > deadline:
-                break
-    result = sort_scans([(image.name, scan) for image, scan in scans.items()])
-    unread = [name for name, _scan in result.incomplete]
-    contents = []
-    for parcel, names in result.parcels.items():
-        try:
-            contents.append(content_of(parcel))
-        except TokenFileError:
-            unread += names
-    return contents, [*unread, *(image.name for image in images if image not in scans)]
-
-
-def _images_in(path: Path) -> list[Path]:
-    images = filter(_has_image_suffix, _folder_paths(path) if path.is_dir() else ())
-    return sorted(images, key=lambda image: image.lstat().st_mtime, reverse=True)
+    drop = scan_drop([file for file in files if isinstance(file, Path)])
+    return [*drop.contents], [image.name for image in drop.failed]
 
 
 def _has_image_suffix(path: Path) -> bool:
-    return path.suffix.lower() in _IMAGE_SUFFIXES
+    return is_image_name(path.name)
 
 
 def scanned_files(

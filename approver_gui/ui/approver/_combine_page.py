@@ -29,6 +29,7 @@ from approver_gui.flows._input_files import (
     read_inputs,
 )
 from approver_gui.flows._roster_requirement import KEY_LIST_EXAMPLE, RosterRequiredError
+from approver_gui.flows.exchange._unread import unread_words
 from approver_gui.flows.files import free_name, write_file
 from approver_gui.flows.folder_timeout import ask_quickly
 from approver_gui.journal import Journal
@@ -106,6 +107,10 @@ class _Line:
         """Whether the line only lists a file that the signatures are checked against."""
         kinds = (InputKind.TOKEN, InputKind.PUBLIC_KEY, InputKind.ROSTER)
         return self.mark in ("key", "file") and self.file.kind in kinds
+
+
+def _version_label() -> str:
+    return tr("{file} (earlier version {number})")
 
 
 def _lines(state: CombineState) -> Iterator[_Line]:
@@ -241,7 +246,9 @@ class CombinePage(FileDropPage):
         self.saved = MessagePanel("good", acts=(self.copy,))
         self.set_aside = SetAsidePanel()
         self.other_tokens = OtherTokensPanel(self._switch_to)
-        messages = (self.bar, self.saved, self.other_tokens, self.note, self.set_aside)
+        self.unread = MessagePanel("note")
+        notes = (self.other_tokens, self.note, self.unread, self.set_aside)
+        messages = (self.bar, self.saved, *notes)
         parts = (TurningRow(title, self.words), *messages, self._list, area, self.details)
         self._content = vbox(None, hbox(self.back, None), *parts, None, spacing=12)
         page = vbox(None, centred(widget_of(self._content), _WIDTH), margin=PAGE_MARGIN)
@@ -333,7 +340,7 @@ class CombinePage(FileDropPage):
 
     def add_files(self, paths: Sequence[Path]) -> None:
         if paths:
-            self._add(lambda _listed: read_inputs(paths))
+            self._change(partial(self._session.add_paths, paths, _version_label()))
 
     def take_files(self, paths: Sequence[Path]) -> None:
         self.add_files(paths)
@@ -366,7 +373,7 @@ class CombinePage(FileDropPage):
 
     def _add(self, read: Callable[[Sequence[InputFile]], Sequence[InputFile]]) -> None:
         session = self._session
-        version_label = tr("{file} (earlier version {number})")
+        version_label = _version_label()
         self._change(lambda: session.add(read(session.state.files), version_label))
 
     def _remove(self, name: str) -> None:
@@ -596,6 +603,10 @@ class CombinePage(FileDropPage):
             note = f"{note}\n{translate(state.own_rejection)}".strip()
         self.note.tell(note, mark, caption)
         self.set_aside.show_state(state)
+        unread = translate(unread_words(state.unread)) if state.unread else ""
+        if unread and unread != self.unread.words.text():
+            announce(self, unread)
+        self.unread.tell(unread)
         saved = tr("Saved. Add this to the cloudhsm-cli command:")
         usage = f"{self.argument}\n{translate(SESSION_RULE)}"
         self.saved.tell(usage if state.saved else "", caption=saved)

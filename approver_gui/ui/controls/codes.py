@@ -360,6 +360,8 @@ class ReadCodeDialog(TaskDialog):
     If ``images`` are given, they are scanned immediately and the camera stays off.
     """
 
+    images_scanned = Signal(object)  # the scans by path, once ``take`` has had their contents
+
     has_badge = False
     _line = ""  # the characters received from a handheld scanner so far
 
@@ -376,6 +378,7 @@ class ReadCodeDialog(TaskDialog):
         self._take = take
         self._scanned = TypedCodes()
         self._image_scanner = ImageScanner()
+        self._file_scans: dict[Path, ScannedInput] = {}
         self._readings = 0  # the number of unfinished jobs that scan images
         self._incomplete: Sequence[tuple[str, ScannedInput]] = ()
         self._waiting: dict[bytes, str] = {}  # parcels, with the names of their images
@@ -428,9 +431,12 @@ class ReadCodeDialog(TaskDialog):
         self.open_pictures(ask_files(self, tr("Open an image"), last_folder(), kinds))
 
     def open_pictures(self, paths: Sequence[Path]) -> None:
+        def scan(path: Path) -> ScannedInput:
+            self._file_scans[path] = scan_file(path, self._image_scanner)
+            return self._file_scans[path]
+
         if paths:
-            scanner = self._image_scanner
-            self._read([(path.name, partial(scan_file, path, scanner)) for path in paths])
+            self._read([(path.name, partial(scan, path)) for path in paths])
 
     def _paste(self) -> None:
         clipboard = QGuiApplication.clipboard()
@@ -651,6 +657,8 @@ class ReadCodeDialog(TaskDialog):
             self.trouble.show_trouble(None)
 
     def _close_or_report(self) -> None:
+        if self._file_scans:
+            self.images_scanned.emit(self._file_scans.copy())
         if not (self._errors or self._unused or self._incomplete):
             super().succeed()
             return

@@ -25,7 +25,7 @@ from tests.headless.conftest import Console
 from tests.hsm.approvers import key_of
 from tests.journeys.test_executor_commands import coordinator, signatures
 from tests.ui.coordinator.ceremony import test_request_screen as reviews
-from tests.ui.coordinator.ceremony.test_page_status import expire
+from tests.ui.coordinator.ceremony.test_page_status import expire, renew
 from tests.ui.findings import told
 from tests.ui.onlooker import drop_on
 
@@ -52,6 +52,13 @@ def write_replies(folder, token, order=1):
     for path, data in zip(paths, replies[::order], strict=True):
         path.write_bytes(data)
     return paths
+
+
+def unread_note(table):
+    """Return the names in the page's note on unread entries."""
+    table.look()
+    problems = (str(problem.words) for problem in table.page.collecting.status().problems)
+    return " | ".join(it.partition(": ")[2] for it in problems if "unread images" in it)
 
 
 def wait_for_scan(stage):
@@ -315,7 +322,7 @@ def test_rejection_is_kept_if_scanned_while_a_late_approval_is_imported(table, t
         ("folder", "a.json: Ask user3 to sign the new token."),
         ("images", "reply.json: Ask user2 to sign the new token."),
         ("image folder", "user3 approved the token of ceremony"),
-        ("unread image", "add it separately: phone.heic"),
+        ("unread image", "a.json: Ask user3 to sign the new token."),
     ],
 )
 def test_late_approval_of_a_reviewed_token_gets_a_status_line(table, tmp_path, kind, expected):
@@ -332,6 +339,7 @@ def test_late_approval_of_a_reviewed_token_gets_a_status_line(table, tmp_path, k
     table.page.said.connect(messages.append)
     add_replies(table, "drop", images_of(approval) if kind == "images" else [folder])
     assert expected in messages[-1]
+    assert ("phone.heic" in unread_note(table)) == (kind == "unread image")
 
 
 def test_combining_names_a_picture(approver, tmp_path):
@@ -348,7 +356,7 @@ def test_combining_names_a_picture(approver, tmp_path):
     assert image.name in told(page)
 
 
-def test_other_images_in_a_folder_raise_no_alarm(table, tmp_path):
+def test_other_images_in_a_folder_are_named_until_the_execution(table, tmp_path):
     original = table.ask_to_sign().original
     folder = tmp_path / "replies"
     write_replies(folder, parse(original))[1].unlink()
@@ -362,5 +370,56 @@ def test_other_images_in_a_folder_raise_no_alarm(table, tmp_path):
     table.settle()
     assert not table.stage.dialogs(ReadCodeDialog)
     assert "Approved" in table.seat("user2")
-    assert not table.page.collecting.status().problems
-    assert any("phone.heic" in message for message in messages)
+    assert unread_note(table) == "phone.heic, photo.png"
+    assert not any("phone.heic" in message for message in messages)
+    (folder / "phone.heic").unlink()
+    assert unread_note(table) == "photo.png"
+    table.act()
+    assert not table.ceremony.is_live
+    assert not unread_note(table)
+
+
+def test_unread_note_outlasts_the_review_and_a_token(table, tmp_path):
+    (stored,) = reviews.send(table)
+    (folder := tmp_path / "mail").mkdir()
+    (folder / "phone.heic").write_bytes(b"unsupported")
+    add_replies(table, "drop", [folder])
+    assert unread_note(table) == "phone.heic"
+    table.add(reviews.reply(stored, "user2"), reviews.reply(stored, "user3"))
+    table.press(table.page.request_view.act)
+    renew(table)
+    assert unread_note(table) == "phone.heic"
+
+
+def test_unread_note_ends_only_for_entries_that_were_read(table):
+    table.ask_to_sign()
+    token = table.hand_out()
+    folder = token.parent
+    approval, rejection = write_replies(folder / "zip", parse(token.read_bytes()))
+    rejection.rename(rejection.with_name("b.rejected.json"))
+    images = [image.rename(folder / image.name) for image in images_of(approval)]
+    (photo := folder / "photo.png").write_bytes(png(encode_grid("HOLIDAY", 2)))
+    assert unread_note(table).startswith("zip, a.0.png")
+    drop_on(table.page, photo, *images)
+    table.stage.bot.waitUntil(lambda: "Approved" in table.seat("user2"))
+    table.stage.dialog(ReadCodeDialog).reject()
+    assert unread_note(table) == "zip, photo.png"
+    add_replies(table, "drop", [folder / "zip"])
+    expire(table)
+    assert unread_note(table) == "photo.png"
+
+
+def test_combining_names_a_subfolder_until_its_rejection_is_added(approver, tmp_path):
+    folder = tmp_path / "mail"
+    rejection = write_replies(folder, a_service_token(service="key-usage"))[1]
+    (folder / "zip").mkdir()
+    rejection.rename(folder / "zip" / "b.rejected.json")
+    stage = approver("user2")
+    page = stage.controller.at_combine()
+    drop_on(page, folder)
+    stage.settle()
+    assert "for a rejection: zip" in told(page)
+    assert page.save.isEnabled()
+    drop_on(page, folder / "zip")
+    stage.settle()
+    assert page.unread.isHidden()

@@ -4,6 +4,7 @@
 from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
+from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, Signal
 from PySide6.QtWidgets import QWidget
@@ -21,6 +22,9 @@ from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ContentDialog
 from approver_gui.ui.coordinator.context import CoordinatorContext
+
+if TYPE_CHECKING:
+    from approver_gui.flows.ceremony._unread_replies import UnreadEntries
 
 KEPT_CONTENTS = 8
 
@@ -40,6 +44,7 @@ class CeremonyModel(QObject):
         self.page = page
         self.state = CeremonyPageState().after(context.state, context.clock())
         self.notes = tuple[ReplyNote, ...]()
+        self.unread: UnreadEntries = {}
         self.contents = DecodedContents(self)
 
     def set(self, state: CeremonyPageState) -> None:

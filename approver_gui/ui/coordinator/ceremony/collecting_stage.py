@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The stage in which a token is sent to the approvers and their replies are collected."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import partial
@@ -12,7 +12,8 @@ from PySide6.QtGui import QAccessible, QGuiApplication
 from PySide6.QtWidgets import QApplication
 
 from approver_gui.errors import ApproverError, RefusedError
-from approver_gui.flows.approving.code_exchange import CodeContent
+from approver_gui.flows.approving.code_exchange import CodeContent, ScannedInput
+from approver_gui.flows.ceremony._dropped_folders import ScannedDrop, scan_drop, sort_images
 from approver_gui.flows.ceremony._open_findings import without_accepted
 from approver_gui.flows.ceremony._reply_notes import (
     NoteCause,
@@ -20,6 +21,7 @@ from approver_gui.flows.ceremony._reply_notes import (
     about_file,
     unread_note,
 )
+from approver_gui.flows.ceremony._unread_replies import pending_operations
 from approver_gui.flows.ceremony.ceremony import Ceremony, LoggedIn, TokenUnusable
 from approver_gui.flows.ceremony.ceremony_status import (
     PageFacts,
@@ -34,7 +36,6 @@ from approver_gui.flows.ceremony.importing import (
     File,
     add_late_rejections,
     code_images,
-    scan_folders,
     scanned_files,
 )
 from approver_gui.flows.ceremony.page_state import (
@@ -95,6 +96,7 @@ class CollectingStage(PagePart):
             reviewed=self._requests.reviewed(first) if first else None,
             is_request_open=self._requests.is_selection_open(),
             open_requests=self._requests.of_ended_tokens(),
+            unread=self._model.unread,
         )
         status = page_status(self._state, facts)
         return without_sheet_notes(status) if self._context.is_first_lesson else status
@@ -202,7 +204,6 @@ class ReplyIntake(PagePart):
         super().__init__(model)
         self._requests = requests
         self._watch = watch
-        self._has_unread_images = False  # in the folders that were added last
         self.importer = FileImporter(model.context, self)
         self.importer.told.connect(self._on_imported)
         self.importer.noted.connect(self._on_noted)
@@ -210,6 +211,7 @@ class ReplyIntake(PagePart):
         self.importer.replied.connect(requests.take)
         self.importer.failed.connect(model.noticed)
         watch.fresh.connect(self._on_fresh)
+        watch.looked.connect(self._on_looked)
         watch.unreadable.connect(self._on_unreadable)
 
     def new_reader(self) -> FinalReader:
@@ -221,7 +223,6 @@ class ReplyIntake(PagePart):
 
         Public keys are offered for the roster instead.
         """
-        self._has_unread_images = False
         if keys := public_keys_among(files):
             self._context.keys_dropped.emit(keys)
             files = [file for file in files if file not in keys]
@@ -247,14 +248,15 @@ class ReplyIntake(PagePart):
 
     def _add_folder_codes(self, target_id: str, files: Sequence[Path | File]) -> None:
         """Import the QR codes in folders like any other file that is found there."""
+        selected = filter(None, [self._requests.selected])
+        op_ids = pending_operations(self._state, selected, only_shown=True).keys()
 
-        def add(result: tuple[list[CodeContent], list[str]]) -> None:
-            contents, unread = result
-            self._has_unread_images = bool(unread)
+        def add(drop: ScannedDrop) -> None:
+            self._watch.record_drop(drop, op_ids)
             groups = self._requests.groups.values()
             found: list[File] = []
             refusal: RefusedError | None = None
-            for content in contents:
+            for content in drop.contents:
                 try:
                     if scanned := scanned_files(content, self._state, groups):
                         found += scanned[1]
@@ -266,14 +268,24 @@ class ReplyIntake(PagePart):
                 self.importer.add(target_id, found, are_found=True)
             elif rejections := [file for file in found if is_rejection(file[1])]:
                 self._add_late_files(rejections)
-            if unread:
+            if drop.failed and not op_ids:  # There is no operation to show the note.
+                names = tuple(image.name for image in drop.failed)
                 message = say(
                     "If one of these unread images is a reply, add it separately: {files}"
                 )
-                self._model.said.emit(translate(message.put(files=tuple(unread))))
+                self._model.said.emit(translate(message.put(files=names)))
 
-        if any(isinstance(file, Path) for file in files):
-            self._context.worker.run(partial(scan_folders, files), add, self._model.fail)
+        if paths := [file for file in files if isinstance(file, Path)]:
+            self._context.worker.run(partial(scan_drop, paths), add, self._model.fail)
+
+    def _on_images_scanned(self, scans: Mapping[Path, ScannedInput]) -> None:
+        job = partial(sort_images, scans)
+        self._context.worker.run(job, self._watch.record_drop, self._model.fail)
+
+    def _on_looked(self) -> None:
+        if self._model.unread != self._watch.unread:
+            self._model.unread = self._watch.unread
+            self._model.set(self._state)
 
     def _target_id(self) -> str:
         """Return the selection if it takes replies, or the open request of its ended tokens."""
@@ -314,8 +326,8 @@ class ReplyIntake(PagePart):
 
     def _report_late_approval(self, update: NoteUpdate) -> None:
         """Name an approval of the selected, ended token, whose page lists no approvers."""
-        if self._has_unread_images or not self._requests.of_ended_tokens():
-            return  # An unread image may be a rejection, so its message stays.
+        if not self._requests.of_ended_tokens():
+            return
         op_ids = {it.operation_id for it in self._state.shown if isinstance(it, Ceremony)}
         for note in reversed(update.notes):
             if note.cause is NoteCause.EARLIER_TOKEN and note.operation_id in op_ids:
@@ -379,6 +391,7 @@ class ReplyIntake(PagePart):
         dialog = ReadCodeDialog(
             title, self.take_code, self._page, with_camera=with_camera, images=images
         )
+        dialog.images_scanned.connect(self._on_images_scanned)
         dialog.open()
         return dialog
 

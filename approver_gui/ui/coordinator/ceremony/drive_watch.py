@@ -10,17 +10,25 @@ from typing import NamedTuple
 from PySide6.QtCore import QObject
 
 from approver_gui.errors import JournalError
+from approver_gui.flows.ceremony._dropped_folders import ScannedDrop
+from approver_gui.flows.ceremony._unread_replies import (
+    PendingOperations,
+    UnreadEntries,
+    UnreadReplies,
+)
 from approver_gui.flows.ceremony.final_check import FinalReader
 from approver_gui.flows.ceremony.operation_folders import (
     FoundFolders,
     WrittenFiles,
     find_folders,
 )
+from approver_gui.flows.exchange._unread import content_id
 from approver_gui.flows.exchange.operation_names import drive_folder
 from approver_gui.flows.exchange.places import is_available
 from approver_gui.flows.exchange.watched_folder import FolderContent, FolderScan, scan_folders
 from approver_gui.flows.files import drive_name
 from approver_gui.flows.folder_timeout import watching
+from approver_gui.tokens.rejection import is_rejection
 from approver_gui.ui.controls.worker import Worker
 from approver_gui.ui.coordinator.context import LOOK_MS, CoordinatorContext, FolderWatch
 
@@ -32,6 +40,7 @@ class _DriveScan(NamedTuple):
     names: dict[Path, str]
     found: FoundFolders
     scans: list[FolderScan]  # the chosen folder's first; empty if no replies are expected
+    unread: UnreadEntries
 
 
 class DriveWatch(FolderWatch):
@@ -48,6 +57,9 @@ class DriveWatch(FolderWatch):
         self._context = context
         self.found = FoundFolders(None, {}, {})
         self.others: tuple[FolderContent, ...] = ()  # the folders other than ``watch``
+        self.pending: PendingOperations = {}
+        self.unread: UnreadEntries = {}
+        self._unread_replies = UnreadReplies()  # only for the worker
         self._names: dict[Path, str] = {}
         self._collecting: frozenset[str] = frozenset()
         self._ids: frozenset[str] = frozenset()
@@ -113,6 +125,12 @@ class DriveWatch(FolderWatch):
         settings = self._context.settings.changed(hand_over_folder=str(root or ""))
         self._context.change_settings(settings)
 
+    def record_drop(self, drop: ScannedDrop, ids: Collection[str] = ()) -> None:
+        """Update ``unread`` after files or folders were added to these operations."""
+        if drop.read or drop.folders:
+            record = partial(drop.record, self._unread_replies, ids)
+            self._worker.run(record, lambda _none: self.look_again(), self._fail)
+
     def look_again(self) -> None:
         """Scan now, or as soon as the current scan has ended."""
         self._is_outdated = self._is_scanning
@@ -122,7 +140,7 @@ class DriveWatch(FolderWatch):
         if not self._is_scanning:
             self._is_scanning = True
             watch = self.watch
-            arguments = (self.others, self._collecting, self._ids)
+            arguments = (self.others, self._collecting, self._ids, self.pending)
             take = partial(self._take_scan, watch, self._own)
             # The session's worker writes the files. Queue the result behind it, so that a
             # half-written copy is not mistaken for a missing one.
@@ -139,6 +157,7 @@ class DriveWatch(FolderWatch):
         others: Collection[FolderContent],
         collecting: Collection[str],
         ids: Collection[str],
+        pending: PendingOperations,
     ) -> _DriveScan:
         media = self._list_media()
         names = {drive: drive_name(drive) for drive in media}
@@ -147,11 +166,14 @@ class DriveWatch(FolderWatch):
             located = find_folders(root, media, ids, self._context.journal)
         except JournalError:  # The next action reports it.
             located = FoundFolders(root if root and is_available(root) else None, {}, {})
-        if not collecting:
-            return _DriveScan(media, names, located, [])
-        folders = dict.fromkeys(filter(None, (root, *located.places.folders)))
-        before = [*others, *filter(None, [watch])]
-        return _DriveScan(media, names, located, scan_folders(folders, before))
+        scans = []
+        if collecting:
+            folders = dict.fromkeys(filter(None, (root, *located.places.folders)))
+            scans = scan_folders(folders, [*others, *filter(None, [watch])])
+        fresh = (data for scan in scans for _path, data in scan.fresh)
+        self._unread_replies.add_read(map(content_id, filter(is_rejection, fresh)))
+        unread = self._unread_replies.look(pending, located.places)
+        return _DriveScan(media, names, located, scans, unread)
 
     def _take_scan(
         self, asked: FolderContent | None, own: WrittenFiles, result: _DriveScan
@@ -169,6 +191,7 @@ class DriveWatch(FolderWatch):
             if asked and watches:
                 self.watch = watches.pop(0)
             self.others = tuple(watches)
+            self.unread = result.unread
             self._seen |= self.found.places.file_names(scan.watch for scan in result.scans)
             self._report(result.scans)
         self.looked.emit()

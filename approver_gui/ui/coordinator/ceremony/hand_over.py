@@ -11,6 +11,7 @@ from functools import partial
 from pathlib import Path
 
 from approver_gui.errors import ApproverError
+from approver_gui.flows.ceremony._unread_replies import pending_operations
 from approver_gui.flows.ceremony.batch import overview
 from approver_gui.flows.ceremony.ceremony import Executed
 from approver_gui.flows.ceremony.drive_copies import (
@@ -81,8 +82,9 @@ class HandOver(PagePart):
         shown = {c.operation_id for c in with_receipts(selected_group(self._state)[1])}
         self._read_unlisted_receipts()
         unsaved |= self._unlisted.keys()
+        self._watch.pending = pending_operations(self._state, self._requests.groups.values())
         self._watch.follow(live, shown | unsaved)
-        self._watch.turn(on=bool(live or shown or unsaved))
+        self._watch.turn(on=bool(live or shown or unsaved or self._watch.unread))
         self._write_due_files()
 
     def _read_unlisted_receipts(self) -> None:
