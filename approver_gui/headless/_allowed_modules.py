@@ -23,7 +23,7 @@ MODULES = {
         *("_combine_session", "_combining", "_input_files", "_roster_requirement"),
         *("files", "folder_timeout", "manual"),
     ),
-    "flows.cluster": ("_roster_errors", "roster_keeper"),
+    "flows.cluster": ("_cluster_history", "_roster_errors", "roster_keeper"),
     "flows.evidence": ("journal_terms",),
     "flows.practice": ("process",),
     "headless": (

@@ -157,6 +157,23 @@ class SetupOutput:
                 self.step(view, word, str(view.proven or ""))
                 self._warn(view)
 
+    def tell_id_question(self, facts: Facts) -> None:
+        """Report a different cluster ID, with the option for each answer."""
+        question = facts.id_question
+        if question is None:
+            return
+        answers = [(question.if_separate, "--other-cluster")]
+        if question.can_be_same:
+            option = f"--same-cluster {safe_text(question.former_id)}"
+            answers.insert(0, (question.if_same, option))
+        run = "run the plan without --dry-run and" if self._is_dry_run else "run the plan"
+        lines = (f"  {meaning} To confirm this, {run} with {it}" for meaning, it in answers)
+        warning = "\n".join((str(question.message), *lines))
+        if warning in self._terminal.said.warnings:  # The JSON result lists it only once.
+            self._terminal.remark(f"WARNING: {warning}")
+        else:
+            self._terminal.warn(warning)
+
     def tell_key_doubts(self, facts: Facts) -> None:
         warn_of_key_doubts(self._terminal, facts)
 
@@ -269,6 +286,7 @@ class SetupOutput:
     ) -> None:
         """Print the JSON result if ``--json`` was given."""
         self._warn_of_missed_hsms(facts, str(error.detail) if error else "")
+        self.tell_id_question(facts)
         if self._as_json:
             failure = {"error": error_fields(error)} if error else {}
             self._terminal.show_json({**self._fields(facts, code, words), **failure})

@@ -158,11 +158,13 @@ class KnownCluster:
     users: Annotated[_Names | None, Omitted()] = field(default=None, repr=False)
     # the HSMs that were accepted without a key, which is compared at the next opportunity
     unproven_hsms: Annotated[_Serials | None, Omitted()] = None
+    # the IDs that the user has replaced, except ``ident``
+    former_ids: Annotated[_Names | None, Omitted()] = None
 
     @property
     def idents(self) -> frozenset[str]:
         """The IDs under which journal entries may refer to this cluster."""
-        return frozenset(name for name in (self.ident, self.cluster_id) if name)
+        return frozenset({self.ident, self.cluster_id, *(self.former_ids or ())} - {""})
 
     @property
     def is_anonymous(self) -> bool:

@@ -32,6 +32,14 @@ from approver_gui.errors import (
 )
 from approver_gui.files import make_backup_copy, write_atomically
 from approver_gui.flows.cluster import cluster_connection
+from approver_gui.flows.cluster._changed_id import (
+    CANNOT_CHANGE_ID,
+    CHECK_HOST,
+    former_cluster,
+    id_refusal,
+    require_reached,
+)
+from approver_gui.flows.cluster._cluster_history import cluster_history
 from approver_gui.flows.cluster._roster_errors import MissingRosterError
 from approver_gui.flows.cluster.cluster_connection import Connection
 from approver_gui.flows.cluster.cluster_identity import (
@@ -80,7 +88,9 @@ class ClusterJournal(Journal):
 
         Raises the same errors as ``find``.
         """
-        return self.find(**{**self._named, **facts})
+        if CLUSTER in facts or not self.cluster_id:
+            return self.find(**facts)
+        return cluster_history(self, self.cluster_id, **facts)
 
     @property
     def _named(self) -> dict[str, Fact]:
@@ -250,6 +260,61 @@ class ClusterRecognition:
                     raise other_cluster_error(earlier, reached)
             return self.met(state, cluster_id)
 
+    def change_id(self, state: "ClusterState", former_id: str, new_id: str) -> bool:
+        """Give a known cluster another ID, and return whether it also has new HSMs.
+
+        Raises OtherClusterError if the HSMs are new and a remembered user is missing, and
+        RefusedError if the IDs do not apply to this connection.
+        """
+        connection = self._connection
+        known = self.book.faces()
+        cluster = former_cluster(known, former_id, new_id)
+        identity = identity_of(connection, state.hsms)
+        if identity.cluster_id not in ("", new_id):
+            detail = say("The connection belongs to {name}.")
+            raise id_refusal(detail.put(name=identity.cluster_id))
+        identity = replace(identity, cluster_id=new_id, users=_names(state.users))
+        require_reached(known, cluster_connection.to_text(connection), identity, cluster)
+        self._turn(cluster)
+        roster = self.keeper.stored()
+        new_hsms = _doubtful(cluster, identity)
+        if new_hsms:
+            with self._recording_other():
+                self._require_restored(cluster, identity, roster)
+        self.journal.record(Act.CLUSTER_ID_CHANGED, cluster=new_id, old=former_id, new=new_id)
+        # The policy still has the former ID, so only its HSMs can link it to the cluster.
+        named = roster.steps[-1].change.cluster if roster.steps else None
+        serials = named.hsms if named and named.ident == former_id else ()
+        former_ids = cluster.idents - {cluster.ident, new_id} or None
+        cluster = self.book.update(
+            cluster.ident,
+            lambda it: replace(it, former_ids=former_ids).with_former_hsms(serials),
+        )
+        self._accept(cluster, identity, {})
+        return bool(new_hsms)
+
+    def _require_restored(
+        self, cluster: KnownCluster, identity: ClusterIdentity, roster: "Roster"
+    ) -> None:
+        """Raise OtherClusterError if new HSMs lack a remembered user or had another key."""
+        from approver_gui.flows.cluster.cluster_comparison import compare
+
+        members = {member.username for member in roster.members}
+        result = compare({}, {}, cluster.users or (), members, identity.users)
+        new_hsms = _doubtful(cluster, identity)
+        why = result.difference if result.missing_users else None
+        if self._had_other_key(new_hsms):
+            why = say("They had another public key earlier.")
+        if why:
+            reached = say("the cluster has unknown HSMs: {hsms}").put(hsms=new_hsms)
+            detail = other_cluster_error(cluster, reached, why).detail
+            raise OtherClusterError(CANNOT_CHANGE_ID, detail, CHECK_HOST)
+
+    def _had_other_key(self, serials: Collection[str]) -> bool:
+        journal = self.journal
+        refusals = cluster_history(journal, journal.cluster_id, Act.OTHER_CLUSTER_ANSWERED)
+        return any({*it.texts("hsms")} & {*serials} for it in refusals)
+
     def expect_new_hsms(self, roster: "Roster | None" = None) -> None:
         """Note the user's statement that the cluster is the same, but its HSMs were replaced.
 
@@ -356,10 +421,7 @@ class ClusterRecognition:
             result = replace(result, added_users=(), missing_users=missing)
         doubtful = _doubtful(known_cluster, marks)
         why = result.difference
-        refusals = self.journal.find(
-            Act.OTHER_CLUSTER_ANSWERED, cluster=self.journal.cluster_id
-        )
-        if not result.has_key and any({*it.texts("hsms")} & {*doubtful} for it in refusals):
+        if not result.has_key and self._had_other_key(doubtful):
             why = why or say("They had another public key earlier.")
             result = replace(
                 result, other_keys=result.other_keys or tuple(_keys_of(known_cluster))
@@ -628,10 +690,7 @@ def _require_distinct(
     has_its_users = marks.users.issuperset(other.users or ())
     if has_its_users or (is_activated and not _doubtful(other, marks)):
         detail = say("The plan is for {cluster}, but the connection reached {name}.")
-        hint = say(
-            "Check the cluster ID in the plan, and run configure-cli -a on the host with"
-            " the address of one of that cluster's HSMs."
-        )
+        hint = CHECK_HOST
         if other.cluster_id:
             hint = say(
                 "{hint} If both are right, for example after a corrected ID or a restore, run"

@@ -45,6 +45,7 @@ from approver_gui.errors import (
     RefusedError,
 )
 from approver_gui.files import make_private_folder, write_atomically
+from approver_gui.flows.cluster._cluster_history import cluster_history
 from approver_gui.flows.cluster._roster_errors import ForkedPolicyError, MissingRosterError
 from approver_gui.flows.files import changing, read_file, write_and_record, writing
 from approver_gui.journal import Act, Entry, Fact, Journal
@@ -540,7 +541,7 @@ class FileRosterKeeper:
         if cluster is None:
             return
         acts = (Act.ROSTER_CHANGED, Act.ROSTER_IMPORTED, Act.RULES_SEEN, Act.ROSTER_WAIVED)
-        entries = self.journal.find(*acts, cluster=cluster.known_as)
+        entries = cluster_history(self.journal, cluster.known_as, *acts)
         if entries and entries[-1].act == Act.ROSTER_WAIVED:
             return
         saved = next((it.text("sha256") for it in reversed(entries) if it.text("sha256")), "")

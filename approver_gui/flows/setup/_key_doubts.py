@@ -11,6 +11,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 
 from approver_gui.errors import ApproverError, RefusedError
+from approver_gui.flows.cluster._cluster_history import cluster_history
 from approver_gui.flows.exchange.watched_folder import Files
 from approver_gui.incoming.pem import is_key_like
 from approver_gui.journal import Act, Entry, Journal, Task, TaskOutcome, act_of
@@ -101,7 +102,7 @@ def counted_doubts(
 
 def _doubts_of(journal: Journal, cluster_id: str) -> tuple[KeyDoubt, ...]:
     acts = (Act.REGISTRATION_DOUBTED, Act.REGISTRATION_DISOWNED, Act.REGISTRATION_CONFIRMED)
-    return recorded_doubts(journal.find(*acts, cluster=cluster_id))
+    return recorded_doubts(cluster_history(journal, cluster_id, *acts))
 
 
 def confirm_key(journal: Journal, doubt: KeyDoubt) -> None:

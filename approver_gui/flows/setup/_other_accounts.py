@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import NamedTuple
 
 from approver_gui.flows.ceremony.checks import OTHER_ACCOUNT
+from approver_gui.flows.cluster._cluster_history import cluster_history
 from approver_gui.flows.cluster.cluster_selection import ClusterJournal
 from approver_gui.flows.cluster.cluster_state import ClusterState
 from approver_gui.journal import Act, Entry
@@ -76,7 +77,7 @@ def recorded_accounts(
     keys = {it.ident: _fingerprint(it) for it in roster.members}
     changes: list[list[OtherAccount]] = [[]]
     acts = Act.PEOPLE_CHANGE_STARTED, Act.PEOPLE_CHANGE_ENDED
-    for entry in journal.find(*acts, cluster=journal.cluster_id):
+    for entry in cluster_history(journal, journal.cluster_id, *acts):
         if entry.act == Act.PEOPLE_CHANGE_STARTED:
             changes.append(_accounts_in(entry))
         elif entry.text("outcome") == "abandoned":  # This undoes no removal and no new key.
@@ -103,7 +104,7 @@ def without_staying(
     """Omit the accounts whose person was recorded as staying after the latest removal."""
     staying: set[tuple[str, str]] = set()
     acts = Act.PEOPLE_CHANGE_STARTED, Act.PERSON_STAYS
-    for entry in journal.find(*acts, cluster=journal.cluster_id):
+    for entry in cluster_history(journal, journal.cluster_id, *acts):
         pairs = {(it.user, it.account) for it in _accounts_in(entry)}
         if entry.act == Act.PERSON_STAYS:
             staying |= pairs

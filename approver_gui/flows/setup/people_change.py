@@ -31,6 +31,7 @@ from approver_gui.flows.ceremony.operations import (
     join_names,
     name_fault,
 )
+from approver_gui.flows.cluster._cluster_history import cluster_history
 from approver_gui.flows.cluster.cluster_selection import ClusterJournal
 from approver_gui.flows.cluster.cluster_state import (
     REGISTERED,
@@ -167,7 +168,7 @@ _ACTS = (Act.PEOPLE_CHANGE_STARTED, Act.PEOPLE_CHANGE_NOTED, Act.PEOPLE_CHANGE_E
 
 
 def cluster_entries(journal: ClusterJournal, *acts: Act) -> tuple[Entry, ...]:
-    return journal.find(*acts, cluster=journal.cluster_id) if journal.cluster_id else ()
+    return cluster_history(journal, journal.cluster_id, *acts) if journal.cluster_id else ()
 
 
 def _latest(journal: ClusterJournal) -> tuple[Entry, ...]:

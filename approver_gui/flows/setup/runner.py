@@ -284,6 +284,22 @@ class SetupRunner(ClusterStage):
         """Dismiss an error. The next run queries the cluster before it changes anything."""
         self._failure = self._stop = None
 
+    def confirm_same_cluster(self, former_id: str) -> None:
+        """Answer ``Facts.id_question``: the recorded cluster now has the plan's ID."""
+        self.flow.said = self.flow.confirm_same_cluster(former_id)
+        self.retry()
+
+    def confirm_separate_cluster(self) -> None:
+        """Answer ``Facts.id_question``. This fails if the host reaches the recorded cluster."""
+        self.flow.may_switch_cluster = True
+        try:
+            error = self.flow.look().tool_trouble
+        finally:
+            self.flow.may_switch_cluster = False
+        if error:
+            raise error
+        self.retry()
+
     def pause(self) -> Progress:
         """Cancel the open token, remove its files and wipe all secrets."""
         had_token = self._token is not None

@@ -50,6 +50,7 @@ from approver_gui.ui.controls.widgets import (
 from approver_gui.ui.coordinator.ceremony.ceremony_parts import Footer, StepBar, side_margin
 from approver_gui.ui.coordinator.ceremony.ceremony_words import time_of_day
 from approver_gui.ui.coordinator.context import alert_user
+from approver_gui.ui.coordinator.setup._id_question import IdQuestionPanel
 from approver_gui.ui.coordinator.setup.cluster_stops import CLUSTER_VIEWS
 from approver_gui.ui.coordinator.setup.dialogs import TearDownDialog
 from approver_gui.ui.coordinator.setup.people_stops import PEOPLE_VIEWS, KeyDoubtList
@@ -375,6 +376,16 @@ class ProgressPage(RunnerPage):
         self.delete = button(tr("Delete cluster..."), self._ask_to_delete)
         self.new_plan = button(tr("New plan"), self.new_plan_asked.emit)
         self._lay_out(self.stages, self.delete, self.new_plan)
+        self._id_question = IdQuestionPanel(controller)
+        self._inside.insertWidget(self._inside.indexOf(self._key_doubts), self._id_question)
+
+    def start(self) -> None:
+        """Move the focus to the stop, or to the title while the cluster's ID is in question."""
+        if self._id_question.isVisible() and self._controller.error is None:
+            self.title.begin()
+            self._area.verticalScrollBar().setValue(0)
+        else:
+            super().start()
 
     def _ask_to_delete(self) -> None:
         controller = self._controller
@@ -408,6 +419,7 @@ class ProgressPage(RunnerPage):
         self.summary.show_text(_summary(plan))
         self._render_stages(None if controller.deleted_id else progress, plan)
         self.side.show_progress(progress)
+        self._id_question.refresh()
         is_stopped = not controller.is_running or isinstance(controller.stop, FailureStop)
         can_delete = progress is not None and progress.facts.described is not None
         self.delete.setVisible(can_delete and (is_stopped or bool(self._rows)))

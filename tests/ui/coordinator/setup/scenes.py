@@ -9,6 +9,7 @@ from approver_gui.cluster.authority import Subject
 from approver_gui.cluster.certificates import Root
 from approver_gui.cluster.issuing import inspect_csr
 from approver_gui.errors import RefusedError
+from approver_gui.flows.cluster._changed_id import IdQuestion
 from approver_gui.flows.setup import by_hand, stops
 from approver_gui.flows.setup.flow import authority_manager
 from approver_gui.flows.setup.steps import SetupStep
@@ -79,6 +80,11 @@ def _other_stops(stage: SetupStage) -> Iterator[Scene]:
     host = HostPlan(
         text, "/opt/cloudhsm/etc/customerCA.crt", (HostStep(text, line),), (), (line,)
     )
+    question = IdQuestion("cluster-k4xq7mzt2ab", CLUSTER, has_known_hsm=False, can_be_same=True)
+    asking = replace(facts, id_question=question)
+    controller.progress = replace(finished, facts=asking, stop=stops.IssuerStop())
+    controller.changed.emit()
+    yield "set-up: different cluster ID", stage.page.window()
     for stop in (
         stops.FailureStop(SetupStep.USERS, RefusedError(say("Cannot continue"), text, text)),
         stops.WaitingStop(stops.AwsWork.FIRST_HSM, described, now),
