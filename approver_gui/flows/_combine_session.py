@@ -20,6 +20,7 @@ from approver_gui.flows._input_files import (
     InputKind,
     TokenSwitch,
     loose_signatures,
+    read_input,
     read_inputs,
     select_files,
     token_digests,
@@ -30,7 +31,6 @@ from approver_gui.flows._roster_requirement import has_recorded_policy, has_shee
 from approver_gui.flows.approving.record import records_of
 from approver_gui.flows.cluster.roster_keeper import PolicyMemory
 from approver_gui.flows.exchange._unread import (
-    PossibleReply,
     content_id,
     nested_rejections,
     with_digests,
@@ -105,6 +105,14 @@ class _CombinedToken:
     signatures: frozenset[bytes]
 
 
+@dataclass(frozen=True, slots=True)
+class _NestedRejection:
+    """A file in a subfolder that is named like a rejection."""
+
+    subfolder: Path
+    token_digest: bytes | None  # None for an image or a damaged file
+
+
 class CombineSession:
     """The changes to the list, each of which updates ``state``. Use it from one thread."""
 
@@ -119,7 +127,7 @@ class CombineSession:
         has_policy = partial(has_recorded_policy, journal, places)
         self._combiner = Combiner(PolicyMemory(journal), has_policy)
         self._saved: list[_CombinedToken] = []
-        self._nested: dict[Path, Sequence[PossibleReply]] = {}  # by added folder
+        self._nested: dict[Path, Sequence[_NestedRejection]] = {}  # by added folder
         self._removed_files: list[InputFile] = []  # only rejections
         self._removed_rejections: dict[bytes, tuple[Sentence, ...]] = {}  # by token digest
 
@@ -143,7 +151,7 @@ class CombineSession:
         """Add files and folders, and look for rejections in the subfolders."""
         self.add(read_inputs(paths), version_label)
         self._nested |= {path: () for path in paths if os.path.isdir(path)}  # noqa: PTH112
-        self.state = replace(self.state, unread=self._unread_subfolders(self.state.files))
+        self.state = self._with_unread(self.state)
 
     def remove(self, name: str) -> None:
         files = self._keep_only(lambda file: file.name != name)
@@ -264,27 +272,34 @@ class CombineSession:
             result=self._count(selection, need),
             unsaved_tokens=_unsaved_tokens(selection, saved),
             recent_signatures=self._recent_signatures(selection),
-            unread=self._unread_subfolders(changed.files),
             is_plain=_is_plain(selection),
             was_saved=any(token.digest == digest for token in saved),
         )
-        self.state = self._with_own_decision(state)
+        self.state = self._with_unread(self._with_own_decision(state))
 
-    def _unread_subfolders(self, files: Sequence[InputFile]) -> tuple[Path, ...]:
+    def _with_unread(self, state: CombineState) -> CombineState:
         """List the added folders again, and forget those that have no unread subfolder."""
         if not self._nested:
-            return ()
-        known = {content_id(file.data) for file in (*files, *self._removed_files)}
+            return state
+        known = {content_id(file.data) for file in (*state.files, *self._removed_files)}
 
-        def find(folder: Path) -> list[PossibleReply]:
+        def find(folder: Path) -> list[_NestedRejection]:
             nested = with_digests(nested_rejections(folder), known, ())
-            return [file for file in nested if not file.is_among(known)]
+            return [
+                _NestedRejection(file.entry, read_input(file.path).token_digest)
+                for file in nested
+                if not file.is_among(known)
+            ]
 
         for folder in self._nested:
             with suppress(SilentFolderError), watching():
                 self._nested[folder] = in_folder(folder, partial(find, folder))
         self._nested = {folder: nested for folder, nested in self._nested.items() if nested}
-        return tuple(file.entry for nested in self._nested.values() for file in nested)
+        files = [file for nested in self._nested.values() for file in nested]
+        # The rejection of another token can apply only through a sheet.
+        if state.is_plain and (current := state.selection.original):
+            files = [it for it in files if it.token_digest in (None, current.token_digest)]
+        return replace(state, unread=tuple(file.subfolder for file in files))
 
     def _count(
         self, selection: FileSelection, need: int | None

@@ -28,6 +28,7 @@ from approver_gui.flows.exchange._unread import (
     suggests_rejection,
 )
 from approver_gui.flows.exchange.listing import list_folder
+from approver_gui.flows.exchange.operation_names import folder_id
 from approver_gui.flows.files import read_file
 from approver_gui.flows.folder_timeout import in_folder, require_response
 from approver_gui.signing.token_file import MAX_FILE_BYTES
@@ -46,6 +47,17 @@ class ScannedDrop:
     failed: Sequence[Path]  # images that were not scanned, or whose QR codes are incomplete
     with_codes: Collection[Path]  # the folders that have a QR code which may be a reply
     folders: Sequence[Path] = ()
+
+    def failed_elsewhere(self, ids: Collection[str], roots: Collection[Path]) -> list[Path]:
+        """Return the failed images that are outside the note on these operations' replies."""
+        shared = {*roots}.difference(self.with_codes)
+        return [
+            image
+            for image in self.failed
+            if not ids
+            or image.parent in shared
+            or folder_id(image.parent.name) not in ("", *ids)
+        ]
 
     def record(self, unread: UnreadReplies, ids: Collection[str]) -> None:
         unread.add_read(self.read)

@@ -33,7 +33,7 @@ from approver_gui.flows.approving.signer import (
 )
 from approver_gui.flows.approving.token_queue import FileOutcome
 from approver_gui.flows.files import write_file
-from approver_gui.journal import Entry
+from approver_gui.journal import Act, Entry
 from approver_gui.text import say
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.drive_notices import place_of
@@ -450,7 +450,10 @@ class DecisionSteps:
 
         def show(content: bytes) -> None:
             dialog.succeed()
-            ReplyCodeDialog(content, self._parent).open()
+            code_dialog = ReplyCodeDialog(content, self._parent)
+            if decision.act == Act.TOKEN_REJECTED:
+                code_dialog.code.file_stem = "rejection"
+            code_dialog.open()
             self.note_shown(decision.texts("digests"))
 
         self._run(pack, if_open(dialog, show), if_open(dialog, dialog.fail))

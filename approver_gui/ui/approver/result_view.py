@@ -421,6 +421,7 @@ class SavedView(QWidget):
         self._pager.setVisible(len(self.replies) > 1)
         for part in (self._code_card, self.code.controls):
             part.setVisible(bool(code))
+        self.code.file_stem = "rejection" if reply.is_rejection else "answer"
         self.code.show_content(code, ANSWER_VERSION)
         self._cards.fit()
         if code:

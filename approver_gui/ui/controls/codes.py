@@ -218,7 +218,7 @@ class CodePanel(QWidget):
 
     def __init__(self, name: str, side: int = USUAL_PX) -> None:
         super().__init__()
-        self._name = name
+        self.file_stem = name  # proposed for a saved image
         self._content = b""
         self._density = 0
         self.view = CodeView(side)
@@ -281,7 +281,7 @@ class CodePanel(QWidget):
         self._about.show_text(tr("Image copied to the clipboard."))
 
     def _save(self) -> None:
-        path = ask_new_file(self, tr("Save the image"), f"{self._name}.png")
+        path = ask_new_file(self, tr("Save the image"), f"{self.file_stem}.png")
         if path is None:
             return
         try:

@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 
+from approver_gui.flows.ceremony._dropped_folders import ScannedDrop
 from approver_gui.flows.ceremony._unread_replies import UnreadReplies
 from approver_gui.flows.exchange._unread import content_id, unread_words
 from approver_gui.flows.exchange.places import reply_places
@@ -83,3 +84,12 @@ def test_long_note_names_likely_rejections_first():
     note = str(unread_words(entries))
     assert ": rejection.png, zip, IMG_0.jpg" in note
     assert note.endswith("and 12 more")
+
+
+def test_failed_images_that_the_note_omits_are_reported_separately(tmp_path):
+    folders = ("", "key-usage-old-ffffffff", "key-usage-app-0123abcd", "mail")
+    images = [tmp_path / folder / "phone.heic" for folder in folders]
+    drop = ScannedDrop(contents=(), read=(), failed=images, with_codes=())
+
+    assert drop.failed_elsewhere(["0123abcd"], [tmp_path]) == images[:2]
+    assert drop.failed_elsewhere([], [tmp_path]) == images

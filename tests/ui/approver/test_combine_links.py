@@ -262,3 +262,15 @@ def test_new_token_stays_in_combine_without_a_key(bare):
 
     assert custodian.row("next.json").isVisible()
     assert not custodian.page.review.isVisible()
+
+
+def test_image_of_a_rejection_on_the_signed_page_is_named_like_one(approver):
+    approver.take(approver.lay(TOKEN, "token.json"), approver.lay(NEXT, "next.json"))
+    reject_with_signature(approver)
+    approver.approve()
+    view = approver.page.done
+    assert view.code.file_stem == "answer"
+
+    view.next_reply.click()
+
+    assert view.code.file_stem == "rejection"

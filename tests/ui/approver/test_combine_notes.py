@@ -171,6 +171,18 @@ def test_yesterdays_files_are_not_named(custodian, slow_hours):
     assert not offered(custodian)
 
 
+def test_rejection_in_a_subfolder_is_named_only_for_its_own_plain_token(custodian):
+    stage = custodian.stage
+    (stage.stick / "mail").mkdir()
+    stage.lay(a_rejection(NEXT.digest).data, "mail/next.ann.rejected.json")
+    stage.take(stage.stick)
+    assert plain(custodian.page.unread.words.text()).endswith(": mail")
+
+    switch(custodian, "token.json")
+
+    assert custodian.page.unread.isHidden()
+
+
 def test_reading_stops_once_there_are_too_many_unrelated_files(tmp_path):
     for number in range(MAX_FILES + 1):
         (tmp_path / f"{number}.jpg").write_bytes(b"\xff\xd8\xff\xe0")

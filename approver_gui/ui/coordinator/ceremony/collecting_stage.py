@@ -268,8 +268,8 @@ class ReplyIntake(PagePart):
                 self.importer.add(target_id, found, are_found=True)
             elif rejections := [file for file in found if is_rejection(file[1])]:
                 self._add_late_files(rejections)
-            if drop.failed and not op_ids:  # There is no operation to show the note.
-                names = tuple(image.name for image in drop.failed)
+            if failed := drop.failed_elsewhere(op_ids, self._watch.found.places.roots):
+                names = tuple(image.name for image in failed)
                 message = say(
                     "If one of these unread images is a reply, add it separately: {files}"
                 )
