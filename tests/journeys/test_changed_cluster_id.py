@@ -111,6 +111,8 @@ def test_command_finishes_with_the_policy_after_its_first_advice(site, serials):
     site.change(NEW, serials)
     refused = site.run()
     assert refused.code != 0
+    assert f"first configure the host for {NEW}" in refused.err
+    assert ("host still reaches an HSM" in refused.err) == (serials == "AB")
     assert refused.err.count("Open reviews must be requested again") == 2
     for options in re.search(r"--\S+ \S+", refused.err)[0].split(), []:
         ended = site.run(*options)

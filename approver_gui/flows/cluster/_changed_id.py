@@ -35,18 +35,23 @@ class IdQuestion:
 
     @property
     def message(self) -> Sentence:
-        return say(
+        message = say(
             "The plan is for {cluster}, but this computer has recorded {former} for the cluster"
             " on this connection."
         ).put(cluster=self.planned_id, former=self.former_id)
+        if self.has_known_hsm:
+            template = say("{message} The host still reaches an HSM that was recorded for it.")
+            return template.put(message=message)
+        return message
 
     @property
     def if_same(self) -> Sentence:
         return say(
             "It is the same cluster if you corrected its ID, or restored it from a backup to"
             " replace {former}. It keeps its roster and policy, and the plan is applied to the"
-            " cluster that the host reaches now. {limits}"
-        ).put(former=self.former_id, limits=NOT_CARRIED_OVER)
+            " cluster that the host reaches now. After a restore, first configure the host for"
+            " {cluster}. {limits}"
+        ).put(former=self.former_id, cluster=self.planned_id, limits=NOT_CARRIED_OVER)
 
     @property
     def if_separate(self) -> Sentence:

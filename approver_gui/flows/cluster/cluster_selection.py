@@ -693,7 +693,7 @@ def _require_distinct(
         hint = CHECK_HOST
         if other.cluster_id:
             hint = say(
-                "{hint} If both are right, for example after a corrected ID or a restore, run"
+                "{hint} If both are right, for example after a corrected ID, run"
                 " configure-cli add-cluster for {cluster}. Then add that ID to the connection"
                 " (in a plan file, cluster={cluster})."
             ).put(hint=hint, cluster=marks.cluster_id)
