@@ -51,31 +51,39 @@ PLACE = ROOT / "build" / "windows"
 BOTH = "tests/journeys/test_windows.py"
 _PYTEST = ("-m", "pytest", "--long", "-q", "-rfEs", "--no-header")
 _PYTEST_FAILURE_CODES = range(1, 6)  # pytest's own failure codes; any other status is from Wine
-_FAILED = 3  # this script's exit status on failure; Python uses 1 for a crash
 _SETUP = ("packaging/windows/package.py", "--windows", "--check")
 _PATIENCE_S = 3600
-GATE_S = 900
+_PREPARE = "--prepare"
+_PREPARATION_S = 600
+GATE_S = 1200
 
 
-def check_in_time(script: Sequence[str], patience_s: float = GATE_S) -> list[str]:
-    """Run the Windows checks with a time limit and return the names of failed checks.
+def check_brief(python: str) -> list[str]:
+    """Run the short selection of tests, and return the names of failed checks.
 
-    Problems with Wine, a mirror or a full disk are not reported as failures.
-
-    Args:
-        script: The command that runs ``check_if_possible``. On a timeout it is killed with all
-            its children.
-        patience_s: The time limit in seconds.
+    The tests are skipped, with a message, if Wine or a mirror is unavailable.
     """
-    with subprocess.Popen(script, cwd=ROOT, start_new_session=True) as process:
+    if _run_in_time(script(_PREPARE), _PREPARATION_S) != 0:
+        tell("skipped the Windows tests, because Wine could not be prepared")
+        return []
+    return check_in_time(script(python))
+
+
+def check_in_time(command: Sequence[str], patience_s: float = GATE_S) -> list[str]:
+    """Run the tests' command, and return the names of failed checks. A timeout is a failure."""
+    status = _run_in_time(command, patience_s)
+    if status is None:
+        tell(f"the Windows tests did not finish within {patience_s:.0f} s")
+    return [] if status == 0 else ["Windows"]
+
+
+def _run_in_time(command: Sequence[str], patience_s: float) -> int | None:
+    """Return a command's exit status. On a timeout, kill it and Wine, and return None."""
+    with subprocess.Popen(command, cwd=ROOT, start_new_session=True) as process:
         try:
-            return ["Windows"] if process.wait(patience_s) == _FAILED else []
+            return process.wait(patience_s)
         except subprocess.TimeoutExpired:
-            tell(
-                "skipped the remaining Windows tests because they take too long on this"
-                " computer"
-            )
-            return []
+            return None
         finally:
             if process.poll() is None:
                 with suppress(ProcessLookupError):
@@ -84,22 +92,21 @@ def check_in_time(script: Sequence[str], patience_s: float = GATE_S) -> list[str
                     Windows(PLACE).end()
 
 
-def script(python: str) -> list[str]:
-    """Return the command that runs ``check_if_possible`` with the given interpreter."""
-    return [sys.executable, "-B", __file__, python]
+def script(argument: str) -> list[str]:
+    """Return the command that runs :func:`main` in its own process."""
+    return [sys.executable, "-B", __file__, argument]
 
 
-def check_if_possible(python: str) -> list[str]:
-    """Run the short selection of tests, and return the names of failures.
-
-    If Wine is unavailable, the tests are skipped with a one-line message.
-    """
+def main(argument: str) -> int:
+    """Prepare Wine or, given the path of Python for Linux, run the short selection too."""
     try:
-        return _check(_prepared(), python, BRIEF)
+        windows = _prepared()
+        failed = [] if argument == _PREPARE else _check(windows, argument, BRIEF)
     except (SetUpError, OSError, subprocess.SubprocessError) as error:
         reason = error.happened if isinstance(error, SetUpError) else str(error)
-        tell(f"skipped the Windows tests: {' '.join(reason.split())[:300]}")
-        return []
+        tell(" ".join(reason.split())[:300])
+        return 1
+    return 1 if failed else 0
 
 
 def check(python: str, tests: Sequence[str]) -> list[str]:
@@ -182,4 +189,4 @@ def _run_python(
 
 
 if __name__ == "__main__":
-    sys.exit(_FAILED if check_if_possible(sys.argv[1]) else 0)
+    sys.exit(main(sys.argv[1]))

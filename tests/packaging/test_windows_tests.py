@@ -41,14 +41,14 @@ def test_linux_only_reason_is_read_without_importing_module(module, reason):
 
 @pytest.mark.parametrize(
     ("code", "failed"),
-    [("", []), ("sys.exit(3)", ["Windows"]), ("sys.exit(1)", []), ("os.abort()", [])],
+    [("", []), ("sys.exit(1)", ["Windows"]), ("os.abort()", ["Windows"])],
 )
-def test_windows_check_fails_on_test_failures_but_not_on_runner_errors(code, failed):
+def test_windows_check_fails_on_test_failures_and_crashes(code, failed):
     command = [sys.executable, "-c", f"import os, sys; {code}"]
     assert windows_tests.check_in_time(command) == failed
 
 
-def test_windows_check_is_skipped_after_timeout(capfd):
+def test_windows_check_fails_after_timeout(capfd):
     endless = [sys.executable, "-c", "import signal; signal.pause()"]
-    assert windows_tests.check_in_time(endless, 0.1) == []
-    assert "they take too long on this computer" in capfd.readouterr().err
+    assert windows_tests.check_in_time(endless, 0.1) == ["Windows"]
+    assert "did not finish within" in capfd.readouterr().err

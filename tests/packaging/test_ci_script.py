@@ -1,0 +1,41 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the summary and the exit code of ``.ci/run``."""
+
+import re
+import shutil
+import subprocess
+from pathlib import Path
+
+import pytest
+
+SCRIPT = Path(__file__).parents[2] / ".ci/run"
+pytestmark = [
+    pytest.mark.linux_only("the script needs bash"),
+    pytest.mark.skipif(not SCRIPT.exists(), reason="needs a checkout"),
+]
+STEPS = """\
+import sys
+if "--long" in sys.argv:
+    print("SKIPPED [1] test_ssh.py: needs sshd")
+if "--windows" in sys.argv:
+    print("dev.py: skipped the Windows tests", file=sys.stderr)
+if "--pki" in sys.argv:
+    sys.exit({status})
+"""
+
+
+@pytest.mark.parametrize("status", [0, 1])
+def test_script_ends_with_the_times_and_the_skipped_checks(tmp_path, status):
+    shutil.copytree(SCRIPT.parent, tmp_path / ".ci")
+    (tmp_path / "packaging").mkdir()
+    (tmp_path / "packaging/dev.py").write_text(STEPS.format(status=status))
+
+    command = ["bash", tmp_path / ".ci/run"]
+    result = subprocess.run(command, capture_output=True, text=True, check=False)
+
+    times, skipped = result.stdout.split("== Times")[1].split("== Skipped")
+    assert result.returncode == status
+    assert re.search(rf"test --pki: \d+ s, exit code {status}", times)
+    assert "needs sshd" in skipped
+    assert "skipped the Windows tests" in skipped
+    assert ("test --chains: not run" in skipped) == bool(status)
