@@ -12,26 +12,28 @@ from approver_gui.flows.cluster.cluster_state import ClusterState
 from approver_gui.headless.exit_codes import ExitCode
 from approver_gui.headless.terminal import Terminal
 from approver_gui.settings import AppFolders
+from approver_gui.text import Sentence, nested_sentences
 
 
 def warn_of_missed_hsms(
-    terminal: Terminal, missed: MissedHsms, state: ClusterState | None, shown: str
+    terminal: Terminal, missed: MissedHsms, state: ClusterState | None, shown: Sentence | None
 ) -> bool:
     """Report each doubt once, and return whether there are any.
 
     A doubt that the result ``shown`` already contains is only added to the JSON output.
     """
     try:
-        warnings = [str(warning) for warning in missed.warnings(state)]
+        warnings = missed.warnings(state)
     except JournalError:  # The result must be shown anyway.
         return False
-    new = [warning for warning in warnings if warning not in terminal.said.warnings]
+    parts = [*nested_sentences(shown)] if shown else []
+    new = [warning for warning in warnings if str(warning) not in terminal.said.warnings]
     for warning in new:
-        if warning in shown:
-            terminal.said.warnings.append(warning)
+        if warning in parts:
+            terminal.said.warnings.append(str(warning))
         else:
             terminal.warn(warning)
-    if new and str(IF_GONE) not in shown:
+    if new and IF_GONE not in parts:
         terminal.remark(f"  {IF_GONE}")
     return bool(warnings)
 

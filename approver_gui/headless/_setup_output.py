@@ -34,7 +34,7 @@ from approver_gui.headless.setup_input import (
     warn_of_key_doubts,
 )
 from approver_gui.headless.terminal import Terminal
-from approver_gui.text import safe_text, say
+from approver_gui.text import Sentence, safe_text, say
 
 SETUP_FORMAT = "approver-gui/setup/1"
 _INDENT = " " * 12
@@ -278,14 +278,14 @@ class SetupOutput:
         self.answer(facts, code, words, error)
         return code
 
-    def _warn_of_missed_hsms(self, facts: Facts, shown: str = "") -> bool:
+    def _warn_of_missed_hsms(self, facts: Facts, shown: Sentence | None = None) -> bool:
         return warn_of_missed_hsms(self._terminal, self._flow.missed_hsms, facts.survey, shown)
 
     def answer(
         self, facts: Facts, code: ExitCode, words: str, error: ApproverError | None = None
     ) -> None:
         """Print the JSON result if ``--json`` was given."""
-        self._warn_of_missed_hsms(facts, str(error.detail) if error else "")
+        self._warn_of_missed_hsms(facts, error.detail if error else None)
         self.tell_id_question(facts)
         if self._as_json:
             failure = {"error": error_fields(error)} if error else {}

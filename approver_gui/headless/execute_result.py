@@ -23,14 +23,14 @@ from approver_gui.flows.ceremony.ceremony import (
 )
 from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.signatures import OutputForm, artefact_name
-from approver_gui.flows.cluster._missed_hsms import IF_GONE
+from approver_gui.flows.cluster._missed_hsms import without_advice
 from approver_gui.headless._late_result import late_fields
 from approver_gui.headless.exit_codes import ExitCode, error_fields, exit_code
 from approver_gui.headless.terminal import Terminal
 from approver_gui.headless.token_output import finding_fields, show_rows
 from approver_gui.headless.transaction_result import TransactionResult, transaction_fields
 from approver_gui.signing.checks import Verdict
-from approver_gui.text import safe_text
+from approver_gui.text import Sentence, safe_text
 
 FORMAT = "approver-gui/execute/1"
 _WORST_FIRST = (
@@ -69,13 +69,17 @@ def outcome(result: Result) -> tuple[ExitCode, str]:
             findings = result.tally.findings if isinstance(result, Ceremony) else ()
             unmet = (str(finding.words) for finding in findings if finding.check_id == "M19")
             return code, " ".join((text, *unmet))
-        # The advice about a missed HSM goes to standard error.
-        return code, str(status_of(result.stage).words).removesuffix(f" {IF_GONE}")
+        return code, str(execution_message(result))
     codes = {_code_of_file(file, result.halt) for file in result.found.places}
     codes |= {exit_code(file.trouble) for file in result.left_out if file.trouble}
     worst = next((candidate for candidate in _WORST_FIRST if candidate in codes), ExitCode.DONE)
     count = len(result.found.places) + len(result.left_out)
     return worst, f"Signed: {result.found.signed} of {count} files."
+
+
+def execution_message(execution: Execution) -> Sentence:
+    """Return the outcome, without the advice on a missed HSM that standard error shows."""
+    return without_advice(status_of(execution.stage).words)
 
 
 def _transaction_outcome(result: TransactionResult) -> tuple[ExitCode, str]:

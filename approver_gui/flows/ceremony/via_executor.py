@@ -25,7 +25,7 @@ from approver_gui.hsm.executor_protocol import (
 from approver_gui.hsm.refusals import NEW_SESSION, SESSION_OVER
 from approver_gui.hsm.types import Hash, Mechanism
 from approver_gui.journal import Act, Journal
-from approver_gui.text import Sentence, say
+from approver_gui.text import Sentence, nested_sentences, say
 from approver_gui.tokens.operation_file import dump
 from approver_gui.tokens.rejection import RejectionFile
 from approver_gui.tokens.sheet import SheetCluster
@@ -170,12 +170,16 @@ _REFUSED = say("The executor refused the token: {why} {hint}")
 
 def without_known_rejections(why: Sentence, ceremony: Ceremony) -> Sentence:
     """Reduce an executor's refusal to its advice if the ceremony has all its rejections."""
-    values = dict(why.values)
-    named = re.search(r"was rejected by ([^.]+)\.", str(values.get("why")))
-    if named is None or str(why) != str(_REFUSED.put(why=values["why"], hint=NO_OVERRIDE)):
+    values = {name: value for part in nested_sentences(why) for name, value in part.values}
+    if values.get("check") != "E4":
         return why
+    names = values.get("names")
+    if not isinstance(names, tuple):  # An older executor sends only text.
+        named = re.search(r"was rejected by ([^.]+)\.", str(why))
+        names = tuple(re.findall(r"\w+", named[1])) if named else ()
     known = {file.rejection.username.lower() for file in ceremony.verified_rejections}
-    return NO_OVERRIDE if known.issuperset(re.findall(r"\w+", named[1].lower())) else why
+    is_known = bool(names) and known.issuperset(str(name).lower() for name in names)
+    return NO_OVERRIDE if is_known else why
 
 
 def token_end(error: HsmRefusedError) -> tuple[VoidReason, Sentence]:

@@ -70,6 +70,15 @@ IF_GONE = say(
 )
 
 
+def without_advice(message: Sentence) -> Sentence:
+    """Remove the advice from a ``first_warning``. Any other message is returned unchanged."""
+    values = dict(message.values)
+    warning = values.get("detail")
+    if values.get("advice") is IF_GONE and isinstance(warning, Sentence):
+        return warning
+    return message
+
+
 @dataclass(frozen=True, slots=True)
 class SentUserChange:
     """A change of one user, and the number of HSMs that it reached and had to reach."""

@@ -40,7 +40,7 @@ from approver_gui.flows.ceremony.objections import (
 from approver_gui.flows.ceremony.operations import key_cautions, require_new_password
 from approver_gui.flows.ceremony.session import wrong_state_error
 from approver_gui.flows.ceremony.sheets import answer_files, answered, pack_tokens
-from approver_gui.flows.cluster._missed_hsms import IF_GONE
+from approver_gui.flows.cluster._missed_hsms import IF_GONE, without_advice
 from approver_gui.flows.exchange.watched_folder import Files, WatchedFolder
 from approver_gui.flows.files import read_file, writing
 from approver_gui.flows.people._roster_check import check_roster
@@ -367,8 +367,9 @@ class SetupRunner(ClusterStage):
     def _missed_hsms(self) -> tuple[Sentence, ...]:
         self.flow.missed_hsms.confirm(self.facts.survey)
         warnings = self.flow.missed_hsms.warnings()
-        repeated = {f"{warning}{end}" for warning in warnings for end in ("", f" {IF_GONE}")}
-        self.flow.said = tuple(it for it in self.flow.said if str(it) not in repeated)
+        self.flow.said = tuple(
+            it for it in self.flow.said if without_advice(it) not in warnings
+        )
         return (*warnings, IF_GONE) if warnings else ()
 
     # --- Secrets ---
