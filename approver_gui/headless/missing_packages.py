@@ -114,8 +114,8 @@ def install_line(libraries: Iterable[str], release: Path = RELEASE) -> str:
 # --- Display and Python packages ---
 
 _PACKAGES: Mapping[str, str] = {
-    "PySide6": "PySide6-Essentials!=6.12.0",
-    "shiboken6": "PySide6-Essentials!=6.12.0",
+    "PySide6": "PySide6-Essentials>=6.12.1",
+    "shiboken6": "PySide6-Essentials>=6.12.1",
     "cryptography": "cryptography",
     "keyring": "keyring",
     "pexpect": "pexpect",

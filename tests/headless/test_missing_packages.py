@@ -105,7 +105,7 @@ def test_pip_command_targets_current_environment():
     pipx = "/home/ann/.local/share/pipx/venvs/approver-gui"
     assert str(pip_line("pexpect", pipx)) == "pipx inject approver-gui pexpect"
     assert str(pip_line("cryptography", "/venv")).endswith("-m pip install cryptography")
-    assert "'PySide6-Essentials!=6.12.0'" in str(pip_line("PySide6", "/venv"))
+    assert "'PySide6-Essentials>=6.12.1'" in str(pip_line("PySide6", "/venv"))
     project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
     extras = [
         requirement

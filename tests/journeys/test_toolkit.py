@@ -26,12 +26,8 @@ def test_void_qt_calls_do_not_decrease_the_reference_count_of_none(qapp):
     assert sys.getrefcount(None) > before - CALLS // 2
 
 
-def test_table_is_restyled_even_if_its_update_needs_an_index(qtbot):
-    class OldTable(QTableView):
-        def update(self, index):  # the only overload in PySide6 6.10.0
-            super().update(index)
-
-    table = OldTable()
+def test_table_can_be_restyled_although_its_update_is_overloaded(qtbot):
+    table = QTableView()
     qtbot.addWidget(table)
     table.ensurePolished()
     set_property(table, "card", True)

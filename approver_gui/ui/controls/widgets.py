@@ -542,7 +542,7 @@ def set_property(widget: QWidget, name: str, value: object) -> None:
     widget.setProperty(name, value)
     if widget.testAttribute(Qt.WidgetAttribute.WA_WState_Polished):
         widget.style().polish(widget)
-        QWidget.update(widget)  # in PySide6 6.10.0, an item view's update() needs an index
+        widget.update()
 
 
 def plain_tip(text: str) -> str:

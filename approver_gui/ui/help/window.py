@@ -173,7 +173,7 @@ class HelpBrowser(WrappingBrowser):
     def show_document(self, document: HelpDocument) -> None:
         self.setExtraSelections([])
         self.setDocument(document)
-        self.page = document  # the browser does not own its document
+        self.page = document
         self._fit_pictures()
 
     def highlight(self, query: str, anchor: str, language: str = "en") -> int | None:
