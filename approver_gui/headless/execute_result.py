@@ -77,7 +77,7 @@ def outcome(result: Result) -> tuple[ExitCode, str]:
     return worst, f"Signed: {result.found.signed} of {count} files."
 
 
-def execution_message(execution: Execution) -> Sentence:
+def execution_message(execution: batch.Execution) -> Sentence:
     """Return the outcome, without the advice on a missed HSM that standard error shows."""
     return without_advice(status_of(execution.stage).words)
 

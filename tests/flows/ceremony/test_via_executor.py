@@ -109,6 +109,22 @@ def test_rejections_are_delivered_without_approvals(ceremony, code, start):
     assert message.endswith(str(NO_OVERRIDE))
 
 
+@pytest.mark.parametrize("others", [(), ("zoe",)])
+@pytest.mark.parametrize("is_only_text", [False, True])
+def test_refusal_is_reduced_to_its_advice_if_all_rejections_are_known(
+    ceremony, others, is_only_text
+):
+    names = (ceremony.verified_rejections[0].rejection.username, *others)
+    why = say("Any other wording, from {names}").put(names=names)
+    if is_only_text:
+        why = say(f"The operation was rejected by {', '.join(names)}.")
+    _reason, message = via_executor.token_end(executor_refusal("E4", why))
+
+    shown = via_executor.without_known_rejections(message, ceremony)
+
+    assert shown == (message if others else NO_OVERRIDE)
+
+
 def test_rejections_are_not_delivered_through_direct_connection(ceremony):
     direct = replace(ceremony, who=a_who())
     assert deliver(direct, refused()) == ([], str(blocked_words(direct)))
