@@ -77,6 +77,8 @@ class BackgroundSearch(Generic[N]):
 
 
 def workers_of(*tops: QObject) -> "list[Worker]":
+    # A wrapper can outlive its Qt object, and would slow down every later search.
+    _WORKERS.difference_update([worker for worker in tuple(_WORKERS) if not isValid(worker)])
     return [
         worker for worker in tuple(_WORKERS) if any(_is_descendant(worker, top) for top in tops)
     ]
