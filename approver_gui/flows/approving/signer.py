@@ -14,7 +14,7 @@ from approver_gui.errors import KeyStoreError
 from approver_gui.keys.store import KeyInfo
 from approver_gui.settings import LastUser, Settings
 from approver_gui.signing.checks import service_of
-from approver_gui.signing.token_file import RegistrationToken, ServiceToken
+from approver_gui.signing.token_file import LoginToken, RegistrationToken, ServiceToken
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.codec import Token
 from approver_gui.tokens.policy import change_of
@@ -67,14 +67,16 @@ def expected_key(
 
     A key that has signed in the token's role comes first, preferably on this cluster. A key
     that has signed only in the other role comes last. Among equals, ``current`` is preferred,
-    and then the most recently used. If either role may sign, as for an MFA login, only
-    ``current`` and the last use count.
+    and then the most recently used. For an MFA login, only these two count. Returns
+    ``current`` for any other token that either role may sign.
     """
-    wanted = role_for(token)
-    if wanted is None or not key_infos:
+    if isinstance(token, LoginToken):
         names = {key_info.fingerprint.hex(): key_info.name for key_info in key_infos}
         used = (names[it.fingerprint] for it in settings.remembered if it.fingerprint in names)
         return current or next(used, "")
+    wanted = role_for(token)
+    if wanted is None or not key_infos:
+        return current
 
     def suitability(key_info: KeyInfo) -> tuple[int, ...]:
         fingerprint = key_info.fingerprint.hex()

@@ -342,6 +342,23 @@ def test_late_approval_of_a_reviewed_token_gets_a_status_line(table, tmp_path, k
     assert ("phone.heic" in unread_note(table)) == (kind == "unread image")
 
 
+def test_late_approval_keeps_the_status_line_about_an_image_on_the_drive(table):
+    token = reviewed_token(table)
+    table.hand_out()
+    expire(table)
+    table.look()
+    drive = table.stage.stick
+    _approval, rejection = write_replies(drive, token)
+    rejection.unlink()
+    (drive / "phone.heic").write_bytes(b"unsupported")
+    messages = []
+    table.page.said.connect(messages.append)
+
+    add_replies(table, "drop", [drive])
+
+    assert "phone.heic" in messages[-1]
+
+
 def test_combining_names_a_picture(approver, tmp_path):
     approval, rejection = write_replies(tmp_path, a_service_token())
     image = images_of(rejection)[0]

@@ -204,6 +204,7 @@ class ReplyIntake(PagePart):
         super().__init__(model)
         self._requests = requests
         self._watch = watch
+        self._has_unread_images = False  # named only in the status line, after the last drop
         self.importer = FileImporter(model.context, self)
         self.importer.told.connect(self._on_imported)
         self.importer.noted.connect(self._on_noted)
@@ -223,6 +224,7 @@ class ReplyIntake(PagePart):
 
         Public keys are offered for the roster instead.
         """
+        self._has_unread_images = False
         if keys := public_keys_among(files):
             self._context.keys_dropped.emit(keys)
             files = [file for file in files if file not in keys]
@@ -269,6 +271,7 @@ class ReplyIntake(PagePart):
             elif rejections := [file for file in found if is_rejection(file[1])]:
                 self._add_late_files(rejections)
             if failed := drop.failed_elsewhere(op_ids, self._watch.found.places.roots):
+                self._has_unread_images = True
                 names = tuple(image.name for image in failed)
                 message = say(
                     "If one of these unread images is a reply, add it separately: {files}"
@@ -326,8 +329,8 @@ class ReplyIntake(PagePart):
 
     def _report_late_approval(self, update: NoteUpdate) -> None:
         """Name an approval of the selected, ended token, whose page lists no approvers."""
-        if not self._requests.of_ended_tokens():
-            return
+        if self._has_unread_images or not self._requests.of_ended_tokens():
+            return  # An unread image may be a rejection, so its message stays.
         op_ids = {it.operation_id for it in self._state.shown if isinstance(it, Ceremony)}
         for note in reversed(update.notes):
             if note.cause is NoteCause.EARLIER_TOKEN and note.operation_id in op_ids:
