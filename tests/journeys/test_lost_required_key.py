@@ -7,6 +7,9 @@ behind its button.
 
 import csv
 import re
+import shutil
+from contextlib import chdir
+from copy import deepcopy
 from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
@@ -85,10 +88,25 @@ class TwoCoordinators(Team):
         return " ".join((ended.out + ended.err).split())
 
 
+@pytest.fixture(scope="module")
+def prepared(tmp_path_factory):
+    """Provide the team, its folder and a copy of that folder."""
+    folder = tmp_path_factory.mktemp("team")
+    with chdir(folder):
+        team = prepare_team()
+    return team, folder, shutil.copytree(folder, tmp_path_factory.mktemp("copy") / "team")
+
+
 @pytest.fixture
-def team(tmp_path, monkeypatch):
+def team(prepared, monkeypatch):
+    team, folder, copy = prepared
+    shutil.rmtree(folder)  # The records contain absolute paths.
+    monkeypatch.chdir(shutil.copytree(copy, folder))
+    return deepcopy(team, {id(team._numbers): team._numbers})  # A counter cannot be copied.
+
+
+def prepare_team():
     """Return a team whose policy number 3 requires Bob, after his key was replaced."""
-    monkeypatch.chdir(tmp_path)
     team = TwoCoordinators().at(NORTH)
     for user in (*ADMINS, *USERS):
         team.create_key(user)

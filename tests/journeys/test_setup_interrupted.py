@@ -86,6 +86,7 @@ def files_with(pattern: str, folder: Path) -> list[Path]:
 
 
 @pytest.mark.long
+@pytest.mark.usefixtures("small_heap")
 def test_pause_leaves_no_password_in_memory_or_in_any_file(journey):
     pattern = journey.password_pattern
     journey.open()

@@ -489,6 +489,7 @@ def test_runner_does_not_repeat_what_another_runner_has_done(run, kind):
 
 
 @pytest.mark.parametrize("how", ["pause", "forget", "idle", "plan"])
+@pytest.mark.usefixtures("small_heap")
 def test_no_secret_remains_in_memory(run, how):
     run.until(stops.RegistrationStop)
     assert password_of("admin").reveal() in live_secrets()

@@ -163,6 +163,7 @@ def test_read_only_commands_do_not_write_to_disk(quorum_cluster, path):
 
 
 @pytest.mark.long
+@pytest.mark.usefixtures("small_heap")
 def test_long_session_does_not_leak_memory(quorum_cluster):
     hsm = quorum_cluster.session().log_in("user1")
     hsm.ask(an_ec_key("key"))

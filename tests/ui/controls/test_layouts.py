@@ -44,7 +44,7 @@ def test_flow_layout_reports_size_hints(qapp):
 
 
 @pytest.fixture
-def new_wrappers(qtbot):
+def new_wrappers(small_heap, qtbot):
     """Provide a function that returns the layout item wrappers created during the test."""
 
     def wrappers():
