@@ -58,6 +58,62 @@ def test_response_is_multiline_json_and_help_is_plain_text(env):
     assert "error_code" not in person.shown
 
 
+@pytest.mark.parametrize("option", ["--help", "-h"])
+def test_help_option_without_a_command_lists_all_commands(env, option):
+    assert env.converse(option).shown == env.converse("help").shown
+
+
+@pytest.mark.parametrize("group", ["quorum", "quorum token-sign", "crypto sign", "key"])
+def test_help_option_after_a_group_lists_only_its_commands(env, group):
+    listed = env.converse("help").shown.splitlines()
+    commands = [line for line in listed if line.startswith(f"  {group} ")]
+    shown = env.converse(f"{group} --help").shown
+    assert shown.splitlines() == [f"Usage: {group} <COMMAND>", "", "Commands:", *commands]
+
+
+@pytest.mark.parametrize(
+    "rest",
+    ["--help", "-h", "--data-path x --help", "-h --data-path x", "--approval -h", "--new -h"],
+)
+def test_help_option_after_a_command_shows_only_its_usage(env, rest):
+    assert env.converse(f"crypto sign rsa-pkcs {rest}").shown == (
+        "Usage: crypto sign rsa-pkcs --key-filter FILTER... [--data BASE64] [--data-path FILE]"
+        " --hash-function HASH [--data-type TYPE] [--approval FILE]\n"
+    )
+
+
+@pytest.mark.parametrize(
+    ("line", "expected"),
+    [
+        ("quit", "Usage: quit\n"),
+        ("exit", "Usage: exit\n"),
+        ("help", "Usage: help [COMMAND]\n"),
+        ("cluster activate", "Usage: cluster activate [--password PASSWORD]\n"),
+        (f"{LOGIN[0]} --password '{SECRET}'", "\nUsage: login mfa-token-sign --username"),
+        ("fault hang", "WORDS]\nThis rehearsal command is not available on a real HSM.\n"),
+    ],
+)
+def test_help_option_executes_nothing_and_session_continues(env, line, expected):
+    person = env.converse(f"{line} --help", "user list")
+    usage, _, response = person.shown.partition("{")
+    assert expected in usage
+    assert "unactivated-admin" in response
+    assert person.questions == []
+    assert SECRET not in person.shown
+
+
+@pytest.mark.parametrize("words", ["quo", "quorum frobnicate", "users list"])
+def test_help_option_after_an_unknown_command_gets_an_error(env, words):
+    person = env.converse(f"{words} --help", "user list")
+    assert person.codes == [1, 0]
+    assert f"unrecognized command '{words}'" in person.data[0]
+
+
+def test_help_option_is_a_plain_value_after_an_equals_sign(env):
+    person = env.converse("login --username admin --role=-h")
+    assert "invalid value '-h' for '--role'" in person.data[0]
+
+
 def test_success_is_printable_ascii_and_failure_has_error_code():
     printed = success({"name": "M\u00fcller\x1b[2J\x7f"})
     assert printed.isascii()

@@ -87,6 +87,12 @@ def test_single_command_returns_json_and_exit_code(run, owned, tmp_path, capsys)
     assert (tmp_path / "log").stat().st_mode & 0o777 == 0o600
 
 
+@pytest.mark.usefixtures("owned")
+def test_single_command_with_help_option_prints_usage_without_logging_in(run):
+    environ = {**ENVIRON, "CLOUDHSM_PIN": "admin:wrong"}
+    assert run("user", "list", "--help", environ=environ) == (DONE, "Usage: user list\n")
+
+
 def test_invalid_cluster_file_is_reported_and_left_unchanged(run, state, tmp_path, capsys):
     (tmp_path / "folder").mkdir()
     (tmp_path / "text").write_text("something else")
