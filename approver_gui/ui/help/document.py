@@ -199,9 +199,12 @@ class HelpDocument(QTextDocument):
             box.setBottomMargin(self._points)
             box.setLeftMargin(_indent(blocks[0]) * self.indentWidth())
             box.setBackground(QColor(self._scheme.hover))
+            # Indent the rest of a wrapped line, or it would look like another command.
+            hanging = 2 * self._points if kind == "code" else 0
             for block in blocks:
                 layout = block.blockFormat()
-                layout.setLeftMargin(0)
+                layout.setLeftMargin(hanging)
+                layout.setTextIndent(-hanging)
                 layout.setRightMargin(0)
                 layout.setIndent(0)
                 if block is blocks[-1]:

@@ -174,6 +174,20 @@ def test_every_section_fits_a_narrow_column(language):
     assert too_wide == []
 
 
+def test_long_command_wraps_with_a_hanging_indent_and_is_copied_as_one_line(window):
+    command = "key generate" + " --public-label demo" * 12
+    document = _document(f"Before\n\n    {command}\n    quit\n\nAfter")
+    window.browser.show_document(document)
+    first, second = (it for it in document.blocks() if it.text() in (command, "quit"))
+    document.size()  # completes the layout
+
+    start, rest = (first.layout().lineAt(at).x() for at in (0, 1))
+    assert start == second.layout().lineAt(0).x() < rest
+    end = first.position() + len(command)
+    window.browser.setTextCursor(document.select(first.position(), end))
+    assert window.browser.createMimeDataFromSelection().text() == command
+
+
 def test_block_quote_is_a_warning_box():
     document = _document("Before\n\n> **Title** Text\n\nAfter")
     [box] = document.rootFrame().childFrames()
