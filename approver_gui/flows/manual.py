@@ -19,7 +19,7 @@ from approver_gui.text import Sentence, say
 from approver_gui.translations import resources
 
 GUIDE_GROUPS: Sequence[tuple[Sentence, Sequence[str]]] = (
-    (say("Everyone"), ("tasks", "tokens")),
+    (say("Everyone"), ("tasks", "tokens", "walkthrough")),
     (say("Approvers"), ("approver", "install", "cards", "journal", "live")),
     (
         say("Coordinators"),
