@@ -53,6 +53,9 @@ class ChangingSite(NearSite):
 
     def change(self, cluster_id: str, serials: str) -> None:
         self.plan.write_text(f'{PLAN}id = "{cluster_id}"\n')
+        self.replace_hsms(serials)
+
+    def replace_hsms(self, serials: str) -> None:
         self.troubles[DescribeHsms] = answering(
             lambda hsms: tuple(replace(hsms[0], serial_number=it) for it in serials)
         )

@@ -1,0 +1,45 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A home that has signed a token and confirmed a restored cluster's ID, from version 0.9.0.
+
+The backup predates the removal of user4 and the replacement of user3's approval key. The HSMs
+A and B became C and D. No user has logged in since.
+"""
+
+from pathlib import Path
+
+import pytest
+
+from approver_gui.journal import Act
+from tests.headless.codes import DONE
+from tests.headless.console import Console
+from tests.journeys.test_changed_cluster_id import NEW, OLD, ChangingSite
+from tests.journeys.test_released_coordinator import moved
+
+pytestmark = pytest.mark.linux_only("the coordinator runs only on Linux")
+
+ARCHIVE = Path(__file__).parents[1] / "data/released-0.9.0.tar.xz"
+
+
+@pytest.fixture
+def site(tmp_path) -> ChangingSite:
+    site = ChangingSite(moved("team", tmp_path / "team", ARCHIVE))
+    site.replace_hsms("CD")
+    return site
+
+
+def test_journal_loads_completely(site):
+    console = Console(site.folder / "home")
+    assert console.run("journal", "verify").code == DONE
+    entries = console.run("journal", "show", "--json").json["entries"]
+    assert len(entries) == len(site.places.journal_file.read_bytes().splitlines())
+    facts = {entry["act"]: entry["facts"] for entry in entries}
+    assert facts[Act.CLUSTER_ID_CHANGED] == {"cluster": NEW, "old": OLD, "new": NEW}
+    assert facts[Act.TOKEN_SIGNED]["network"] == "impossible, proven"
+
+
+def test_cluster_keeps_both_ids_and_its_roster(site):
+    assert site.run().code == DONE
+    recorded = site.recorded(NEW)
+    assert recorded.face.idents == {OLD, NEW}
+    members = recorded.keeper.load().members
+    assert {it.username for it in members if it.key} == {"user1", "user2", "user3"}
