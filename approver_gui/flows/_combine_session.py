@@ -78,6 +78,13 @@ class CombineState:
             now = max(now, current.issued_at)  # This computer's clock may be slow.
         return tuple(file for file in self.unsaved_tokens if not file.has_expired(now))
 
+    @property
+    def late_replies(self) -> tuple[InputFile, ...]:
+        """The replies to the expired token that this one replaces, while they are needed."""
+        if not isinstance(result := self.result, Combination) or self.saved:
+            return ()
+        return self.selection.late_replies if result.tally.missing else ()
+
     def awaits_decision(self, now: datetime) -> bool:
         """Return whether the token is plain, valid, unsaved and undecided on this computer."""
         current = self.selection.original
@@ -152,6 +159,21 @@ class CombineSession:
         self.add(read_inputs(paths), version_label)
         self._nested |= {path: () for path in paths if os.path.isdir(path)}  # noqa: PTH112
         self.state = self._with_unread(self.state)
+
+    def add_decided(self, paths: Sequence[Path], version_label: str) -> None:
+        """Add a token and then this computer's reply, and make that token the current one."""
+        shown = self.state.selection.original
+        new = read_inputs(paths)
+        self.add(new, version_label)
+        # The reply identifies the token even if the token's file has been overwritten.
+        digest = next((file.token_digest for file in reversed(new) if file.token_digest), None)
+        files = self.state.files
+        decided = next((it for it in files if it.token and it.token_digest == digest), None)
+        current = self.state.selection.original
+        if not (decided and decided.token and current):
+            return
+        if current.token_digest != digest or (shown and _is_rival(shown, decided)):
+            self.switch_to(decided.token)
 
     def remove(self, name: str) -> None:
         files = self._keep_only(lambda file: file.name != name)
@@ -369,6 +391,16 @@ class CombineSession:
             it.token.hex() in decision.texts("digests") and it.reason == decision.text("reason")
             for it in filter(None, signed)
         )
+
+
+def _is_rival(shown: InputFile, decided: InputFile) -> bool:
+    """Return whether another token was still valid when the decided one was issued.
+
+    The date of an unverified signature then does not show which of them it is for.
+    """
+    if shown.token_digest == decided.token_digest:
+        return False
+    return decided.issued_at is None or not shown.has_expired(decided.issued_at)
 
 
 def _is_token_file(file: InputFile) -> bool:

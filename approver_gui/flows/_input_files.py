@@ -7,10 +7,10 @@ the order in which the files were added.
 
 import os
 from collections import Counter
-from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from enum import Enum, auto
 from functools import cached_property
 from itertools import count
@@ -49,6 +49,7 @@ from approver_gui.tokens.voters import Policy
 MAX_FILES = 100  # in the window's list
 MAX_READ_FILES = 2000  # at once, including those of earlier tokens
 _UNKNOWN_TIME = datetime.min.replace(tzinfo=UTC)
+_RETRY_TIME = timedelta(minutes=30)  # at most, from a token to the one that replaces it
 
 
 class InputKind(Enum):
@@ -111,6 +112,15 @@ class InputFile:
 
     def has_expired(self, now: datetime) -> bool:
         return self.issued_at is not None and now - self.issued_at >= TOKEN_LIFE
+
+    @property
+    def quorum_scope(self) -> str:
+        """A token's service and key, which share a quorum value; "" for any other file."""
+        if not (token := self.token):
+            return ""
+        decoded = records(token)
+        key = f"0x{decoded[0].key_handle:x}" if decoded else token.key_reference
+        return f"{service_of(token)} {key}"
 
     def rejection_by(self, key: PublicKey) -> Rejection | None:
         """Return the file's rejection if ``key`` has signed it, otherwise None."""
@@ -356,6 +366,8 @@ class FileSelection:
     # These signatures are in ``set_aside``, although nothing proves which token they are for.
     dated_earlier: tuple[InputFile, ...] = ()
     added_before_switch: tuple[InputFile, ...] = ()
+    # These are in ``set_aside`` too. They answer the expired token that this one replaces.
+    late_replies: tuple[InputFile, ...] = ()
 
     @property
     def listed(self) -> tuple[InputFile, ...]:
@@ -363,19 +375,14 @@ class FileSelection:
 
     @property
     def quorum_scope(self) -> str:
-        """The current token's service and key, which share a quorum value; "" without one."""
-        if not (self.original and (token := self.original.token)):
-            return ""
-        decoded = records(token)
-        key = f"0x{decoded[0].key_handle:x}" if decoded else token.key_reference
-        return f"{service_of(token)} {key}"
+        return self.original.quorum_scope if self.original else ""
 
 
 def select_files(
     files: Iterable[InputFile],
     now: datetime,
     own_keys: Sequence[PublicKey] = (),
-    saved: Iterable[ServiceToken] = (),
+    saved: Sequence[ServiceToken] = (),
     switch: TokenSwitch = NO_SWITCH,
 ) -> FileSelection:
     """Choose the current token, and set aside the files of earlier ones.
@@ -385,7 +392,8 @@ def select_files(
     ordered = sorted(files, key=lambda file: (file.is_earlier_version, file.name))
     roster = next((it for it in ordered if it.kind is InputKind.ROSTER and it.path), None)
     rest = [file for file in ordered if file is not roster]
-    signed = _signed_digests(rest, [*own_keys, *_public_keys(rest, roster)])
+    keys = [*own_keys, *_public_keys(rest, roster)]
+    signed = _signed_digests(rest, keys)
     candidates = rest
     if token_digests(rest) - switch.tokens:
         candidates = [file for file in rest if file.token_digest not in switch.tokens]
@@ -397,6 +405,8 @@ def select_files(
     others = tuple(file for file in rest if not earlier.include(file))
     set_aside = tuple(filter(earlier.include, rest))
     unproven = [file for file in set_aside if earlier.unknown_signatures(file)]
+    replaced = _replaced_tokens(original, set_aside, now) - {token.digest for token in saved}
+    newer = [file for file in set_aside if not earlier.is_older(file)]
     return FileSelection(
         original,
         roster,
@@ -404,7 +414,49 @@ def select_files(
         set_aside,
         dated_earlier=tuple(filter(earlier.is_older, unproven)),
         added_before_switch=tuple(file for file in unproven if not earlier.is_older(file)),
+        late_replies=_late_replies(newer, replaced, keys, (original, *others)),
     )
+
+
+def _replaced_tokens(
+    current: InputFile, files: Sequence[InputFile], now: datetime
+) -> set[bytes]:
+    """Return the digests of the tokens that seem to have expired unused just before this one.
+
+    A copied folder dates all its files alike, so only the issue times can identify them.
+    """
+    if current.issued_at is None:
+        return set()
+    now = max(now, current.issued_at)  # This computer's clock may be slow.
+    combined = {it.token.digest for it in files if it.token and len(it.token.approvals) > 1}
+    return {
+        file.token.digest
+        for file in files
+        if file.token and file.issued_at and file.has_expired(now)
+        if current.issued_at - file.issued_at <= _RETRY_TIME
+        if file.quorum_scope == current.quorum_scope
+    } - combined
+
+
+def _late_replies(
+    files: Sequence[InputFile],
+    digests: Collection[bytes],
+    keys: Sequence[PublicKey],
+    listed: Sequence[InputFile],
+) -> tuple[InputFile, ...]:
+    """Return the files in which a key signed one of the digests, but not the current token.
+
+    ``listed`` starts with the current token.
+    """
+
+    def has_signed(key: PublicKey, file: InputFile, signed: Collection[bytes]) -> bool:
+        return any(key.verify(digest, it.signature) for digest in signed for it in file.entries)
+
+    if not (digests and files):
+        return ()
+    current = token_digests(listed[:1])
+    missing = [key for key in keys if not any(has_signed(key, it, current) for it in listed)]
+    return tuple(it for it in files if any(has_signed(key, it, digests) for key in missing))
 
 
 def _public_keys(files: Iterable[InputFile], roster: InputFile | None) -> Iterator[PublicKey]:

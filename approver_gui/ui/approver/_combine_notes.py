@@ -95,6 +95,12 @@ class SetAsidePanel(MessagePanel):
             template += " " + tr("Number of rejections among them: {rejections}.")
         lines = [template.format(count=len(files), rejections=len(rejections))]
         lines += map(describe_rejection, rejections[:_MOST_QUOTED])
+        if late := state.late_replies:
+            advice = tr(
+                "These signatures are for a token that has expired: {files}. Ask their signers"
+                " to sign this token."
+            )
+            lines.append(advice.format(files=_names(late)))
         if recent := state.recent_signatures:
             advice = tr(
                 "These signatures were set aside only because they are dated before the token:"

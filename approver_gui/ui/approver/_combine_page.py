@@ -342,6 +342,9 @@ class CombinePage(FileDropPage):
         if paths:
             self._change(partial(self._session.add_paths, paths, _version_label()))
 
+    def add_decided(self, paths: Sequence[Path]) -> None:
+        self._change(partial(self._session.add_decided, paths, _version_label()))
+
     def take_files(self, paths: Sequence[Path]) -> None:
         self.add_files(paths)
 

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for the links between the review and Combine signatures, and for rejections there."""
 
+from datetime import timedelta
 from pathlib import Path
 
 import pytest
@@ -10,7 +11,7 @@ from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.journal import Act
 from approver_gui.tokens import operation_file
 from approver_gui.ui.approver._combine_page import SaveRejectedDialog
-from tests.builders import a_file, a_login_token, an_approval
+from tests.builders import NOW, a_file, a_login_token, a_service_token, an_approval
 from tests.flows.approving.operation import a_sheet
 from tests.flows.evidence.test_receipt_rejections import a_rejection
 from tests.journeys.window_user import plain
@@ -274,3 +275,50 @@ def test_image_of_a_rejection_on_the_signed_page_is_named_like_one(approver):
     view.next_reply.click()
 
     assert view.code.file_stem == "rejection"
+
+
+def decide_and_combine(custodian, token, name, *, approves=True):
+    stage = custodian.stage
+    stage.controller.at_tokens()
+    stage.open(token, name)
+    if approves:
+        stage.approve("Checked by phone")
+        stage.click(stage.page.done.combine)
+    else:
+        reject_with_signature(stage)
+        stage.click(*links_after_rejection(stage))
+    return custodian.page._state
+
+
+@pytest.mark.parametrize("approves", [True, False])
+def test_link_shows_the_decided_token_although_a_newer_one_is_listed(custodian, approves):
+    custodian.stage.lay(NEXT, "next.json")
+    custodian.add("next.json")
+
+    state = decide_and_combine(custodian, TOKEN, "token.json", approves=approves)
+
+    assert state.selection.original.token == TOKEN
+    assert [file.token for file in state.selection.set_aside] == [NEXT]
+
+
+def test_link_does_not_complete_the_next_token_with_a_spare_signature(custodian):
+    decide_and_combine(custodian, TOKEN, "token.json")
+    custodian.add("ann.sig", "ben.sig")
+    custodian.save()
+
+    state = decide_and_combine(custodian, NEXT, "next.json")
+
+    assert state.selection.original.token == NEXT
+    assert not custodian.page.save.isEnabled()
+    assert len(state.files) == 6
+    assert "ben.sig" in plain(custodian.page.set_aside.words.text())
+
+
+def test_link_keeps_an_early_signature_if_the_listed_token_expired_long_ago(custodian):
+    old = a_service_token(service="key-usage", issued_at=NOW - timedelta(hours=1))
+    custodian.stage.lay(old, "old.json")
+    custodian.add("old.json", "ben.sig")
+
+    decide_and_combine(custodian, TOKEN, "token.json")
+
+    assert ("ben", signature("ben")) in custodian.save()

@@ -8,7 +8,7 @@ import pytest
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows._input_files import MAX_FILES, read_inputs
-from tests.builders import NOW, a_service_token
+from tests.builders import NOW, a_service_token, an_approval
 from tests.flows.evidence.test_receipt_rejections import a_rejection
 from tests.hsm.approvers import key_of
 from tests.journeys.window_user import plain
@@ -191,3 +191,53 @@ def test_reading_stops_once_there_are_too_many_unrelated_files(tmp_path):
     assert len(read_inputs([*photos[1:], photos[1]])) == MAX_FILES
     with pytest.raises(RefusedError, match="at most 100"):
         read_inputs(photos)
+
+
+def add_expired(custodian, *, minutes=12, **fields):
+    """Add a token that expired before the current one, and Ann's and Ben's public keys."""
+    fields = {"service": "key-usage", **fields}
+    expired = a_service_token(issued_at=NOW - timedelta(minutes=minutes), **fields)
+    set_date(custodian.stage.lay(expired, "expired.json"), NOW)
+    custodian.add("expired.json", "next.json", "ann.pub", "ben.pub")
+    return expired
+
+
+def signed_copy(token, *users):
+    for user in users:
+        token = token.with_approval(
+            an_approval(user, signature=key_of(user).sign(token.digest))
+        )
+    return token
+
+
+@pytest.mark.parametrize("is_bare", [True, False])
+@pytest.mark.parametrize("signers", [["ben"], ["ann", "cat"]])
+def test_late_reply_to_an_expired_token_is_named_while_it_is_needed(
+    custodian, is_bare, signers
+):
+    expired = add_expired(custodian)
+    if is_bare:
+        sign(custodian, "ben", expired, "late")
+    else:
+        set_date(custodian.stage.lay(signed_copy(expired, "ben"), "late"), NOW)
+
+    custodian.add("late")
+    assert "a token that has expired: late. Ask" in set_aside(custodian)
+
+    custodian.add("cat.pub", *(sign(custodian, it, NEXT, f"{it}.next.sig") for it in signers))
+    assert "expired" not in set_aside(custodian)
+
+
+@pytest.mark.parametrize("case", ["old token", "old file", "other service", "combined"])
+def test_signature_that_is_not_a_late_reply_is_only_counted(custodian, case):
+    fields = {"old token": {"minutes": 31}, "other service": {"service": "user"}}
+    expired = add_expired(custodian, **fields.get(case, {}))
+    if case == "combined":
+        set_date(custodian.stage.lay(signed_copy(expired, "ann", "ben"), "all.json"), NOW)
+        custodian.add("all.json")
+    time = NOW - timedelta(minutes=5) if case == "old file" else NOW
+
+    custodian.add(sign(custodian, "ben", expired, "ben.old.sig", time))
+
+    count = 3 if case == "combined" else 2
+    assert set_aside(custodian) == f"Files of earlier tokens set aside: {count}."
