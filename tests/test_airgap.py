@@ -2,21 +2,48 @@
 """Tests for detecting active network interfaces from the kernel's files."""
 
 import os
+import shutil
 from pathlib import Path
 
 import pytest
 
 from approver_gui.airgap import RULE_FILE, Airgap, detect_airgap, detect_airgap_on_windows
 
-ETHERNET, LOOPBACK, NONE = 1, 772, 65534
+ETHERNET, PPP, LOOPBACK, NONE = 1, 512, 772, 65534
+DEFAULT_ROUTES = {
+    "route": "Iface Destination Gateway\n{}\t00000000\t010200C0\t0003\t0\t0\t0\t00000000\t0\n",
+    "ipv6_route": f"{'0' * 32} 00 {'0' * 32} 00 {'0' * 32} 00000400 00000001 0 3 {{}}\n",
+}
 needs_sysfs = pytest.mark.linux_only("needs sysfs")
 
 
 @pytest.fixture
 def net(tmp_path):
-    folder = tmp_path / "net"
-    folder.mkdir()
+    """Provide ``/sys/class/net`` of a computer with a PCI bus and no interfaces."""
+    (tmp_path / "sys/bus/pci/devices/host-bridge").mkdir(parents=True)
+    folder = tmp_path / "sys/class/net"
+    folder.mkdir(parents=True)
     return folder
+
+
+def connected(net: Path) -> tuple[str, ...] | None:
+    return detect_airgap(net, routes=net.parent).up
+
+
+def add_adapter(net: Path, name: str, *, state: str = "", bus: str = "pci") -> None:
+    """Add a network device. Without a state, its interface is in another namespace."""
+    device = net.parents[1] / "bus" / bus / "devices" / name
+    (device / "net").mkdir(parents=True)
+    if state:
+        add_interface(device / "net", name, state=state, carrier="1")
+        (device / "net" / name / "device").symlink_to(device)
+        (net / name).symlink_to(device / "net" / name)
+
+
+def add_software_interfaces(net: Path) -> None:
+    add_interface(net, "lo", state="unknown", carrier="1", kind=LOOPBACK)
+    add_interface(net, "bridge", state="up")
+    add_interface(net, "tunnel", state="unknown", carrier="1", kind=NONE)
 
 
 def add_interface(
@@ -45,19 +72,43 @@ def test_absence_of_network_drivers_is_detected(net, tmp_path, drivers, has_driv
 
 
 @needs_sysfs
-def test_ethernet_and_tunnel_interfaces_are_reported_only_if_up(net, tmp_path):
-    add_interface(net, "lo", state="unknown", carrier="1", kind=LOOPBACK)
-    add_interface(net, "wlan0", state="down")
-    add_interface(net, "eth1", state="lowerlayerdown", carrier="0")
-    add_interface(net, "tun0", state="unknown", carrier="1", kind=NONE)
-    add_interface(net, "tun1", state="unknown", carrier="0", kind=NONE)
-    add_interface(net, "dummy0", state="unknown")
-    # Loopback is detected by type, not by name.
-    add_interface(net, "eth0", state="up", carrier="1", kind=LOOPBACK)
-    add_interface(tmp_path, "device", state="up", carrier="1")
-    (net / "eth2").symlink_to(tmp_path / "device")
+def test_only_connected_adapters_and_modems_are_reported_whatever_their_names(net):
+    add_software_interfaces(net)
+    add_interface(net, "eth0", state="up")
+    add_adapter(net, "wlan0", state="down")
+    add_adapter(net, "eth1", state="lowerlayerdown")
     (net / "bonding_masters").write_text("")
-    assert detect_airgap(net) == Airgap(("eth2", "tun0"))
+    (net.parent / "route").write_text(DEFAULT_ROUTES["route"].format("tunnel"))
+    assert connected(net) == ()
+    add_adapter(net, "docker0", state="up", bus="virtio")
+    add_adapter(net, "phone", state="unknown", bus="usb")
+    add_interface(net, "dial-up", state="unknown", carrier="1", kind=PPP)
+    add_interface(net, "hung-up", state="unknown", carrier="0", kind=PPP)
+    assert connected(net) == ("dial-up", "docker0", "phone")
+
+
+@pytest.mark.parametrize("hidden", ["adapter", "buses"])
+@needs_sysfs
+def test_container_is_connected_or_unknown_but_never_offline(net, hidden):
+    if hidden == "adapter":
+        add_adapter(net, "host", bus="virtio")
+    else:
+        shutil.rmtree(net.parents[1] / "bus")
+    add_interface(net, "lo", state="unknown", carrier="1", kind=LOOPBACK)
+    add_interface(net, "dummy0", state="unknown")
+    assert connected(net) is None
+    add_interface(net, "eth0", state="up")
+    assert connected(net) == ("eth0",)
+
+
+@pytest.mark.parametrize("table", DEFAULT_ROUTES)
+@needs_sysfs
+def test_machine_without_an_adapter_is_connected_only_by_a_default_route(net, table):
+    add_software_interfaces(net)
+    (net.parent / "route").write_text("bridge 000011AC 00000000 0001 0 0 0 0000FFFF 0 0 0\n")
+    assert connected(net) == ()
+    (net.parent / table).write_text(DEFAULT_ROUTES[table].format("tunnel"))
+    assert connected(net) == ("tunnel",)
 
 
 @needs_sysfs
@@ -70,7 +121,7 @@ def test_network_state_is_unknown_if_sysfs_is_unreadable(net):
 @needs_sysfs
 def test_interface_removed_during_scan_is_ignored(net, monkeypatch):
     add_interface(net, "eth0", state="up")
-    add_interface(net, "eth1", state="up")
+    add_adapter(net, "eth1", state="up")
     real = os.stat
 
     def stat(path, *arguments, **named):

@@ -67,6 +67,7 @@ def test_only_unix_sockets_can_be_opened_after_network_is_disabled():
     ("airgap", "noted"),
     [
         (Airgap((), is_given_up=True), "impossible, proven"),
+        (Airgap(("wlan0",), is_given_up=True), "impossible, proven"),
         (Airgap(()), "no connection seen"),
         (Airgap(("eth0", "wlan0")), "reachable: eth0, wlan0"),
         (Airgap(None), "not known"),
@@ -81,8 +82,10 @@ def test_only_unix_sockets_can_be_opened_after_network_is_disabled():
 def test_journal_records_network_state_with_signature(tmp_path, airgap, noted):
     approver = Harness(tmp_path)
     approver.flow = ApproveFlow(
-        approver.store, approver.journal, approver.clock, lambda: airgap.noted
+        approver.store, approver.journal, approver.clock, lambda: airgap.journal_facts
     )
     approver.sign()
     (entry,) = (record for record in approver.entries() if record.act == Act.TOKEN_SIGNED)
     assert entry.facts["network"] == noted
+    interfaces = {(): "none detected", None: "not known"}.get(airgap.up)
+    assert entry.facts["connected_interfaces"] == (interfaces or ", ".join(airgap.up))

@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from approver_gui.journal import Act
+from approver_gui.ui.journal.words import entry_words, fact_words
 from tests.headless.codes import DONE
 from tests.headless.console import Console
 from tests.journeys.test_changed_cluster_id import NEW, OLD, ChangingSite
@@ -43,3 +44,10 @@ def test_cluster_keeps_both_ids_and_its_roster(site):
     assert recorded.face.idents == {OLD, NEW}
     members = recorded.keeper.load().members
     assert {it.username for it in members if it.key} == {"user1", "user2", "user3"}
+
+
+def test_blocked_network_is_said_to_concern_only_the_process(site):
+    (entry,) = site.recorded().journal.find(Act.TOKEN_SIGNED)
+    printed = Console(site.folder / "home").run("journal", "show").out
+    for text in (printed, entry_words(entry), fact_words(entry.facts)):
+        assert "impossible, proven (for this process only; the computer may" in text

@@ -97,8 +97,8 @@ def test_long_path_does_not_widen_window(approver: Stage):
 
 
 def test_many_network_interfaces_do_not_widen_window(approver: Stage):
-    approver.airgap = Airgap(tuple(f"veth{n}" for n in range(40)))
-    approver.controller._render_network()
+    approver.settle()
+    approver.controller._render_network(Airgap(tuple(f"veth{n}" for n in range(40))))
     QApplication.processEvents()
     assert approver.window.width() == WIDTH
     (network,) = [

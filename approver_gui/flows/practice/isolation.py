@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Keep real keys and real requests out of practice, whose folder is deleted on exit."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from datetime import datetime
 from pathlib import Path
 
@@ -33,7 +33,7 @@ class PracticeApproveFlow(ApproveFlow):
         store: KeyStore,
         journal: Journal,
         clock: Callable[[], datetime],
-        network: Callable[[], str] | None = None,
+        network: Callable[[], str | Mapping[str, str]] | None = None,
         *,
         is_own: Callable[[Token], bool],
         received: Path | None = None,

@@ -46,7 +46,7 @@ class ApproverContext(WindowContext):
             store,
             journal,
             clock,
-            look and (lambda: look().noted),
+            look and (lambda: look().journal_facts),
             received=places.received_folder,
         )
         self.approving.creates_profiles = True

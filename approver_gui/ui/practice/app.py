@@ -95,7 +95,7 @@ class PracticeWindows(QObject):
                 user.store,
                 user.journal,
                 session.clock,
-                lambda: self._network_state().noted,
+                lambda: self._network_state().journal_facts,
                 is_own=session.is_own,
                 received=user.places.received_folder,
             ),

@@ -150,6 +150,13 @@ def test_first_sample_takes_at_most_five_clicks_in_approver_only_practice(alone)
 
 
 @pytest.mark.long
+def test_practice_records_the_computers_interfaces(alone):
+    alone.approve_first_sample()
+    (entry,) = alone.practice.session.user.journal.find(Act.TOKEN_SIGNED)
+    assert detect_airgap().journal_facts.items() <= entry.facts.items()
+
+
+@pytest.mark.long
 def test_rejecting_the_tampered_sample_explains_the_changed_account(alone):
     alone.skip_to(TAMPERED)
     assert alone.page.state.verdict is Verdict.DOUBT
