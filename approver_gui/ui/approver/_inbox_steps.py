@@ -17,6 +17,8 @@ from approver_gui.flows.approving.token_queue import MAX_FILES, FileOutcome
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.decisions import DecisionSteps
 from approver_gui.ui.approver.request_finder import RequestFinder
+from approver_gui.ui.controls.dialogs import ask_files
+from approver_gui.ui.controls.theme import tr
 
 
 class InboxSteps:
@@ -31,6 +33,7 @@ class InboxSteps:
         *,
         open_files: Callable[[Sequence[Path]], None],
         enqueue: Callable[[Sequence[ListedRequest]], None],
+        last_folder: Callable[[], Path],
     ) -> None:
         self._parent = parent
         self._context = context
@@ -39,6 +42,7 @@ class InboxSteps:
         self._decisions = decisions
         self._open_files = open_files
         self._enqueue = enqueue
+        self._last_folder = last_folder
 
     def take_next_step(self, row: InboxRow) -> None:
         """Take the next step for a row of the inbox."""
@@ -84,15 +88,34 @@ class InboxSteps:
             dialog.reject()
             self._open_row(row)
 
+        def open_receipt() -> None:
+            if paths := self._ask_for_receipt(row, dialog):
+                dialog.reject()
+                self._open_files(paths)
+
         def closed(_none: None) -> None:
             dialog.succeed()
             self._finder.search()
 
+        dialog.open_receipt.clicked.connect(open_receipt)
         dialog.show_file.clicked.connect(show_file)
         dialog.save_reply.clicked.connect(lambda: self._decisions.save_stored(dialog, row))
         dialog.show_code.clicked.connect(lambda: self._decisions.show_stored(dialog, row))
         close = partial(close_row, row, self._context.journal)
         dialog.open_for(lambda _values: self._run(close, closed, dialog.fail))
+
+    def _ask_for_receipt(self, row: InboxRow, parent: QWidget) -> Sequence[Path]:
+        """Ask for files, starting in the token's folder unless the token was scanned."""
+        token = row.file.path if row.file else None
+        if token and not token.is_relative_to(self._context.places.received_folder):
+            folder = token.parent
+        else:
+            folder = self._last_folder()
+        kinds = tr(
+            "Receipts and QR code images (*.json *.png *.jpg *.jpeg *.bmp *.webp)"
+            ";;All files (*)"
+        )
+        return ask_files(parent, tr("Open receipt"), folder, kinds)
 
     def list_old_scans(self) -> None:
         from approver_gui.ui.approver.approve_dialogs import OldScansDialog

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QWidget
 
 from approver_gui.codes.pictures import is_installed
 from approver_gui.flows.approving.code_exchange import ANSWER_VERSION
-from approver_gui.flows.approving.inbox import InboxRow
+from approver_gui.flows.approving.inbox import InboxRow, InboxState
 from approver_gui.flows.approving.record import PENDING_LIMIT, InboxReminder
 from approver_gui.text import Sentence, safe_text
 from approver_gui.ui.approver.inbox_view import note_of, state_of
@@ -77,9 +77,14 @@ class OperationDialog(TaskDialog):
         is_unsent = row.reminder is InboxReminder.UNSENT
         has_reply = is_unsent or row.shown_reply is not None
         action = self._action or tr("Close")
-        super().__init__(
-            shown_name(row.name), action, parent, role="" if has_reply else "primary"
-        )
+        awaits_receipt = bool(row.pending) and row.state is InboxState.RECEIPT
+        role = "" if has_reply or awaits_receipt else "primary"
+        super().__init__(shown_name(row.name), action, parent, role=role)
+        self.open_receipt = button(tr("Open receipt..."), role="" if has_reply else "primary")
+        if awaits_receipt:
+            self.buttons.insert(self.buttons.count(), self.open_receipt)
+        if awaits_receipt and not has_reply:
+            self.open_receipt.setFocus()
         self.note(f"{shown_id(row.operation_id)} \u00b7 {state_of(row)}: {note_of(row, now)}.")
         self.show_file = button(
             tr("Show request") if row.file and row.file.is_request else tr("Show token")

@@ -5,7 +5,7 @@ import shutil
 
 import pytest
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QMessageBox
+from PySide6.QtWidgets import QFileDialog, QMessageBox, QPushButton
 
 from approver_gui.flows.approving.code_exchange import content_of
 from approver_gui.flows.approving.inbox import build_inbox, close_without_receipt
@@ -195,6 +195,29 @@ def test_closing_without_receipt_is_recorded_and_a_late_receipt_is_still_checked
     assert not records_of(inbox.book).pending()
     inbox.lay(dump(a_receipt(receipt.token, receipt.sheet, b"900000")), "r.json")
     assert states(inbox) == ["To review"]
+
+
+def test_main_button_of_a_waiting_approval_opens_its_receipt(inbox, tmp_path):
+    path = tmp_path / "sent by mail.json"
+    path.write_bytes(dump(approve_from_inbox(inbox)))
+    inbox.click(first(inbox).open)
+    dialog = inbox.dialog(OperationDialog)
+    buttons = (it for it in dialog.findChildren(QPushButton) if it.isVisible())
+    assert [it for it in buttons if it.property("role") == "primary"] == [dialog.open_receipt]
+    assert dialog.focusWidget() is dialog.open_receipt
+    folders = []
+
+    def cancel(chooser):
+        folders.append(chooser.directory().dirName())
+        chooser.reject()
+
+    inbox.when_modal(QFileDialog, cancel)
+    inbox.click(dialog.open_receipt)
+    assert (folders, dialog.isVisible()) == (["key-usage-payment-0123abcd"], True)
+
+    inbox.choose(path)
+    inbox.click(dialog.open_receipt)
+    assert inbox.acts()[-1] == "receipt_matched"
 
 
 def test_decision_in_another_process_updates_the_row(inbox):
