@@ -71,8 +71,6 @@ LOG_OF = 3
 """The index of the column that shows the log stream."""
 _WIDTHS = (28, 24, 30, 18, 30)
 """The column widths in characters. The last column takes the remaining space."""
-_USER = "user name"
-_TARGET = "target user name"
 _SHORT = {
     MatchKind.NOT_LOGGED: say("logging not expected"),
     MatchKind.NOT_COVERED: say("outside log period"),
@@ -163,12 +161,8 @@ def _when(row: TimelineRow) -> str:
 def _event(row: TimelineRow) -> str:
     if not row.raw:
         return ""
-    lines = (line.partition(":") for line in row.raw.split("\n"))
-    fields = {name.strip().casefold(): value.strip() for name, _, value in lines}
-    user = fields.get(_USER, "")
-    target = fields.get(_TARGET, "")
-    by = tr("by {user}").format(user=user) if user and target else ""
-    return " ".join(filter(None, (row.opcode or tr("unknown"), target or user, by)))
+    by = tr("by {user}").format(user=row.by) if row.by else ""
+    return " ".join(filter(None, (row.opcode or tr("unknown"), row.username, by)))
 
 
 def _entry(row: TimelineRow) -> str:
