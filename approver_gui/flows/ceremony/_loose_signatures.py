@@ -6,11 +6,14 @@ signed. The signature is then counted by the same rules as one in a token file.
 """
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from hashlib import sha256
 
 from approver_gui.flows.ceremony.ceremony import Ceremony
+from approver_gui.incoming.pem import blocks
+from approver_gui.incoming.text import ParseError, decode_text
 from approver_gui.keys._loose_files import (
     LooseSignature,
     approval_of,
@@ -28,6 +31,7 @@ from approver_gui.tokens.voters import MistakeKind
 
 File = tuple[str, bytes]  # name and untrusted content
 MAX_REMEMBERED = 500
+_MODULUS = slice(33, 33 + SIGNATURE_BYTES)  # in the SubjectPublicKeyInfo of an RSA-2048 key
 _GENERIC_NAME = re.compile(
     r"(?:(?:approval|token|my)[._ -])?sig(?:ned|nature)?(?:[._ -]\w{1,9}){0,2}", re.IGNORECASE
 )
@@ -115,6 +119,24 @@ def is_meant_as_approval(file: File, live: Sequence[Ceremony], roster: Roster) -
         or bool(_GENERIC_NAME.fullmatch(name))
         or bool(signature and ceremonies_signed(signature, live, roster))
     )
+
+
+def is_key_of_colleague(
+    file: File, live: Sequence[Ceremony], roster: Roster, own_names: Collection[str]
+) -> bool:
+    """Return whether a private key evidently belongs to another approver of an active token.
+
+    An unencrypted key contains its public modulus. An encrypted one has only its file name.
+    """
+    name, data = file
+    voters = {seat.voter.username for ceremony in live for seat in ceremony.tally.seats}
+    colleagues = voters.difference(own_names)
+    with suppress(ParseError):  # The key is binary.
+        data = b"".join(block.der for block in blocks(decode_text(data))) or data
+    owners = {it.username for it in roster.members if it.key and it.key.spki[_MODULUS] in data}
+    if owners:
+        return owners.isdisjoint(own_names) and not owners.isdisjoint(colleagues)
+    return _user_in(name, roster) in colleagues or bool(live and _GENERIC_NAME.fullmatch(name))
 
 
 def split_loose(

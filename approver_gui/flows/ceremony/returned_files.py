@@ -12,6 +12,9 @@
 4. A bare signature or a JSON entry belongs to the token that a roster key signed. If its key is
    unknown, it is kept in case the key is added. In a folder, an unusable one is reported only
    if it is evidently meant as an approval.
+
+5. A private key is never added or stored. In a folder, it is reported only if it is evidently a
+   colleague's.
 """
 
 import re
@@ -27,6 +30,7 @@ from approver_gui.flows.ceremony._loose_signatures import (
     ceremonies_signed,
     covers_token_file,
     has_known_key,
+    is_key_of_colleague,
     is_meant_as_approval,
     names_user,
 )
@@ -44,6 +48,8 @@ from approver_gui.flows.ceremony.request_replies import (
 from approver_gui.flows.ceremony.request_store import StoredRequest
 from approver_gui.flows.ceremony.review_requests import AddedReplies, NamedFile, ReviewRequests
 from approver_gui.flows.exchange._returned import signature_damage
+from approver_gui.incoming.file_types import is_private_key
+from approver_gui.journal import Act
 from approver_gui.keys._loose_files import read_signatures
 from approver_gui.keys._rejection_signers import attributed, unverified_cause, unverified_words
 from approver_gui.keys.roster import Roster
@@ -136,6 +142,7 @@ class _FileRouter:
     def __init__(
         self, flow: CoordinateFlow, reviews: ReviewRequests | None, delivery: Delivery
     ) -> None:
+        self._journal = flow.journal
         self._rejections = flow.rejections
         self._reviews = reviews
         self._state = flow.require_login()
@@ -157,6 +164,8 @@ class _FileRouter:
         target = self._ceremonies.get(file.target)
         if read_signatures(file.data) and not is_named_like_rejection(file.name):
             self._route_signature(file, target)
+        elif is_private_key(file.data) and not is_named_like_rejection(file.name):
+            self._route_private_key(file)
         elif damage := _signature_problem(file):
             self._route_damaged_signature(file, target, damage)
         else:
@@ -215,6 +224,30 @@ class _FileRouter:
         if not self._live:
             return False
         return is_meant_as_approval((file.name, file.data), self._live, self._roster)
+
+    # --- Private keys ---
+
+    def _route_private_key(self, file: ReturnedFile) -> None:
+        if not file.is_found or is_key_of_colleague(
+            (file.name, file.data), self._live, self._roster, self._own_names
+        ):
+            self._warn(file, _PRIVATE_KEY)
+        elif is_token_like(file.name, file.data):
+            self.delivery.unrelated.append(file)
+
+    @cached_property
+    def _own_names(self) -> set[str]:
+        """The logged-in person's users, and those whose keys this computer has stored."""
+        members = self._roster.members
+        name = self._state.who.username.lower()
+        persons = {it.person for it in members if it.username == name and it.person}
+        added = self._journal.find(Act.KEY_CREATED, Act.KEY_IMPORTED, Act.KEY_RESTORED)
+        fingerprints = {entry.text("fingerprint") for entry in added}
+        return {name} | {
+            it.username
+            for it in members
+            if it.person in persons or (it.key and it.key.fingerprint().hex() in fingerprints)
+        }
 
     # --- Replies, tokens and sheets ---
 
@@ -386,6 +419,10 @@ DAMAGED_REPLY = say("The reply is damaged and was ignored. It may be a rejection
 KEY_NOT_IN_ROSTER = say(
     "This signature does not count, because no key in the roster made it. Add the signer's"
     " public key, or ask them to sign again with their registered key."
+)
+_PRIVATE_KEY = say(
+    "This is a private key, not an approval. It was neither used nor stored. If it was sent to"
+    " you, tell its owner to replace the key, and delete every copy."
 )
 _WHOLE_FILE = say(
     "This signature does not count, because it covers the whole token file. Ask the approver to"

@@ -25,13 +25,14 @@ IMAGE_SUFFIXES = (
     *(".heic", ".heif", ".avif", ".tif", ".tiff"),
 )
 _COPY = r"( ?\(\d+\)|[- ]\d+|( -)? (copy|kopie))?"
+_CONFLICT = r"(\.sync-conflict-\d{8}-\d{6}(-[0-9A-Za-z]{7})?)*"  # added by Syncthing
 _CODE = r"\.code(-\d+-of-\d+)?"
 # the names that "Save image..." and ``code show`` give to tokens, requests and receipts
 _SENT_IMAGE = re.compile(
     r"((token|request)(-[0-9a-f]{8,})?|[0-9a-f]{8}-token-\d+(-part-\d+)?|.*\.(request|receipt))"
-    rf"(\.sheet)?({_CODE})?{_COPY}\.png"
+    rf"(\.sheet)?({_CODE})?{_COPY}{_CONFLICT}\.png"
 )
-_CODE_ENDING = re.compile(rf"{_CODE}\.png$")
+_CODE_ENDING = re.compile(rf"{_CODE}{_CONFLICT}\.png$")
 _SYSTEM_FOLDERS = ("__macosx", "@eadir", "$recycle.bin", "#recycle", "#snapshot", "lost+found")
 _MAX_DEPTH = 3
 _MAX_SUBFOLDERS = 200

@@ -16,7 +16,8 @@
    in later scans.
 
 5. Hidden, temporary, non-regular, oversized and irrelevant files are ignored. Links are not
-   followed. Nothing in the folder is ever changed.
+   followed. Nothing in the folder is ever changed. A private key is reported if it may have
+   been sent as a reply.
 
 6. An unreadable file is reported once and retried. A missing or silent folder is reported as a
    status, not as an error, and the scan state of its files is reset.
@@ -40,8 +41,10 @@ from typing import NamedTuple
 from approver_gui.errors import FileAccessError
 from approver_gui.files import NO_LINK, open_regular
 from approver_gui.flows.exchange.listing import MAX_NAMES, FolderListing, list_folder
+from approver_gui.flows.exchange.operation_names import folder_id
 from approver_gui.flows.files import unreadable
 from approver_gui.flows.folder_timeout import SilentFolderError, in_folder, watching
+from approver_gui.incoming.file_types import is_private_key
 from approver_gui.incoming.pem import is_key_like
 from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.text import Sentence, say
@@ -330,11 +333,17 @@ def _read(path: Path, seen: SeenFile, wanted: FileKinds) -> tuple[SeenFile, byte
         return replace(seen, stamp=_NO_STAMP), None
     done = replace(seen, is_done=True)
     if not _is_wanted(wanted, path.name, data):
-        return done, None
+        return done, data if _may_be_reply(path, seen) and is_private_key(data) else None
     may_be_half = wanted is FileKinds.TOKENS and seen.waited < PATIENCE_LOOKS
     if may_be_half and not (_is_json(data) or _is_signature(path.name, data)):
         return replace(seen, waited=seen.waited + 1), None
     return done, data
+
+
+def _may_be_reply(path: Path, seen: SeenFile) -> bool:
+    """Return False for a file that was already in a shared folder, such as Downloads."""
+    is_named = "sig" in path.name.lower().split(".")
+    return seen.since > 1 or is_named or bool(folder_id(path.parent.name))
 
 
 def _content(path: Path, stamp: _Stamp) -> bytes | None:

@@ -13,6 +13,7 @@ from approver_gui.flows.folder_timeout import time_limit
 
 ID = "b055a37e"
 OWN = f"key-usage-pay-{ID}"
+CONFLICT = ".sync-conflict-20270314-091502-K7Q2M4X"
 
 
 def write(path, data=b"blurred"):
@@ -36,6 +37,9 @@ def names(unread, drive):
         (f"{OWN}/{OWN}/a.rejected.json", ""),
         (f"{OWN}/{ID}-token-1.code-1-of-2.png", ""),
         (f"{OWN}/{ID}.receipt (1).png", ""),
+        (f"{OWN}/{ID}-token-1.code{CONFLICT}.png", ""),
+        (f"{OWN}/photo{CONFLICT}.png", f"photo{CONFLICT}.png"),
+        (f"{OWN}/rejection{CONFLICT}.png", f"rejection{CONFLICT}.png"),
         (f"{OWN}/@eaDir/rejection.png", ""),
         ("beach.jpg", ""),
         ("key-usage-other-00000000/rejection.png", ""),
@@ -93,3 +97,11 @@ def test_failed_images_that_the_note_omits_are_reported_separately(tmp_path):
 
     assert drop.failed_elsewhere(["0123abcd"], [tmp_path]) == images[:2]
     assert drop.failed_elsewhere([], [tmp_path]) == images
+
+
+def test_conflict_copy_of_an_image_that_is_named_after_its_token_gets_no_note(tmp_path):
+    for name in ("pay.json", f"pay.code{CONFLICT}.png", f"other.code{CONFLICT}.png"):
+        write(tmp_path / OWN / name)
+    unread = UnreadReplies()
+    unread.add_dropped(tmp_path, [ID], has_reply_codes=False)
+    assert names(unread, tmp_path) == f"other.code{CONFLICT}.png"

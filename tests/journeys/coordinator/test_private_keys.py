@@ -1,0 +1,117 @@
+# SPDX-License-Identifier: Apache-2.0
+"""An approver sends a private key as a reply, or the coordinator saves their own."""
+
+from dataclasses import replace
+
+import pytest
+from cryptography.hazmat.primitives import serialization
+
+from approver_gui.flows.ceremony.returned_files import ReturnedFile, add_returned
+from approver_gui.journal import Act
+from tests.flows.cluster_harness import CoordinatorHarness, a_roster, ecdsa
+from tests.headless.codes import DONE
+from tests.headless.test_execute_command import Counter, both
+from tests.hsm.approvers import key_of
+
+pytestmark = pytest.mark.linux_only("coordinators need Linux")
+
+NOTICE = "This is a private key, not an approval."
+
+
+def pem(user: str, passphrase: bytes = b"") -> bytes:
+    key = serialization.load_der_private_key(
+        key_of(user).der(), None, unsafe_skip_rsa_key_validation=True
+    )
+    encryption = serialization.NoEncryption()
+    if passphrase:
+        encryption = serialization.BestAvailableEncryption(passphrase)
+    return key.private_bytes(
+        serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, encryption
+    )
+
+
+def copies(folder, data: bytes) -> set[str]:
+    line = data.splitlines()[5]
+    return {it.name for it in folder.rglob("*") if it.is_file() and line in it.read_bytes()}
+
+
+def is_named(coordinator: CoordinatorHarness, file: ReturnedFile) -> bool:
+    coordinator.log_in("user1")
+    coordinator.request(coordinator.a_signing(ecdsa(b"payload")))
+    delivery = add_returned(coordinator.flow, [file])
+    assert not delivery.counted
+    return any(NOTICE in str(notice.words) for notice in delivery.notices)
+
+
+@pytest.mark.parametrize(
+    ("name", "owner", "form", "expected"),
+    [
+        ("private.pem", "user2", "plain", True),
+        ("a", "user2", "der", True),
+        ("a.txt", "user2", "utf-16", True),
+        ("user2_private_key.pem", "user2", "encrypted", True),
+        ("signature.bin", "user2", "encrypted", True),
+        ("private.pem", "user2", "encrypted", False),
+        ("user2.pem", "user1", "plain", False),
+        ("user1.pem", "user1", "encrypted", False),
+        ("server.pem", "stranger", "plain", False),
+    ],
+)
+def test_key_in_a_folder_is_named_only_if_it_is_evidently_a_colleagues(
+    tmp_path, name, owner, form, expected
+):
+    data = pem(owner, b"quince" if form == "encrypted" else b"")
+    data = {"der": key_of(owner).der(), "utf-16": data.decode().encode("utf-16")}.get(
+        form, data
+    )
+    assert is_named(CoordinatorHarness(tmp_path), ReturnedFile(name, data)) == expected
+
+
+def test_key_that_the_user_adds_is_always_named(tmp_path):
+    file = ReturnedFile("a.pem", pem("stranger", b"quince"), is_found=False)
+    assert is_named(CoordinatorHarness(tmp_path), file)
+
+
+@pytest.mark.parametrize("evidence", ["roster", "journal"])
+def test_key_of_the_coordinators_other_account_is_not_named(tmp_path, evidence):
+    coordinator = CoordinatorHarness(tmp_path)
+    if evidence == "journal":
+        fingerprint = key_of("user2").public.fingerprint().hex()
+        coordinator.journal.record(Act.KEY_IMPORTED, key="own", fingerprint=fingerprint)
+    else:
+        members = (
+            replace(it, person="Person user1") if it.username == "user2" else it
+            for it in a_roster().members
+        )
+        coordinator.keeper.roster = replace(a_roster(), members=tuple(members))
+    assert not is_named(coordinator, ReturnedFile("private.pem", pem("user2")))
+
+
+def test_execute_names_a_key_that_arrives_but_not_one_that_was_in_the_folder(tmp_path):
+    terminal = Counter(tmp_path)
+    sent = pem("user2")
+    (terminal.stick / "earlier.pem").write_bytes(pem("user3"))
+
+    def send():
+        (terminal.stick / "private.pem").write_bytes(sent)
+
+    ended = terminal.sign(meanwhile=[send, both(terminal)])
+
+    assert ended.code == DONE
+    assert f"private.pem: {NOTICE}" in ended.err
+    assert "earlier.pem" not in ended.err
+    assert copies(tmp_path, sent) == {"private.pem"}
+
+
+@pytest.mark.long
+def test_window_names_a_key_in_the_operations_folder(table, tmp_path):
+    table.ask_to_sign()
+    sent = pem("user2", b"quince")
+    table.hand_out().with_name("user2.key").write_bytes(sent)
+
+    for _scan in range(3):
+        table.look()
+
+    problems = [str(problem.words) for problem in table.page.collecting.status().problems]
+    assert [f"user2.key: {NOTICE}" in problem for problem in problems] == [True]
+    assert copies(tmp_path, sent) == {"user2.key"}
