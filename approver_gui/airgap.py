@@ -91,6 +91,8 @@ def _connected(
 
     Returns None if there is no such interface here, but there may be one that cannot be seen.
     """
+    if not interfaces:  # A sandbox hides them, because there is always a loopback interface.
+        return None
     active = [interface for interface in interfaces if _is_up(interface)]
     if adapters := tuple(interface.name for interface in active if _is_adapter(interface)):
         return adapters
@@ -99,7 +101,7 @@ def _connected(
         return virtual or None
     if any(map(_is_adapter, interfaces)):
         return ()
-    if not buses.is_dir():  # A sandbox can hide the hardware.
+    if not any(buses.glob("*")):  # A sandbox can hide the hardware.
         return virtual or (None if has_driver else ())
     # A virtual machine without an adapter can still be connected through its host.
     routed = {*_default_routes(routes)}

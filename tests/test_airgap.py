@@ -87,13 +87,13 @@ def test_only_connected_adapters_and_modems_are_reported_whatever_their_names(ne
     assert connected(net) == ("dial-up", "docker0", "phone")
 
 
-@pytest.mark.parametrize("hidden", ["adapter", "buses"])
+@pytest.mark.parametrize("hidden", ["adapter", "buses", "buses/pci"])
 @needs_sysfs
 def test_container_is_connected_or_unknown_but_never_offline(net, hidden):
     if hidden == "adapter":
         add_adapter(net, "host", bus="virtio")
     else:
-        shutil.rmtree(net.parents[1] / "bus")
+        shutil.rmtree(net.parents[1] / hidden.replace("buses", "bus"))
     add_interface(net, "lo", state="unknown", carrier="1", kind=LOOPBACK)
     add_interface(net, "dummy0", state="unknown")
     assert connected(net) is None
@@ -114,6 +114,7 @@ def test_machine_without_an_adapter_is_connected_only_by_a_default_route(net, ta
 @needs_sysfs
 def test_network_state_is_unknown_if_sysfs_is_unreadable(net):
     assert detect_airgap(net / "none") == Airgap(None)
+    assert detect_airgap(net).up is None
     (net / "eth0").mkdir()
     assert detect_airgap(net) == Airgap(None)
 

@@ -7,9 +7,17 @@ the order in which the files were added.
 
 import os
 from collections import Counter
-from collections.abc import Collection, Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import (
+    Callable,
+    Collection,
+    Container,
+    Iterable,
+    Iterator,
+    Mapping,
+    Sequence,
+)
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
 from enum import Enum, auto
 from functools import cached_property
@@ -75,6 +83,7 @@ class InputFile:
     modified_s: float | None = None  # when it was written or pasted, as a POSIX timestamp
     is_earlier_version: bool = False  # whether the path has since been added with other content
     is_carried_over: bool = False  # a public key or roster from a finished operation
+    batch: int = field(default=0, compare=False)  # shared by files that were added together
 
     @property
     def username(self) -> str:
@@ -249,7 +258,8 @@ def with_files(
     ``version_label`` names that content, and has the fields ``file`` and ``number``.
     """
     files = {file.name: file for file in listed if not _is_outdated(file, new)}
-    for file in new:
+    batch = max((file.batch for file in files.values()), default=0) + 1
+    for file in (replace(it, batch=batch) for it in new):
         earlier = files.setdefault(file.name, file)
         if earlier.untrusted == file.untrusted:
             continue  # An unchanged file keeps its corrected user name.
@@ -406,7 +416,7 @@ def select_files(
     set_aside = tuple(filter(earlier.include, rest))
     unproven = [file for file in set_aside if earlier.unknown_signatures(file)]
     replaced = _replaced_tokens(original, set_aside, now) - {token.digest for token in saved}
-    newer = [file for file in set_aside if not earlier.is_older(file)]
+    arrived = _later_arrivals(original, rest, replaced, earlier.is_older)
     return FileSelection(
         original,
         roster,
@@ -414,7 +424,9 @@ def select_files(
         set_aside,
         dated_earlier=tuple(filter(earlier.is_older, unproven)),
         added_before_switch=tuple(file for file in unproven if not earlier.is_older(file)),
-        late_replies=_late_replies(newer, replaced, keys, (original, *others)),
+        late_replies=_late_replies(
+            list(filter(earlier.include, arrived)), replaced, keys, (original, *others)
+        ),
     )
 
 
@@ -436,6 +448,32 @@ def _replaced_tokens(
         if current.issued_at - file.issued_at <= _RETRY_TIME
         if file.quorum_scope == current.quorum_scope
     } - combined
+
+
+def _later_arrivals(
+    current: InputFile,
+    files: Sequence[InputFile],
+    expired: Collection[bytes],
+    is_older: Callable[[InputFile], bool],
+) -> Iterator[InputFile]:
+    """Yield the files that seem to have arrived after the current token was requested.
+
+    For a file that was added along with an expired token, only the dates can show this. In a
+    copied folder, the expired token's file is not older than the current one either.
+    """
+    copies = [file for file in files if file.token and file.token_digest in expired]
+    if not copies:
+        return
+    first = min(it.batch for it in (current, *files) if it.token_digest == current.token_digest)
+    bulk = {file.batch for file in copies if file.is_unsigned_token}
+    if all(file.batch >= first for file in copies):
+        bulk.add(first)
+    has_dates = any(map(is_older, copies))
+    for file in files:
+        if file.batch >= first and (
+            file.batch not in bulk or (has_dates and not is_older(file))
+        ):
+            yield file
 
 
 def _late_replies(

@@ -46,8 +46,8 @@ def test_cluster_keeps_both_ids_and_its_roster(site):
     assert {it.username for it in members if it.key} == {"user1", "user2", "user3"}
 
 
-def test_blocked_network_is_said_to_concern_only_the_process(site):
+def test_old_entry_explains_that_the_network_block_covers_only_the_process(site):
     (entry,) = site.recorded().journal.find(Act.TOKEN_SIGNED)
     printed = Console(site.folder / "home").run("journal", "show").out
     for text in (printed, entry_words(entry), fact_words(entry.facts)):
-        assert "impossible, proven (for this process only; the computer may" in text
+        assert "impossible, proven (for this process only, not for the computer)" in text

@@ -6,6 +6,7 @@ signed. The signature is then counted by the same rules as one in a token file.
 """
 
 import re
+from base64 import b64encode
 from collections.abc import Collection, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import replace
@@ -32,6 +33,7 @@ from approver_gui.tokens.voters import MistakeKind
 File = tuple[str, bytes]  # name and untrusted content
 MAX_REMEMBERED = 500
 _MODULUS = slice(33, 33 + SIGNATURE_BYTES)  # in the SubjectPublicKeyInfo of an RSA-2048 key
+_KEY_SUFFIXES = (".key", ".pem")
 _GENERIC_NAME = re.compile(
     r"(?:(?:approval|token|my)[._ -])?sig(?:ned|nature)?(?:[._ -]\w{1,9}){0,2}", re.IGNORECASE
 )
@@ -124,19 +126,25 @@ def is_meant_as_approval(file: File, live: Sequence[Ceremony], roster: Roster) -
 def is_key_of_colleague(
     file: File, live: Sequence[Ceremony], roster: Roster, own_names: Collection[str]
 ) -> bool:
-    """Return whether a private key evidently belongs to another approver of an active token.
+    """Return whether a private key evidently belongs to another approver.
 
-    An unencrypted key contains its public modulus. An encrypted one has only its file name.
+    An unencrypted key contains its public modulus, and Approver GUI's own key file contains its
+    public key. Any other encrypted key has only its file name.
     """
     name, data = file
     voters = {seat.voter.username for ceremony in live for seat in ceremony.tally.seats}
-    colleagues = voters.difference(own_names)
+    colleagues = (voters or {it.username for it in roster.members}).difference(own_names)
     with suppress(ParseError):  # The key is binary.
         data = b"".join(block.der for block in blocks(decode_text(data))) or data
-    owners = {it.username for it in roster.members if it.key and it.key.spki[_MODULUS] in data}
+    owners = {
+        it.username
+        for it in roster.members
+        if it.key and (it.key.spki[_MODULUS] in data or b64encode(it.key.spki) in data)
+    }
     if owners:
         return owners.isdisjoint(own_names) and not owners.isdisjoint(colleagues)
-    return _user_in(name, roster) in colleagues or bool(live and _GENERIC_NAME.fullmatch(name))
+    is_reply = _GENERIC_NAME.fullmatch(name) and not name.lower().endswith(_KEY_SUFFIXES)
+    return _user_in(name, roster) in colleagues or bool(live and is_reply)
 
 
 def split_loose(

@@ -80,10 +80,10 @@ class OperationDialog(TaskDialog):
         awaits_receipt = bool(row.pending) and row.state is InboxState.RECEIPT
         role = "" if has_reply or awaits_receipt else "primary"
         super().__init__(shown_name(row.name), action, parent, role=role)
-        self.open_receipt = button(tr("Open receipt..."), role="" if has_reply else "primary")
+        self.open_receipt = button(tr("Open receipt..."), role="" if is_unsent else "primary")
         if awaits_receipt:
             self.buttons.insert(self.buttons.count(), self.open_receipt)
-        if awaits_receipt and not has_reply:
+        if awaits_receipt and not is_unsent:
             self.open_receipt.setFocus()
         self.note(f"{shown_id(row.operation_id)} \u00b7 {state_of(row)}: {note_of(row, now)}.")
         self.show_file = button(
@@ -92,7 +92,8 @@ class OperationDialog(TaskDialog):
         if row.receipt:
             self.show_file.setText(tr("Show receipt"))
         self.save_reply = button(tr("Save in a folder..."), role="primary")
-        self.show_code = button(tr("Show QR code..."), role="" if is_unsent else "primary")
+        code_role = "" if is_unsent or awaits_receipt else "primary"
+        self.show_code = button(tr("Show QR code..."), role=code_role)
         if row.sender:
             self.note(tr("Requested by {sender} (unverified).").format(sender=row.sender))
         again = tr("If the coordinator could not scan your reply, show its QR code again.")

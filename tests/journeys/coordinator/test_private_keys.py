@@ -8,10 +8,13 @@ from cryptography.hazmat.primitives import serialization
 
 from approver_gui.flows.ceremony.returned_files import ReturnedFile, add_returned
 from approver_gui.journal import Act
+from approver_gui.signing.key_file import dump, encrypt_key
 from tests.flows.cluster_harness import CoordinatorHarness, a_roster, ecdsa
 from tests.headless.codes import DONE
 from tests.headless.test_execute_command import Counter, both
 from tests.hsm.approvers import key_of
+from tests.keys.stand_ins import QUICK, secret
+from tests.signing.test_key_file import FACTOR, HEADER
 
 pytestmark = pytest.mark.linux_only("coordinators need Linux")
 
@@ -52,6 +55,7 @@ def is_named(coordinator: CoordinatorHarness, file: ReturnedFile) -> bool:
         ("user2_private_key.pem", "user2", "encrypted", True),
         ("signature.bin", "user2", "encrypted", True),
         ("private.pem", "user2", "encrypted", False),
+        ("my-signature.key", "user1", "encrypted", False),
         ("user2.pem", "user1", "plain", False),
         ("user1.pem", "user1", "encrypted", False),
         ("server.pem", "stranger", "plain", False),
@@ -65,6 +69,20 @@ def test_key_in_a_folder_is_named_only_if_it_is_evidently_a_colleagues(
         form, data
     )
     assert is_named(CoordinatorHarness(tmp_path), ReturnedFile(name, data)) == expected
+
+
+def test_key_is_named_while_no_token_is_active(tmp_path):
+    coordinator = CoordinatorHarness(tmp_path)
+    coordinator.log_in("user1")
+    delivery = add_returned(coordinator.flow, [ReturnedFile("private.pem", pem("user2"))])
+    assert [NOTICE in str(notice.words) for notice in delivery.notices] == [True]
+
+
+@pytest.mark.parametrize(("owner", "expected"), [("user2", True), ("user1", False)])
+def test_key_file_of_approver_gui_is_recognised_by_its_public_key(tmp_path, owner, expected):
+    header = replace(HEADER, public=key_of(owner).public)
+    data = dump(encrypt_key(key_of(owner), header, secret(), FACTOR, QUICK))
+    assert is_named(CoordinatorHarness(tmp_path), ReturnedFile("a.json", data)) == expected
 
 
 def test_key_that_the_user_adds_is_always_named(tmp_path):
@@ -92,6 +110,8 @@ def test_execute_names_a_key_that_arrives_but_not_one_that_was_in_the_folder(tmp
     sent = pem("user2")
     (terminal.stick / "earlier.pem").write_bytes(pem("user3"))
 
+    (terminal.stick / "user3.key.sig").write_bytes(pem("user3"))
+
     def send():
         (terminal.stick / "private.pem").write_bytes(sent)
 
@@ -99,6 +119,7 @@ def test_execute_names_a_key_that_arrives_but_not_one_that_was_in_the_folder(tmp
 
     assert ended.code == DONE
     assert f"private.pem: {NOTICE}" in ended.err
+    assert "user3.key.sig" in ended.err
     assert "earlier.pem" not in ended.err
     assert copies(tmp_path, sent) == {"private.pem"}
 

@@ -216,10 +216,11 @@ def test_late_reply_to_an_expired_token_is_named_while_it_is_needed(
     custodian, is_bare, signers
 ):
     expired = add_expired(custodian)
+    signed_at = NOW - timedelta(minutes=3)  # A drive keeps this date.
     if is_bare:
-        sign(custodian, "ben", expired, "late")
+        sign(custodian, "ben", expired, "late", signed_at)
     else:
-        set_date(custodian.stage.lay(signed_copy(expired, "ben"), "late"), NOW)
+        set_date(custodian.stage.lay(signed_copy(expired, "ben"), "late"), signed_at)
 
     custodian.add("late")
     assert "a token that has expired: late. Ask" in set_aside(custodian)
@@ -228,16 +229,34 @@ def test_late_reply_to_an_expired_token_is_named_while_it_is_needed(
     assert "expired" not in set_aside(custodian)
 
 
-@pytest.mark.parametrize("case", ["old token", "old file", "other service", "combined"])
-def test_signature_that_is_not_a_late_reply_is_only_counted(custodian, case):
-    fields = {"old token": {"minutes": 31}, "other service": {"service": "user"}}
+@pytest.mark.parametrize(
+    ("token_age", "reply_age", "is_named"), [(12, 0, True), (12, 5, False), (0, 0, False)]
+)
+def test_reply_that_is_added_with_the_expired_token_is_judged_by_its_date(
+    custodian, token_age, reply_age, is_named
+):
+    expired = a_service_token(issued_at=NOW - timedelta(minutes=12), service="key-usage")
+    set_date(custodian.stage.lay(expired, "expired.json"), NOW - timedelta(minutes=token_age))
+    sign(custodian, "ben", expired, "ben.old.sig", NOW - timedelta(minutes=reply_age))
+
+    custodian.add("expired.json", "next.json", "ben.pub", "ben.old.sig")
+
+    assert ("ben.old.sig" in set_aside(custodian)) == is_named
+
+
+@pytest.mark.parametrize("case", ["old token", "valid token", "other service", "combined"])
+def test_signature_that_is_not_a_late_reply_is_not_named(custodian, case):
+    fields = {
+        "old token": {"minutes": 31},
+        "valid token": {"minutes": 2},
+        "other service": {"service": "user"},
+    }
     expired = add_expired(custodian, **fields.get(case, {}))
     if case == "combined":
         set_date(custodian.stage.lay(signed_copy(expired, "ann", "ben"), "all.json"), NOW)
         custodian.add("all.json")
-    time = NOW - timedelta(minutes=5) if case == "old file" else NOW
 
-    custodian.add(sign(custodian, "ben", expired, "ben.old.sig", time))
+    custodian.add(sign(custodian, "ben", expired, "ben.old.sig"))
 
     count = 3 if case == "combined" else 2
     assert set_aside(custodian) == f"Files of earlier tokens set aside: {count}."
