@@ -17,6 +17,7 @@ from approver_gui.flows.setup.people_runner import PeopleRunner
 from approver_gui.flows.setup.plan import SetupPlan
 from approver_gui.flows.setup.run_state import (
     hsm_count,
+    planned_facts,
     planned_views,
     single_hsm_warning,
     unfinished_step,
@@ -259,6 +260,12 @@ class SetupOutput:
             error = unfinished_step(view)
         message = "Resolve this problem, then run the same command again to continue."
         return self.end(facts, code, message, error)
+
+    def done(self, facts: Facts, message: str) -> str:
+        """Return the last line for a finished plan, which depends on the state of a restore."""
+        if planned_facts(self._plan, facts).has_restore_warnings:
+            return "The backup may lack later changes. Follow the warnings above."
+        return message
 
     def end(
         self, facts: Facts, code: ExitCode, words: str, error: ApproverError | None = None

@@ -19,12 +19,18 @@ from approver_gui.flows.ceremony.sheets import HandedOutToken, remove_token_file
 from approver_gui.flows.exchange.watched_folder import Files, WatchedFolder
 from approver_gui.flows.files import read_file, writing
 from approver_gui.flows.people._public_keys import FINGERPRINT_COMMAND
-from approver_gui.flows.setup._key_doubts import KeyDoubt, confirm_key, disown_key
+from approver_gui.flows.setup._key_doubts import (
+    KeyDoubt,
+    confirm_key,
+    disown_key,
+    request_registration,
+)
 from approver_gui.flows.setup._late_replies import find_late_replies
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.facts import Facts
 from approver_gui.flows.setup.flow import SetupFlow
 from approver_gui.flows.setup.open_token import files_in_use
+from approver_gui.flows.setup.people_change import PeopleChange, pending_change
 from approver_gui.flows.setup.plan import PlanSecrets, SetupPlan, parse_secrets
 from approver_gui.flows.setup.registration import Registration, verified_pair
 from approver_gui.flows.setup.stops import OpenToken
@@ -71,6 +77,9 @@ class SecretCache:
         """
         require = partial(require_new_password, username=username) if is_new else None
         return self._secret("password", self._passwords, username, require)
+
+    def has_password(self, username: str) -> bool:
+        return username in self._passwords
 
     def require_new(self, usernames: Iterable[str]) -> None:
         """Check that these users' cached passwords meet the cluster's requirements."""
@@ -133,10 +142,22 @@ def answer_key_doubts(plan: SetupPlan, flow: SetupFlow, arguments: Namespace) ->
         confirm_key(flow.means.journal, _doubt_about(user, facts))
         facts = flow.look_here()
     if user := getattr(arguments, "register_again", ""):
-        visitors = [it.ident for it in plan.wishes.to_register]
-        disown_key(flow.means.journal, facts.roster, _doubt_about(user, facts), visitors)
+        _register_again(user, plan, flow, facts)
         facts = flow.look_here()
     return facts
+
+
+def _register_again(user: str, plan: SetupPlan, flow: SetupFlow, facts: Facts) -> None:
+    journal = flow.means.journal
+    pending = pending_change(journal) or PeopleChange()
+    started = (it.user for it in pending.lost if it.is_restored)
+    if any(user.lower() in (it.ident, it.username) for it in started):
+        return  # The same command is run again to finish the change.
+    doubt = _doubt_about(user, facts)
+    if doubt.replaced_at:
+        request_registration(journal, doubt)
+    else:
+        disown_key(journal, facts.roster, doubt, [it.ident for it in plan.wishes.to_register])
 
 
 def _doubt_about(user: str, facts: Facts) -> KeyDoubt:
@@ -157,8 +178,15 @@ def _show_fingerprint(terminal: Terminal, fingerprint: bytes) -> None:
 
 def warn_of_key_doubts(terminal: Terminal, facts: Facts) -> None:
     for doubt in facts.key_doubts:
-        terminal.warn(doubt.message)
         name = safe_text(doubt.username)
+        if doubt.replaced_at:
+            terminal.warn(doubt.restore_warning)
+            terminal.remark(
+                f"  To register the present key, add --register-again {name}. If the backup is"
+                f" newer, or nothing was restored, add --confirm-key {name} instead."
+            )
+            continue
+        terminal.warn(doubt.message)
         if not doubt.is_disowned:
             terminal.remark(
                 f"  If they are the same, add --confirm-key {name}."

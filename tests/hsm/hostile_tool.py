@@ -275,6 +275,7 @@ def main():
     parser.add_argument("--at", default="")
     parser.add_argument("--bell", type=Path)
     parser.add_argument("mode", choices=["interactive"])
+    parser.add_argument("--cluster-id")
     Tool(parser.parse_args()).run()
 
 

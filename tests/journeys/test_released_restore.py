@@ -9,10 +9,16 @@ from pathlib import Path
 
 import pytest
 
+from approver_gui.flows.setup.flow import open_setup
+from approver_gui.flows.setup.login import Login
+from approver_gui.flows.setup.plan_writer import open_plan
+from approver_gui.hsm.types import Role
 from approver_gui.journal import Act
+from approver_gui.signing.messages import Secret
 from approver_gui.ui.journal.words import entry_words, fact_words
 from tests.headless.codes import DONE
 from tests.headless.console import Console
+from tests.headless.setup_site import WORD
 from tests.journeys.test_changed_cluster_id import NEW, OLD, ChangingSite
 from tests.journeys.test_released_coordinator import moved
 
@@ -51,3 +57,15 @@ def test_old_entry_explains_that_the_network_block_covers_only_the_process(site)
     printed = Console(site.folder / "home").run("journal", "show").out
     for text in (printed, entry_words(entry), fact_words(entry.facts)):
         assert "impossible, proven (for this process only, not for the computer)" in text
+
+
+def test_restore_is_derived_from_the_journal(site):
+    ended = site.run()
+    assert "user4 was deleted" in ended.out
+    assert "Not checked since the restore: k." in ended.out
+    assert "--register-again user3" in ended.err
+    assert site.recorded(NEW).known_keys.load().listings == ()
+
+    flow = open_setup(open_plan(site.plan).target, site.context().ports)
+    flow.at_tool.find_key(Login("user1", Role.CRYPTO_USER, Secret(WORD)), "k")
+    assert "Not checked" not in site.run().out

@@ -13,7 +13,11 @@ from enum import Enum
 from itertools import groupby
 
 from approver_gui.errors import KeyLossError, RefusedError
-from approver_gui.flows.ceremony._listed_keys import listed_keys_note
+from approver_gui.flows.ceremony._listed_keys import (
+    listed_keys_note,
+    new_hsms_warning,
+    restore_warning,
+)
 from approver_gui.flows.ceremony.operations import (
     ChangeKeyAttribute,
     CreateUserOperation,
@@ -450,6 +454,9 @@ def _coverage(deletion: DeleteUserOperation, team: _Team) -> Consequence:
     subject = QuorumSubject.KEY_USE
     user = deletion.username.lower()
     at = team.known.covered_at(user, team.cluster)
+    warning = restore_warning(deletion, team.known) or new_hsms_warning(deletion, team.known)
+    if warning:
+        return Consequence(subject, Verdict.DOUBT, warning, known_at=at)
     if note := listed_keys_note(deletion, team.known):
         return Consequence(subject, Verdict.GOOD, note, known_at=at)
     if at:

@@ -30,6 +30,7 @@ from approver_gui.flows.approving.code_exchange import (
 )
 from approver_gui.flows.approving.sheet import AttachedSheet, preview_for
 from approver_gui.flows.ceremony import operations, sheets
+from approver_gui.flows.ceremony._listed_keys import override_facts, with_override
 from approver_gui.flows.ceremony._rejection_keys import is_made_by
 from approver_gui.flows.ceremony._unverified_rejections import check_again
 from approver_gui.flows.ceremony.artefacts import require_finishable
@@ -245,6 +246,7 @@ class ReviewRequests:
                 open_until=utc(stored.sheet.valid_until),
                 **(purpose_facts(operation) | kept),
                 **({"abandoned_keys": tuple(abandon)} if abandon else {}),
+                **override_facts(operation),
                 **scope_of(operation, stored.sheet).facts(),
             )
             source = operation.payload.source if isinstance(operation, SignPayload) else None
@@ -368,13 +370,14 @@ class ReviewRequests:
         password: Secret | None = None,
         *,
         abandon: Collection[str] = (),
+        override_reason: str = "",
     ) -> LoggedIn:
         """Request the first or a replacement token for a stored request.
 
         The new ceremony is the last one in the returned state.
 
         ``password`` is required if :func:`needs_password` is true. Use :meth:`batch` for a
-        transaction.
+        transaction. ``override_reason`` allows a deletion that cannot be checked.
         """
         state = flow.require_login()
         link = self._link(stored, state)
@@ -382,6 +385,8 @@ class ReviewRequests:
         for request in index_of(flow.journal).record(content_digest(stored.sheet)).requests:
             if request.digest == stored.request.digest.hex():
                 abandon = (*abandon, *request.created.texts("abandoned_keys"))
+                override_reason = override_reason or request.created.text("unchecked_reason")
+        operation = with_override(operation, override_reason)
         return flow.request(operation, stored.sheet.reason, review=link, abandon=abandon)
 
     def batch(self, requests: Sequence[StoredRequest], state: LoggedIn) -> Batch:

@@ -5,12 +5,24 @@ A corrected ID, a restored cluster and a host that still reaches the test cluste
 so only the user can say whether it is the same cluster.
 """
 
-from collections.abc import Sequence
+import re
+import shlex
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
+from difflib import SequenceMatcher
+from typing import TYPE_CHECKING, Self
 
-from approver_gui.errors import RefusedError
+from approver_gui.errors import OtherClusterError, RefusedError
 from approver_gui.flows.cluster.cluster_identity import ClusterIdentity, KnownCluster
 from approver_gui.text import Sentence, say
+
+if TYPE_CHECKING:
+    from approver_gui.flows.cluster.known_keys import KnownKeys
+
+_GENERATED_ID = re.compile(r"cluster-[2-7a-zA-Z]{11,16}")  # ClusterId in the AWS API
+_MAX_MISTYPED_CHARACTERS = 2
+_MAX_NAMED_KEYS = 5
 
 CANNOT_CHANGE_ID = say("Cannot change the cluster's ID")
 CHECK_HOST = say(
@@ -20,8 +32,57 @@ CHECK_HOST = say(
 # Approvers sign the cluster's ID as part of these operations.
 NOT_CARRIED_OVER = say(
     "Open reviews must be requested again, and rejections of operations without a payload no"
-    " longer apply."
+    " longer apply. If you use an executor, it refuses to sign (E6) until the policy has the"
+    " new ID: run roster policy change without changing a rule, adopt the approved change, and"
+    " pin that roster with executor update."
 )
+
+
+def undone_locks(users: Sequence[str]) -> Sentence:
+    """Return the warning that the users whom an executor has locked may be able to log in."""
+    message = say(
+        "A backup that is older than a user's lock brings back that user's own password. Unless"
+        " the backup is newer, lock these users again on the executor's host: {command}. If a"
+        " password is refused, have the admins reset it first."
+    )
+    locks = (word for name in users for word in ("--lock", name))
+    return message.put(command=shlex.join(("executor", "update", *locks)))
+
+
+@dataclass(frozen=True, slots=True)
+class IdChange:
+    """A change of a cluster's ID that has been recorded."""
+
+    former_id: str
+    new_id: str
+    is_restore: bool
+    has_executor: bool  # whether this computer has connected through one
+    key_users: tuple[str, ...]  # of the keys that need approvals
+
+    @classmethod
+    def of(
+        cls, cluster: KnownCluster, new_id: str, known: "KnownKeys", is_restore: bool
+    ) -> Self:
+        users = {name for key in known.keys if key.use > 1 for name in key.users}
+        has_executor = any(way.startswith("executor:") for way in cluster.ways)
+        return cls(cluster.cluster_id, new_id, is_restore, has_executor, tuple(sorted(users)))
+
+    @property
+    def message(self) -> Sentence:
+        message = say(
+            "{former} now has the ID {cluster}, and keeps its roster and policy. {limits}"
+        )
+        return message.put(former=self.former_id, cluster=self.new_id, limits=NOT_CARRIED_OVER)
+
+    def warnings(self, *, has_executor: bool = False) -> Iterator[Sentence]:
+        """Yield what a restore may have undone, and this computer cannot check."""
+        if self.is_restore:
+            yield say(
+                "A restored cluster has the passwords and quorum values of its backup, so"
+                " repeat any later change to them."
+            )
+            if self.key_users and (has_executor or self.has_executor):
+                yield undone_locks(self.key_users)
 
 
 @dataclass(frozen=True, slots=True)
@@ -120,3 +181,84 @@ def require_reached(
 
 def id_refusal(detail: Sentence) -> RefusedError:
     return RefusedError(CANNOT_CHANGE_ID, detail, CHECK_HOST)
+
+
+def older_backup_hint(cluster: KnownCluster, address: str) -> Sentence:
+    """Return the ways to continue if a restored cluster lacks a remembered user."""
+    hint = say(
+        "If the host reaches the restored cluster, its backup is older than the missing users."
+        " Restore a newer one, or have an admin create these users again with cloudhsm-cli."
+        " Then repeat this step. Otherwise: {check}"
+    )
+    if cluster.keys:
+        hint = say(
+            "If the host reaches the restored cluster, its backup is older than the missing"
+            " users. Have the owner of one of these keys log in, so that it is compared:"
+            " {keys}. The command is: approver-gui hsm public-key --connect {connection} --as"
+            " OWNER --role crypto-user --key KEY --out FILE --new-hsms. If the backup lacks"
+            " these keys too, have an admin create the users again with cloudhsm-cli. Then"
+            " repeat this step. Otherwise: {check}"
+        ).put(
+            keys=tuple(key.reference for key in cluster.keys[:_MAX_NAMED_KEYS]),
+            connection=shlex.quote(address),
+        )
+    return hint.put(check=CHECK_HOST)
+
+
+def unknown_hsms(cluster: KnownCluster, marks: ClusterIdentity) -> tuple[str, ...]:
+    """Return the reported serial numbers that are not known to be the cluster's."""
+    known = {*cluster.hsms, *(cluster.former_hsms or ())} - {*(cluster.unproven_hsms or ())}
+    return tuple(sorted(marks.hsms - known))
+
+
+def has_mistyped_id(cluster: KnownCluster, marks: ClusterIdentity) -> bool:
+    """Return whether the connected cluster was recorded with a typo in its ID.
+
+    The IDs that AWS generates are long and random, so no two clusters have nearly the same one.
+    """
+    if cluster.hsms.isdisjoint(marks.hsms) or not _GENERATED_ID.fullmatch(marks.cluster_id):
+        return False
+    recorded = cluster.cluster_id.lower()
+    planned = marks.cluster_id.lower()
+    blocks = SequenceMatcher(a=recorded, b=planned).get_matching_blocks()
+    matching = sum(block.size for block in blocks)
+    return max(len(recorded), len(planned)) - matching <= _MAX_MISTYPED_CHARACTERS
+
+
+def require_distinct(
+    other: KnownCluster, marks: ClusterIdentity, *, is_activated: bool
+) -> None:
+    """Raise OtherClusterError unless the connected cluster only shares HSMs with ``other``."""
+    has_its_users = marks.users.issuperset(other.users or ())
+    if has_its_users or (is_activated and not unknown_hsms(other, marks)):
+        detail = say("The plan is for {cluster}, but the connection reached {name}.")
+        hint = CHECK_HOST
+        if other.cluster_id:
+            hint = say(
+                "{hint} If both are right, for example after a corrected ID, run"
+                " configure-cli add-cluster for {cluster}. Then add that ID to the connection"
+                " (in a plan file, cluster={cluster})."
+            ).put(hint=hint, cluster=marks.cluster_id)
+        else:
+            hint = say(
+                "{hint} If you have done that and these are the same cluster, omit"
+                " --other-cluster."
+            ).put(hint=hint)
+        raise OtherClusterError(
+            say("Connected to a different cluster"),
+            detail.put(cluster=marks.cluster_id, name=other.words()),
+            hint,
+        )
+
+
+@contextmanager
+def offering_switch(cluster_id: str) -> Iterator[None]:
+    try:
+        yield
+    except OtherClusterError as error:
+        hint = say(
+            "{hint} To confirm on the command line that {cluster} is a separate cluster, run"
+            " cluster setup with --other-cluster."
+        )
+        error.hint = hint.put(hint=error.hint, cluster=cluster_id)
+        raise

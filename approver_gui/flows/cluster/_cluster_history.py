@@ -1,7 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """A cluster's journal entries, including those from before a confirmed change of its ID."""
 
-from approver_gui.journal import Act, Entry, Fact, Journal
+from collections.abc import Container, Iterator
+
+from approver_gui.journal import Act, Entry, Fact, Journal, Task, TaskOutcome, act_of
+
+_CEREMONY_DIGITS = 12
 
 
 def cluster_history(
@@ -21,3 +25,32 @@ def cluster_history(
             merged |= {it.number: it for it in entries}
             entries = tuple(merged[number] for number in sorted(merged))
     return entries
+
+
+def find_entries(
+    journal: Journal, cluster_id: str, /, *acts: str, **facts: Fact
+) -> tuple[Entry, ...]:
+    """Return a cluster's history, or the entries of all clusters if the ID is empty."""
+    if cluster_id:
+        return cluster_history(journal, cluster_id, *acts, **facts)
+    return journal.find(*acts, **facts)
+
+
+def user_changes(
+    journal: Journal, cluster_id: str, users: Container[str] | None = None
+) -> Iterator[Entry]:
+    """Yield the entries with which this computer created or deleted users, in no order."""
+    created = find_entries(journal, cluster_id, act_of(Task.USER_CREATION, TaskOutcome.DONE))
+    yield from (entry for entry in created if users is None or user_in(entry) in users)
+    for kind in ("create-user", "delete-user"):
+        for entry in find_entries(journal, cluster_id, Act.OPERATION_FIXED, operation=kind):
+            if (users is None or user_in(entry) in users) and any(
+                outcome.act == Act.EXECUTION_DONE or outcome.holds({"was_done": True})
+                for outcome in journal.find(ceremony=entry.seal[:_CEREMONY_DIGITS])
+            ):
+                yield entry
+
+
+def user_in(entry: Entry) -> str:
+    """Return the user whom an entry concerns, as ``role/username``."""
+    return entry.text("user") or f"{entry.text('role')}/{entry.text('username').lower()}"

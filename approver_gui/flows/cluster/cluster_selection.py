@@ -10,13 +10,11 @@ cluster on which it was registered, or else to the first cluster seen that has t
 """
 
 import hashlib
-import re
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from dataclasses import replace
 from datetime import datetime
-from difflib import SequenceMatcher
 from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, cast
@@ -35,11 +33,18 @@ from approver_gui.flows.cluster import cluster_connection
 from approver_gui.flows.cluster._changed_id import (
     CANNOT_CHANGE_ID,
     CHECK_HOST,
+    IdChange,
     former_cluster,
+    has_mistyped_id,
     id_refusal,
+    offering_switch,
+    older_backup_hint,
+    require_distinct,
     require_reached,
+    unknown_hsms,
 )
 from approver_gui.flows.cluster._cluster_history import cluster_history
+from approver_gui.flows.cluster._restores import has_only_new_hsms
 from approver_gui.flows.cluster._roster_errors import MissingRosterError
 from approver_gui.flows.cluster.cluster_connection import Connection
 from approver_gui.flows.cluster.cluster_identity import (
@@ -71,8 +76,6 @@ if TYPE_CHECKING:
     from approver_gui.keys.roster import Roster, RosterUser
 
 CLUSTER = "cluster"  # name of the fact that identifies the cluster in each journal entry
-_GENERATED_ID = re.compile(r"cluster-[2-7a-zA-Z]{11,16}")  # ClusterId in the AWS API
-_MAX_MISTYPED_CHARACTERS = 2
 
 
 class ClusterJournal(Journal):
@@ -118,6 +121,7 @@ class ClusterRecognition:
         self._given: Roster | None = None
         self.is_first_meeting = False  # whether ``met`` last added the cluster to the list
         self._foreign: tuple[str, ...] = ()  # HSMs with another key, until that is recorded
+        self._id_change: IdChange | None = None  # until the user has been told
 
     @cached_property
     def keeper(self) -> "FileRosterKeeper":
@@ -138,8 +142,11 @@ class ClusterRecognition:
 
         cluster = self.face
         folder = self._places.clusters_file.with_name("known-keys")
-        path = folder / f"{cluster.ident}.json" if cluster else None
-        return KnownKeysStore(path, self.journal, cluster.idents if cluster else frozenset())
+        if cluster is None:
+            return KnownKeysStore(None, self.journal, frozenset())
+        new_id = cluster.cluster_id if len(cluster.idents) > 1 else ""
+        path = folder / f"{cluster.ident}.json"
+        return KnownKeysStore(path, self.journal, cluster.idents, new_id)
 
     def approach(self, connection: Connection) -> KnownCluster | None:
         """Select the cluster that a connection last reached, before connecting."""
@@ -197,6 +204,9 @@ class ClusterRecognition:
                 self._unproven = marks
                 return candidate if has_login else self._settle(marks, {})
             self._unproven = None
+            known = recognise(self.book.faces(), cluster_connection.to_text(connection), marks)
+            if known and _has_other_id(known, marks):
+                self._change_id(known, marks)
             cluster, is_new = self.book.meet(connection, marks, self._clock())
         self._turn(cluster)
         if is_new:
@@ -232,19 +242,19 @@ class ClusterRecognition:
         known = self.book.faces()
         others = [it for it in known if it.cluster_id not in ("", cluster_id)]
         if may_correct_id and not may_switch:
-            mistyped = [it for it in others if _has_mistyped_id(it, marks)]
+            mistyped = [it for it in others if has_mistyped_id(it, marks)]
             if earlier in mistyped:
                 return self.met(state, cluster_id)
             others = [it for it in others if it not in mistyped]
         if earlier is None:  # ``met`` distinguishes the clusters if any HSM is new.
             is_known = any(it.cluster_id == cluster_id and it.hsms & marks.hsms for it in known)
-            others = [] if is_known else [it for it in others if not _doubtful(it, marks)]
+            others = [] if is_known else [it for it in others if not unknown_hsms(it, marks)]
         elif may_switch:
             others.append(earlier)
         sharing = [it for it in others if it.hsms & marks.hsms]
         with self._recording_other():
             for other in sharing:
-                _require_distinct(other, marks, is_activated=is_activated)
+                require_distinct(other, marks, is_activated=is_activated)
         if may_switch or earlier is None:
             if earlier:
                 self.mean_other(connection)
@@ -253,7 +263,7 @@ class ClusterRecognition:
                 self._turn(cluster)
                 self._record_new(cluster)
             return self.met(state, cluster_id)
-        with _offering_switch(cluster_id):
+        with offering_switch(cluster_id):
             if earlier in sharing:
                 reached = say("the connection reached {name}").put(name=cluster_id)
                 with self._recording_other():
@@ -277,21 +287,47 @@ class ClusterRecognition:
         require_reached(known, cluster_connection.to_text(connection), identity, cluster)
         self._turn(cluster)
         roster = self.keeper.stored()
-        new_hsms = _doubtful(cluster, identity)
+        new_hsms = unknown_hsms(cluster, identity)
         if new_hsms:
             with self._recording_other():
                 self._require_restored(cluster, identity, roster)
-        self.journal.record(Act.CLUSTER_ID_CHANGED, cluster=new_id, old=former_id, new=new_id)
+        self._accept(cluster, identity, {})
+        return bool(new_hsms)
+
+    def _change_id(self, cluster: KnownCluster, identity: ClusterIdentity) -> None:
+        """Link a cluster's records to the new ID that is about to be stored for it.
+
+        Every change of an ID must pass through here, after any new HSMs have been recorded.
+        """
+        self._turn(cluster)
+        former_id = self.journal.cluster_id
+        new_id = identity.cluster_id
+        is_restore = has_only_new_hsms(self.journal, former_id)
+        is_restore &= not has_mistyped_id(cluster, identity)
+        if is_restore:
+            self.known_keys.note_restore()
+        self.journal.record(
+            Act.CLUSTER_ID_CHANGED,
+            cluster=new_id,
+            old=former_id,
+            new=new_id,
+            restored=is_restore,
+        )
         # The policy still has the former ID, so only its HSMs can link it to the cluster.
-        named = roster.steps[-1].change.cluster if roster.steps else None
+        steps = self.keeper.stored().steps
+        named = steps[-1].change.cluster if steps else None
         serials = named.hsms if named and named.ident == former_id else ()
         former_ids = cluster.idents - {cluster.ident, new_id} or None
-        cluster = self.book.update(
+        self.book.update(
             cluster.ident,
             lambda it: replace(it, former_ids=former_ids).with_former_hsms(serials),
         )
-        self._accept(cluster, identity, {})
-        return bool(new_hsms)
+        self._id_change = IdChange.of(cluster, new_id, self.known_keys.load(), is_restore)
+
+    def take_id_change(self) -> IdChange | None:
+        """Return the latest change of the cluster's ID once, so that it can be reported."""
+        change, self._id_change = self._id_change, None
+        return change
 
     def _require_restored(
         self, cluster: KnownCluster, identity: ClusterIdentity, roster: "Roster"
@@ -301,14 +337,16 @@ class ClusterRecognition:
 
         members = {member.username for member in roster.members}
         result = compare({}, {}, cluster.users or (), members, identity.users)
-        new_hsms = _doubtful(cluster, identity)
+        new_hsms = unknown_hsms(cluster, identity)
         why = result.difference if result.missing_users else None
+        hint = older_backup_hint(cluster, cluster_connection.to_text(self._connection))
         if self._had_other_key(new_hsms):
             why = say("They had another public key earlier.")
+            hint = CHECK_HOST
         if why:
             reached = say("the cluster has unknown HSMs: {hsms}").put(hsms=new_hsms)
             detail = other_cluster_error(cluster, reached, why).detail
-            raise OtherClusterError(CANNOT_CHANGE_ID, detail, CHECK_HOST)
+            raise OtherClusterError(CANNOT_CHANGE_ID, detail, hint)
 
     def _had_other_key(self, serials: Collection[str]) -> bool:
         journal = self.journal
@@ -358,6 +396,8 @@ class ClusterRecognition:
                 notices.append(self._resume(known_cluster, cluster, keys))
         self._accept_given_roster(cluster_state)
         self._is_replaced = self._is_other = False
+        if change := self.take_id_change():
+            notices += (change.message, *change.warnings())
         return tuple(notices)
 
     def note_users(self, users: "Iterable[User]") -> None:
@@ -404,7 +444,7 @@ class ClusterRecognition:
         has_id = marks.cluster_id == cluster.cluster_id != ""
         if has_id and (marks.hsms & cluster.hsms or self._is_other):
             return None
-        return cluster if cluster.hsms and _doubtful(cluster, marks) else None
+        return cluster if cluster.hsms and unknown_hsms(cluster, marks) else None
 
     def _settle(self, marks: ClusterIdentity, keys: Mapping[str, str]) -> KnownCluster:
         """Accept or refuse the candidate. ``keys`` has fingerprints by reference."""
@@ -419,7 +459,7 @@ class ClusterRecognition:
         if self._is_replaced:  # Another computer may have changed the users.
             missing = result.missing_users if known_cluster.hsms.isdisjoint(marks.hsms) else ()
             result = replace(result, added_users=(), missing_users=missing)
-        doubtful = _doubtful(known_cluster, marks)
+        doubtful = unknown_hsms(known_cluster, marks)
         why = result.difference
         if not result.has_key and self._had_other_key(doubtful):
             why = why or say("They had another public key earlier.")
@@ -427,7 +467,7 @@ class ClusterRecognition:
                 result, other_keys=result.other_keys or tuple(_keys_of(known_cluster))
             )
         is_expected = cluster_connection.to_text(connection) in known_cluster.ways
-        has_other_id = len({marks.cluster_id, known_cluster.cluster_id} - {""}) > 1
+        has_other_id = _has_other_id(known_cluster, marks)
         is_other = has_other_id or (why and (result.other_keys or self._is_other))
         if is_other and not is_expected:  # It only shares a serial number with the candidate.
             self._unproven = None
@@ -449,7 +489,7 @@ class ClusterRecognition:
     ) -> KnownCluster:
         """Record that a known cluster has new HSMs. A restore may also have moved its keys."""
         moved = {sha256: reference for reference, sha256 in keys.items()}
-        doubtful = _doubtful(cluster, marks) or None
+        doubtful = unknown_hsms(cluster, marks) or None
 
         def with_references(it: KnownCluster) -> KnownCluster:
             found = [
@@ -461,13 +501,22 @@ class ClusterRecognition:
             return replace(it, keys=kept, unproven_hsms=None if found or not kept else doubtful)
 
         self._turn(cluster)
-        serials = {"old": tuple(sorted(cluster.hsms)), "new": tuple(sorted(marks.hsms))}
         if marks.hsms != cluster.hsms:
-            self.journal.record(Act.HSMS_CHANGED, **serials)
+            self._record_new_hsms(cluster, marks)
+        if _has_other_id(cluster, marks):
+            self._change_id(cluster, marks)
         self.book.assign(cluster.ident, self._connection, marks, self._clock())
         self._unproven, accepted = None, self.book.update(cluster.ident, with_references)
         self._turn(accepted)
         return accepted
+
+    def _record_new_hsms(self, cluster: KnownCluster, marks: ClusterIdentity) -> None:
+        facts = {"old": tuple(sorted(cluster.hsms)), "new": tuple(sorted(marks.hsms))}
+        if cluster.hsms and marks.hsms and cluster.hsms.isdisjoint(marks.hsms):
+            self.known_keys.note_new_hsms()
+            if marks.users and (missing := (cluster.users or frozenset()) - marks.users):
+                facts["missing_users"] = tuple(sorted(missing))
+        self.journal.record(Act.HSMS_CHANGED, **facts)
 
     def _resume(
         self, new: KnownCluster, earlier: KnownCluster, keys: Mapping[str, str]
@@ -663,63 +712,8 @@ class ClusterRecognition:
         )
 
 
-def _doubtful(cluster: KnownCluster, marks: ClusterIdentity) -> tuple[str, ...]:
-    """Return the reported serial numbers that are not known to be the cluster's."""
-    known = {*cluster.hsms, *(cluster.former_hsms or ())} - {*(cluster.unproven_hsms or ())}
-    return tuple(sorted(marks.hsms - known))
-
-
-def _has_mistyped_id(cluster: KnownCluster, marks: ClusterIdentity) -> bool:
-    """Return whether the connected cluster was recorded with a typo in its ID.
-
-    The IDs that AWS generates are long and random, so no two clusters have nearly the same one.
-    """
-    if cluster.hsms.isdisjoint(marks.hsms) or not _GENERATED_ID.fullmatch(marks.cluster_id):
-        return False
-    recorded = cluster.cluster_id.lower()
-    planned = marks.cluster_id.lower()
-    blocks = SequenceMatcher(a=recorded, b=planned).get_matching_blocks()
-    matching = sum(block.size for block in blocks)
-    return max(len(recorded), len(planned)) - matching <= _MAX_MISTYPED_CHARACTERS
-
-
-def _require_distinct(
-    other: KnownCluster, marks: ClusterIdentity, *, is_activated: bool
-) -> None:
-    """Raise OtherClusterError unless the connected cluster only shares HSMs with ``other``."""
-    has_its_users = marks.users.issuperset(other.users or ())
-    if has_its_users or (is_activated and not _doubtful(other, marks)):
-        detail = say("The plan is for {cluster}, but the connection reached {name}.")
-        hint = CHECK_HOST
-        if other.cluster_id:
-            hint = say(
-                "{hint} If both are right, for example after a corrected ID, run"
-                " configure-cli add-cluster for {cluster}. Then add that ID to the connection"
-                " (in a plan file, cluster={cluster})."
-            ).put(hint=hint, cluster=marks.cluster_id)
-        else:
-            hint = say(
-                "{hint} If you have done that and these are the same cluster, omit"
-                " --other-cluster."
-            ).put(hint=hint)
-        raise OtherClusterError(
-            say("Connected to a different cluster"),
-            detail.put(cluster=marks.cluster_id, name=other.words()),
-            hint,
-        )
-
-
-@contextmanager
-def _offering_switch(cluster_id: str) -> Iterator[None]:
-    try:
-        yield
-    except OtherClusterError as error:
-        hint = say(
-            "{hint} To confirm on the command line that {cluster} is a separate cluster, run"
-            " cluster setup with --other-cluster."
-        )
-        error.hint = hint.put(hint=error.hint, cluster=cluster_id)
-        raise
+def _has_other_id(cluster: KnownCluster, marks: ClusterIdentity) -> bool:
+    return len({marks.cluster_id, cluster.cluster_id} - {""}) > 1
 
 
 def _keys_of(cluster: KnownCluster) -> dict[str, str]:

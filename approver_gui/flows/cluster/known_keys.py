@@ -14,12 +14,13 @@ from typing import Annotated
 
 from approver_gui.errors import FileAccessError, JournalError
 from approver_gui.files import write_atomically
+from approver_gui.flows.cluster._restores import latest_restore
 from approver_gui.flows.cluster.cluster_state import ClusterState, KeyName, number_in, number_of
 from approver_gui.flows.files import changing, read_file
 from approver_gui.hsm.answers import HOLDER_FIELDS, INCONSISTENT, QUORUM_FIELDS, Key, User
 from approver_gui.hsm.types import KeyClass, Role
 from approver_gui.incoming import records
-from approver_gui.incoming.records import Text
+from approver_gui.incoming.records import Omitted, Text
 from approver_gui.journal import Act, Entry, Fact, Journal, Task, TaskOutcome
 from approver_gui.journal.acts import act_of
 from approver_gui.tokens.policy import LEAST_TO_CHANGE
@@ -44,6 +45,7 @@ class KeyRecord:
     can_sign: bool | None = None  # None if the attribute is unknown
     is_modifiable: bool | None = None
     is_consistent: bool = True  # False if the HSMs disagreed about its users or quorum values
+    is_unchecked: Annotated[bool, Omitted(False)] = False  # not listed since a restore
 
     @property
     def name(self) -> str:
@@ -60,6 +62,7 @@ class KeyListing:
 
     username: str
     at: datetime
+    has_former_hsms: Annotated[bool, Omitted(False)] = False  # all have been replaced since
 
 
 @dataclass(frozen=True, slots=True)
@@ -189,6 +192,27 @@ def _records(keys: Iterable[Key], at: datetime) -> Iterator[KeyRecord]:
             )
 
 
+def _with_former_hsms(known: KnownKeys) -> KnownKeys:
+    listings = (replace(it, has_former_hsms=True) for it in known.listings)
+    return replace(known, listings=tuple(listings))
+
+
+def _restored(known: KnownKeys) -> KnownKeys:
+    """Forget the listings from the original's HSMs, and mark the keys that rest on them."""
+    listings = tuple(it for it in known.listings if not it.has_former_hsms)
+    listers = {it.username for it in listings}
+    keys = (replace(key, is_unchecked=key.owners.isdisjoint(listers)) for key in known.keys)
+    return KnownKeys(tuple(keys), listings)
+
+
+def _restored_at(known: KnownKeys, at: datetime) -> KnownKeys:
+    """Do the same as :func:`_restored` for a record that has only its dates."""
+    keys = (
+        replace(key, is_unchecked=True) if key.listed_at < at else key for key in known.keys
+    )
+    return KnownKeys(tuple(keys), tuple(it for it in known.listings if it.at >= at))
+
+
 def _from_journal(entries: Iterable[Entry]) -> KnownKeys:
     """Return the keys that this computer generated, with the changes that it has executed."""
     known, fixed = KnownKeys(), dict[str, Entry]()
@@ -218,16 +242,28 @@ class KnownKeysStore:
     """The file with one cluster's ``KnownKeys``, which several processes may share.
 
     ``idents`` are the cluster's IDs in the journal. Without a path, nothing is stored.
+    ``new_id`` is the cluster's present ID if it has had another one.
     """
 
-    def __init__(self, path: Path | None, journal: Journal, idents: frozenset[str]) -> None:
+    def __init__(
+        self, path: Path | None, journal: Journal, idents: frozenset[str], new_id: str = ""
+    ) -> None:
         self.path = path
+        self._new_id = new_id
         self._journal = journal
         self._idents = idents
 
     def load(self) -> KnownKeys:
         """Return the record. If its file is missing or damaged, start from the journal."""
-        return self._stored() or self._initial()
+        return self._current(self._stored())
+
+    def note_new_hsms(self) -> None:
+        """Record that all HSMs were replaced. Raises the same errors as :meth:`update`."""
+        self.update(_with_former_hsms)
+
+    def note_restore(self) -> None:
+        """Record that the latest new HSMs are those of a restored cluster."""
+        self.update(_restored)
 
     def highest_quorum(self) -> int:
         """Return the highest quorum value of the keys, and of the last session's admins."""
@@ -246,7 +282,7 @@ class KnownKeysStore:
             return edit(KnownKeys())
         with changing(self.path):
             stored = self._stored()
-            known = edit(stored or self._initial())
+            known = edit(self._current(stored))
             if known != stored:
                 write_atomically(self.path, records.dump(known, format=_FORMAT), replace=True)
         return known
@@ -256,6 +292,14 @@ class KnownKeysStore:
         """Keep this computer's other processes from checking and executing a change."""
         with changing(self.path.with_suffix(".change")) if self.path else nullcontext():
             yield
+
+    def _current(self, stored: KnownKeys | None) -> KnownKeys:
+        known = stored or self._initial()
+        with suppress(JournalError):
+            restore = latest_restore(self._journal, self._new_id)
+            if restore and not (stored and restore.is_marked):
+                return _restored_at(known, restore.at)
+        return known
 
     def _stored(self) -> KnownKeys | None:
         if self.path is None:

@@ -13,9 +13,10 @@ from approver_gui.files import lock_folder, make_private_folder
 from approver_gui.flows.ceremony.checks import extraction_caution
 from approver_gui.flows.ceremony.operations import require_password
 from approver_gui.flows.cluster import cluster_connection
+from approver_gui.flows.cluster._changed_id import undone_locks
 from approver_gui.flows.cluster._roster_errors import ForkedPolicyError
 from approver_gui.flows.cluster.cluster_comparison import earlier_hsms
-from approver_gui.flows.cluster.cluster_identity import identity_of
+from approver_gui.flows.cluster.cluster_identity import identity_of, unique_serials
 from approver_gui.flows.cluster.cluster_state import (
     KeyName,
     all_keys,
@@ -160,7 +161,8 @@ class Installation:
             require_admin_quorum(self._state)
         except RefusedError as error:
             self._problems.append(error.detail)
-        earlier = readiness.fingerprints(self._folder.keeper.stored())
+        pinned = self._folder.keeper.stored()
+        earlier = readiness.fingerprints(pinned)
         self._roster = roster = self._check_roster()
         config = _with_coordinators(request)
         config = replace(config, fingerprints={**earlier, **(config.fingerprints or {})})
@@ -177,6 +179,9 @@ class Installation:
         if keys is not None:
             self._state = replace(self._state, keys=keys)
             self._check_keys(roster)
+        others = sorted(config.locked - self.to_lock - ({owner} if keys is not None else set()))
+        if others and self._seems_restored(pinned, has_login=keys is not None):
+            self.warnings.append(undone_locks(others))
         if unlocked - self.to_lock:
             self.warnings.append(readiness.lock_lost(unlocked - self.to_lock))
         registered = registered_users(self._state.users)
@@ -191,6 +196,14 @@ class Installation:
         if active := {token.username for token in self._state.tokens} & self.to_lock:
             message = say("End the sessions of {users}: locking does not end active tokens.")
             self.warnings.append(message.put(users=tuple(sorted(active))))
+
+    def _seems_restored(self, pinned: Roster, *, has_login: bool) -> bool:
+        """Return whether all HSMs are new, along with the ID or the owner's password."""
+        if not (pinned.steps and self._roster.steps):
+            return False
+        old, new = (roster.steps[-1].change.cluster for roster in (pinned, self._roster))
+        has_new_hsms = old.hsms and unique_serials(self._state.hsms).isdisjoint(old.hsms)
+        return bool(has_new_hsms) and (old.ident != new.ident or not has_login)
 
     def _choose_users_to_lock(self, request: InstallationRequest) -> None:
         owner = request.config.username
@@ -265,6 +278,13 @@ class Installation:
                 ).put(why=why)
             self.failures.append(why)
             roster = read_roster(path)
+        named = roster.steps[-1].change.cluster.ident if roster.steps else ""
+        if pinned and pinned.ident == identity.cluster_id != "" and named not in ("", ident):
+            message = say(
+                "The policy is now for {new}, but the executor's connection has the ID {old}."
+                " Replace that ID in executor.json, or the executor will refuse to sign (E6)."
+            )
+            self.warnings.append(message.put(new=named, old=ident))
         if not roster.policy.requires_sheet:
             self.failures.append(say("The roster's policy does not require signed sheets."))
         elif not roster.steps:

@@ -4,7 +4,8 @@
 The holders are taken from the roster, its policy history and this computer's journal. There are
 four exceptions:
 
-1. A user may keep their key, unless the account was deleted or the key was replaced.
+1. A user may keep their key, unless the account was deleted or the key was replaced. An account
+   that a backup lacks does not count as deleted.
 2. One current key may serve an admin and a crypto user, because no quorum of the cluster counts
    both roles. It must not be lost or a leaver's, and the two must not be different persons.
 3. A key that was assigned to the wrong user by hand can be reassigned, unless it has signed as
@@ -18,8 +19,9 @@ from copy import deepcopy
 from dataclasses import dataclass, field, replace
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.ceremony.record import ID_DIGITS
-from approver_gui.journal import Act, Entry, Fact, Journal, Task, TaskOutcome, act_of
+from approver_gui.flows.cluster._cluster_history import find_entries, user_changes, user_in
+from approver_gui.flows.cluster._restores import find_restores
+from approver_gui.journal import Act, Entry, Journal, Task, TaskOutcome, act_of
 from approver_gui.keys.roster import Roster, RosterUser, changes
 from approver_gui.signing.rsa_key import PublicKey
 from approver_gui.text import Sentence, first_words, say
@@ -44,7 +46,7 @@ class _Holders:
 
     def settle(self, entry: Entry, fingerprint: str) -> None:
         """Forget a user who has disowned the key and then registered another."""
-        user = _user_in(entry)
+        user = user_in(entry)
         is_this_key = _new_key_in(entry) == fingerprint
         if entry.act == Act.REGISTRATION_DISOWNED and is_this_key:
             self.disowned.add(user)
@@ -55,7 +57,7 @@ class _Holders:
             self.former.discard(user)
 
     def add(self, entry: Entry, fingerprint: str) -> None:
-        user = _user_in(entry)
+        user = user_in(entry)
         new = _new_key_in(entry)
         if entry.act == Act.PEOPLE_CHANGE_STARTED:
             is_lost = fingerprint in entry.texts("lost_keys")
@@ -184,8 +186,7 @@ def shared_key_notes(roster: Roster, users: Collection[str]) -> Iterator[Sentenc
 def _holders(key: bytes, roster: Roster, journal: Journal) -> _Holders:
     fingerprint = key.hex()
     cluster = getattr(journal, "cluster_id", "")
-    scope: dict[str, Fact] = {"cluster": cluster} if cluster else {}
-    entries = journal.find(Act.KEY_CHANGED, _BEGUN, _DONE, _REFUSED, _CREATED, **scope)
+    entries = find_entries(journal, cluster, Act.KEY_CHANGED, _BEGUN, _DONE, _REFUSED)
     policies = [
         {f"{it.role}/{it.username}" for it in terms.people if it.fingerprint == key}
         for step in roster.steps
@@ -193,19 +194,19 @@ def _holders(key: bytes, roster: Roster, journal: Journal) -> _Holders:
     ]
     listed = set[str]().union(*policies)
     members = [it for it in roster.members if it.key and it.key.fingerprint() == key]
-    arrived = {_user_in(it) for it in entries if _new_key_in(it) == fingerprint}
+    arrived = {user_in(it) for it in entries if _new_key_in(it) == fingerprint}
     users = listed | arrived | {it.ident for it in members}
-    users.update(_user_in(it) for it in entries if it.text("old_fingerprint") == fingerprint)
+    users.update(user_in(it) for it in entries if it.text("old_fingerprint") == fingerprint)
     if not users:
         return _Holders()
     proven = {it.ident for it in members if it.proven_at} - arrived
     holders = before = _Holders(users - arrived, listed | proven)
-    entries += journal.find(Act.ROSTER_CHANGED, Act.ROSTER_IMPORTED, **scope)
-    entries += journal.find(Act.PEOPLE_CHANGE_STARTED, Act.PEOPLE_CHANGE_ENDED, **scope)
+    saves = (Act.ROSTER_CHANGED, Act.ROSTER_IMPORTED)
+    people_changes = (Act.PEOPLE_CHANGE_STARTED, Act.PEOPLE_CHANGE_ENDED)
     answers = (Act.REGISTRATION_DISOWNED, Act.REGISTRATION_CONFIRMED)
-    entries += journal.find(*answers, **scope)
+    entries += find_entries(journal, cluster, *saves, *people_changes, *answers)
     for entry in sorted(
-        (*entries, *_executed(users, journal, scope)), key=lambda it: it.number
+        (*entries, *_account_changes(users, journal, cluster)), key=lambda it: it.number
     ):
         if entry.act == _BEGUN:
             before = deepcopy(holders)
@@ -219,19 +220,15 @@ def _holders(key: bytes, roster: Roster, journal: Journal) -> _Holders:
     return holders
 
 
-def _executed(users: set[str], journal: Journal, scope: dict[str, Fact]) -> Iterator[Entry]:
-    """Yield the operations that created or deleted one of the users."""
-    for kind in ("create-user", "delete-user"):
-        for entry in journal.find(Act.OPERATION_FIXED, operation=kind, **scope):
-            if _user_in(entry) in users and any(
-                outcome.act == Act.EXECUTION_DONE or outcome.holds({"was_done": True})
-                for outcome in journal.find(ceremony=entry.seal[:ID_DIGITS])
-            ):
-                yield entry
-
-
-def _user_in(entry: Entry) -> str:
-    return entry.text("user") or f"{entry.text('role')}/{entry.text('username').lower()}"
+def _account_changes(users: set[str], journal: Journal, cluster: str) -> list[Entry]:
+    """Return the users' creations and deletions, except those that only repair a restore."""
+    entries = sorted(user_changes(journal, cluster, users), key=lambda it: it.number)
+    for restore in find_restores(journal, cluster):
+        for name in restore.missing_users:
+            later = (it for it in entries if it.number > restore.number)
+            if first := next((it for it in later if it.text("username").lower() == name), None):
+                entries.remove(first)
+    return entries
 
 
 def _new_key_in(entry: Entry) -> str:

@@ -52,9 +52,12 @@ class PeopleOverview:
     approvable: Mapping[str, Sequence[str]] = field(default_factory=dict)
     unseen: frozenset[str] = frozenset()  # the users whose keys have not all been listed
     lacks_admin_quorum: bool = False  # whether it is known that no admin service has a quorum
+    returned: frozenset[str] = frozenset()  # the deleted users whom a restore has brought back
 
     def status(self, member: RosterUser) -> tuple[Verdict | None, Sentence]:
         """Return a user's status. It is GOOD for a crypto user only if a key is shared."""
+        if member.ident in self.returned:
+            return Verdict.DOUBT, say("deleted earlier")
         verdict, words = user_status(member)
         is_idle = member.role != Role.ADMIN and member.ident not in self.approvable
         if verdict is not Verdict.GOOD or not is_idle:
@@ -71,6 +74,8 @@ class PeopleOverview:
 
     def explanation(self, member: RosterUser) -> Sentence | None:
         """Describe what a user can approve, or how to find out."""
+        if member.ident in self.returned:
+            return say("This user was deleted, but the restored cluster has the account again.")
         if member.ident in self.approvable:
             message = say("Can approve: {subjects}.")
             if member.role == Role.ADMIN:
@@ -89,7 +94,13 @@ class PeopleOverview:
         )
 
 
-def people_overview(state: CoordinateState, kept: Roster, known: KnownKeys) -> PeopleOverview:
+def people_overview(
+    state: CoordinateState,
+    kept: Roster,
+    known: KnownKeys,
+    *,
+    returned: frozenset[str] = frozenset(),
+) -> PeopleOverview:
     """Combine the stored roster and keys with what the session reports, if there is one."""
     cluster_state = None if isinstance(state, SignedOut) else state.survey
     roster = shown(state, kept)
@@ -121,8 +132,13 @@ def people_overview(state: CoordinateState, kept: Roster, known: KnownKeys) -> P
         ),
     )
     is_free = bool(services) and all(count.needed <= 1 for count in services)
-    messages = (*one_person_warnings(roster, counts), *warnings(state, roster))
-    return PeopleOverview(roster, known, quorums, messages, approvable, unseen, is_free)
+    team = replace(
+        roster, members=tuple(it for it in roster.members if it.key or it.ident not in returned)
+    )
+    messages = (*one_person_warnings(roster, counts), *warnings(state, team))
+    return PeopleOverview(
+        roster, known, quorums, messages, approvable, unseen, is_free, returned
+    )
 
 
 def one_person_warnings(roster: Roster, counts: Sequence[Consequence]) -> Iterator[Sentence]:

@@ -4,17 +4,22 @@
 Anyone who can read a registration token can sign it. A registered key is in doubt if a second
 key answered its token, or if it also answered another user's token. The doubt is kept in the
 journal until the user confirms the key's words or the key is replaced.
+
+A restore puts each key in doubt that replaced another, because the backup may have the former
+one. That doubt ends when the user registers again, or the backup is confirmed to be newer.
 """
 
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from datetime import datetime
 
 from approver_gui.errors import ApproverError, RefusedError
-from approver_gui.flows.cluster._cluster_history import cluster_history
+from approver_gui.flows.cluster._cluster_history import cluster_history, user_in
+from approver_gui.flows.cluster._restores import Restore, latest_restore
 from approver_gui.flows.exchange.watched_folder import Files
 from approver_gui.incoming.pem import is_key_like
-from approver_gui.journal import Act, Entry, Journal, Task, TaskOutcome, act_of
+from approver_gui.journal import Act, Entry, Fact, Journal, Task, TaskOutcome, act_of
 from approver_gui.keys._loose_files import read_signatures
 from approver_gui.keys.pem import parse_public_pem
 from approver_gui.keys.roster import Roster
@@ -25,6 +30,7 @@ from approver_gui.tokens.approval_count import CountedApproval
 from approver_gui.tokens.codec import parse
 
 _SENT = act_of(Task.REGISTRATION, TaskOutcome.BEGUN)
+_REGISTERED = act_of(Task.REGISTRATION, TaskOutcome.DONE)
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,13 +41,29 @@ class KeyDoubt:
     fingerprint: bytes
     also_for: str = ""  # the other user whose registration the key answered, if any
     is_disowned: bool = False  # True if the user is to register again
+    replaced_at: datetime | None = (
+        None  # set if a restore may have undone the key's registration
+    )
+    is_requested: bool = False  # True if the user is to register the same key again
 
     @property
     def username(self) -> str:
         return self.user.partition("/")[2]
 
     @property
+    def restore_warning(self) -> Sentence:
+        return say(
+            "The approval key of {user} was replaced on {at}. If the backup is older, the"
+            " former key can approve again, and the present one cannot."
+        ).put(user=self.username, at=self.replaced_at or "")
+
+    @property
     def message(self) -> Sentence:
+        if self.replaced_at:
+            return say(
+                "{cause} Have {user} register the present key again. Confirm the key only if"
+                " the backup is newer, or if nothing was restored."
+            ).put(cause=self.restore_warning, user=self.username)
         cause = say("Two different keys answered the registration of {user}.")
         if self.is_disowned:
             cause = say("{user} has yet to register again.")
@@ -70,7 +92,7 @@ class KeyDoubt:
 def recorded_doubts(entries: Iterable[Entry]) -> tuple[KeyDoubt, ...]:
     """Return each user's latest unconfirmed doubt, even if the key has been replaced."""
     doubts: dict[str, KeyDoubt] = {}
-    for entry in entries:
+    for entry in (it for it in entries if "restored" not in it.facts):
         if entry.act == Act.REGISTRATION_CONFIRMED:
             doubts.pop(entry.text("user"), None)
         elif entry.act in (Act.REGISTRATION_DOUBTED, Act.REGISTRATION_DISOWNED):
@@ -81,6 +103,31 @@ def recorded_doubts(entries: Iterable[Entry]) -> tuple[KeyDoubt, ...]:
                 doubts[user] = disowned
             elif doubts.get(user) != disowned:
                 doubts[user] = KeyDoubt(user, key, entry.text("also_for"))
+    return tuple(doubts.values())
+
+
+def restore_doubts(
+    journal: Journal, cluster_id: str, restore: Restore | None
+) -> tuple[KeyDoubt, ...]:
+    """Return the doubts about the keys that replaced others before a restore."""
+    if restore is None:
+        return ()
+    first_keys: dict[str, str] = {}
+    doubts: dict[str, KeyDoubt] = {}
+    acts = (Act.KEY_CHANGED, _REGISTERED, Act.REGISTRATION_DOUBTED, Act.REGISTRATION_CONFIRMED)
+    for entry in cluster_history(journal, cluster_id, *acts):
+        user = user_in(entry)
+        if entry.number < restore.number:
+            if entry.act == Act.KEY_CHANGED:
+                key = entry.text("new_fingerprint")
+                first = first_keys.setdefault(user, entry.text("old_fingerprint") or key)
+                doubts.pop(user, None)
+                if key not in ("", first):
+                    doubts[user] = KeyDoubt(user, bytes.fromhex(key), replaced_at=entry.at)
+        elif user in doubts and (entry.act == _REGISTERED or "restored" in entry.facts):
+            doubt = doubts.pop(user)
+            if entry.act == Act.REGISTRATION_DOUBTED:
+                doubts[user] = replace(doubt, is_requested=True)
     return tuple(doubts.values())
 
 
@@ -102,14 +149,24 @@ def counted_doubts(
 
 def _doubts_of(journal: Journal, cluster_id: str) -> tuple[KeyDoubt, ...]:
     acts = (Act.REGISTRATION_DOUBTED, Act.REGISTRATION_DISOWNED, Act.REGISTRATION_CONFIRMED)
-    return recorded_doubts(cluster_history(journal, cluster_id, *acts))
+    recorded = recorded_doubts(cluster_history(journal, cluster_id, *acts))
+    return recorded + restore_doubts(journal, cluster_id, latest_restore(journal, cluster_id))
 
 
 def confirm_key(journal: Journal, doubt: KeyDoubt) -> None:
-    """Record that a user has compared the registered key's words with their own."""
-    journal.record(
-        Act.REGISTRATION_CONFIRMED, user=doubt.user, fingerprint=doubt.fingerprint.hex()
-    )
+    """Record that the registered key is the user's present one."""
+    journal.record(Act.REGISTRATION_CONFIRMED, **_facts_of(doubt))
+
+
+def request_registration(journal: Journal, doubt: KeyDoubt) -> None:
+    """Record that the plan is to register a key again, because a restore may have lost it."""
+    if not doubt.is_requested:
+        journal.record(Act.REGISTRATION_DOUBTED, **_facts_of(doubt))
+
+
+def _facts_of(doubt: KeyDoubt) -> dict[str, Fact]:
+    facts: dict[str, Fact] = {"user": doubt.user, "fingerprint": doubt.fingerprint.hex()}
+    return facts | ({"restored": True} if doubt.replaced_at else {})
 
 
 def disown_key(
@@ -123,7 +180,7 @@ def disown_key(
     listed = (
         person.fingerprint for step in roster.steps for person in step.change.after.people
     )
-    if doubt.user not in visitors or doubt.fingerprint in listed:
+    if doubt.replaced_at or doubt.user not in visitors or doubt.fingerprint in listed:
         raise RefusedError(
             say("Cannot register again here"),
             say("Replacing the key of {user} is a separate change of people.").put(
@@ -131,9 +188,7 @@ def disown_key(
             ),
             say("Choose Replace lost key on the People tab, or set lost_key in the plan."),
         )
-    journal.record(
-        Act.REGISTRATION_DISOWNED, user=doubt.user, fingerprint=doubt.fingerprint.hex()
-    )
+    journal.record(Act.REGISTRATION_DISOWNED, **_facts_of(doubt))
 
 
 class ReplyPool:

@@ -17,7 +17,14 @@ from approver_gui.journal import Act, Entry
 from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.text import Sentence, say
 
+RETURNED = "returned"  # a deleted user's own account, after a restore
 _MESSAGES = {
+    RETURNED: say(
+        "{user} was deleted, but the restored cluster has this user again, who may be able to"
+        " log in and approve. To delete the user, list them under leaving in the plan, or"
+        " choose Remove person on the People tab. To keep the user, list them under staying, or"
+        " choose Person stays."
+    ),
     "left": OTHER_ACCOUNT,
     "lost": say(
         "{account} still has the lost key of {user}, so anyone with that key can approve as"
@@ -40,8 +47,12 @@ class OtherAccount(NamedTuple):
 
     @property
     def can_stay(self) -> bool:
-        """Whether the warning ends if the person only gave up a role."""
-        return self.kind == "left"
+        """Whether the warning ends if the person keeps the account."""
+        return self.kind in ("left", RETURNED)
+
+    def is_among(self, names: Collection[str]) -> bool:
+        """Return whether a plan's list names the account, with or without its role."""
+        return self.account in names or self.account.partition("/")[2] in names
 
     def warning(self) -> Sentence:
         user = self.user.partition("/")[2]
@@ -79,7 +90,7 @@ def recorded_accounts(
     acts = Act.PEOPLE_CHANGE_STARTED, Act.PEOPLE_CHANGE_ENDED
     for entry in cluster_history(journal, journal.cluster_id, *acts):
         if entry.act == Act.PEOPLE_CHANGE_STARTED:
-            changes.append(_accounts_in(entry))
+            changes.append(accounts_in(entry))
         elif entry.text("outcome") == "abandoned":  # This undoes no removal and no new key.
             changes[-1] = [
                 it
@@ -105,7 +116,7 @@ def without_staying(
     staying: set[tuple[str, str]] = set()
     acts = Act.PEOPLE_CHANGE_STARTED, Act.PERSON_STAYS
     for entry in cluster_history(journal, journal.cluster_id, *acts):
-        pairs = {(it.user, it.account) for it in _accounts_in(entry)}
+        pairs = {(it.user, it.account) for it in accounts_in(entry)}
         if entry.act == Act.PERSON_STAYS:
             staying |= pairs
         else:
@@ -113,7 +124,7 @@ def without_staying(
     return [it for it in accounts if not (it.can_stay and (it.user, it.account) in staying)]
 
 
-def _accounts_in(entry: Entry) -> list[OtherAccount]:
+def accounts_in(entry: Entry) -> list[OtherAccount]:
     return [OtherAccount(*it.split(" ", 3)) for it in entry.texts("accounts")]
 
 

@@ -5,11 +5,12 @@ People are added before the policy is renewed, and the policy is renewed before 
 removed, so every approval is requested while the most people can give it.
 """
 
-import shlex
 from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from hashlib import shake_256
+from itertools import chain
+from typing import TYPE_CHECKING
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony._listed_keys import listed_keys_note
@@ -46,6 +47,9 @@ from approver_gui.flows.people.policy import (
     renewed_policy,
     require_changeable,
 )
+from approver_gui.flows.setup import _people_messages as messages
+from approver_gui.flows.setup._after_restore import NO_FINDINGS, RestoreFindings
+from approver_gui.flows.setup._host_commands import change_share, delete_ssh_key, pin_roster
 from approver_gui.flows.setup._other_accounts import (
     OtherAccount,
     account_warnings,
@@ -61,6 +65,9 @@ from approver_gui.signing import rsa_key
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, say
+
+if TYPE_CHECKING:
+    from approver_gui.hsm.answers import User
 
 # --- The change ---
 
@@ -82,6 +89,11 @@ class LostKey:
     user: UserConfig
     key: str = ""
     successor: str = field(default="", compare=False)  # who takes over a leaver's account
+    is_restored: bool = False  # True if the roster's key must replace the one in a backup
+
+    @staticmethod
+    def restored(ident: str) -> "LostKey":
+        return LostKey(_user(ident), is_restored=True)
 
 
 @dataclass(frozen=True, slots=True)
@@ -116,10 +128,14 @@ class PeopleChange:
             return say("Replace {old} with {new}").put(old=old, new=new)
         if new or old:
             return (say("Add {users}") if new else say("Remove {users}")).put(users=new or old)
+        if self.lost and all(it.is_restored for it in self.lost):
+            return say("Register the approval key of {users} again").put(users=lost)
         return say("Register a new approval key for {users}").put(users=lost)
 
     def facts(self) -> dict[str, Fact]:
+        again = tuple(it.user.ident for it in self.lost if it.is_restored)
         return {
+            **({"registering_again": again} if again else {}),
             "joining": tuple(it.user.ident for it in self.joining),
             "keys": tuple(" ".join(it.keys) for it in self.joining),
             "persons": tuple(it.person for it in self.joining),
@@ -153,7 +169,10 @@ def _change_in(entry: Entry) -> PeopleChange | None:
                 for ident, keys, person in joining
             ),
             tuple(map(_user, texts("leaving"))),
-            tuple(LostKey(_user(ident), key, name) for ident, key, name in lost),
+            tuple(
+                LostKey(_user(ident), key, name, ident in texts("registering_again"))
+                for ident, key, name in lost
+            ),
             entry.text("admin"),
             texts("owners"),
             entry.facts.get("executor") is True,
@@ -307,6 +326,7 @@ class ChangeRecord:
 # --- Its steps ---
 
 _TITLES = {
+    ChangeStep.FORMER_KEY: say("Add the former approval key of {user} to the roster"),
     ChangeStep.RESET: say("Reset the password of {user}"),
     ChangeStep.CREATE: say("Create the user {user}"),
     ChangeStep.REGISTER: say("Register the approval key of {user}"),
@@ -375,10 +395,20 @@ class Preview:
 
 
 def preview(
-    change: PeopleChange, cluster_state: ClusterState, known_keys: KnownKeys, roster: Roster
+    change: PeopleChange,
+    cluster_state: ClusterState,
+    known_keys: KnownKeys,
+    roster: Roster,
+    *,
+    after_restore: RestoreFindings = NO_FINDINGS,
 ) -> Preview:
     """Check all steps of a change together, without querying or changing anything."""
-    return PeopleSteps(change, cluster_state, known_keys.seen(cluster_state), roster).preview()
+    known = known_keys.seen(cluster_state)
+    again = [it.user.ident for it in change.lost if it.is_restored]
+    steps = PeopleSteps(
+        change, cluster_state, known, roster, repeats=again, after_restore=after_restore
+    )
+    return steps.preview()
 
 
 class PeopleSteps:
@@ -392,8 +422,12 @@ class PeopleSteps:
         roster: Roster,
         noted: Collection[str] = (),
         *,
-        repeats: Collection[str] = (),  # the users whose new key may have missed an HSM
+        repeats: Collection[str] = (),  # the users whose key may be missing on an HSM
+        after_restore: RestoreFindings = NO_FINDINGS,
     ) -> None:
+        self._absent = after_restore.absent
+        self._returned = [it.account for it in after_restore.returned]
+        self._replaced = [it for it in change.lost if not it.is_restored]
         self._repeats = repeats
         self._change = change
         self._state = state
@@ -409,6 +443,7 @@ class PeopleSteps:
                 replace(it, is_done=False) if it.kind is ChangeStep.HOST else it
                 for it in self.all
             )
+        self.all = (*self._former_keys(), *self.all)
         policy = next((it for it in self.all if it.kind is ChangeStep.POLICY), None)
         if policy and policy.note and policy.is_possible:
             # A leaver whom the policy requires may be unable to approve the earlier steps.
@@ -453,7 +488,7 @@ class PeopleSteps:
 
     def other_accounts(self) -> Iterator[OtherAccount]:
         """Return the same persons' accounts that this change leaves as they are."""
-        lost = {it.user.ident: it.key for it in self._change.lost}
+        lost = {it.user.ident: it.key for it in self._replaced}
         return find_accounts(self._roster, self._leaving, lost)
 
     def omitted(self, step: Step) -> Collection[str]:
@@ -488,43 +523,28 @@ class PeopleSteps:
         self, step: Step, roster_file: str, connect: str = "local:"
     ) -> tuple[Instruction, ...]:
         """Return the commands for the executor's host, which uses the given connection."""
-        is_first = step.kind is ChangeStep.HOST
-        update = ["approver-gui", "executor", "update", "--roster", roster_file]
-        for name in self._to_lock() if is_first else ():
-            update += ["--lock", name]
-        if "--lock" in update and self._state.hsms:
-            update += ["--hsms", str(len(self._state.hsms))]
-        remark = say(
-            "Compare each new key's words with its approver, then type the user name that the"
-            " command asks for. Continue only if the command succeeds."
+        if step.kind is not ChangeStep.HOST:
+            pins = (it for it in self.remaining if it.kind is ChangeStep.PIN)
+            leavers = (it for it in pins if it.user != _NOBODY)
+            return pin_roster(roster_file), *(
+                delete_ssh_key(it.title, self._person(it.user) or it.user.username)
+                for it in leavers
+            )
+        title = self._change.title()
+        return pin_roster(roster_file, self._to_lock(), len(self._state.hsms)), *(
+            change_share(it, it.key, title, connect)
+            for it in self.remaining
+            if it.key and it.kind in _SHARING
         )
-        found = [Instruction(say("Pin the roster"), (shlex.join(update),), remark)]
-        folder = "~/.local/share/approver-gui/executor"
-        for it in self.remaining if is_first else ():
-            if it.key and it.kind in _SHARING:
-                name = it.user.username
-                tokens = f"{it.kind.value}-{it.user.username}-{it.key.short}"
-                line = (
-                    f"approver-gui execute --connect {shlex.quote(connect)}"
-                    f" --as {shlex.quote(it.actor.username)}"
-                    f" --role crypto-user --{it.kind.value} {name} --key {it.key.short}"
-                    f" --reason {shlex.quote(str(self._change.title()))}"
-                    f" --roster {folder}/roster.json --out-token {tokens}/token.json"
-                    f" --watch {tokens} --password-fd 3 3< {folder}/password"
-                )
-                remark = say("The key's approvers approve the token as usual.")
-                found.append(Instruction(it.title, (f"mkdir -p {tokens}", line), remark))
-        for it in () if is_first else self.remaining:
-            if it.kind is ChangeStep.PIN and it.user != _NOBODY:
-                remark = _SSH_KEY.put(person=self._person(it.user) or it.user.username)
-                found.append(Instruction(it.title, ("cat ~/.ssh/authorized_keys",), remark))
-        return tuple(found)
 
     # --- Checking all steps together ---
 
     def preview(self) -> Preview:
         visitors = [user.ident for user in self._change.visitors]
-        check = check_roster(self._roster, self._state.users, self._leaving, visitors)
+        # The roster is not outdated just because a backup has other users.
+        absent = (ident.partition("/")[2] for ident in self._absent)
+        users: Iterable[User | str] = chain(self._state.users, absent)
+        check = check_roster(self._roster, users, self._leaving, (*visitors, *self._returned))
         if faults := (*check.stops, *dict.fromkeys(self._faults())):
             return Preview(self.rows(), (), faults)
         try:
@@ -538,7 +558,9 @@ class PeopleSteps:
         warnings += account_warnings(self.other_accounts(), self._roster, self._state)
         warnings += (item.words for item in worst if item.verdict is not Verdict.STOP)
         warnings += (step.note for step in self.all if step.note and not step.is_done)
-        warnings += (_MFA.put(user=it.username) for it in self._logins() if self.has_mfa(it))
+        warnings += (
+            messages.MFA.put(user=it.username) for it in self._logins() if self.has_mfa(it)
+        )
         warnings += check.warnings
         return Preview(
             self.rows(),
@@ -559,7 +581,9 @@ class PeopleSteps:
                     it.user.username for it in self._change.joining if key.reference in it.keys
                 )
                 for other in sorted(own & key.users.union(new)):
-                    yield _SECOND_VOTE.put(person=person, key=key.name, user=name, other=other)
+                    yield messages.SECOND_VOTE.put(
+                        person=person, key=key.name, user=name, other=other
+                    )
 
     def _faults(self) -> Iterator[Sentence]:
         change = self._change
@@ -605,9 +629,9 @@ class PeopleSteps:
             if listed is None and user not in users_of(ChangeStep.CREATE):
                 yield say("The cluster has no user {user}.").put(user=user.username)
             elif listed and listed.is_locked and user not in users_of(ChangeStep.RESET):
-                yield _LOCKED.put(user=user.username)
+                yield messages.LOCKED.put(user=user.username)
             elif user in without_mfa and self.has_mfa(user):
-                yield _NO_MFA.put(user=user.username)
+                yield messages.NO_MFA.put(user=user.username)
 
     def has_mfa(self, user: UserConfig) -> bool:
         listed = self._state.user(user.username, user.role.value)
@@ -621,7 +645,7 @@ class PeopleSteps:
             others = tuple(it for it in roster.members if it.ident != user.ident)
             match step.kind:
                 case ChangeStep.REGISTER:
-                    key = _stand_in(user)
+                    key = self._expected_key(user) or _stand_in(user)
                     person = self._person(user)
                     member = RosterUser(user.username, user.role.value, person, key)
                     roster = replace(roster, members=(*others, member))
@@ -648,28 +672,41 @@ class PeopleSteps:
                 case _:
                     pass
 
+    def _expected_key(self, user: UserConfig) -> rsa_key.PublicKey | None:
+        """Return the roster's key if a user registers only because of a restore."""
+        is_restored = LostKey.restored(user.ident) in self._change.lost
+        own = self._members.get(user.ident)
+        return own.key if own and (is_restored or user.ident in self._absent) else None
+
     def _unapprovable(self, steps: Iterable[Step]) -> Iterator[Sentence]:
         """Yield a message for each step whose approvals could not be collected."""
         policy = self._roster.policy
         gained = set[UserConfig]()
+        shared = set[tuple[KeyName | None, str]]()
         for step in steps:
             key = self._key(step.key.reference) if step.key else None
             needed = key.manage if key else self._state.quorum_value(Service.USER) or 0
-            if step.kind is ChangeStep.REGISTER:
+            if step.kind in (ChangeStep.REGISTER, ChangeStep.FORMER_KEY):
                 gained.add(step.user)
             elif step.kind is ChangeStep.POLICY:
                 policy = renewed_policy(self._roster, self._leaving)
             elif step.kind in (*_SHARING, *_BY_ADMIN) and needed > 1:
-                able = {
-                    *self.approvers(step),
-                    *(u for u in gained if u.role is step.actor.role),
+                able = {*self.approvers(step)} | {
+                    it
+                    for it in gained
+                    if it.role is step.actor.role
+                    if not key or it.username in key.users or (step.key, it.username) in shared
                 }
                 missing = policy.required_persons - set(map(self._person, able))
                 missing |= policy.required_roles - {step.actor.role.value}
                 if needed > len(able):
-                    yield _TOO_FEW_KEYS.put(step=step.title, needed=needed)
+                    yield messages.TOO_FEW_KEYS.put(step=step.title, needed=needed)
                 elif missing:
-                    yield _UNMET.put(step=step.title, people=join_names(sorted(missing)))
+                    yield messages.UNMET.put(
+                        step=step.title, people=join_names(sorted(missing))
+                    )
+            if step.kind is ChangeStep.SHARE:
+                shared.add((step.key, step.user.username))
 
     def _person(self, user: UserConfig) -> str:
         named = (it.person for it in self._change.joining if it.user == user)
@@ -695,19 +732,35 @@ class PeopleSteps:
         yield from self._policy()
         yield from self._removal_steps(late)
 
+    def _former_keys(self) -> Iterator[Step]:
+        """Yield a step for each returned leaver, if too few others can approve the change."""
+        remaining = [it for it in self.all if it.is_possible and not it.is_done]
+        steps = [
+            Step(ChangeStep.FORMER_KEY, False, user)
+            for user in self._change.leaving
+            if user.ident in self._returned and self._is_registered(user)
+            if not self._has_key(user)
+        ]
+        if steps and [*self._unapprovable(remaining)] != [
+            *self._unapprovable(steps + remaining)
+        ]:
+            for step in steps:
+                yield replace(step, note=messages.FORMER_KEY.put(user=step.user.username))
+
     def _new_key_steps(self, lost: LostKey) -> Iterator[Step]:
         user = lost.user
         own = self._members.get(lost.user.ident)
-        is_new = user.ident not in self._repeats and bool(
+        is_new = lost.is_restored or bool(
             own and own.key and own.proven_at and own.key.fingerprint().hex() != lost.key
         )
+        is_new &= user.ident not in self._repeats
         has_executor = self._change.has_executor and user.role is Role.CRYPTO_USER
         if has_executor or self._is_kept(user):
             reset = self._as_noted(Step(ChangeStep.RESET, False, user, self._admin))
             if has_executor and (self._owned(user) or not self._known.keys):
-                reset = replace(reset, note=_EXECUTORS_PASSWORD.put(user=user.username))
+                reset = replace(reset, note=messages.EXECUTORS_PASSWORD.put(user=user.username))
             yield replace(reset, is_done=reset.is_done or is_new)
-        note = _TAKE_OVER.put(user=user.username) if self._is_kept(user) else None
+        note = messages.TAKE_OVER.put(user=user.username) if self._is_kept(user) else None
         yield Step(ChangeStep.REGISTER, is_new and self._has_key(user), user, user, note=note)
 
     def _owned(self, user: UserConfig) -> list[str]:
@@ -736,18 +789,19 @@ class PeopleSteps:
         for user in (user for user in change.leaving if not self._is_kept(user)):
             step = Step(ChangeStep.DELETE, not self._exists(user), user, self._admin)
             if (owned := self._owned(user)) and not step.is_done:
-                note = _OWNER.put(user=user.username, keys=join_names(owned))
+                note = messages.OWNER.put(user=user.username, keys=join_names(owned))
                 yield replace(step, note=note, is_possible=False)
                 listed = self._state.user(user.username, user.role.value)
                 if listed and listed.quorum:
-                    note = _OWNERS_KEY.put(user=user.username)
+                    note = messages.OWNERS_KEY.put(user=user.username)
                     yield Step(ChangeStep.REGISTER, False, user, note=note, is_possible=False)
             else:
                 yield step
-                yield Step(ChangeStep.FORGET, user.ident not in self._members, user)
+                is_gone = step.is_done or user.ident not in self._returned
+                yield Step(ChangeStep.FORGET, is_gone and user.ident not in self._members, user)
         if change.has_executor and (change.leaving or not has_host_step):
             yield (pin := self._as_noted(Step(ChangeStep.PIN, False)))
-            remark = _UNCHECKED if pin.is_done else None  # they are confirmed together
+            remark = messages.UNCHECKED if pin.is_done else None  # they are confirmed together
             yield from (replace(pin, user=user, note=remark) for user in change.leaving)
 
     def _sharing(
@@ -760,7 +814,7 @@ class PeopleSteps:
         roster = self._roster
         change = self._change
         terms = present_terms(roster)
-        if terms.is_free:
+        if terms.is_free or not (change.joining or change.leaving or self._replaced):
             return
         named = {f"{it.role}/{it.username}": it.fingerprint for it in terms.people}
         keys = {it.ident: it.key.fingerprint() for it in roster.members if it.key}
@@ -769,8 +823,8 @@ class PeopleSteps:
             - renewed_policy(roster, self._leaving).required_persons
         )
         registering = [it.user.ident for it in change.joining if self._registers(it)]
-        registering += (it.user.ident for it in change.lost if it.user not in change.leaving)
-        lost = {it.key for it in change.lost if it.user not in change.leaving}
+        registering += (it.user.ident for it in self._replaced if it.user not in change.leaving)
+        lost = {it.key for it in self._replaced if it.user not in change.leaving}
         is_done = not (dropped or named.keys() & self._leaving) and all(
             ident in keys and named.get(ident) == keys[ident] and keys[ident].hex() not in lost
             for ident in registering
@@ -784,7 +838,7 @@ class PeopleSteps:
         has_required = terms.policy.required_persons <= {it.person for it in able}
         has_required &= terms.policy.required_roles <= {it.role for it in able}
         if not is_done and not (has_required and len(able) >= terms.to_change):
-            step = replace(step, note=_UNCHANGEABLE, is_possible=False)
+            step = replace(step, note=messages.UNCHANGEABLE, is_possible=False)
         elif dropped:
             message = say("The new policy no longer requires an approval from {persons}.")
             step = replace(step, note=message.put(persons=join_names(dropped)))
@@ -832,11 +886,13 @@ class PeopleSteps:
         listed = self._state.user(user.username, user.role.value)
         return listed is not None and not listed.is_repaired_by_repeating
 
-    def _has_key(self, user: UserConfig) -> bool:
+    def _is_registered(self, user: UserConfig) -> bool:
         listed = self._state.user(user.username, user.role.value)
-        own = self._members.get(user.ident)
-        own = own or self._members.get(f"/{user.username}")
-        return bool(listed and REGISTERED in listed.quorum and own and own.key)
+        return listed is not None and REGISTERED in listed.quorum
+
+    def _has_key(self, user: UserConfig) -> bool:
+        own = self._members.get(user.ident) or self._members.get(f"/{user.username}")
+        return bool(own and own.key) and self._is_registered(user)
 
 
 def _owner(key: KeyRecord) -> UserConfig:
@@ -855,52 +911,3 @@ _BEFORE_MODULUS = bytes.fromhex(
 )
 _AFTER_MODULUS = bytes.fromhex("0203010001")
 _BY_ADMIN = (ChangeStep.CREATE, ChangeStep.RESET, ChangeStep.DELETE)
-_OWNER = say(
-    "{user} owns {keys} and cannot be deleted, because a key's owner never changes. The account"
-    " is needed until those keys are replaced and deleted."
-)
-_OWNERS_KEY = say(
-    "The leaver can approve as {user} until the account has a new approval key. A new password"
-    " is not enough. For someone to take over the account, add lost_key to this user in the"
-    " plan, or remove the person on the People tab."
-)
-_TAKE_OVER = say(
-    "A successor takes over the account {user}, with a new password and a new approval key."
-    " Until then, the leaver's key can approve. The successor must not already approve the same"
-    " keys, because the cluster counts accounts, not people."
-)
-_SECOND_VOTE = say(
-    "{person} could approve {key} twice, as {other} and as {user}. Choose another successor."
-)
-_EXECUTORS_PASSWORD = say(
-    "This change resets the password of {user}. An executor that logs in as {user} then cannot"
-    " sign until the commands on its host have run. Coordinators must not connect meanwhile,"
-    " because five failed logins lock the account."
-)
-_SSH_KEY = say(
-    "If {person} was a coordinator, delete their line from this file. Until then, they can"
-    " request tokens and signatures. Also end any other access that they have to the host."
-)
-_UNCHECKED = say("You confirmed this step. This computer cannot check it.")
-_MFA = say("{user} uses MFA, and must sign a challenge with their MFA key for each login.")
-_NO_MFA = say(
-    "{user} uses MFA, but registering a key and using an executor need a login without it."
-    " Have an admin remove this user's MFA first."
-)
-_LOCKED = say(
-    "{user} must log in, but the account is locked after too many wrong passwords. Have an"
-    " admin reset its password first."
-)
-_TOO_FEW_KEYS = say(
-    "{step}: {needed} approvals are required, but the roster has too few registered keys."
-    " Import the roster, or register the missing keys."
-)
-_UNMET = say(
-    "{step}: the policy requires an approval from {people}, who cannot approve this step."
-    " Change the policy first."
-)
-_UNCHANGEABLE = say(
-    "The approval policy cannot be renewed with the current keys, and its rules stay in effect."
-    " A required approver can sign the renewal with the old key from a backup. Otherwise, reset"
-    " the policy. See Lost required key in the help."
-)

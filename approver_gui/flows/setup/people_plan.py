@@ -8,6 +8,7 @@ from collections.abc import Iterator
 
 from approver_gui.flows.people.policy import has_rules
 from approver_gui.flows.people.roster import MAX_PERSON_CHARACTERS
+from approver_gui.flows.setup._key_doubts import KeyDoubt
 from approver_gui.flows.setup._other_accounts import (
     OtherAccount,
     find_accounts,
@@ -52,12 +53,24 @@ def planned_change(plan: SetupPlan, flow: SetupFlow, facts: Facts) -> PeopleChan
     joining = tuple(_joining(plan, flow, facts, key, pending))
     leaving = tuple(_leaving(plan, facts, pending))
     lost = tuple(_lost(plan, flow, facts, pending))
+    others = {*leaving, *(it.user for it in joining), *(it.user for it in lost)}
+    lost += tuple(it for it in _registering_again(facts, pending) if it.user not in others)
     if not (joining or leaving or lost):
         return None
-    has_executor = (
+    has_executor = _has_executor(plan, flow)
+    return PeopleChange(joining, leaving, lost, plan.acting_admin, (), has_executor)
+
+
+def restored_key_change(plan: SetupPlan, flow: SetupFlow, doubt: KeyDoubt) -> PeopleChange:
+    """Return the change that registers a user's present key again after a restore."""
+    lost = (LostKey.restored(doubt.user),)
+    return PeopleChange((), (), lost, plan.acting_admin, (), _has_executor(plan, flow))
+
+
+def _has_executor(plan: SetupPlan, flow: SetupFlow) -> bool:
+    return (
         knows_executor(flow.means.meeting) if plan.has_executor is None else plan.has_executor
     )
-    return PeopleChange(joining, leaving, lost, plan.acting_admin, (), has_executor)
 
 
 def remaining_accounts(
@@ -67,13 +80,13 @@ def remaining_accounts(
 
     The plan's ``staying`` accounts are omitted. With ``records``, the journal remembers them.
     """
-    staying = []
+    staying = [it for it in facts.after_restore.returned if it.is_among(plan.staying)]
     warnings = []
     for other in _other_accounts(plan, flow, facts, is_result):
         name = other.account.partition("/")[2]
         if not other.can_stay:
             warnings.append(other.warning())
-        elif name in plan.staying or other.account in plan.staying:
+        elif other.is_among(plan.staying):
             staying.append(other)
         else:
             message = say(
@@ -177,6 +190,13 @@ def _lost(
             recorded = (it.successor for it in pending.lost if it == LostKey(user, named))
             successor = plan.successors.get(user.username) or next(recorded, "")
             yield LostKey(user, named, " ".join(successor.split())[:MAX_PERSON_CHARACTERS])
+
+
+def _registering_again(facts: Facts, pending: PeopleChange) -> list[LostKey]:
+    """Return the keys to register again after a restore, until their change has ended."""
+    keys = [it for it in pending.lost if it.is_restored]
+    keys += (LostKey.restored(it.user) for it in facts.key_doubts if it.is_requested)
+    return list(dict.fromkeys(keys))
 
 
 def _is_edited_by_hand(user: UserConfig, flow: SetupFlow, facts: Facts) -> bool:

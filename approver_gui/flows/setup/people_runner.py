@@ -2,7 +2,8 @@
 """The runner that carries out a change of people, with the stops and tokens of the set-up.
 
 Before the first change, the owners list their keys and all steps are checked together. The
-remaining steps are checked again before each later one.
+remaining steps are checked again before each later one. A run that only finishes a change also
+asks for a listing before it deletes a crypto user.
 """
 
 from collections.abc import Collection, Iterator
@@ -17,6 +18,11 @@ from typing import TYPE_CHECKING
 from approver_gui.errors import ApproverError, HsmRefusedError, JournalError, RefusedError
 from approver_gui.files import make_public_folder
 from approver_gui.flows.approving.code_exchange import pack_with_payloads
+from approver_gui.flows.ceremony._listed_keys import (
+    require_listed_keys,
+    unchecked_keys,
+    with_override,
+)
 from approver_gui.flows.ceremony.ceremony import Executed, require_done
 from approver_gui.flows.ceremony.checks import needed
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
@@ -36,6 +42,8 @@ from approver_gui.flows.exchange.watched_folder import Files, WatchedFolder
 from approver_gui.flows.files import writing
 from approver_gui.flows.people._policy_rejections import PolicyRejections
 from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy, renewed_policy
+from approver_gui.flows.setup._after_restore import add_former_key
+from approver_gui.flows.setup._key_listing import users_to_list
 from approver_gui.flows.setup._mfa_login import MfaLogin
 from approver_gui.flows.setup._other_accounts import account_warnings, recorded_accounts
 from approver_gui.flows.setup.config import ClusterConfig, UserConfig
@@ -45,6 +53,7 @@ from approver_gui.flows.setup.open_token import TokenExchange, remove_stale_file
 from approver_gui.flows.setup.people_change import (
     INCOMPLETE,
     ChangeRecord,
+    LostKey,
     PeopleChange,
     PeopleSteps,
     Step,
@@ -68,6 +77,7 @@ from approver_gui.flows.setup.stops import (
     PasswordStop,
     PasswordUse,
     Progress,
+    RegistrationStop,
     ReviewStop,
     SimpleTally,
     Stage,
@@ -84,7 +94,7 @@ from approver_gui.hsm.types import Role
 from approver_gui.journal import Act, Fact, TaskAct
 from approver_gui.keys.roster import RosterUser, dump
 from approver_gui.signing.messages import Secret
-from approver_gui.text import Sentence, say
+from approver_gui.text import Sentence, first_words, say
 from approver_gui.tokens.codec import digests
 from approver_gui.tokens.policy import CHANGE_LIFE, change_of
 from approver_gui.tokens.policy import new as new_policy_token
@@ -170,6 +180,9 @@ class PeopleRunner(SetupRunner):
         self._result: object = None  # the stage in which the latest operation ended
         self._doubts: list[Sentence] = []
         self._listed: dict[str, tuple[Key, ...]] = {}  # by the user who listed them
+        self._listers: set[str] = set()  # the users who have listed keys since the last pause
+        self._skipped: set[UserConfig] = set()  # the users who cannot log in to list keys
+        self._override_reason = self.options.override_reason
         self._step: Step | None = None  # the latest one that was begun
         self._session: CoordinateFlow | None = None
         self._record = ChangeRecord(flow.means.journal, change)
@@ -195,11 +208,71 @@ class PeopleRunner(SetupRunner):
             keys = meeting.known_keys.load().with_users(state.users) if meeting else KnownKeys()
             done = self._record.done()
             repeats = self.flow.missed_hsms.keys_to_repeat(facts.survey)
-            steps = PeopleSteps(self.change, state, keys, facts.roster, done, repeats=repeats)
+            restored = {it.user.ident for it in self.change.lost if it.is_restored}
+            restored &= {doubt.user for doubt in facts.key_doubts if doubt.replaced_at}
+            steps = PeopleSteps(
+                self.change,
+                state,
+                keys,
+                facts.roster,
+                done,
+                repeats={*repeats, *restored},
+                after_restore=facts.after_restore,
+            )
             self._known = facts, steps
         return self._known[1]
 
     # --- Running ---
+
+    def use_change(self, change: PeopleChange) -> None:
+        """Replace a change that has not started, because a key listing has shown more steps."""
+        self.change = change
+        self._record = ChangeRecord(self.flow.means.journal, change)
+        self._known = None
+
+    @property
+    def is_listing(self) -> bool:
+        """Whether the next action is a listing of keys, which changes nothing."""
+        return not self.facts.tool_trouble and self._next_lister() is not None
+
+    def _next_lister(self) -> PasswordStop | None:
+        steps = self.steps
+        is_started = self._record.is_started
+        if any(steps.login_obstacles()):
+            return None
+        for owner in () if is_started else steps.listers:
+            if owner.username not in self._listed and self.facts.user(owner):
+                return PasswordStop(owner, PasswordUse.SHARING)
+        state = self.facts.survey
+        # The executor has locked the key's users, and a failed login could lock the accounts.
+        if state is None or self.change.has_executor or not self._checks_deletions:
+            return None
+        users = users_to_list(steps.remaining, state, self.flow.known_keys(), self._listers)
+        user = next((it for it in users if it not in self._skipped), None)
+        return PasswordStop(user, PasswordUse.LISTING) if user else None
+
+    @property
+    def _checks_deletions(self) -> bool:
+        step = self.steps.next
+        return bool(step and (step.kind is ChangeStep.DELETE or not self._record.is_started))
+
+    def skip_listing(self) -> None:
+        """Continue without the user whose password was requested only to list the keys."""
+        with self._answering(PasswordStop) as stop:
+            self._skipped.add(stop.user)
+
+    def _needs_override(self) -> bool:
+        """Return whether a deletion needs a reason. Raises RefusedError in a script."""
+        if self._override_reason or not self._checks_deletions:
+            return False
+        deletions = (it for it in self.steps.remaining if it.kind is ChangeStep.DELETE)
+        for operation in (step.operation(Secret("")) for step in deletions):
+            known = self.flow.known_keys()
+            if self.options.is_scripted:
+                require_listed_keys(operation, known)
+            elif unchecked_keys(operation, known):
+                return True
+        return False
 
     def _advance(self) -> Stop | None:  # noqa: PLR0911, PLR0912 -- one for each stop
         if self._token:
@@ -211,14 +284,16 @@ class PeopleRunner(SetupRunner):
         is_started = self._record.is_started
         if steps.next is None and self._record.has_ended:
             return self._finished()
-        for owner in () if is_started or any(steps.login_obstacles()) else steps.listers:
-            if owner.username not in self._listed and self.facts.user(owner):
-                if (stop := self._ask(owner)) is None:
-                    self._list_keys(owner)
-                return stop
+        if listing := self._next_lister():
+            self._step = None  # An MFA login then only lists the keys.
+            if listing.user not in self._secrets:
+                return listing
+            self._list_keys(listing.user)
+            return None
         review = steps.preview()
         if review.stops:
             self._listed.clear()
+            self._forget_listers()
             hint = say("Resolve this problem, then continue. Completed steps are not repeated.")
             if self.change.has_executor:
                 hint = say(
@@ -230,6 +305,8 @@ class PeopleRunner(SetupRunner):
         if (step := steps.next) is None:
             self._record.end(INCOMPLETE if steps.left_undone else "finished")
             return self._finished()
+        if self._needs_override():
+            return ReviewStop(review.warnings, needs_reason=True)
         if not is_started:
             if not all(map(self._was_shown, review.warnings)):
                 return ReviewStop(review.warnings)
@@ -246,6 +323,14 @@ class PeopleRunner(SetupRunner):
             raise wrong_state_error(message.put(step=step.title), say("Try again."))
         self._step = step
         return self._take(step)
+
+    def close(self) -> None:
+        self._forget_listers()
+        super().close()
+
+    def _forget_listers(self) -> None:
+        self._listers.clear()
+        self._skipped.clear()
 
     def _wait_for_hsm(self) -> Stop | None:
         warn = self.options.announce or self._doubts.append
@@ -296,6 +381,9 @@ class PeopleRunner(SetupRunner):
                 if visit := self._ask_visit(step):
                     return visit
                 self._register(step.user)
+            case ChangeStep.FORMER_KEY:
+                add_former_key(self.flow.means.keeper, step.user.ident)
+                self.flow.look_here()
             case ChangeStep.POLICY:
                 self._renew_policy(step)
             case ChangeStep.HOST | ChangeStep.PIN:
@@ -320,7 +408,9 @@ class PeopleRunner(SetupRunner):
     def confirm(self, reason: str = "") -> None:
         """Continue despite the warnings that were shown."""
         with self._answering(ReviewStop) as stop:
-            if stop.needs_reason and not reason.strip():
+            if stop.needs_reason and self._token is None:
+                self._override_reason = reason.strip()  # Without one, the stop is repeated.
+            elif stop.needs_reason and not reason.strip():
                 raise wrong_state_error(
                     say("An approver rejected this operation"),
                     say("Give a reason for overriding the rejection."),
@@ -495,6 +585,7 @@ class PeopleRunner(SetupRunner):
                 state = session.log_in(*login)
         if user.role is Role.CRYPTO_USER:
             self._listed[user.username] = state.survey.keys
+            self._listers.add(user.username)
             self.flow.take_keys(user.username, state.survey.keys)
         return True
 
@@ -519,7 +610,8 @@ class PeopleRunner(SetupRunner):
                     stack.enter_context(self._secrets.borrowed(step.user)).reveal()
                 )
             try:
-                self._request(session, step.operation(password))
+                operation = with_override(step.operation(password), self._override_reason)
+                self._request(session, operation)
             finally:
                 if self._token is None:  # otherwise its ceremony wipes the password
                     password.wipe()
@@ -586,9 +678,30 @@ class PeopleRunner(SetupRunner):
                 say("The token was signed with the key that is being replaced."),
                 say("Create a new key, request a new token, and sign it with that key."),
             )
+        if reply and (error := self._other_key_error(reply.key.fingerprint())):
+            raise error
         if self._wait_for_hsm():
             raise joining_error()
         super().register_key()
+
+    def _other_key_error(self, fingerprint: bytes) -> RefusedError | None:
+        """Return an error if a user who must register the roster's key has used another."""
+        user = self._step.user if self._step else None
+        if user is None or LostKey.restored(user.ident) not in self.change.lost:
+            return None
+        own = next((it.key for it in self.facts.roster.members if it.ident == user.ident), None)
+        if own is None or own.fingerprint() == fingerprint:
+            return None
+        detail = say("The roster's key of {user} has these comparison words: {words}.")
+        hint = say(
+            "Request a new token, and have {user} sign it with that key. If that key is lost"
+            " too, replace it as a lost key."
+        )
+        return RefusedError(
+            say("The token was signed with another key"),
+            detail.put(user=user.username, words=first_words(own.fingerprint())),
+            hint.put(user=user.username),
+        )
 
     def _renew_policy(self, step: Step) -> None:
         means = self.flow.means
@@ -720,7 +833,7 @@ class PeopleRunner(SetupRunner):
             stop = ApprovalsStop(SetupStep.USERS, (user,), (), tally, token.view())
             return replace(stop, operation=_SIGN_CHALLENGE.put(user=user.username))
         if isinstance(pending, Registration) or step is None:
-            return super()._token_stop(token)
+            return self._with_key_check(super()._token_stop(token))
         if isinstance(pending, PolicyRenewal):
             objections = pending.check_objections()
             if not (pending.missing or objections.accepts(pending.acknowledgement)):
@@ -743,6 +856,14 @@ class PeopleRunner(SetupRunner):
         else:
             stop = self._approvals_stop(token, pending, SetupStep.USERS)
         return replace(stop, operation=step.title, kind=step.kind)
+
+    def _with_key_check(self, stop: Stop) -> Stop:
+        if not isinstance(stop, RegistrationStop) or stop.key_fingerprint is None:
+            return stop
+        if stop.warning or (error := self._other_key_error(stop.key_fingerprint)) is None:
+            return stop
+        problem = say("{said} {meaning}").put(said=error.title, meaning=error.hint)
+        return replace(stop, warning=problem)
 
     def approvers(self, step: SetupStep) -> tuple[UserConfig, ...]:
         """Return the people who can approve the current step's operation."""

@@ -57,6 +57,12 @@ class RunOptions:
 # --- What a plan asks for ---
 
 
+def planned_facts(plan: SetupPlan, facts: Facts) -> Facts:
+    """Return the facts as if the plan's configuration and ``staying`` were already saved."""
+    findings = facts.after_restore.without_staying(plan.staying)
+    return replace(facts, wishes=plan.wishes, after_restore=findings)
+
+
 def planned_views(plan: SetupPlan, facts: Facts) -> tuple[StepView, ...]:
     """Return the plan's steps, as if the plan's configuration were already saved."""
     chosen = facts.issuer.name if facts.issuer else ""
@@ -66,7 +72,7 @@ def planned_views(plan: SetupPlan, facts: Facts) -> tuple[StepView, ...]:
     )
     if is_open and chosen and plan.authority.name not in ("", chosen):
         facts = replace(facts, issuer=None)  # the plan's CA will replace it
-    planned = {view.step: view for view in views(replace(facts, wishes=plan.wishes))}
+    planned = {view.step: view for view in views(planned_facts(plan, facts))}
     if not plan.rehearse:
         del planned[SetupStep.REHEARSE]
     key = planned[SetupStep.KEY]

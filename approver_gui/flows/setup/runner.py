@@ -286,7 +286,10 @@ class SetupRunner(ClusterStage):
 
     def confirm_same_cluster(self, former_id: str) -> None:
         """Answer ``Facts.id_question``: the recorded cluster now has the plan's ID."""
-        self.flow.said = self.flow.confirm_same_cluster(former_id)
+        warnings = self.flow.confirm_same_cluster(former_id)
+        if change := self.flow.id_change:
+            warnings += tuple(change.warnings(has_executor=bool(self.plan.has_executor)))
+        self.flow.said = warnings
         self.retry()
 
     def confirm_separate_cluster(self) -> None:
@@ -776,7 +779,7 @@ class SetupRunner(ClusterStage):
     def _key(self, view: StepView) -> Stop | None:
         key = self.plan.wishes.key
         owner = owner_of(self.plan.wishes)
-        if key is None:
+        if key is None or self.facts.after_restore.missing_key:
             raise unfinished_step(view)
         # The policy comes first, so that an interruption cannot leave a key without it.
         is_first = self.facts.key is None and not has_rules(self.facts.roster)

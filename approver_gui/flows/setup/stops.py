@@ -55,6 +55,9 @@ class PasswordUse(Enum):
     KEY = "key"
     TEST_SIGNATURE = "test signature"
     SHARING = "sharing"  # a key's owner lists, shares and unshares keys
+    LISTING = (
+        "listing"  # before a user is deleted; ``PeopleRunner.skip_listing`` also answers it
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -293,6 +296,7 @@ class RaiseQuorumStop:
 class ChangeStep(Enum):
     """The kinds of step in a change of people, in order."""
 
+    FORMER_KEY = "former key"  # of a leaver whose approval a restored cluster needs
     RESET = "reset password"  # of a user whom an executor has locked
     CREATE = "create"
     REGISTER = "register"
@@ -320,7 +324,7 @@ class ReviewStop:
     """Warnings about a change of people must be confirmed: ``PeopleRunner.confirm``."""
 
     warnings: tuple[Sentence, ...]
-    needs_reason: bool = False  # True if a rejection must be overridden
+    needs_reason: bool = False  # True to override a rejection, or to delete a user unchecked
 
 
 @dataclass(frozen=True, slots=True)

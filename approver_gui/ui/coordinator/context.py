@@ -64,6 +64,7 @@ class CoordinatorContext(WindowContext):
     state_changed = Signal(object)  # the current state; also emitted after a failed step
     said = Signal(str)  # a message for the status bar
     keys_dropped = Signal(list)  # public key files, as paths or as (name, content)
+    change_asked = Signal(object, object)  # a change of people to run, and its connection
     waiting_changed = Signal(bool)  # waiting for the cluster; emitted in the background thread
 
     is_first_lesson = False  # Its approvers are given no sheet.

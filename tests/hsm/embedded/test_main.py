@@ -120,6 +120,13 @@ def test_broken_pipe_is_reported(state, capsys):
     assert "Broken pipe." in capsys.readouterr().err
 
 
+@pytest.mark.parametrize("option", [["--cluster-id", "cluster-1"], ["--cluster-id=cluster-1"]])
+def test_console_accepts_a_cluster_id_at_its_start(run, option):
+    code, shown = run("interactive", *option, typed=["help login"])
+    assert code == DONE
+    assert "--username" in shown
+
+
 @pytest.mark.parametrize(
     ("words", "code"), [([], 2), (["interactive", "now"], 2), (["--help"], 0)]
 )

@@ -7,6 +7,7 @@ from PySide6.QtCore import QSignalBlocker, Signal
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from approver_gui.text import Sentence, safe_text
+from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
 from approver_gui.ui.controls.fields import CheckBox
 from approver_gui.ui.controls.layouts import clear, vbox
 from approver_gui.ui.controls.theme import tr
@@ -14,7 +15,7 @@ from approver_gui.ui.controls.widgets import Label
 
 
 class ConsentFields(QWidget):
-    """A field for the label of each lost key, and a check box if the cost is unknown."""
+    """A field for the label of each lost key, and a check box or reason for an unknown cost."""
 
     changed = Signal()
 
@@ -26,17 +27,30 @@ class ConsentFields(QWidget):
         self._asked: object = None
         self._is_unknown = False
         self._fields = vbox(spacing=6)
-        vbox(self, self._fields, self.unchecked, spacing=6)
+        text = tr("Reason for deleting the user without this check")
+        self._reason_caption = Label(text, role="small", wrap=True)
+        self.reason = QLineEdit(maxLength=MAX_REASON_CHARACTERS)
+        self.reason.setAccessibleName(text)
+        self.reason.textChanged.connect(self.changed)
+        self._reason_caption.setBuddy(self.reason)
+        self._needs_reason = False
+        vbox(self, self._fields, self.unchecked, self._reason_caption, self.reason, spacing=6)
 
     def ask(
-        self, operation: Sentence | None, labels: Sequence[str], *, is_unknown: bool
+        self,
+        operation: Sentence | None,
+        labels: Sequence[str],
+        *,
+        is_unknown: bool,
+        needs_reason: bool = False,
     ) -> None:
         """Show the fields for an operation. Answers never carry over to another one."""
-        asked = (operation, tuple(labels), is_unknown)
+        asked = (operation, tuple(labels), is_unknown, needs_reason)
         if asked == self._asked:
             return
         self._asked = asked
         self._is_unknown = is_unknown
+        self._needs_reason = needs_reason
         self.labels = {}
         clear(self._fields)
         for label in dict.fromkeys(labels):
@@ -48,10 +62,13 @@ class ConsentFields(QWidget):
             field.textChanged.connect(self.changed)
             self._fields.addWidget(caption)
             self._fields.addWidget(field)
-        with QSignalBlocker(self.unchecked):
+        with QSignalBlocker(self.unchecked), QSignalBlocker(self.reason):
             self.unchecked.setChecked(False)
+            self.reason.clear()
+        self._reason_caption.setVisible(needs_reason)
+        self.reason.setVisible(needs_reason)
         self.unchecked.setVisible(is_unknown)
-        self.setVisible(bool(labels) or is_unknown)
+        self.setVisible(bool(labels) or is_unknown or needs_reason)
 
     def abandoned(self) -> tuple[str, ...]:
         return tuple(label for label, field in self.labels.items() if field.text() == label)
@@ -63,4 +80,6 @@ class ConsentFields(QWidget):
             return text.format(label=safe_text(lost[0]))
         if self._is_unknown and not self.unchecked.isChecked():
             return tr("Confirm the warning in the summary.")
+        if self._needs_reason and not self.reason.text().strip():
+            return tr("Have the keys listed first, or enter a reason in the summary.")
         return ""

@@ -17,7 +17,11 @@ from PySide6.QtGui import QDragEnterEvent, QResizeEvent, QShowEvent, QStandardIt
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from approver_gui.errors import ApproverError, ChangedKeyError, HsmRefusedError, RefusedError
-from approver_gui.flows.ceremony._listed_keys import listed_keys_note
+from approver_gui.flows.ceremony._listed_keys import (
+    listed_keys_note,
+    unchecked_keys,
+    with_override,
+)
 from approver_gui.flows.ceremony._registration_note import registration_note
 from approver_gui.flows.ceremony._review_habits import reviewed_keys
 from approver_gui.flows.ceremony.batch import Batch, BatchFile, request_next_token, sentence_of
@@ -114,6 +118,7 @@ class OperationPreview:
     refusal: ApproverError | None = None  # why the operation cannot be started
     losses: tuple[Consequence, ...] = ()  # the keys that the user would have to abandon
     is_unknown: bool = False  # whether this computer cannot check what it would cost
+    needs_reason: bool = False  # whether it deletes a user before a restored key is listed
 
 
 def preview_of(operation: Operation, state: LoggedIn) -> OperationPreview:
@@ -137,9 +142,10 @@ def preview_of(operation: Operation, state: LoggedIn) -> OperationPreview:
     stops = {loss.words for loss in losses}
     warnings = tuple(warning for warning in warnings if warning not in stops)
     is_unknown = any(item.is_unknown for item in found)
+    needs_reason = bool(unchecked_keys(operation, state.known_keys))
     if not how_many:
         return OperationPreview(
-            sentence, 0, _AT_ONCE, button, warnings, None, losses, is_unknown
+            sentence, 0, _AT_ONCE, button, warnings, None, losses, is_unknown, needs_reason
         )
     reference = operation.key.reference if operation.key else None
     able = state.roster.can_approve(operation.service, reference)
@@ -151,7 +157,7 @@ def preview_of(operation: Operation, state: LoggedIn) -> OperationPreview:
     if keyless := [voter.username for voter in able if voter.verify is None]:
         warnings = (*warnings, _NO_KEY.put(users=join_names(keyless)))
     return OperationPreview(
-        sentence, wanted, approvers, button, warnings, None, losses, is_unknown
+        sentence, wanted, approvers, button, warnings, None, losses, is_unknown, needs_reason
     )
 
 
@@ -242,7 +248,12 @@ class PreviewPanel(Panel):
         """Show the confirmations that an operation needs, and return what is still missing."""
         labels = [loss.name for loss in preview.losses] if preview else []
         is_unknown = bool(preview and preview.is_unknown)
-        self.consent.ask(preview.sentence if preview else None, labels, is_unknown=is_unknown)
+        self.consent.ask(
+            preview.sentence if preview else None,
+            labels,
+            is_unknown=is_unknown,
+            needs_reason=bool(preview and preview.needs_reason),
+        )
         return self.consent.missing()
 
     def show_prospect(self, preview: OperationPreview | None) -> None:
@@ -504,9 +515,10 @@ class OperationPage(FileDropPage):
 
     def _build_operation(self, password: Secret) -> Operation | RefusedError:
         try:
-            return self._form().build_operation(password)
+            operation = self._form().build_operation(password)
         except RefusedError as error:
             return error
+        return with_override(operation, self.panel.consent.reason.text())
 
     def _on_ask(self) -> None:
         form = self._form()
@@ -540,7 +552,8 @@ class OperationPage(FileDropPage):
         self._begin(lambda flow: _ask_first(flow, batch), self.many_begun)
 
     def _on_review(self) -> None:
-        operations = self._operations()
+        override = self.panel.consent.reason.text()
+        operations = [with_override(operation, override) for operation in self._operations()]
         reviews = self._context.reviews
         reason = self.panel.reason.text()
         period = self.panel.review_period

@@ -12,6 +12,7 @@ from approver_gui.flows.cluster.cluster_state import ClusterState
 from approver_gui.flows.people._roster_check import check_roster, names_of
 from approver_gui.flows.people.overview import PeopleOverview
 from approver_gui.flows.people.roster import MAX_PERSON_CHARACTERS
+from approver_gui.flows.setup._after_restore import NO_FINDINGS, RestoreFindings
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.people_change import (
     LostKey,
@@ -41,6 +42,7 @@ class PeopleAction(Enum):
     REMOVE = "remove"
     REPLACE = "replace"
     LOST_KEY = "lost key"
+    REGISTER_AGAIN = "register again"  # the roster's key, after a restore
 
 
 def _wording(kind: PeopleAction) -> tuple[str, str]:
@@ -61,6 +63,11 @@ def _wording(kind: PeopleAction) -> tuple[str, str]:
                 "{user} generates a new approval key on their own computer, and logs in here to"
                 " register it. Unused approvals made with the old key become invalid."
             )
+        case PeopleAction.REGISTER_AGAIN:
+            return tr("Register {user} again"), tr(
+                "{user} logs in here, and signs the registration with their present approval"
+                " key. The roster and the policy do not change."
+            )
         case _:
             assert_never(kind)
 
@@ -80,6 +87,7 @@ class PeopleChangeDialog(TaskDialog):
         *,
         worker: Worker,
         parent: QWidget | None,
+        after_restore: RestoreFindings = NO_FINDINGS,
     ) -> None:
         name = member.username if member else ""
         title, about = (text.format(user=name) for text in _wording(kind))
@@ -88,6 +96,7 @@ class PeopleChangeDialog(TaskDialog):
         self._member = member
         self._overview = overview
         self._cluster_state = cluster_state
+        self._after_restore = after_restore
         self._worker = worker
         self._is_checking = False
         self._previewed: tuple[PeopleChange, Preview] | None = None
@@ -105,7 +114,7 @@ class PeopleChangeDialog(TaskDialog):
             self.field(tr("Successor's name"), self.successor, optional=True)
         self.executor = self.check_box(tr("An executor has the key owner's password"), on=False)
         self.executor.setToolTip(tr("The steps then include the commands for its host."))
-        self._deleted = self._deleted_users()
+        self._deleted = () if kind is PeopleAction.REGISTER_AGAIN else self._deleted_users()
         text = tr("Also remove {users}, whom the cluster no longer has")
         names = translate(names_of(user.ident for user in self._deleted))
         self.removes_deleted = self.check_box(text.format(users=names), on=False)
@@ -134,6 +143,7 @@ class PeopleChangeDialog(TaskDialog):
         """Return the other users that the policy names, but the cluster no longer has."""
         terms = present_terms(self._overview.roster)
         deleted = check_roster(self._overview.roster, self._cluster_state.users).deleted
+        deleted -= self._after_restore.absent
         if self._member and self._kind in (PeopleAction.REMOVE, PeopleAction.REPLACE):
             deleted -= {self._member.ident}
         return tuple(
@@ -178,6 +188,9 @@ class PeopleChangeDialog(TaskDialog):
             ticked = self.keys.ticked() if user.role is Role.CRYPTO_USER else ()
             keys = tuple(self._keys[name].reference for name in ticked)
             joining = (Newcomer(user, keys, self.person.text().strip()),)
+        if member and kind is PeopleAction.REGISTER_AGAIN:
+            again = (LostKey.restored(member.ident),)
+            return PeopleChange(lost=again, has_executor=self.executor.isChecked())
         old_key = member.key.fingerprint().hex() if member and member.key else ""
         leaving = users if kind in (PeopleAction.REMOVE, PeopleAction.REPLACE) else ()
         needs_new_key = kind is PeopleAction.LOST_KEY or self._is_taken_over
@@ -204,7 +217,12 @@ class PeopleChangeDialog(TaskDialog):
             change = self._change()
             overview = self._overview
             job = partial(
-                preview, change, self._cluster_state, overview.known_keys, overview.roster
+                preview,
+                change,
+                self._cluster_state,
+                overview.known_keys,
+                overview.roster,
+                after_restore=self._after_restore,
             )
             show = partial(self._show_preview, change)
             self._worker.run(job, if_open(self, show), if_open(self, self.fail))

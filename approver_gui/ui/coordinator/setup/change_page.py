@@ -24,10 +24,14 @@ from approver_gui.ui.controls.layouts import clear, vbox
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.theme import tr, translate
-from approver_gui.ui.controls.widgets import Label, button
+from approver_gui.ui.controls.widgets import Label, button, button_words
 from approver_gui.ui.controls.worker import ignore
 from approver_gui.ui.coordinator.setup.cluster_stops import ManualView, WaitingView
-from approver_gui.ui.coordinator.setup.people_stops import PEOPLE_VIEWS, FailureView
+from approver_gui.ui.coordinator.setup.people_stops import (
+    PEOPLE_VIEWS,
+    FailureView,
+    PasswordView,
+)
 from approver_gui.ui.coordinator.setup.progress_page import PausedView, RunnerPage
 from approver_gui.ui.coordinator.setup.side_card import MARKS, HeldSecrets
 from approver_gui.ui.coordinator.setup.stop_view import (
@@ -137,6 +141,17 @@ class _ChangeFailureView(FailureView):
         return tr("The change has stopped")
 
 
+class _ChangePasswordView(PasswordView):
+    """A password, which can be skipped if it is needed only to list the keys."""
+
+    def __init__(self, controller: ChangeController, stop: stops.PasswordStop) -> None:
+        super().__init__(controller, stop)
+        if stop.use is stops.PasswordUse.LISTING:
+            skip = controller.people_runner.skip_listing
+            text = tr("{user} cannot log in").format(user=button_words(stop.user.username))
+            self.footer_buttons = (button(text, lambda: self.answer(lambda _runner: skip())),)
+
+
 class _ChangeReviewView(StopView[stops.ReviewStop]):
     """The warnings that the form could not show, because they were not known yet."""
 
@@ -241,6 +256,7 @@ class ChangeProgressPage(RunnerPage):
             **PEOPLE_VIEWS,
             type(None): _ChangePausedView,
             stops.FailureStop: _ChangeFailureView,
+            stops.PasswordStop: lambda _same, stop: _ChangePasswordView(controller, stop),
             stops.ReviewStop: lambda _same, stop: _ChangeReviewView(controller, stop),
             stops.WaitingStop: WaitingView,
             stops.ManualStop: _ExecutorCommandsView,

@@ -19,6 +19,8 @@ from approver_gui.flows.people._public_keys import FINGERPRINT_COMMAND
 from approver_gui.flows.setup import stops
 from approver_gui.flows.setup._key_doubts import KeyDoubt
 from approver_gui.flows.setup.config import UserConfig
+from approver_gui.flows.setup.people_plan import restored_key_change
+from approver_gui.flows.setup.run_state import planned_facts
 from approver_gui.flows.setup.runner import SetupRunner
 from approver_gui.flows.setup.steps import UNDO, SetupStep, StepStatus
 from approver_gui.hsm.types import Role
@@ -150,6 +152,15 @@ def _introduce(
         view.footer_buttons = (_menu_button(tr("Choose another person..."), fill),)
 
 
+def doubt_answers(doubt: KeyDoubt) -> tuple[str, str]:
+    """Return the labels of the buttons that confirm a key and that register its user again."""
+    name = button_words(doubt.username)
+    confirm = tr("{user} has the same words")
+    if doubt.replaced_at:
+        confirm = tr("Confirm the key of {user}")
+    return confirm.format(user=name), tr("Register {user} again").format(user=name)
+
+
 class KeyDoubtList(QWidget):
     """The registered keys that are in doubt, each with the two answers that end the doubt."""
 
@@ -163,6 +174,8 @@ class KeyDoubtList(QWidget):
     def refresh(self) -> None:
         progress = self._controller.progress
         doubts = progress.facts.key_doubts if progress else ()
+        if progress and not progress.steps:  # The People tab has these, outside of a change.
+            doubts = tuple(doubt for doubt in doubts if not doubt.replaced_at)
         if doubts != self._shown:
             self._shown = doubts
             clear(self._rows)
@@ -181,14 +194,20 @@ class KeyDoubtList(QWidget):
                 controller.work(job, lambda _none: controller.look())
 
         def register() -> None:
-            self._controller.answer(lambda runner: runner.register_again(doubt))
+            controller = self._controller
+            if doubt.replaced_at:
+                runner = controller.runner
+                change = restored_key_change(runner.plan, runner.flow, doubt)
+                controller.context.change_asked.emit(change, runner.plan.target.connection)
+            else:
+                controller.answer(lambda runner: runner.register_again(doubt))
 
-        name = button_words(doubt.username)
-        answers = FlowLayout(button(tr("{user} has the same words").format(user=name), confirm))
+        confirm_text, register_text = doubt_answers(doubt)
+        answers = FlowLayout(button(confirm_text, confirm))
         if not doubt.is_disowned:
-            answers.addWidget(button(tr("Register {user} again").format(user=name), register))
-        fingerprint = _fingerprint(doubt.fingerprint)
-        return widget_of(vbox(None, *_cautions([doubt.message]), fingerprint, answers))
+            answers.addWidget(button(register_text, register))
+        details = () if doubt.replaced_at else (_fingerprint(doubt.fingerprint),)
+        return widget_of(vbox(None, *_cautions([doubt.message]), *details, answers))
 
 
 # --- Errors ---
@@ -299,6 +318,10 @@ class PasswordView(StopView[stops.PasswordStop]):
             use.TEST_SIGNATURE: tr("The key's owner must log in for the test signature."),
             use.SHARING: tr(
                 "The key's owner must log in to list the keys and change their users."
+            ),
+            use.LISTING: tr(
+                "An admin cannot see which keys a user approves, so they are listed before the"
+                " user is deleted."
             ),
         }[stop.use]
         super().__init__(
@@ -779,7 +802,9 @@ class FinishedView(StopView[stops.FinishedStop]):
     needs_person = False
 
     def __init__(self, controller: SetupController, stop: stops.FinishedStop) -> None:
-        super().__init__(controller, stop, tr("Set-up is complete"))
+        is_open = planned_facts(controller.runner.plan, controller.facts).has_restore_warnings
+        title = tr("The backup may lack later changes") if is_open else tr("Set-up is complete")
+        super().__init__(controller, stop, title)
         controller.context.backup_offered.emit()
         last = controller.progress.steps[-1] if controller.progress else None
         is_proven = last is not None and last.standing is StepStatus.DONE
@@ -797,7 +822,7 @@ class FinishedView(StopView[stops.FinishedStop]):
         steps = controller.progress.steps if controller.progress else ()
         shown_above = [view.warning for view in steps if view.step is SetupStep.REGISTER]
         self.fill(
-            result,
+            *([] if is_open else [result]),
             *_cautions(warning for warning in stop.warnings if warning not in shown_above),
             _hint("file", tr("Save the report"), Label(report, role="small", wrap=True), link),
             _hint(

@@ -1,0 +1,289 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A team restores its cluster from an older backup, and follows the messages in a terminal."""
+
+import re
+
+import pytest
+
+from approver_gui.journal import Act
+from tests.headless.codes import DONE, REFUSED, TOO_FEW
+from tests.headless.setup_site import WORD
+from tests.journeys.restored_site import NEW, OLD, TEAM, RestoredSite, is_quiet, warnings
+
+pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]
+
+SAME = ("--same-cluster", OLD)
+LEAVING = 'leaving = ["user4"]'
+
+
+@pytest.fixture
+def site(tmp_path) -> RestoredSite:
+    return RestoredSite(tmp_path / "site")
+
+
+def said(ended) -> str:
+    return ended.out + ended.err
+
+
+def logins(site) -> list[str]:
+    return [entry.text("username") for entry in site.recorded().journal.find(Act.LOGIN_TRIED)]
+
+
+# --- What a restore brings back ---
+
+
+def test_messages_lead_to_a_cluster_without_the_leaver_and_the_old_key(site):
+    site.change_team()
+    roster = site.recorded().keeper.load()
+    site.restore()
+    assert site.accepts(user4="user4", user3="user3")
+
+    first = site.finish(*SAME)
+    assert first.out.endswith("The backup may lack later changes. Follow the warnings above.\n")
+    assert "the passwords and quorum values of its backup" in first.err
+    assert "Not checked since the restore: k." in first.out
+    assert re.search("user4 was deleted.* under leaving", first.out)
+    option = re.search(r"--register-again \w+", first.err)[0].split()
+    for wrong_key in ("user3", "stranger"):
+        site.keys["user3"] = wrong_key
+        assert "signed with another key" in site.run(*option).err
+    site.keys["user3"] = "fresh"
+    assert "Not checked" not in said(site.finish())
+    site.apply(top=LEAVING)
+
+    assert is_quiet(site.finish())
+    assert site.accepts(user2="user2", user3="fresh")
+    assert not site.accepts(user2="user2", user3="user3")
+    assert not site.accepts(user2="user2", user4="user4")
+    assert site.recorded().keeper.load().steps == roster.steps
+
+
+def test_confirming_the_key_and_keeping_the_user_end_the_warnings(site):
+    site.change_team()
+    site.restore()
+    assert site.log_in("--new-hsms").code == DONE  # The HSMs are confirmed before the ID.
+    first = site.finish(*SAME)
+    assert "Not checked" not in first.out
+    assert "user4 was deleted" in first.out
+    assert "key of user3 was replaced on" in first.err
+
+    site.write(*TEAM, "user4", top='staying = ["user4"]')
+    assert is_quiet(site.finish("--confirm-key", "user3"))
+    assert is_quiet(site.apply(*TEAM, "user4"))
+
+
+def test_second_restore_raises_the_answered_warnings_again(site):
+    site.change_team()
+    site.restore(top=LEAVING)
+    site.finish(*SAME, "--confirm-key", "user3")
+    site.restore()
+    site.replace_hsms("RCN5519D-")
+    site.cluster_id = "cluster-w3nd6hrc5yp"
+    site.write()
+    ended = site.finish("--same-cluster", NEW)
+    assert "user4 was deleted" in ended.out
+    assert "--register-again user3" in ended.err
+
+
+def test_team_that_changed_nothing_needs_one_login(site):
+    site.apply()
+    site.back_up()
+    before = logins(site)
+    site.restore()
+    assert not is_quiet(site.finish(*SAME))
+    assert site.log_in().code == DONE
+    assert is_quiet(site.finish())
+    assert logins(site) == [*before, "user1"]
+
+
+def test_missing_key_is_generated_only_under_a_new_label(site):
+    site.apply()
+    site.back_up()
+    site.apply(label="later")
+    site.restore(label="later")
+    assert "Not checked since the restore: later." in site.finish(*SAME).out
+    site.log_in()
+
+    ended = site.run()
+    assert ended.code == REFUSED
+    assert "The restored cluster has no key later." in ended.out
+    assert site.acts().count("key_making_begun") == 2
+    site.apply(label="replacement")
+    assert site.acts().count("key_making_begun") == 3
+
+
+def test_replacement_finishes_although_the_backup_lacks_the_newcomer(site):
+    site.apply("user1", "user4", "user3", shared=["user4"])
+    site.back_up()
+    site.voters = ["user1", "user4"]
+    plan = {"top": LEAVING, "shared": ["user2"]}
+    site.apply(**plan)
+    assert site.log_in().code == DONE
+    roster = site.recorded().keeper.load()
+    site.restore(**plan)
+
+    refused = site.run(*SAME)
+    assert "older than the missing users" in refused.err
+    assert "--key KEY --out FILE --new-hsms" in refused.err
+    assert site.log_in("--new-hsms").code == DONE
+    ended = site.finish(*SAME)
+
+    assert "needs the approval of user4" in ended.err
+    assert "user4" not in site.user_names()
+    assert site.accepts(user1="user1", user2="user2")
+    after = site.recorded().keeper.load()
+    assert {(it.ident, it.key) for it in after.members} == {
+        (it.ident, it.key) for it in roster.members
+    }
+    assert after.steps == roster.steps
+    assert is_quiet(site.finish())
+
+
+def test_changed_connection_keeps_the_warnings_once_its_hsms_are_confirmed(site):
+    site.change_team()
+    assert site.log_in().code == DONE
+    site.connect += f" cluster={NEW}"
+    site.restore()
+    ended = site.log_in("--new-hsms")
+    assert f"{OLD} now has the ID {NEW}" in ended.err
+    assert "--register-again user3" in site.finish().err
+
+
+# --- What is not a restore ---
+
+
+def test_corrected_id_and_later_new_hsms_leave_no_warning(site):
+    site.change_team()
+    site.cluster_id = NEW
+    site.write()
+    assert is_quiet(site.finish(*SAME))
+    site.replace_hsms()
+    assert len(warnings(site.finish("--new-hsms"))) == 1
+    assert is_quiet(site.finish())
+
+
+@pytest.mark.parametrize("options", [[], ["--dry-run"]])
+def test_corrected_typo_is_reported_and_keeps_the_history(site, options):
+    site.change_team()
+    site.replace_hsms()
+    site.finish("--new-hsms")
+    site.cluster_id = OLD[:-1] + "x"
+    site.write(top=LEAVING)  # It would be refused if user4 were unknown.
+    assert f"{OLD} now has the ID {site.cluster_id}" in site.finish(*options).out
+    again = site.finish()
+    assert is_quiet(again)
+    assert "now has the ID" not in again.out
+
+
+# --- The key list for a removal ---
+
+
+def with_idle_user(site) -> None:
+    site.apply("user1", "user2", "user4", shared=["user2"])
+    site.write("user1", "user2", top=LEAVING)
+
+
+@pytest.mark.parametrize(
+    ("lister", "cause"), [("user1", "lockout would be permanent"), ("user4", "entry for user1")]
+)
+def test_removal_stops_after_another_computer_changed_the_shares(site, lister, cause):
+    with_idle_user(site)
+    record = site.recorded().known_keys.path
+    remembered = record.read_bytes()
+    site.apply("user1", "user2", "user4")
+    owner = ("--as", "user1", "--role", "crypto-user")
+    assert site.execute("--unshare", "user2", "--key", "k", *owner).code == DONE
+    record.write_bytes(remembered)  # This computer has not seen these two changes.
+    site.write("user1", "user2", top=LEAVING)
+
+    ended = site.run_as_admin(**{lister: WORD})
+
+    assert cause in ended.err
+    assert site.accepts(user1="user1", user4="user4")
+
+
+def test_ordinary_removal_needs_one_listing(site):
+    with_idle_user(site)
+    before = len(logins(site))
+    site.finish()
+    assert [name for name in logins(site)[before:] if name != "admin"] == ["user1"]
+
+
+@pytest.mark.parametrize("passwords", [{}, {"user1": "outdated password"}])
+def test_script_without_the_owners_password_relies_on_the_remembered_listing(site, passwords):
+    with_idle_user(site)
+    ended = site.run_as_admin(**passwords)
+    assert ended.code == DONE
+    assert "Checked against the keys of user1" in ended.out
+    assert ("were not listed" in ended.err) == bool(passwords)
+
+
+def test_enter_skips_the_listing_at_a_prompt(site):
+    with_idle_user(site)
+    prompts = []
+
+    def typed(prompt):
+        prompts.append(prompt.split()[-1])
+        return WORD if "admin" in prompt else ""
+
+    assert site.run_bare(typed=typed).code == DONE
+    assert prompts == ["user1:", "user4:", "admin:"]
+
+
+def test_repeated_runs_with_a_wrong_password_do_not_lock_the_owner(tmp_path):
+    site = RestoredSite(tmp_path / "site", admins=("admin", "admin2"))
+    with_idle_user(site)
+    before = len(logins(site))
+    site.pauses = lambda _seconds: None
+    for _run in range(3):
+        assert site.run_as_admin("--wait", "0", user1="outdated password").code == TOO_FEW
+    assert logins(site)[before:].count("user1") == 2
+
+
+def test_removal_warns_if_all_hsms_are_new_since_the_listing(site):
+    with_idle_user(site)
+    site.replace_hsms()
+    ended = site.run_as_admin("--new-hsms")
+    assert ended.code == DONE
+    assert "All HSMs are new since the keys of user1" in ended.err
+
+
+@pytest.mark.parametrize("way", ["plan", "execute"])
+def test_deletion_after_a_restore_needs_a_listing_or_a_reason(site, way):
+    site.change_team()
+    site.restore()
+    site.finish(*SAME)
+    site.write(top=LEAVING)
+
+    def delete(*options):
+        if way == "plan":
+            return site.run_as_admin(*options)
+        return site.execute("--delete-user", "user4", *options)
+
+    refused = delete()
+    assert refused.code == REFUSED
+    assert re.search("(?s)have user1 or user4 log in.*--override-reason", refused.err)
+    assert "user4" in site.user_names()
+
+    assert delete("--override-reason", "The key was stolen").code == DONE
+    assert "user4" not in site.user_names()
+    facts = site.recorded().journal.find(Act.EXECUTION_BEGUN)[-1].facts
+    assert (facts["unchecked_reason"], *facts["unchecked_keys"]) == ("The key was stolen", "k")
+
+
+def test_reason_does_not_override_a_known_loss(site):
+    site.apply("user1", "user4")
+    site.back_up()
+    site.restore("user1", "user4")
+    site.finish(*SAME)
+    ended = site.execute("--delete-user", "user4", "--override-reason", "At once")
+    assert "would block key use" in ended.err
+    assert "user4" in site.user_names()
+
+
+def test_lost_record_of_the_keys_does_not_make_them_checked(site):
+    site.change_team()
+    site.restore()
+    site.finish(*SAME)
+    site.recorded().known_keys.path.unlink()
+    assert "Not listed since the restore" in site.execute("--delete-user", "user4").err

@@ -1,0 +1,218 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A team restores its cluster from an older backup, and follows the messages in the window."""
+
+import pytest
+from PySide6.QtWidgets import QCheckBox, QPushButton
+
+from approver_gui.flows.setup import stops
+from approver_gui.flows.setup.plan_store import PlanStore
+from approver_gui.flows.setup.plan_writer import open_plan
+from approver_gui.hsm.types import Role
+from approver_gui.journal import Act
+from approver_gui.signing.messages import Secret
+from approver_gui.ui.controls.dialogs import TaskDialog
+from approver_gui.ui.coordinator.ceremony.operation_page import OperationPage
+from approver_gui.ui.coordinator.controller import PEOPLE, SETUP
+from approver_gui.ui.coordinator.people.people_form import PeopleAction, PeopleChangeDialog
+from tests.headless.setup_site import WORD
+from tests.journeys.restored_site import OLD, RestoredSite, is_quiet
+from tests.ui.coordinator.setup.people_stage import PeopleStage
+from tests.ui.findings import told
+
+pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]
+
+
+class RestoredStage(PeopleStage):
+    """The window on the computer of a ``RestoredSite``."""
+
+    def __init__(self, bot, site: RestoredSite) -> None:
+        super().__init__(bot, site.folder, hsms=None, real_driver=True)
+        self.site = site
+        self.context.office = site.context().ports
+        self.controller = self.open_window(size=(1024, 600), tab=0)
+
+    @property
+    def text(self) -> str:
+        return told(self._window)
+
+    def push(self, label: str) -> None:
+        buttons = self._window.findChildren(QPushButton)
+        (found,) = (it for it in buttons if it.isVisible() and it.text().strip() == label)
+        self.click(found)
+
+    def turn_to(self, tab: int) -> None:
+        self.controller.turn_to(tab)
+        self._page = self.controller.people if tab == PEOPLE else self.controller.setup
+        self.settle()
+
+    def connect(self, user: str = "", role: Role = Role.CRYPTO_USER) -> None:
+        self.controller.connecting.connect_to(open_plan(self.site.plan).target.connection)
+        self.settle()
+        if user:
+            self.context.do(lambda flow: flow.log_in(user, role, Secret(WORD)))
+        self.turn_to(PEOPLE)
+
+    def answer_stop(self) -> None:
+        match stop := self.stop:
+            case stops.FailureStop(error=error):
+                raise error
+            case stops.PasswordStop() | stops.VisitStop():
+                self.type_password(WORD)
+                self.press()
+            case stops.RegistrationStop(key_fingerprint=None) | stops.ApprovalsStop():
+                self.site.answer(stop.token.saved.path.parent)
+                self.poll()
+            case _:
+                self.press()
+        assert self.stop != stop, self.page.changing.error
+
+    def finish_change(self) -> None:
+        while not isinstance(self.stop, stops.FinishedStop):
+            self.answer_stop()
+        self.press("Finish")
+
+
+@pytest.fixture
+def site(tmp_path) -> RestoredSite:
+    site = RestoredSite(tmp_path / "site")
+    site.change_team()
+    site.restore()
+    return site
+
+
+@pytest.fixture
+def open_stage(qtbot):
+    stages = []
+
+    def open_stage(site):
+        stages.append(RestoredStage(qtbot, site))
+        return stages[0]
+
+    yield open_stage
+    stages[0].close()
+
+
+@pytest.fixture
+def confirmed(open_stage, site) -> RestoredStage:
+    site.finish("--same-cluster", OLD)
+    return open_stage(site)
+
+
+def test_messages_lead_to_a_cluster_without_the_leaver_and_the_old_key(open_stage, site):
+    PlanStore(site.places).save(open_plan(site.plan))
+    stage = open_stage(site)
+    stage.turn_to(SETUP)
+    stage.press()
+    assert "refuses to sign (E6)" in stage.text
+    stage.push("It is the same cluster")
+    steps = site.recorded().keeper.load().steps
+    for words in ("The backup may lack later changes", "passwords and quorum", "user4 was del"):
+        assert words in stage.text
+    assert "Set-up is complete" not in stage.text
+
+    stage.push("Register user3 again")
+    stage.turn_to(PEOPLE)
+    stage.finish_change()
+    stage.connect()
+    assert "user4 was deleted" in stage.text
+    assert "Add each user's public key" not in stage.text
+    assert "key of user3 was replaced" not in stage.text
+    stage.confirm(stage.people_form(PeopleAction.REMOVE, "user4"))
+    stage.finish_change()
+
+    assert stage.page.overview.warnings == ()
+    stage.turn_to(SETUP)
+    assert "Set-up is complete" in stage.text
+    assert is_quiet(site.finish())
+    assert site.accepts(user2="user2", user3="fresh")
+    assert not site.accepts(user2="user2", user3="user3")
+    assert not site.accepts(user2="user2", user4="user4")
+    assert site.recorded().keeper.load().steps == steps
+
+
+def test_people_tab_registers_only_the_present_key_again(confirmed, site):
+    stage = confirmed
+    stage.connect()
+    stage.push("Register user3 again...")
+    stage.confirm(stage.dialog(PeopleChangeDialog))
+    site.keys["user3"] = "stranger"
+    for _step in ("password", "signature"):
+        stage.answer_stop()
+    assert "signed with another key" in stage.text
+    assert not stage.page.progress.primary.text().startswith("Register")
+
+    site.keys["user3"] = "fresh"
+    stage.finish_change()
+    assert site.accepts(user2="user2", user3="fresh")
+
+
+def test_people_tab_ends_each_warning_with_its_other_answer(confirmed):
+    stage = confirmed
+    stage.connect("user1")
+    assert "Not checked since the restore" not in stage.text
+    stage.push("Confirm the key of user3")
+    stage.push("Person stays...")
+    dialog = stage.dialog(TaskDialog)
+    dialog.findChild(QCheckBox).setChecked(True)
+    stage.confirm(dialog)
+    assert "was replaced" not in stage.text
+    assert "was deleted" not in stage.text
+
+
+def test_people_tab_asks_for_a_reason_if_nobody_can_list_the_keys(confirmed, site):
+    stage = confirmed
+    stage.connect()
+    stage.confirm(stage.people_form(PeopleAction.REMOVE, "user4"))
+    stage.push("user1 cannot log in")
+    stage.push("user4 cannot log in")
+    assert "Not listed since the restore: k." in stage.text
+    assert not stage.page.progress.primary.isEnabled()
+
+    stage.view.reason.setText("The key was stolen")
+    stage.finish_change()
+
+    assert "user4" not in site.user_names()
+    assert site.recorded().journal.find(unchecked_reason="The key was stolen")
+
+
+def test_new_operation_asks_for_a_reason_to_delete_a_user(confirmed, site):
+    stage = confirmed
+    stage.connect("admin", Role.ADMIN)
+    stage.controller.new_operation()
+    stage.settle()
+    page = stage._window.findChild(OperationPage)
+    page.choose(page.delete_user)
+    page.delete_user.user.setCurrentIndex(page.delete_user.user.count() - 1)
+    page.delete_user.typed.setText("user4")
+    stage.settle()
+    assert "Deleting user4 could leave a key without its quorum" in stage.text
+    assert not page.ask.isEnabled()
+
+    page.panel.consent.reason.setText("The key was stolen")
+    stage.click(page.ask)
+
+    assert "user4" not in site.user_names()
+    (entry,) = site.recorded().journal.find(unchecked_reason="The key was stolen")
+    assert entry.act == Act.EXECUTION_BEGUN
+
+
+def test_people_tab_adds_a_user_whom_the_backup_lacks(open_stage, tmp_path):
+    site = RestoredSite(tmp_path / "site")
+    site.apply("user1", "user2")
+    site.back_up()
+    site.apply()
+    site.log_in()
+    site.restore("user1", "user2")
+    site.log_in("--new-hsms")
+    site.run("--same-cluster", OLD)
+    steps = site.recorded().keeper.load().steps
+    stage = open_stage(site)
+    stage.connect()
+    assert "The restored cluster lacks user3." in stage.text
+
+    stage.confirm(stage.people_form(PeopleAction.ADD, "", "user3"))
+    stage.finish_change()
+
+    assert "lacks user3" not in stage.text
+    assert site.accepts(user1="user1", user3="user3")
+    assert site.recorded().keeper.load().steps == steps
