@@ -205,6 +205,11 @@ def test_search_for_a_command_or_option_puts_its_text_first(manual):
         ("coordinator's PC died", "Koordinatorrechner kaputt", "lost-coordinators-computer"),
         ("someone left the company", "Kollegin hat gekundigt", "someone-joins-or-leaves"),
         ("AWS swapped our HSM", "AWS hat unser HSM ausgetauscht", "replaced-hsms"),
+        (
+            "restore the cluster from an AWS backup",
+            "Cluster aus AWS-Sicherung wiederherstellen",
+            "restore-a-cluster-from-a-backup",
+        ),
         ("signatures last quarter", "Signaturen letztes Quartal", "an-audit"),
         (
             "who approved this payment",
