@@ -208,7 +208,7 @@ def _key_status(
     status = (
         _status(key.name, count) if count else QuorumStatus(key.name, say("no quorum"), None, 0)
     )
-    if not key.is_consistent:
+    if key.is_unchecked or not key.is_consistent:
         status = QuorumStatus(key.name)
     is_current = (
         cluster_state and cluster_state.keys and key.listed_at == cluster_state.taken_at

@@ -862,8 +862,8 @@ class PeopleRunner(SetupRunner):
             return stop
         if stop.warning or (error := self._other_key_error(stop.key_fingerprint)) is None:
             return stop
-        problem = say("{said} {meaning}").put(said=error.title, meaning=error.hint)
-        return replace(stop, warning=problem)
+        problem = say("{said} {meaning}").put(said=error.detail, meaning=error.hint)
+        return replace(stop, warning=problem, is_other_key=True)
 
     def approvers(self, step: SetupStep) -> tuple[UserConfig, ...]:
         """Return the people who can approve the current step's operation."""

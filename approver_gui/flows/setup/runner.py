@@ -73,6 +73,7 @@ from approver_gui.flows.setup.run_state import (
     RunOptions,
     hsm_count,
     owner_of,
+    planned_facts,
     planned_views,
     unfinished_step,
     visitors,
@@ -286,10 +287,7 @@ class SetupRunner(ClusterStage):
 
     def confirm_same_cluster(self, former_id: str) -> None:
         """Answer ``Facts.id_question``: the recorded cluster now has the plan's ID."""
-        warnings = self.flow.confirm_same_cluster(former_id)
-        if change := self.flow.id_change:
-            warnings += tuple(change.warnings(has_executor=bool(self.plan.has_executor)))
-        self.flow.said = warnings
+        self.flow.said = (*self.flow.confirm_same_cluster(former_id), *self._restore_advice())
         self.retry()
 
     def confirm_separate_cluster(self) -> None:
@@ -364,8 +362,17 @@ class SetupRunner(ClusterStage):
         return self._next_view() is None
 
     def _finished(self) -> FinishedStop:
-        warnings = (view.warning for view in planned_views(self.plan, self.facts))
+        warnings = [view.warning for view in planned_views(self.plan, self.facts)]
+        if planned_facts(self.plan, self.facts).has_restore_warnings:
+            warnings += (advice := self._restore_advice())
+            self.flow.said = tuple(it for it in self.flow.said if it not in advice)
         return FinishedStop((*dict.fromkeys(filter(None, warnings)), *self._missed_hsms()))
+
+    def _restore_advice(self) -> tuple[Sentence, ...]:
+        change = self.flow.id_change
+        return (
+            tuple(change.warnings(has_executor=bool(self.plan.has_executor))) if change else ()
+        )
 
     def _missed_hsms(self) -> tuple[Sentence, ...]:
         self.flow.missed_hsms.confirm(self.facts.survey)

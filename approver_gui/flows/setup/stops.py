@@ -278,6 +278,7 @@ class RegistrationStop:
     warning: Sentence | None = None  # set if the key cannot be registered
     others: tuple[UserConfig, ...] = ()
     has_conflict: bool = False  # True if different keys have signed the token
+    is_other_key: bool = False  # True if the roster's key is required, but another has signed
 
     @property
     def key_words(self) -> str:

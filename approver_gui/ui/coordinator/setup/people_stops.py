@@ -203,11 +203,14 @@ class KeyDoubtList(QWidget):
                 controller.answer(lambda runner: runner.register_again(doubt))
 
         confirm_text, register_text = doubt_answers(doubt)
+        cautions = _cautions([doubt.message])
+        if doubt.replaced_at:
+            answers = FlowLayout(button(register_text, register), button(confirm_text, confirm))
+            return widget_of(vbox(None, *cautions, answers))
         answers = FlowLayout(button(confirm_text, confirm))
         if not doubt.is_disowned:
             answers.addWidget(button(register_text, register))
-        details = () if doubt.replaced_at else (_fingerprint(doubt.fingerprint),)
-        return widget_of(vbox(None, *_cautions([doubt.message]), *details, answers))
+        return widget_of(vbox(None, *cautions, _fingerprint(doubt.fingerprint), answers))
 
 
 # --- Errors ---
@@ -513,6 +516,8 @@ class RegistrationView(TokenView[stops.RegistrationStop]):
         if stop.warning:
             title = tr("This key has been used before")
             about = ""
+        if stop.is_other_key:
+            title = tr("The token was signed with another key")
         if stop.has_conflict:
             title = tr("Different keys signed this registration")
         phrase = ComparisonPhrase(
