@@ -60,6 +60,7 @@ def test_setup_repeats_no_change_if_window_is_killed_at_each_stop(journey, simul
 
 def copies_in_memory(pattern: str) -> int:
     """Count the reachable strings, byte strings and text fields that contain a pattern."""
+    gc.unfreeze()  # Otherwise, the scan misses what modules and older objects refer to.
     gc.collect()
     text, binary = re.compile(pattern), re.compile(pattern.encode())
     count, seen, pending = 0, set(), gc.get_objects()
@@ -77,6 +78,7 @@ def copies_in_memory(pattern: str) -> int:
     for field in QApplication.allWidgets():
         if isinstance(field, QLineEdit) and field.echoMode() is QLineEdit.EchoMode.Password:
             count += bool(text.search(field.text()))
+    gc.freeze()
     return count
 
 
@@ -86,7 +88,15 @@ def files_with(pattern: str, folder: Path) -> list[Path]:
 
 
 @pytest.mark.long
-@pytest.mark.usefixtures("small_heap")
+@pytest.mark.usefixtures("qapp")
+def test_memory_scan_sees_a_password_in_a_frozen_list():
+    leaked = []
+    gc.freeze()
+    leaked.append(f"Leaked-{id(leaked)}".encode())
+    assert copies_in_memory(f"Leaked[-]{id(leaked)}") == 1
+
+
+@pytest.mark.long
 def test_pause_leaves_no_password_in_memory_or_in_any_file(journey):
     pattern = journey.password_pattern
     journey.open()
