@@ -22,8 +22,8 @@ from approver_gui.headless.terminal import Terminal
 from approver_gui.text import safe_text, say
 
 _IF_RESTORED = (
-    "If you restored a backup, also put the cluster's new ID in the plan, so that its users and"
-    " keys are checked."
+    "After a restore from a backup, put the cluster's new ID in the plan and add --same-cluster"
+    " FORMER-ID, so that its users and keys are checked."
 )
 
 
@@ -32,6 +32,7 @@ def confirm_same_cluster(
 ) -> bool:
     """Apply ``--same-cluster`` or say why not, and return whether the ID was changed.
 
+    Repeated with ``--new-hsms``, the option takes effect in :func:`inspect_cluster`.
     Raises OtherClusterError if the cluster has new HSMs and lacks a remembered user.
     """
     if not getattr(arguments, "same_cluster", ""):  # absent from older callers
@@ -51,15 +52,20 @@ def confirm_same_cluster(
         output.answer(flow.look_here(), exit_code(error), str(error), error)
         raise
     except RefusedError as error:
-        terminal.warn(f"--same-cluster has no effect. {error.detail}")
-        return False
-    _tell_id_change(terminal, flow, output)
+        if not flow.confirm_restore(arguments.same_cluster):
+            cluster = flow.means.meeting and flow.means.meeting.face
+            is_repeated = cluster and cluster.cluster_id == flow.cluster_id
+            if not (is_repeated and getattr(arguments, "new_hsms", False)):
+                terminal.warn(f"--same-cluster has no effect. {error.detail}")
+            return False
+        warnings = ()
+    _report_id_change(terminal, flow, output)
     for warning in warnings:
         terminal.warn(warning)
     return True
 
 
-def _tell_id_change(terminal: Terminal, flow: SetupFlow, output: SetupOutput) -> None:
+def _report_id_change(terminal: Terminal, flow: SetupFlow, output: SetupOutput) -> None:
     change, flow.id_change = flow.id_change, None
     if change:
         output.line(str(change.message))
@@ -85,8 +91,11 @@ def inspect_cluster(
         facts = flow.look()
         if not facts.tool_trouble:
             output.line(f"WARNING: {ONLY_USERS_COMPARED}")
-            output.line(_IF_RESTORED)
-    _tell_id_change(terminal, flow, output)
+            if flow.confirm_restore(getattr(arguments, "same_cluster", "")):
+                facts = flow.look()
+            else:
+                output.line(_IF_RESTORED)
+    _report_id_change(terminal, flow, output)
     try:
         if isinstance(facts.tool_trouble, UnknownHsmsError):
             raise facts.tool_trouble
@@ -96,8 +105,9 @@ def inspect_cluster(
         output.answer(facts, exit_code(error), str(error), error)
         raise
     if not facts.key and (key := checked_key(flow.entries(), plan.wishes.key)):
+        advice = " Only a backup of the cluster can restore a deleted key."
         output.line(
             f"WARNING: The key {safe_text(key.label)} ({key.reference}) is missing from the"
-            " last key list. Only a backup of the cluster can restore a deleted key."
+            f" last key list.{'' if facts.after_restore.missing_key else advice}"
         )
     return facts

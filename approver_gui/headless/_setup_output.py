@@ -261,7 +261,7 @@ class SetupOutput:
         message = "Resolve this problem, then run the same command again to continue."
         return self.end(facts, code, message, error)
 
-    def done(self, facts: Facts, message: str) -> str:
+    def final_message(self, facts: Facts, message: str) -> str:
         """Return the last line for a finished plan, which depends on the state of a restore."""
         if planned_facts(self._plan, facts).has_restore_warnings:
             return "The backup may lack later changes. Follow the warnings above."

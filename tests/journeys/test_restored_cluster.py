@@ -2,12 +2,25 @@
 """A team restores its cluster from an older backup, and follows the messages in a terminal."""
 
 import re
+from contextlib import closing
+from dataclasses import replace
+from datetime import timedelta
 
 import pytest
 
+from approver_gui.errors import RefusedError
+from approver_gui.flows.ceremony._listed_keys import with_override
+from approver_gui.flows.ceremony.operations import DeleteUserOperation
+from approver_gui.flows.ceremony.request_store import RequestStore
+from approver_gui.flows.ceremony.review_requests import ReviewRequests
+from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
+from approver_gui.flows.setup.flow import open_setup
+from approver_gui.flows.setup.plan_writer import open_plan
+from approver_gui.hsm.types import Role
 from approver_gui.journal import Act
+from approver_gui.signing.messages import Secret
 from tests.headless.codes import DONE, REFUSED, TOO_FEW
-from tests.headless.setup_site import WORD
+from tests.headless.setup_site import WORD, now
 from tests.journeys.restored_site import NEW, OLD, TEAM, RestoredSite, is_quiet, warnings
 
 pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]
@@ -110,6 +123,61 @@ def test_missing_key_is_generated_only_under_a_new_label(site):
     assert site.acts().count("key_making_begun") == 2
     site.apply(label="replacement")
     assert site.acts().count("key_making_begun") == 3
+
+
+def test_key_is_unchecked_again_after_a_second_restore(site):
+    site.apply()
+    site.back_up()
+    site.apply(label="later")
+    site.restore(label="later")
+    site.finish(*SAME)
+    site.log_in()
+    site.replace_hsms("RCN5519D-")
+    site.cluster_id = "cluster-w3nd6hrc5yp"
+    site.write(label="later")
+
+    assert "Not checked since the restore: later." in site.finish("--same-cluster", NEW).out
+    assert "restore: k, later." in site.execute("--delete-user", "user2").err
+
+
+def test_key_is_unchecked_if_the_backup_lacks_its_owner(site):
+    def write_plan():
+        site.write(*TEAM, "user4", label="later", shared=["user2", "user3"])
+        site.edit_plan(('owner = "user1"', 'owner = "user4"'))
+
+    site.apply()
+    site.log_in()
+    site.back_up()
+    write_plan()
+    site.finish()
+    site.restore()
+    site.log_in("--new-hsms")
+    write_plan()
+    assert "Not checked since the restore: later." in site.finish(*SAME).out
+
+
+def test_repeating_the_former_id_with_new_hsms_states_a_restore(site):
+    site.change_team()
+    site.cluster_id = NEW
+    site.write()
+    assert f"with --new-hsms and --same-cluster {OLD}" in site.finish(*SAME).out
+    site.restore()
+
+    ended = site.finish(*SAME, "--new-hsms")
+
+    assert "no effect" not in ended.err
+    assert "user4 was deleted" in ended.out
+    assert "Not checked since the restore: k." in ended.out
+    assert "--register-again user3" in ended.err
+    site.finish(*SAME, "--confirm-key", "user3")
+    assert "--register-again" not in site.finish(*SAME).err
+
+
+def test_doubtful_approver_is_named_before_approvals_are_requested(site):
+    site.change_team()
+    site.restore(top=LEAVING)
+    remarks = site.finish(*SAME).err
+    assert remarks.index("may have the former key of user3") < remarks.index("Waiting for")
 
 
 def test_replacement_finishes_although_the_backup_lacks_the_newcomer(site):
@@ -271,6 +339,18 @@ def test_deletion_after_a_restore_needs_a_listing_or_a_reason(site, way):
     assert (facts["unchecked_reason"], *facts["unchecked_keys"]) == ("The key was stolen", "k")
 
 
+def test_listing_is_judged_by_its_date_if_version_0_9_0_accepted_the_hsms(site):
+    site.change_team()
+    site.restore()
+    recorded = ClusterRecognition(site.places, lambda: now() + timedelta(seconds=2))
+    cluster = recorded.turn_to(OLD)
+    hsms = tuple(serial.replace("RCN2342B", "RCN7781C") for serial in sorted(cluster.hsms))
+    recorded.journal.record(Act.HSMS_CHANGED, old=tuple(cluster.hsms), new=hsms)
+    recorded.book.update(cluster.ident, lambda it: replace(it, hsms=frozenset(hsms)))
+
+    assert "Not checked since the restore: k." in site.finish(*SAME).out
+
+
 def test_reason_does_not_override_a_known_loss(site):
     site.apply("user1", "user4")
     site.back_up()
@@ -286,4 +366,23 @@ def test_lost_record_of_the_keys_does_not_make_them_checked(site):
     site.restore()
     site.finish(*SAME)
     site.recorded().known_keys.path.unlink()
-    assert "Not listed since the restore" in site.execute("--delete-user", "user4").err
+    assert "Not checked since the restore" in site.execute("--delete-user", "user4").err
+
+
+def test_reviewed_deletion_keeps_the_reason_that_was_given_with_its_request(tmp_path):
+    site = RestoredSite(tmp_path / "site", admins=("admin", "admin2"))
+    with_idle_user(site)
+    site.back_up()
+    site.restore("user1", "user2")
+    site.finish(*SAME)
+    flow = open_setup(open_plan(site.plan).target, site.context().ports).at_tool.ceremonies()
+    reviews = ReviewRequests(RequestStore(tmp_path / "requests"), flow.journal, now)
+    deletion = DeleteUserOperation("user4", Role.CRYPTO_USER)
+    with closing(flow):
+        flow.open_session()
+        flow.log_in("admin", Role.ADMIN, Secret(WORD))
+        (plain,) = reviews.create(flow, [deletion], "Leaves")
+        with pytest.raises(RefusedError, match="Cannot check this deletion"):
+            reviews.issue(flow, plain)
+        (urgent,) = reviews.create(flow, [with_override(deletion, "Stolen")], "At once")
+        assert reviews.issue(flow, urgent).ceremonies[-1].operation.override_reason == "Stolen"

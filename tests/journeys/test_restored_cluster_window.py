@@ -150,7 +150,7 @@ def test_people_tab_ends_each_warning_with_its_other_answer(confirmed):
     stage = confirmed
     stage.connect("user1")
     assert "Not checked since the restore" not in stage.text
-    stage.push("Confirm the key of user3")
+    stage.push("The cluster has the present key of user3")
     stage.push("Person stays...")
     dialog = stage.dialog(TaskDialog)
     dialog.findChild(QCheckBox).setChecked(True)
@@ -165,7 +165,7 @@ def test_people_tab_asks_for_a_reason_if_nobody_can_list_the_keys(confirmed, sit
     stage.confirm(stage.people_form(PeopleAction.REMOVE, "user4"))
     stage.push("user1 cannot log in")
     stage.push("user4 cannot log in")
-    assert "Not listed since the restore: k." in stage.text
+    assert "Deleting user4 could leave a key without its quorum" in stage.text
     assert not stage.page.progress.primary.isEnabled()
 
     stage.view.reason.setText("The key was stolen")

@@ -18,7 +18,7 @@ from approver_gui.text import Sentence, say
 T = TypeVar("T")
 
 
-def about_keys(message: Sentence, keys: Iterable[KeyRecord]) -> Sentence:
+def with_key_names(message: Sentence, keys: Iterable[KeyRecord]) -> Sentence:
     """Fill in a message's ``keys`` and ``owners``."""
     keys = tuple(keys)
     return message.put(
@@ -45,11 +45,11 @@ def restore_warning(operation: object, known: KnownKeys) -> Sentence | None:
     """Return the warning about a deletion that needs a new listing or a reason."""
     keys = unchecked_keys(operation, known)
     message = say(
-        "Not listed since the restore: {keys}. Deleting {user} could leave a key without its"
+        "Not checked since the restore: {keys}. Deleting {user} could leave a key without its"
         " quorum, permanently. To list the keys, have {owners} or {user} log in on this"
         " computer, or connect through the executor."
     )
-    return about_keys(message, keys).put(user=_deleted_user(operation)) if keys else None
+    return with_key_names(message, keys).put(user=_deleted_user(operation)) if keys else None
 
 
 def new_hsms_warning(operation: object, known: KnownKeys) -> Sentence | None:
@@ -111,7 +111,7 @@ def listed_keys_note(operation: object, known: KnownKeys) -> Sentence | None:
         " owners and later changes on other computers were not checked, and could lose their"
         " quorum. To check them all, have {user} log in first."
     )
-    return about_keys(message, known.keys).put(
+    return with_key_names(message, known.keys).put(
         user=user,
         date=f"{min(dates[owner] for owner in owners):%Y-%m-%d}",
     )

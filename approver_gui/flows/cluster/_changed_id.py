@@ -46,7 +46,7 @@ def undone_locks(users: Sequence[str]) -> Sentence:
         " password is refused, have the admins reset it first."
     )
     locks = (word for name in users for word in ("--lock", name))
-    return message.put(command=shlex.join(("executor", "update", *locks)))
+    return message.put(command=shlex.join(("approver-gui", "executor", "update", *locks)))
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,24 +55,29 @@ class IdChange:
 
     former_id: str
     new_id: str
-    is_restore: bool
     has_executor: bool  # whether this computer has connected through one
     key_users: tuple[str, ...]  # of the keys that need approvals
+    is_restore: bool = False
+    is_typo: bool = False
 
     @classmethod
-    def of(
-        cls, cluster: KnownCluster, new_id: str, known: "KnownKeys", is_restore: bool
-    ) -> Self:
+    def of(cls, cluster: KnownCluster, former_id: str, new_id: str, known: "KnownKeys") -> Self:
         users = {name for key in known.keys if key.use > 1 for name in key.users}
-        has_executor = any(way.startswith("executor:") for way in cluster.ways)
-        return cls(cluster.cluster_id, new_id, is_restore, has_executor, tuple(sorted(users)))
+        return cls(former_id, new_id, bool(_executor_address(cluster)), tuple(sorted(users)))
 
     @property
     def message(self) -> Sentence:
+        limits = NOT_CARRIED_OVER
+        if not (self.is_restore or self.is_typo):
+            limits = say(
+                "{limits} It still has a known HSM, so this counts as a corrected ID. After a"
+                " restore, configure the host for {cluster}, then run cluster setup with"
+                " --new-hsms and --same-cluster {former}."
+            ).put(limits=limits, former=self.former_id, cluster=self.new_id)
         message = say(
             "{former} now has the ID {cluster}, and keeps its roster and policy. {limits}"
         )
-        return message.put(former=self.former_id, cluster=self.new_id, limits=NOT_CARRIED_OVER)
+        return message.put(former=self.former_id, cluster=self.new_id, limits=limits)
 
     def warnings(self, *, has_executor: bool = False) -> Iterator[Sentence]:
         """Yield what a restore may have undone, and this computer cannot check."""
@@ -183,6 +188,10 @@ def id_refusal(detail: Sentence) -> RefusedError:
     return RefusedError(CANNOT_CHANGE_ID, detail, CHECK_HOST)
 
 
+def _executor_address(cluster: KnownCluster) -> str:
+    return next((way for way in cluster.ways if way.startswith("executor:")), "")
+
+
 def older_backup_hint(cluster: KnownCluster, address: str) -> Sentence:
     """Return the ways to continue if a restored cluster lacks a remembered user."""
     hint = say(
@@ -200,7 +209,7 @@ def older_backup_hint(cluster: KnownCluster, address: str) -> Sentence:
             " repeat this step. Otherwise: {check}"
         ).put(
             keys=tuple(key.reference for key in cluster.keys[:_MAX_NAMED_KEYS]),
-            connection=shlex.quote(address),
+            connection=shlex.quote(_executor_address(cluster) or address),
         )
     return hint.put(check=CHECK_HOST)
 

@@ -2,7 +2,8 @@
 """A cluster's restores from AWS backups, according to the journal.
 
 A restored cluster has a new ID and only new HSMs. Either of these alone has an ordinary cause.
-The HSMs may be confirmed first. This computer does not know how old the backup is.
+If the ID was confirmed before the HSMs, only the user can tell a restore from these causes.
+This computer does not know how old the backup is.
 """
 
 from collections.abc import Iterator
@@ -20,12 +21,12 @@ class Restore:
     number: int
     at: datetime
     missing_users: frozenset[str]  # the remembered users that these HSMs lacked
-    is_marked: bool  # False if version 0.9.0 confirmed it
+    is_marked: bool  # False if version 0.9.0 confirmed the ID or the HSMs
 
 
 def find_restores(journal: Journal, cluster_id: str) -> tuple[Restore, ...]:
     """Return the cluster's restores, oldest first."""
-    return _read(journal, cluster_id)[0]
+    return _restores_and_replacement(journal, cluster_id)[0]
 
 
 def latest_restore(journal: Journal, cluster_id: str) -> Restore | None:
@@ -34,10 +35,12 @@ def latest_restore(journal: Journal, cluster_id: str) -> Restore | None:
 
 def has_only_new_hsms(journal: Journal, cluster_id: str) -> bool:
     """Return whether all HSMs were replaced at once, and no new ID has explained that yet."""
-    return _read(journal, cluster_id)[1] is not None
+    return _restores_and_replacement(journal, cluster_id)[1] is not None
 
 
-def _read(journal: Journal, cluster_id: str) -> tuple[tuple[Restore, ...], Entry | None]:
+def _restores_and_replacement(
+    journal: Journal, cluster_id: str
+) -> tuple[tuple[Restore, ...], Entry | None]:
     """Return the restores, and any later entry that replaced all HSMs."""
     restores = []
     replacement = None
@@ -48,7 +51,7 @@ def _read(journal: Journal, cluster_id: str) -> tuple[tuple[Restore, ...], Entry
                 replacement = entry
         elif replacement and entry.facts.get("restored", True):
             missing = frozenset(replacement.texts("missing_users"))
-            is_marked = "restored" in entry.facts
+            is_marked = "restored" in entry.facts and "missing_users" in replacement.facts
             restores.append(Restore(replacement.number, replacement.at, missing, is_marked))
             replacement = None
     return tuple(restores), replacement
@@ -56,7 +59,8 @@ def _read(journal: Journal, cluster_id: str) -> tuple[tuple[Restore, ...], Entry
 
 def _changes(journal: Journal, cluster_id: str) -> Iterator[Entry]:
     """Yield the changes of the cluster's ID and HSMs, newest first."""
-    entries = journal.find(Act.CLUSTER_ID_CHANGED, Act.HSMS_CHANGED) if cluster_id else ()
+    acts = (Act.CLUSTER_ID_CHANGED, Act.HSMS_CHANGED, Act.RESTORE_CONFIRMED)
+    entries = journal.find(*acts) if cluster_id else ()
     for entry, following in reversed([*zip_longest(entries, entries[1:])]):
         if entry.text("cluster") != cluster_id:
             continue

@@ -302,8 +302,8 @@ class ClusterRecognition:
         self._turn(cluster)
         former_id = self.journal.cluster_id
         new_id = identity.cluster_id
-        is_restore = has_only_new_hsms(self.journal, former_id)
-        is_restore &= not has_mistyped_id(cluster, identity)
+        is_typo = has_mistyped_id(cluster, identity)
+        is_restore = not is_typo and has_only_new_hsms(self.journal, former_id)
         if is_restore:
             self.known_keys.note_restore()
         self.journal.record(
@@ -322,7 +322,23 @@ class ClusterRecognition:
             cluster.ident,
             lambda it: replace(it, former_ids=former_ids).with_former_hsms(serials),
         )
-        self._id_change = IdChange.of(cluster, new_id, self.known_keys.load(), is_restore)
+        change = IdChange.of(cluster, former_id, new_id, self.known_keys.load())
+        self._id_change = replace(change, is_restore=is_restore, is_typo=is_typo)
+
+    def confirm_restore(self, former_id: str, new_id: str) -> bool:
+        """Record a restore if this ID change preceded new HSMs. Return whether it did."""
+        cluster = self.face
+        if cluster is None or cluster.cluster_id != new_id:
+            return False
+        if former_id not in cluster.idents - {new_id} or not has_only_new_hsms(
+            self.journal, new_id
+        ):
+            return False
+        self.known_keys.note_restore()
+        self.journal.record(Act.RESTORE_CONFIRMED, old=former_id, restored=True)
+        change = IdChange.of(cluster, former_id, new_id, self.known_keys.load())
+        self._id_change = replace(change, is_restore=True)
+        return True
 
     def take_id_change(self) -> IdChange | None:
         """Return the latest change of the cluster's ID once, so that it can be reported."""
@@ -514,8 +530,8 @@ class ClusterRecognition:
         facts = {"old": tuple(sorted(cluster.hsms)), "new": tuple(sorted(marks.hsms))}
         if cluster.hsms and marks.hsms and cluster.hsms.isdisjoint(marks.hsms):
             self.known_keys.note_new_hsms()
-            if marks.users and (missing := (cluster.users or frozenset()) - marks.users):
-                facts["missing_users"] = tuple(sorted(missing))
+            missing = {*(cluster.users or ())} - marks.users if marks.users else ()
+            facts["missing_users"] = tuple(sorted(missing))
         self.journal.record(Act.HSMS_CHANGED, **facts)
 
     def _resume(

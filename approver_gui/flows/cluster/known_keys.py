@@ -197,11 +197,24 @@ def _with_former_hsms(known: KnownKeys) -> KnownKeys:
     return replace(known, listings=tuple(listings))
 
 
-def _restored(known: KnownKeys) -> KnownKeys:
-    """Forget the listings from the original's HSMs, and mark the keys that rest on them."""
+def _restored(known: KnownKeys, generated: Iterable[KeyRecord]) -> KnownKeys:
+    """Forget the listings from the former HSMs, and mark the keys that have no other.
+
+    The backup may also have a ``generated`` key that the last listing lacked.
+    """
     listings = tuple(it for it in known.listings if not it.has_former_hsms)
     listers = {it.username for it in listings}
-    keys = (replace(key, is_unchecked=key.owners.isdisjoint(listers)) for key in known.keys)
+    recorded = {name for key in known.keys for name in (key.reference, (key.label, key.owners))}
+    forgotten = (
+        key
+        for key in generated
+        if recorded.isdisjoint((key.reference, (key.label, key.owners)))
+        if key.owners.isdisjoint(listers)
+    )
+    keys = (
+        replace(key, is_unchecked=key.owners.isdisjoint(listers))
+        for key in (*known.keys, *forgotten)
+    )
     return KnownKeys(tuple(keys), listings)
 
 
@@ -263,7 +276,8 @@ class KnownKeysStore:
 
     def note_restore(self) -> None:
         """Record that the latest new HSMs are those of a restored cluster."""
-        self.update(_restored)
+        generated = self._initial().keys
+        self.update(lambda known: _restored(known, generated))
 
     def highest_quorum(self) -> int:
         """Return the highest quorum value of the keys, and of the last session's admins."""

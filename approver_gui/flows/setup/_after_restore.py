@@ -9,7 +9,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from approver_gui.errors import ApproverError, RefusedError
-from approver_gui.flows.ceremony._listed_keys import about_keys
+from approver_gui.flows.ceremony._listed_keys import with_key_names
 from approver_gui.flows.cluster._cluster_history import cluster_history, user_changes, user_in
 from approver_gui.flows.cluster._restores import Restore
 from approver_gui.flows.cluster.cluster_selection import ClusterJournal
@@ -47,7 +47,7 @@ class RestoreFindings:
             " other users. Have {owners} log in on this computer, in the window or with hsm"
             " public-key, or connect through the executor."
         )
-        return (about_keys(message, self.unchecked_keys),) if self.unchecked_keys else ()
+        return (with_key_names(message, self.unchecked_keys),) if self.unchecked_keys else ()
 
     @property
     def user_warnings(self) -> tuple[Sentence, ...]:

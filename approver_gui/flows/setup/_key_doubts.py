@@ -41,9 +41,7 @@ class KeyDoubt:
     fingerprint: bytes
     also_for: str = ""  # the other user whose registration the key answered, if any
     is_disowned: bool = False  # True if the user is to register again
-    replaced_at: datetime | None = (
-        None  # set if a restore may have undone the key's registration
-    )
+    replaced_at: datetime | None = None  # set if a restore may have undone the replacement
     is_requested: bool = False  # True if the user is to register the same key again
 
     @property
@@ -61,8 +59,8 @@ class KeyDoubt:
     def message(self) -> Sentence:
         if self.replaced_at:
             return say(
-                "{cause} Have {user} register the present key again. Confirm the key only if"
-                " the backup is newer, or if nothing was restored."
+                "{cause} Have {user} register the present key again, unless the backup is newer"
+                " or nothing was restored."
             ).put(cause=self.restore_warning, user=self.username)
         cause = say("Two different keys answered the registration of {user}.")
         if self.is_disowned:
@@ -162,6 +160,23 @@ def request_registration(journal: Journal, doubt: KeyDoubt) -> None:
     """Record that the plan is to register a key again, because a restore may have lost it."""
     if not doubt.is_requested:
         journal.record(Act.REGISTRATION_DOUBTED, **_facts_of(doubt))
+
+
+def other_key_error(roster: Roster, ident: str, fingerprint: bytes) -> RefusedError | None:
+    """Return the error if a user who must register the roster's key has used another."""
+    member = next((it for it in roster.members if it.ident == ident), None)
+    if member is None or member.key is None or member.key.fingerprint() == fingerprint:
+        return None
+    detail = say("The roster's key of {user} has these comparison words: {words}.")
+    hint = say(
+        "Request a new token, and have {user} sign it with that key. If that key is lost too,"
+        " replace it as a lost key."
+    )
+    return RefusedError(
+        say("The token was signed with another key"),
+        detail.put(user=member.username, words=first_words(member.key.fingerprint())),
+        hint.put(user=member.username),
+    )
 
 
 def _facts_of(doubt: KeyDoubt) -> dict[str, Fact]:

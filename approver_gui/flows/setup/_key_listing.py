@@ -17,10 +17,10 @@ from approver_gui.flows.setup.stops import ChangeStep
 from approver_gui.hsm.types import Role
 from approver_gui.journal import Act
 
-_MOST_FAILED_LOGINS = 2  # Five lock an account.
+_MAX_FAILED_LOGINS = 2  # Five lock an account.
 
 
-def users_to_list(
+def possible_listers(
     steps: Iterable[Step], state: ClusterState, known: KnownKeys, listed: Collection[str]
 ) -> Iterator[UserConfig]:
     """Yield the owners who have not listed their keys yet, and then the leavers."""
@@ -38,5 +38,5 @@ def risks_lockout(journal: ClusterJournal, user: UserConfig) -> bool:
     """Return whether a script has already tried a wrong password for this user too often."""
     acts = Act.LOGGED_IN, Act.LOGIN_REFUSED
     logins = cluster_history(journal, journal.cluster_id, *acts, username=user.username)
-    latest = [entry.act for entry in logins[-_MOST_FAILED_LOGINS:]]
-    return latest == [Act.LOGIN_REFUSED] * _MOST_FAILED_LOGINS
+    latest = [entry.act for entry in logins[-_MAX_FAILED_LOGINS:]]
+    return latest == [Act.LOGIN_REFUSED] * _MAX_FAILED_LOGINS

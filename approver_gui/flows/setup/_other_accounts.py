@@ -22,8 +22,8 @@ _MESSAGES = {
     RETURNED: say(
         "{user} was deleted, but the restored cluster has this user again, who may be able to"
         " log in and approve. To delete the user, list them under leaving in the plan, or"
-        " choose Remove person on the People tab. To keep the user, list them under staying, or"
-        " choose Person stays."
+        " choose Remove person on the People tab. To keep the user, list them under staying or"
+        " choose Person stays, and have them register a new approval key."
     ),
     "left": OTHER_ACCOUNT,
     "lost": say(

@@ -16,6 +16,10 @@ FORMER_KEY = say(
     "The restored cluster needs the approval of {user} for this change. Until it is finished,"
     " approvals from {user} count again."
 )
+DOUBTFUL_APPROVER = say(
+    "The restored cluster may have the former key of {user}, and would then refuse their"
+    " approvals. Have others approve, or have {user} register again first."
+)
 TAKE_OVER = say(
     "A successor takes over the account {user}, with a new password and a new approval key."
     " Until then, the leaver's key can approve. The successor must not already approve the same"

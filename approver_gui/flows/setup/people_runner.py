@@ -43,9 +43,11 @@ from approver_gui.flows.files import writing
 from approver_gui.flows.people._policy_rejections import PolicyRejections
 from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy, renewed_policy
 from approver_gui.flows.setup._after_restore import add_former_key
-from approver_gui.flows.setup._key_listing import users_to_list
+from approver_gui.flows.setup._key_doubts import other_key_error
+from approver_gui.flows.setup._key_listing import possible_listers
 from approver_gui.flows.setup._mfa_login import MfaLogin
 from approver_gui.flows.setup._other_accounts import account_warnings, recorded_accounts
+from approver_gui.flows.setup._people_messages import DOUBTFUL_APPROVER
 from approver_gui.flows.setup.config import ClusterConfig, UserConfig
 from approver_gui.flows.setup.facts import Facts
 from approver_gui.flows.setup.flow import SetupFlow, SetupPorts, open_setup
@@ -94,7 +96,7 @@ from approver_gui.hsm.types import Role
 from approver_gui.journal import Act, Fact, TaskAct
 from approver_gui.keys.roster import RosterUser, dump
 from approver_gui.signing.messages import Secret
-from approver_gui.text import Sentence, first_words, say
+from approver_gui.text import Sentence, say
 from approver_gui.tokens.codec import digests
 from approver_gui.tokens.policy import CHANGE_LIFE, change_of
 from approver_gui.tokens.policy import new as new_policy_token
@@ -247,7 +249,7 @@ class PeopleRunner(SetupRunner):
         # The executor has locked the key's users, and a failed login could lock the accounts.
         if state is None or self.change.has_executor or not self._checks_deletions:
             return None
-        users = users_to_list(steps.remaining, state, self.flow.known_keys(), self._listers)
+        users = possible_listers(steps.remaining, state, self.flow.known_keys(), self._listers)
         user = next((it for it in users if it not in self._skipped), None)
         return PasswordStop(user, PasswordUse.LISTING) if user else None
 
@@ -305,11 +307,12 @@ class PeopleRunner(SetupRunner):
         if (step := steps.next) is None:
             self._record.end(INCOMPLETE if steps.left_undone else "finished")
             return self._finished()
+        warnings = (*review.warnings, *self._doubtful_approvers())
         if self._needs_override():
-            return ReviewStop(review.warnings, needs_reason=True)
+            return ReviewStop(warnings, needs_reason=True)
         if not is_started:
-            if not all(map(self._was_shown, review.warnings)):
-                return ReviewStop(review.warnings)
+            if not all(map(self._was_shown, warnings)):
+                return ReviewStop(warnings)
             self._record.start(steps.shares_of_leavers, steps.other_accounts())
             self._known = None
             return None  # an earlier record of the same change no longer applies
@@ -323,6 +326,16 @@ class PeopleRunner(SetupRunner):
             raise wrong_state_error(message.put(step=step.title), say("Try again."))
         self._step = step
         return self._take(step)
+
+    def _doubtful_approvers(self) -> Iterator[Sentence]:
+        """Yield a warning for each approver whose present key a restored cluster may lack."""
+        steps = self.steps
+        asked = (it for it in steps.remaining if it.key or it.actor.role is Role.ADMIN)
+        approvers = {user.ident for step in asked for user in steps.approvers(step)}
+        approvers -= {user.ident for user in self.change.visitors}
+        for doubt in self.facts.key_doubts:
+            if doubt.replaced_at and doubt.user in approvers:
+                yield DOUBTFUL_APPROVER.put(user=doubt.username)
 
     def close(self) -> None:
         self._forget_listers()
@@ -689,19 +702,7 @@ class PeopleRunner(SetupRunner):
         user = self._step.user if self._step else None
         if user is None or LostKey.restored(user.ident) not in self.change.lost:
             return None
-        own = next((it.key for it in self.facts.roster.members if it.ident == user.ident), None)
-        if own is None or own.fingerprint() == fingerprint:
-            return None
-        detail = say("The roster's key of {user} has these comparison words: {words}.")
-        hint = say(
-            "Request a new token, and have {user} sign it with that key. If that key is lost"
-            " too, replace it as a lost key."
-        )
-        return RefusedError(
-            say("The token was signed with another key"),
-            detail.put(user=user.username, words=first_words(own.fingerprint())),
-            hint.put(user=user.username),
-        )
+        return other_key_error(self.facts.roster, user.ident, fingerprint)
 
     def _renew_policy(self, step: Step) -> None:
         means = self.flow.means

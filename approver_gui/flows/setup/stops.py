@@ -55,9 +55,7 @@ class PasswordUse(Enum):
     KEY = "key"
     TEST_SIGNATURE = "test signature"
     SHARING = "sharing"  # a key's owner lists, shares and unshares keys
-    LISTING = (
-        "listing"  # before a user is deleted; ``PeopleRunner.skip_listing`` also answers it
-    )
+    LISTING = "listing"  # before a user is deleted; ``skip_listing`` also answers it
 
 
 @dataclass(frozen=True, slots=True)

@@ -157,7 +157,7 @@ def doubt_answers(doubt: KeyDoubt) -> tuple[str, str]:
     name = button_words(doubt.username)
     confirm = tr("{user} has the same words")
     if doubt.replaced_at:
-        confirm = tr("Confirm the key of {user}")
+        confirm = tr("The cluster has the present key of {user}")
     return confirm.format(user=name), tr("Register {user} again").format(user=name)
 
 

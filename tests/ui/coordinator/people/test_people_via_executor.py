@@ -10,7 +10,7 @@ from approver_gui.flows.setup import stops
 from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.ui.controls.dialogs import SecretField
 from approver_gui.ui.coordinator.controller import PEOPLE
-from approver_gui.ui.coordinator.people.people_form import PeopleChangeDialog
+from approver_gui.ui.coordinator.people.people_form import PeopleAction, PeopleChangeDialog
 from approver_gui.ui.coordinator.people.people_page import PeoplePage
 from tests.flows.executor.conftest import make_executor
 from tests.flows.executor.harness import ADMINS
@@ -95,3 +95,18 @@ def test_change_uses_the_remembered_direct_connection_and_shows_the_hosts_comman
     assert f"--lock {NEWCOMER}" in told(page.progress.view)
     assert f"--share {NEWCOMER}" in told(page.progress.view)
     assert stage.context.uses_executor
+
+
+def test_removal_starts_with_a_listing_through_the_executor(stage):
+    stage.open_window(parse(stage.host.connect))
+    stage.do(lambda flow: flow.close())
+    page = add_person(stage)
+    stage.dialog(PeopleChangeDialog).reject()
+    store = stage.context.meeting.known_keys
+    store.note_new_hsms()
+
+    page.start(PeopleAction.REMOVE, page.roster.members[-1])
+    stage.settle()
+    stage.press(stage.dialog(PeopleChangeDialog).primary)
+
+    assert [listing.has_former_hsms for listing in store.load().listings] == [False]

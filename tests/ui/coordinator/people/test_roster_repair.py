@@ -4,7 +4,7 @@
 from dataclasses import replace
 
 import pytest
-from PySide6.QtWidgets import QCheckBox, QPushButton
+from PySide6.QtWidgets import QCheckBox
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.cluster.cluster_identity import cluster_of
@@ -15,6 +15,7 @@ from approver_gui.tokens.policy import change_of, parse
 from approver_gui.tokens.voters import Policy
 from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.coordinator.people._roster_repair import RosterRepairDialog
+from approver_gui.ui.coordinator.people._warnings_panel import WarningAnswers
 from approver_gui.ui.coordinator.people.no_roster_dialog import NoRosterDialog
 from approver_gui.ui.coordinator.people.people_dialogs import PolicyDialog
 from approver_gui.ui.coordinator.people.people_form import PeopleChangeDialog
@@ -106,7 +107,7 @@ def test_key_in_doubt_is_shown_until_it_is_confirmed(stage):
     )
     page = page_with(stage, a_roster())
     assert f"able to approve as {member.username}" in told(page.warnings)
-    stage.press(next(it for it in page.warnings.findChildren(QPushButton) if it.isVisible()))
+    stage.press(page.findChild(WarningAnswers).confirm)
     assert not page.warnings.isVisible()
 
 
@@ -117,7 +118,7 @@ def test_recording_that_a_person_stays_ends_only_their_warning(stage):
     page = page_with(stage, a_roster())
     for name in ("bob", "eve"):
         assert name in told(page.warnings)
-        stage.press(page.warnings.findChild(QPushButton))
+        stage.press(page.findChild(WarningAnswers).stays)
         dialog = stage.dialog(TaskDialog)
         assert not dialog.primary.isEnabled()
         dialog.findChildren(QCheckBox)[0].setChecked(True)
