@@ -18,10 +18,12 @@ from approver_gui.flows.setup.flow import SetupPorts
 from approver_gui.headless import setup_command
 from approver_gui.keys.sealed import AUTHORITY
 from approver_gui.keys.store import KeyStore
+from approver_gui.signing.messages import Secret
 from tests.cluster.aws_stand_in import plane_at, stand_in
 from tests.cluster.conftest import isolate_aws_environment  # noqa: F401
 from tests.headless.console import ROOT, Console, piped, run_alone
 from tests.headless.setup_site import now
+from tests.journeys.restored_site import TEAM, RestoredSite
 from tests.journeys.simulated_aws import SUBNETS, SimulatedAws
 from tests.keys.stand_ins import PASSPHRASE, QUICK, no_box
 
@@ -205,3 +207,20 @@ def test_real_cluster_has_a_new_ca_and_signs_after_a_rehearsal(tmp_path, monkeyp
     verified = team.run("user4", "report --verify export")
     assert "rehearsal" in verified.lower()
     assert "rehearsal" in Path("export/README.txt").read_text().lower()
+
+
+@pytest.mark.long
+def test_each_person_can_change_their_password_on_another_computer_after_the_setup(tmp_path):
+    site = RestoredSite(tmp_path / "site", admins=("admin", "admin2"))
+    site.apply()
+    for name in (*TEAM, "admin2"):
+        role = site.everybody[name]
+        login = ("--as", name, "--role", role, "--new-role", role)
+        with piped(f"renewed for {name}\n") as descriptor:
+            change = ("--change-password", name, "--new-password-fd", descriptor)
+            ended = site.execute(*login, *change, home=f"laptop-{name}")
+        assert ended.code == 0, ended.err
+        assert "requires no approvals" in ended.err
+
+    assert not any(map(site.can_log_in, TEAM))
+    assert site.accepts(Secret("renewed for user1"), user2="user2", user3="user3")
