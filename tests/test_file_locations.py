@@ -8,10 +8,19 @@ import pytest
 
 from approver_gui.flows.ceremony import rejection_store
 from approver_gui.flows.ceremony.request_store import RequestStore
+from approver_gui.flows.cluster.cluster_identity import ClusterPurpose, Colour, KnownCluster
+from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.flows.setup.plan_draft import plans_folder
 from approver_gui.settings import AppFolders
+from tests.builders import NOW
 
 ROOT = Path(__file__).parents[1]
+
+
+def known_keys_folder(folders: AppFolders) -> Path:
+    recognition = ClusterRecognition(folders, lambda: NOW)
+    recognition.face = KnownCluster("a", "a", Colour.RED, ClusterPurpose.TEST, NOW)
+    return recognition.known_keys.path.parent
 
 
 def used_paths(home: Path) -> set[str]:
@@ -20,6 +29,7 @@ def used_paths(home: Path) -> set[str]:
     names = (name for name in vars(AppFolders) if name.endswith(("_file", "_folder")))
     paths = [getattr(folders, name) for name in names]
     paths += [RequestStore.of(folders).folder, plans_folder(folders)]
+    paths.append(known_keys_folder(folders))
     # These stores derive their folders from the journal's path.
     siblings = [rejection_store.FOLDER]
     for source in (ROOT / "approver_gui/flows/approving").glob("*.py"):

@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
 """The statements of ``cluster setup`` about a cluster that is unreachable or scaled down."""
 
+from pathlib import Path
+
 import pytest
 
 from approver_gui.cluster.aws_answers import no_credentials
 from approver_gui.hsm.embedded.cluster import Cluster
-from approver_gui.translations import resources
 from tests.flows.setup.runs import CLUSTER, SUBNETS
 from tests.journeys.test_every_hsm import at_aws, disconnect
 
@@ -48,8 +49,7 @@ def test_finished_plan_announces_the_hsm_that_it_adds_to_an_empty_cluster(run):
     assert ("Nothing to do" in preview, "delete the HSMs" in preview) == (False, False)
 
 
-@pytest.mark.parametrize("page", ["coordinator-reference.md", "coordinator-reference.de.md"])
-def test_upgrade_advice_requires_a_dry_run_with_nothing_to_do(page):
-    paragraphs = (resources() / "help" / page).read_text(encoding="utf-8").split("\n\n")
-    (advice,) = (it for it in paragraphs if "0.6.0" in it and "cluster setup" in it)
+def test_upgrade_advice_requires_a_dry_run_with_nothing_to_do():
+    steps = (Path(__file__).parents[2] / "CHANGELOG.md").read_text("utf-8").split("\n- ")
+    (advice,) = (step for step in steps if step.startswith("**Run your plan once"))
     assert ("--dry-run" in advice, "Nothing to do" in advice) == (True, True)

@@ -3,14 +3,11 @@
 
 import shlex
 from collections.abc import Sequence
-from typing import TYPE_CHECKING
 
 from approver_gui.flows.cluster.cluster_state import KeyName
 from approver_gui.flows.setup.by_hand import Instruction
+from approver_gui.flows.setup.stops import ChangeStep
 from approver_gui.text import Sentence, say
-
-if TYPE_CHECKING:
-    from approver_gui.flows.setup.people_change import Step
 
 _FOLDER = "~/.local/share/approver-gui/executor"
 
@@ -28,19 +25,20 @@ def pin_roster(roster_file: str, to_lock: Sequence[str] = (), hsms: int = 0) -> 
     return Instruction(say("Pin the roster"), (shlex.join(update),), remark)
 
 
-def change_share(step: "Step", key: KeyName, reason: Sentence, connect: str) -> Instruction:
-    name = step.user.username
-    tokens = f"{step.kind.value}-{name}-{key.short}"
+def change_share(
+    kind: ChangeStep, name: str, key: KeyName, *, owner: str, reason: Sentence, connect: str
+) -> tuple[tuple[str, ...], Sentence]:
+    """Return the commands that share or unshare a key, and a remark about them."""
+    tokens = f"{kind.value}-{name}-{key.short}"
     line = (
         f"approver-gui execute --connect {shlex.quote(connect)}"
-        f" --as {shlex.quote(step.actor.username)}"
-        f" --role crypto-user --{step.kind.value} {name} --key {key.short}"
+        f" --as {shlex.quote(owner)}"
+        f" --role crypto-user --{kind.value} {name} --key {key.short}"
         f" --reason {shlex.quote(str(reason))}"
         f" --roster {_FOLDER}/roster.json --out-token {tokens}/token.json"
         f" --watch {tokens} --password-fd 3 3< {_FOLDER}/password"
     )
-    remark = say("The key's approvers approve the token as usual.")
-    return Instruction(step.title, (f"mkdir -p {tokens}", line), remark)
+    return (f"mkdir -p {tokens}", line), say("The key's approvers approve the token as usual.")
 
 
 def delete_ssh_key(title: Sentence, person: str) -> Instruction:

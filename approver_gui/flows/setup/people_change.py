@@ -530,12 +530,19 @@ class PeopleSteps:
                 delete_ssh_key(it.title, self._person(it.user) or it.user.username)
                 for it in leavers
             )
-        title = self._change.title()
-        return pin_roster(roster_file, self._to_lock(), len(self._state.hsms)), *(
-            change_share(it, it.key, title, connect)
-            for it in self.remaining
-            if it.key and it.kind in _SHARING
-        )
+        found = [pin_roster(roster_file, self._to_lock(), len(self._state.hsms))]
+        for it in self.remaining:
+            if it.key and it.kind in _SHARING:
+                lines, remark = change_share(
+                    it.kind,
+                    it.user.username,
+                    it.key,
+                    owner=it.actor.username,
+                    reason=self._change.title(),
+                    connect=connect,
+                )
+                found.append(Instruction(it.title, lines, remark))
+        return tuple(found)
 
     # --- Checking all steps together ---
 
