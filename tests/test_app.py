@@ -37,7 +37,7 @@ sys.exit(code)
 """
 # Runs the application, polls a file and closes the windows once it contains a given text.
 _CLOSED_AT = """
-import json, pathlib, sys, threading
+import faulthandler, json, pathlib, sys, threading
 from PySide6.QtCore import QMetaObject, Qt
 from PySide6.QtWidgets import QApplication
 file, wanted, missing, *argv = sys.argv[1:]
@@ -45,10 +45,11 @@ file = pathlib.Path(file)
 if missing:
     sys.modules[missing] = None
 from approver_gui.app import main
+faulthandler.enable()
+later = Qt.ConnectionType.QueuedConnection  # PySide creates an enum on its first use.
 def leave():
     while not file.exists() or wanted.encode() not in file.read_bytes():
         threading.Event().wait(0.02)
-    later = Qt.ConnectionType.QueuedConnection
     QMetaObject.invokeMethod(QApplication.instance(), "closeAllWindows", later)
 threading.Thread(target=leave, daemon=True).start()
 code = main(argv)
