@@ -33,9 +33,7 @@ _LONGEST_RULE = 200
 class Airgap:
     """The computer's network state. Interface and rule names are untrusted text."""
 
-    up: (
-        tuple[str, ...] | None
-    )  # the interfaces that are connected to a network; None if unknown
+    up: tuple[str, ...] | None  # the connected interfaces; None if unknown
     is_given_up: bool = False  # whether the kernel is verified to block this process's network
     is_windows: bool = False  # Windows cannot block or verify this
     rule: str = ""  # the Windows Firewall rule that the installer claims blocks Approver GUI
