@@ -136,6 +136,8 @@ def is_key_of_colleague(
     colleagues = (voters or {it.username for it in roster.members}).difference(own_names)
     with suppress(ParseError):  # The key is binary.
         data = b"".join(block.der for block in blocks(decode_text(data))) or data
+    if len(data) < SIGNATURE_BYTES:  # too short for an RSA-2048 key
+        return False
     owners = {
         it.username
         for it in roster.members

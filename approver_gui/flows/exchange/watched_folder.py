@@ -332,8 +332,10 @@ def _read(path: Path, seen: SeenFile, wanted: FileKinds) -> tuple[SeenFile, byte
         # the file changed, so wait until it is stable again
         return replace(seen, stamp=_NO_STAMP), None
     done = replace(seen, is_done=True)
+    if wanted is FileKinds.TOKENS and is_private_key(data):
+        return done, data if _may_be_reply(path, seen) else None
     if not _is_wanted(wanted, path.name, data):
-        return done, data if _may_be_reply(path, seen) and is_private_key(data) else None
+        return done, None
     may_be_half = wanted is FileKinds.TOKENS and seen.waited < PATIENCE_LOOKS
     if may_be_half and not (_is_json(data) or _is_signature(path.name, data)):
         return replace(seen, waited=seen.waited + 1), None

@@ -8,7 +8,7 @@ from cryptography.hazmat.primitives import serialization
 
 from approver_gui.flows.ceremony.returned_files import ReturnedFile, add_returned
 from approver_gui.journal import Act
-from approver_gui.signing.key_file import dump, encrypt_key
+from approver_gui.signing.key_file import UnlockFactors, dump, encrypt_key
 from tests.flows.cluster_harness import CoordinatorHarness, a_roster, ecdsa
 from tests.headless.codes import DONE
 from tests.headless.test_execute_command import Counter, both
@@ -31,6 +31,11 @@ def pem(user: str, passphrase: bytes = b"") -> bytes:
     return key.private_bytes(
         serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, encryption
     )
+
+
+def own_format(user: str, guard=HEADER.guard) -> bytes:
+    header = replace(HEADER, public=key_of(user).public, guard=guard)
+    return dump(encrypt_key(key_of(user), header, secret(), FACTOR, QUICK))
 
 
 def copies(folder, data: bytes) -> set[str]:
@@ -80,9 +85,18 @@ def test_key_is_named_while_no_token_is_active(tmp_path):
 
 @pytest.mark.parametrize(("owner", "expected"), [("user2", True), ("user1", False)])
 def test_key_file_of_approver_gui_is_recognised_by_its_public_key(tmp_path, owner, expected):
-    header = replace(HEADER, public=key_of(owner).public)
-    data = dump(encrypt_key(key_of(owner), header, secret(), FACTOR, QUICK))
-    assert is_named(CoordinatorHarness(tmp_path), ReturnedFile("a.json", data)) == expected
+    file = ReturnedFile("a.json", own_format(owner))
+    assert is_named(CoordinatorHarness(tmp_path), file) == expected
+
+
+def test_backup_on_an_approvers_drive_is_not_named(tmp_path):
+    file = ReturnedFile("user2-backup.json", own_format("user2", UnlockFactors.RECOVERY_CODE))
+    assert not is_named(CoordinatorHarness(tmp_path), file)
+
+
+def test_digest_info_is_not_taken_for_a_key(tmp_path):
+    data = bytes.fromhex("3031300d060960864801650304020105000420") + bytes(32)
+    assert not is_named(CoordinatorHarness(tmp_path), ReturnedFile("user2.bin", data))
 
 
 def test_key_that_the_user_adds_is_always_named(tmp_path):
@@ -109,7 +123,7 @@ def test_execute_names_a_key_that_arrives_but_not_one_that_was_in_the_folder(tmp
     terminal = Counter(tmp_path)
     sent = pem("user2")
     (terminal.stick / "earlier.pem").write_bytes(pem("user3"))
-
+    (terminal.stick / "earlier.json").write_bytes(own_format("user3"))
     (terminal.stick / "user3.key.sig").write_bytes(pem("user3"))
 
     def send():
@@ -120,7 +134,7 @@ def test_execute_names_a_key_that_arrives_but_not_one_that_was_in_the_folder(tmp
     assert ended.code == DONE
     assert f"private.pem: {NOTICE}" in ended.err
     assert "user3.key.sig" in ended.err
-    assert "earlier.pem" not in ended.err
+    assert "earlier" not in ended.err
     assert copies(tmp_path, sent) == {"private.pem"}
 
 
