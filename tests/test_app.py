@@ -46,13 +46,15 @@ if missing:
     sys.modules[missing] = None
 from approver_gui.app import main
 faulthandler.enable()
-later = Qt.ConnectionType.QueuedConnection  # PySide creates an enum on its first use.
+later = Qt.ConnectionType.QueuedConnection
 def leave():
     while not file.exists() or wanted.encode() not in file.read_bytes():
         threading.Event().wait(0.02)
     QMetaObject.invokeMethod(QApplication.instance(), "closeAllWindows", later)
-threading.Thread(target=leave, daemon=True).start()
+closer = threading.Thread(target=leave, daemon=True)
+closer.start()
 code = main(argv)
+closer.join(5)  # Python must not exit while the thread is inside Qt.
 print(json.dumps(sorted(sys.modules)))
 sys.exit(code)
 """
