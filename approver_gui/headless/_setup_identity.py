@@ -22,21 +22,50 @@ from approver_gui.headless.terminal import Terminal
 from approver_gui.text import safe_text, say
 
 _IF_RESTORED = (
-    "After a restore from a backup, put the cluster's new ID in the plan and add --same-cluster"
-    " FORMER-ID, so that its users and keys are checked."
+    "After a restore from a backup, put the cluster's new ID in the plan and repeat this"
+    " command with --same-cluster FORMER-ID, so that its users and keys are checked."
 )
 
 
-def confirm_same_cluster(
-    terminal: Terminal, flow: SetupFlow, output: SetupOutput, arguments: Namespace
-) -> bool:
-    """Apply ``--same-cluster`` or say why not, and return whether the ID was changed.
+def inspect_cluster(
+    terminal: Terminal,
+    plan: SetupPlan,
+    flow: SetupFlow,
+    output: SetupOutput,
+    arguments: Namespace,
+) -> tuple[Facts, bool]:
+    """Query the cluster, and return its facts and whether ``--same-cluster`` had an effect.
 
-    Repeated with ``--new-hsms``, the option takes effect in :func:`inspect_cluster`.
-    Raises OtherClusterError if the cluster has new HSMs and lacks a remembered user.
+    Raises an error if its HSMs are unknown or its roster is missing.
     """
-    if not getattr(arguments, "same_cluster", ""):  # absent from older callers
-        return False
+    former_id = _former_id(terminal, arguments)
+    refusal = _change_id(terminal, flow, output, former_id) if former_id else None
+    has_new_hsms = getattr(arguments, "new_hsms", False) and not arguments.dry_run
+    if refusal and not has_new_hsms:
+        _warn_no_effect(terminal, refusal)
+    is_other = getattr(arguments, "other_cluster", False)
+    flow.may_switch_cluster = is_other and not arguments.dry_run
+    facts = flow.look()
+    if has_new_hsms:
+        has_accepted = _accept_new_hsms(flow, output, facts)
+        if refusal and flow.confirm_restore(former_id):
+            refusal = None
+            flow.look()
+        elif has_accepted and not flow.id_change:
+            output.line(_IF_RESTORED)
+        if refusal:
+            _warn_no_effect(terminal, refusal)
+        facts = flow.look_here()
+    _report_id_change(terminal, flow, output)
+    _check_facts(plan, flow, output, facts)
+    return facts, bool(former_id) and refusal is None
+
+
+def _former_id(terminal: Terminal, arguments: Namespace) -> str:
+    """Return the value of ``--same-cluster``, or "" if it is absent or does not apply."""
+    former_id: str = getattr(arguments, "same_cluster", "")  # absent from older callers
+    if not former_id:
+        return ""
     if arguments.other_cluster:
         raise UsageError(
             CANNOT_CHANGE_ID,
@@ -45,23 +74,43 @@ def confirm_same_cluster(
         )
     if arguments.dry_run:
         terminal.warn("--same-cluster has no effect with --dry-run.")
-        return False
+        return ""
+    return former_id
+
+
+def _change_id(
+    terminal: Terminal, flow: SetupFlow, output: SetupOutput, former_id: str
+) -> RefusedError | None:
+    """Give the cluster the plan's ID, or return the reason why that does not apply.
+
+    Raises OtherClusterError if the cluster has new HSMs and lacks a remembered user.
+    """
     try:
-        warnings = flow.confirm_same_cluster(arguments.same_cluster)
+        warnings = flow.confirm_same_cluster(former_id)
     except OtherClusterError as error:
         output.answer(flow.look_here(), exit_code(error), str(error), error)
         raise
     except RefusedError as error:
-        if not flow.confirm_restore(arguments.same_cluster):
-            cluster = flow.means.meeting and flow.means.meeting.face
-            is_repeated = cluster and cluster.cluster_id == flow.cluster_id
-            if not (is_repeated and getattr(arguments, "new_hsms", False)):
-                terminal.warn(f"--same-cluster has no effect. {error.detail}")
-            return False
-        warnings = ()
+        return error
     _report_id_change(terminal, flow, output)
     for warning in warnings:
         terminal.warn(warning)
+    return None
+
+
+def _warn_no_effect(terminal: Terminal, refusal: RefusedError) -> None:
+    terminal.warn(f"--same-cluster has no effect. {refusal.detail}")
+
+
+def _accept_new_hsms(flow: SetupFlow, output: SetupOutput, facts: Facts) -> bool:
+    """Apply ``--new-hsms``, and return whether any unknown HSMs were accepted."""
+    recognition = flow.means.meeting
+    if not (recognition and isinstance(facts.tool_trouble, UnknownHsmsError)):
+        return False
+    recognition.expect_new_hsms()
+    if flow.look().tool_trouble:
+        return False
+    output.line(f"WARNING: {ONLY_USERS_COMPARED}")
     return True
 
 
@@ -73,29 +122,7 @@ def _report_id_change(terminal: Terminal, flow: SetupFlow, output: SetupOutput) 
             terminal.warn(warning)
 
 
-def inspect_cluster(
-    terminal: Terminal,
-    plan: SetupPlan,
-    flow: SetupFlow,
-    output: SetupOutput,
-    arguments: Namespace,
-) -> Facts:
-    """Query the cluster. Raises an error if its HSMs are unknown or its roster is missing."""
-    is_other = getattr(arguments, "other_cluster", False)
-    flow.may_switch_cluster = is_other and not arguments.dry_run
-    facts = flow.look()
-    recognition = flow.means.meeting
-    has_new_hsms = getattr(arguments, "new_hsms", False) and not arguments.dry_run
-    if recognition and has_new_hsms and isinstance(facts.tool_trouble, UnknownHsmsError):
-        recognition.expect_new_hsms()
-        facts = flow.look()
-        if not facts.tool_trouble:
-            output.line(f"WARNING: {ONLY_USERS_COMPARED}")
-            if flow.confirm_restore(getattr(arguments, "same_cluster", "")):
-                facts = flow.look()
-            else:
-                output.line(_IF_RESTORED)
-    _report_id_change(terminal, flow, output)
+def _check_facts(plan: SetupPlan, flow: SetupFlow, output: SetupOutput, facts: Facts) -> None:
     try:
         if isinstance(facts.tool_trouble, UnknownHsmsError):
             raise facts.tool_trouble
@@ -110,4 +137,3 @@ def inspect_cluster(
             f"WARNING: The key {safe_text(key.label)} ({key.reference}) is missing from the"
             f" last key list.{'' if facts.after_restore.missing_key else advice}"
         )
-    return facts

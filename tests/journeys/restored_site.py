@@ -214,6 +214,16 @@ class RestoredSite(NearSite):
         recognition.turn_to(self.cluster_id)
         return recognition
 
+    def change_computer(self) -> None:
+        """Continue on a computer that has the roster, but has never seen the cluster's ID."""
+        roster = self.recorded().keeper.path.read_bytes()
+        shutil.rmtree(self.folder / "home")
+        assert self.log_in().code == 0
+        recognition = ClusterRecognition(self.places, now)
+        assert not recognition.turn_to("").cluster_id
+        recognition.keeper.path.parent.mkdir(exist_ok=True)
+        recognition.keeper.path.write_bytes(roster)
+
     # --- The people ---
 
     def answer(self, folder: Path | None = None) -> None:

@@ -173,6 +173,36 @@ def test_repeating_the_former_id_with_new_hsms_states_a_restore(site):
     assert "--register-again" not in site.finish(*SAME).err
 
 
+@pytest.mark.parametrize("first", ["nothing", "login", "plan"])
+def test_restore_is_stated_on_a_computer_that_never_knew_the_former_id(site, first):
+    site.apply(*TEAM, "user4", shared=["user2", "user3"])
+    site.back_up()
+    site.change_computer()
+    assert site.execute("--delete-user", "user4").code == DONE
+    site.restore()
+    if first == "login":
+        assert site.log_in("--new-hsms").code == DONE
+    elif first == "plan":
+        site.finish("--new-hsms")
+
+    ended = site.finish(*SAME, "--new-hsms")
+
+    assert f"{OLD} now has the ID {NEW}" in ended.out
+    assert "no effect" not in ended.err
+    assert "user4 was deleted" in ended.out
+    assert "now has the ID" not in site.finish(*SAME, "--new-hsms").out
+
+
+def test_old_listing_does_not_count_on_a_computer_that_never_knew_the_former_id(site):
+    site.apply(*TEAM, "user4", shared=["user2", "user3"])
+    site.back_up()
+    site.change_computer()
+    site.restore(*TEAM, "user4", shared=["user2", "user3"])
+    site.run_as_admin(*SAME, "--new-hsms")
+    refused = site.execute("--delete-user", "user4")
+    assert (refused.code, "Not checked since the restore: k." in refused.err) == (REFUSED, True)
+
+
 def test_doubtful_approver_is_named_before_approvals_are_requested(site):
     site.change_team()
     site.restore(top=LEAVING)
@@ -228,6 +258,32 @@ def test_corrected_id_and_later_new_hsms_leave_no_warning(site):
     site.replace_hsms()
     assert len(warnings(site.finish("--new-hsms"))) == 1
     assert is_quiet(site.finish())
+
+
+@pytest.mark.parametrize("is_restored", [False, True])
+def test_option_left_in_a_script_does_not_turn_new_hsms_into_a_restore(site, is_restored):
+    site.apply()
+    site.back_up()
+    site.cluster_id = NEW
+    site.write()
+    if is_restored:
+        site.restore()
+    site.finish(*SAME)
+    site.replace_hsms("RCN5519D-")
+    assert site.log_in("--new-hsms").code == DONE
+
+    ended = site.finish(*SAME, *(["--new-hsms"] if is_restored else []))
+
+    assert "--same-cluster has no effect" in ended.err
+    assert "now has the ID" not in ended.out
+
+
+def test_unchanged_policy_is_refused_on_a_computer_that_lacks_the_id(site):
+    site.apply()
+    site.change_computer()
+    out = site.folder / "policy.json"
+    ended = site.command("roster", "policy", "change", "--out", out, "--as", "user1")
+    assert (ended.code, "policy is unchanged" in ended.err) == (REFUSED, True)
 
 
 @pytest.mark.parametrize("options", [[], ["--dry-run"]])

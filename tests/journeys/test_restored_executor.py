@@ -150,3 +150,26 @@ def test_executor_signs_only_once_the_policy_and_its_connection_have_the_new_id(
     assert site.sign("accepted").code == DONE
     again = site.on_host("executor", "update", "--roster", site.roster)
     assert not re.search("executor.json|--lock", again.out + again.err)
+
+
+def test_policy_from_a_computer_that_lacks_the_id_gets_no_warning_about_it(tmp_path):
+    site = ExecutorSite(tmp_path / "site")
+    site.apply()
+    site.back_up()
+    site.install(f"{site.connect} cluster={OLD}")
+    locked = shutil.copy(site.state, tmp_path / "locked")
+    shutil.copy(site.folder / "backup", site.state)  # so that the owner can log in once
+    site.change_computer()
+    shutil.copy(locked, site.state)
+    site.cluster_id = ""
+    path = site.registrations / "policy-new.json"
+    rule = ("--rejection", "blocks")
+    site.command("roster", "policy", "change", "--out", path, "--as", "user1", *rule)
+    site.answer()
+    replies = path.parent.glob(f"{path.stem}.*.signed.json")
+    assert site.command("roster", "policy", "adopt", *replies).code == DONE
+
+    updated = site.on_host("executor", "update", "--roster", site.roster)
+
+    assert updated.code == DONE
+    assert "executor.json" not in updated.out + updated.err

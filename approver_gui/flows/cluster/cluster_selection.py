@@ -67,6 +67,7 @@ from approver_gui.flows.files import changing, read_file, writing
 from approver_gui.journal import Act, Entry, Fact, Journal, Task, TaskAct, TaskOutcome
 from approver_gui.settings import AppFolders
 from approver_gui.text import Sentence, say
+from approver_gui.tokens._cluster_ids import real_id
 
 if TYPE_CHECKING:
     from approver_gui.flows.cluster.cluster_state import ClusterState
@@ -326,16 +327,26 @@ class ClusterRecognition:
         self._id_change = replace(change, is_restore=is_restore, is_typo=is_typo)
 
     def confirm_restore(self, former_id: str, new_id: str) -> bool:
-        """Record a restore if this ID change preceded new HSMs. Return whether it did."""
+        """Record a restore whose ID and HSMs were accepted earlier. Return whether it did.
+
+        Either the ID changed before the HSMs, or this computer never knew ``former_id``.
+        """
         cluster = self.face
-        if cluster is None or cluster.cluster_id != new_id:
+        if cluster is None or cluster.cluster_id != new_id or former_id in ("", new_id):
             return False
-        if former_id not in cluster.idents - {new_id} or not has_only_new_hsms(
-            self.journal, new_id
-        ):
+        if former_id in cluster.idents:
+            act, old_id = Act.RESTORE_CONFIRMED, former_id
+            has_new_hsms = has_only_new_hsms(self.journal, new_id)
+        elif not real_id(cluster.ident) and not cluster.former_ids:
+            act, old_id = Act.CLUSTER_ID_CHANGED, cluster.ident
+            has_new_hsms = has_only_new_hsms(self.journal, old_id)
+        else:
+            return False
+        acts = (Act.CLUSTER_ID_CHANGED, Act.RESTORE_CONFIRMED)
+        if not has_new_hsms or self.journal.find(*acts, old=old_id, restored=True):
             return False
         self.known_keys.note_restore()
-        self.journal.record(Act.RESTORE_CONFIRMED, old=former_id, restored=True)
+        self.journal.record(act, old=old_id, new=new_id, restored=True)
         change = IdChange.of(cluster, former_id, new_id, self.known_keys.load())
         self._id_change = replace(change, is_restore=True)
         return True

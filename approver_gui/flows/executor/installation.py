@@ -56,6 +56,7 @@ from approver_gui.journal import Act
 from approver_gui.keys.roster import Changes, Roster, people_of
 from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, say
+from approver_gui.tokens._cluster_ids import are_different_ids
 from approver_gui.tokens.sheet import SheetCluster
 
 Passwords = Callable[[str], Iterable[Secret]]
@@ -203,7 +204,7 @@ class Installation:
             return False
         old, new = (roster.steps[-1].change.cluster for roster in (pinned, self._roster))
         has_new_hsms = old.hsms and unique_serials(self._state.hsms).isdisjoint(old.hsms)
-        return bool(has_new_hsms) and (old.ident != new.ident or not has_login)
+        return bool(has_new_hsms) and (are_different_ids(old.ident, new.ident) or not has_login)
 
     def _choose_users_to_lock(self, request: InstallationRequest) -> None:
         owner = request.config.username
@@ -279,7 +280,11 @@ class Installation:
             self.failures.append(why)
             roster = read_roster(path)
         named = roster.steps[-1].change.cluster.ident if roster.steps else ""
-        if pinned and pinned.ident == identity.cluster_id != "" and named not in ("", ident):
+        if (
+            pinned
+            and pinned.ident == identity.cluster_id != ""
+            and are_different_ids(named, ident)
+        ):
             message = say(
                 "The policy is now for {new}, but the executor's connection has the ID {old}."
                 " Replace that ID in executor.json, or the executor will refuse to sign (E6)."

@@ -77,7 +77,8 @@ from approver_gui.keys.roster import Roster
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import ServiceToken
 from approver_gui.text import Sentence, say
-from approver_gui.tokens import LOCAL_ID_PREFIX, approval_count, codec
+from approver_gui.tokens import approval_count, codec
+from approver_gui.tokens._cluster_ids import real_id
 from approver_gui.tokens.operation_file import dump as dump_sheet
 from approver_gui.tokens.operation_file import parse_operation
 from approver_gui.tokens.sheet import (
@@ -92,7 +93,6 @@ from approver_gui.tokens.sheet import (
 _USAGE = Service.KEY_USAGE
 _JOINED = Sentence("{first} {second}")
 _CLUSTER_ID = re.compile("cluster-[a-z0-9-]+")
-_LOCAL_ID = re.compile(LOCAL_ID_PREFIX + "[0-9a-f]{12}")
 _transaction_parts = lru_cache(maxsize=1)(transaction_operations)  # Each part repeats the file.
 
 
@@ -285,8 +285,8 @@ class ExecutorSigner:
         """Refuse a sheet with another cluster's HSMs, ID or name, if they are known (E6)."""
         own = identity_of(ViaExecutor(), self.state.hsms)
         pinned = _pinned_cluster(roster)
-        known = {_real_id(it) for it in (own.cluster_id, self._cluster_id or pinned.ident)}
-        has_other_id = any(known) and _real_id(named.ident) not in {"", *known}
+        known = {real_id(it) for it in (own.cluster_id, self._cluster_id or pinned.ident)}
+        has_other_id = any(known) and real_id(named.ident) not in {"", *known}
         if has_other_id or ((own.hsms or named.hsms) and own.hsms.isdisjoint(named.hsms)):
             raise ExecutorRefusalError("E6", say("The sheet names another cluster."))
         # An unnamed cluster goes by its ID or an HSM, but the sheet can make those up too.
@@ -394,11 +394,6 @@ def _pinned_cluster(roster: Roster) -> SheetCluster:
     cluster = roster.steps[-1].change.cluster if roster.steps else SheetCluster("")
     is_named = is_other_name(cluster, "?")  # and not just called by its ID or an HSM
     return cluster if is_named else replace(cluster, name="")
-
-
-def _real_id(ident: str) -> str:
-    """Return a cluster ID, or "" for one that a computer made up because it knew none."""
-    return "" if _LOCAL_ID.fullmatch(ident) else ident.lower()
 
 
 def _without_local_names(file: SignedOperationRequest) -> SignedOperationRequest:
