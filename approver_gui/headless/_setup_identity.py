@@ -48,14 +48,14 @@ def inspect_cluster(
     facts = flow.look()
     if has_new_hsms:
         has_accepted = _accept_new_hsms(flow, output, facts)
-        if refusal and flow.confirm_restore(former_id):
+        facts = flow.look_here()
+        if refusal and not facts.tool_trouble and flow.confirm_restore(former_id):
             refusal = None
-            flow.look()
+            facts = flow.look()
         elif has_accepted and not flow.id_change:
             output.line(_IF_RESTORED)
         if refusal:
             _warn_no_effect(terminal, refusal)
-        facts = flow.look_here()
     _report_id_change(terminal, flow, output)
     _check_facts(plan, flow, output, facts)
     return facts, bool(former_id) and refusal is None

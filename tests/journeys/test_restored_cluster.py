@@ -21,6 +21,7 @@ from approver_gui.journal import Act
 from approver_gui.signing.messages import Secret
 from tests.headless.codes import DONE, REFUSED, TOO_FEW
 from tests.headless.setup_site import WORD, now
+from tests.hsm.embedded.owned import owned_cluster
 from tests.journeys.restored_site import NEW, OLD, TEAM, RestoredSite, is_quiet, warnings
 
 pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]
@@ -276,6 +277,20 @@ def test_option_left_in_a_script_does_not_turn_new_hsms_into_a_restore(site, is_
 
     assert "--same-cluster has no effect" in ended.err
     assert "now has the ID" not in ended.out
+
+
+def test_refused_cluster_is_not_recorded_as_a_restore(site):
+    site.apply()
+    site.cluster_id = NEW
+    site.write()
+    site.finish(*SAME)
+    site.replace_hsms()
+    site.finish("--new-hsms")
+    owned_cluster(other := site.folder / "other.cluster")
+    other.replace(site.state)
+    site.replace_hsms("RCN5519D-")
+    assert site.run(*SAME, "--new-hsms").code == REFUSED
+    assert not site.recorded().journal.find("restore_confirmed")
 
 
 def test_unchanged_policy_is_refused_on_a_computer_that_lacks_the_id(site):
