@@ -70,7 +70,7 @@ class _Remarks(io.StringIO):
         self._site = site
 
     def write(self, text):
-        if text.startswith("Waiting for"):
+        if re.match(r"Waiting for \d+ approvals", text):
             self._site.answer()
         return super().write(text)
 

@@ -42,7 +42,7 @@ def run_typed(line: str, home: Path, approvers: tuple[str, ...] = ()) -> None:
                     terminal.write(f"{asked[1]}\n".encode())
                 elif asked := re.search(r"(?i)password.*(user\d).*: $", shown):
                     terminal.write(bytes(password_of(asked[1]).reveal()) + b"\n")
-                elif approvers and "Waiting for" in shown:
+                elif approvers and re.search(r"Waiting for \d+ approvals", shown):
                     token = home / re.findall(r"--out-token (\S+)", line)[0]
                     approve_sheet(token, approvers)
                     reply = approved(token.read_bytes(), *approvers)
