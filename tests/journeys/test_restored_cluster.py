@@ -194,6 +194,27 @@ def test_restore_is_stated_on_a_computer_that_never_knew_the_former_id(site, fir
     assert "now has the ID" not in site.finish(*SAME, "--new-hsms").out
 
 
+@pytest.mark.parametrize("is_id_first", [False, True])
+def test_deletion_from_before_the_computer_knew_the_id_is_checked(site, is_id_first):
+    site.apply(*TEAM, "user4", shared=["user2", "user3"])
+    site.back_up()
+    site.change_computer()
+    assert site.execute("--delete-user", "user4").code == DONE
+    assert is_quiet(site.apply())  # The plan gives this computer the ID.
+    if is_id_first:
+        site.cluster_id = NEW
+        site.write()
+        assert "user4" not in said(site.finish(*SAME))
+    site.restore()
+
+    ended = site.finish(*SAME, *(["--new-hsms"] if is_id_first else []))
+
+    assert "user4 was deleted" in ended.out
+    site.apply(top=LEAVING)
+    assert "user4" not in site.user_names()
+    assert is_quiet(site.finish())
+
+
 def test_old_listing_does_not_count_on_a_computer_that_never_knew_the_former_id(site):
     site.apply(*TEAM, "user4", shared=["user2", "user3"])
     site.back_up()

@@ -307,13 +307,10 @@ class ClusterRecognition:
         is_restore = not is_typo and has_only_new_hsms(self.journal, former_id)
         if is_restore:
             self.known_keys.note_restore()
-        self.journal.record(
-            Act.CLUSTER_ID_CHANGED,
-            cluster=new_id,
-            old=former_id,
-            new=new_id,
-            restored=is_restore,
-        )
+        facts: dict[str, Fact] = {"old": former_id, "new": new_id, "restored": is_restore}
+        if not real_id(cluster.ident):  # Entries from before the first real ID have this one.
+            facts["local_id"] = cluster.ident
+        self.journal.record(Act.CLUSTER_ID_CHANGED, cluster=new_id, **facts)
         # The policy still has the former ID, so only its HSMs can link it to the cluster.
         steps = self.keeper.stored().steps
         named = steps[-1].change.cluster if steps else None
