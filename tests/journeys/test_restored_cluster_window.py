@@ -5,6 +5,7 @@ import pytest
 from PySide6.QtWidgets import QCheckBox, QPushButton
 
 from approver_gui.flows.setup import stops
+from approver_gui.flows.setup.people_change import pending_change
 from approver_gui.flows.setup.plan_store import PlanStore
 from approver_gui.flows.setup.plan_writer import open_plan
 from approver_gui.hsm.types import Role
@@ -15,7 +16,7 @@ from approver_gui.ui.coordinator.ceremony.operation_page import OperationPage
 from approver_gui.ui.coordinator.controller import PEOPLE, SETUP
 from approver_gui.ui.coordinator.people.people_form import PeopleAction, PeopleChangeDialog
 from tests.headless.setup_site import WORD
-from tests.journeys.restored_site import OLD, RestoredSite, is_quiet
+from tests.journeys.restored_site import OLD, TEAM, RestoredSite, is_quiet
 from tests.ui.coordinator.setup.people_stage import PeopleStage
 from tests.ui.findings import told
 
@@ -216,3 +217,24 @@ def test_people_tab_adds_a_user_whom_the_backup_lacks(open_stage, tmp_path):
     assert "lacks user3" not in stage.text
     assert site.accepts(user1="user1", user3="user3")
     assert site.recorded().keeper.load().steps == steps
+
+
+def test_key_replaced_before_the_computer_knew_the_id_is_checked(open_stage, tmp_path):
+    site = RestoredSite(tmp_path / "site")
+    people = (*TEAM, "user4")
+    site.apply(*people, shared=["user2", "user3"])
+    site.back_up()
+    site.change_computer()
+    site.keys["user3"] = "fresh"
+    stage = open_stage(site)
+    stage.connect("user1")
+    stage.confirm(stage.people_form(PeopleAction.LOST_KEY, "user3"))
+    stage.finish_change()
+    stage.confirm(stage.people_form(PeopleAction.REMOVE, "user4"))
+    while pending_change(stage.context.journal) is None:
+        stage.answer_stop()
+    site.finish()  # The plan gives this computer the ID, and leaves the removal behind.
+    site.restore(*people, shared=["user2", "user3"])
+
+    assert "--register-again user3" in site.finish("--same-cluster", OLD).err
+    assert pending_change(site.recorded().journal) is None

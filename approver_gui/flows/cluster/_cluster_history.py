@@ -14,15 +14,13 @@ def cluster_history(
     """Return a cluster's entries that ``Journal.find`` matches, oldest first.
 
     A former ID counts only until the change, because the original of a restored cluster may
-    still be in use. A change also links the ID that this computer used before it knew any.
+    still be in use.
     """
     entries = journal.find(*acts, cluster=cluster_id, **facts)
     for change in reversed(journal.find(Act.CLUSTER_ID_CHANGED)):
         if change.text("new") == cluster_id:
             cluster_id = change.text("old")
             earlier = journal.find(*acts, cluster=cluster_id, **facts)
-            if local_id := change.text("local_id"):
-                earlier += journal.find(*acts, cluster=local_id, **facts)
             merged = {it.number: it for it in earlier if it.number < change.number}
             merged |= {it.number: it for it in entries}
             entries = tuple(merged[number] for number in sorted(merged))

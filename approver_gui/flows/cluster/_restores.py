@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from itertools import zip_longest
 
+from approver_gui.flows.cluster._cluster_history import cluster_history
 from approver_gui.journal import Act, Entry, Journal
 
 
@@ -38,6 +39,22 @@ def has_only_new_hsms(journal: Journal, cluster_id: str) -> bool:
     return _restores_and_replacement(journal, cluster_id)[1] is not None
 
 
+def linked_ids(journal: Journal, cluster_id: str) -> set[str]:
+    """Return the cluster's ID, and any that this computer made up before it knew one."""
+    local_ids = {entry.text("local_id") for entry in _changes(journal, cluster_id)}
+    return {cluster_id} | (local_ids - {""})
+
+
+def linked_history(journal: Journal, cluster_id: str, *acts: str) -> list[Entry]:
+    """Return the history of all linked IDs, oldest first. A restore may undo any of it."""
+    entries = {
+        entry.number: entry
+        for linked_id in linked_ids(journal, cluster_id)
+        for entry in cluster_history(journal, linked_id, *acts)
+    }
+    return [entries[number] for number in sorted(entries)]
+
+
 def _restores_and_replacement(
     journal: Journal, cluster_id: str
 ) -> tuple[tuple[Restore, ...], Entry | None]:
@@ -61,12 +78,15 @@ def _changes(journal: Journal, cluster_id: str) -> Iterator[Entry]:
     """Yield the changes of the cluster's ID and HSMs, newest first."""
     acts = (Act.CLUSTER_ID_CHANGED, Act.HSMS_CHANGED, Act.RESTORE_CONFIRMED)
     entries = journal.find(*acts) if cluster_id else ()
+    local_ids = set[str]()
     for entry, following in reversed([*zip_longest(entries, entries[1:])]):
-        if entry.text("cluster") != cluster_id:
+        if entry.text("cluster") not in (cluster_id, *local_ids):
             continue
         yield entry
         if entry.act == Act.CLUSTER_ID_CHANGED:
             cluster_id = entry.text("old")
+            if local_id := entry.text("local_id"):
+                local_ids.add(local_id)
             # Version 0.9.0 recorded the HSMs just after the new ID, but under the former one.
             is_next = following and following.number == entry.number + 1
             if is_next and following.text("cluster") == cluster_id:

@@ -10,8 +10,8 @@ from dataclasses import dataclass, replace
 
 from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.ceremony._listed_keys import with_key_names
-from approver_gui.flows.cluster._cluster_history import cluster_history, user_changes, user_in
-from approver_gui.flows.cluster._restores import Restore
+from approver_gui.flows.cluster._cluster_history import user_changes, user_in
+from approver_gui.flows.cluster._restores import Restore, linked_history, linked_ids
 from approver_gui.flows.cluster.cluster_selection import ClusterJournal
 from approver_gui.flows.cluster.cluster_state import ClusterState
 from approver_gui.flows.cluster.known_keys import KeyRecord, KnownKeys
@@ -80,10 +80,9 @@ def restore_findings(
     existing = {f"{user.role}/{user.username.lower()}" for user in state.users}
     absent = {it.ident for it in roster.members if it.username in restore.missing_users}
     deleted = set[str]()
-    entries = (
-        *user_changes(journal, journal.cluster_id),
-        *cluster_history(journal, journal.cluster_id, Act.KEY_CHANGED, Act.PERSON_STAYS),
-    )
+    entries = linked_history(journal, journal.cluster_id, Act.KEY_CHANGED, Act.PERSON_STAYS)
+    for cluster_id in linked_ids(journal, journal.cluster_id):
+        entries += user_changes(journal, cluster_id)
     for entry in sorted(entries, key=lambda it: it.number):
         user = user_in(entry)
         is_earlier = entry.number < restore.number
@@ -110,7 +109,7 @@ def add_former_key(keeper: FileRosterKeeper, ident: str) -> None:
     """
     folder = earlier_rosters_folder(keeper.path)
     cluster_id = keeper.cluster.known_as if keeper.cluster else ""
-    saves = cluster_history(keeper.journal, cluster_id, Act.ROSTER_CHANGED, Act.ROSTER_IMPORTED)
+    saves = linked_history(keeper.journal, cluster_id, Act.ROSTER_CHANGED, Act.ROSTER_IMPORTED)
     for entry in reversed(saves):
         with suppress(ApproverError):  # An earlier roster may have the same key.
             members = read_roster(folder / f"{entry.text('old_sha256')}.json").members

@@ -16,7 +16,7 @@ from datetime import datetime
 
 from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.cluster._cluster_history import cluster_history, user_in
-from approver_gui.flows.cluster._restores import Restore, latest_restore
+from approver_gui.flows.cluster._restores import Restore, latest_restore, linked_history
 from approver_gui.flows.exchange.watched_folder import Files
 from approver_gui.incoming.pem import is_key_like
 from approver_gui.journal import Act, Entry, Fact, Journal, Task, TaskOutcome, act_of
@@ -113,7 +113,7 @@ def restore_doubts(
     first_keys: dict[str, str] = {}
     doubts: dict[str, KeyDoubt] = {}
     acts = (Act.KEY_CHANGED, _REGISTERED, Act.REGISTRATION_DOUBTED, Act.REGISTRATION_CONFIRMED)
-    for entry in cluster_history(journal, cluster_id, *acts):
+    for entry in linked_history(journal, cluster_id, *acts):
         user = user_in(entry)
         if entry.number < restore.number:
             if entry.act == Act.KEY_CHANGED:
