@@ -215,22 +215,6 @@ def test_deletion_from_before_the_computer_knew_the_id_is_checked(site, is_id_fi
     assert is_quiet(site.finish())
 
 
-def test_restore_is_stated_if_the_new_hsms_were_accepted_before_any_id(site):
-    site.apply(*TEAM, "user4", shared=["user2", "user3"])
-    site.back_up()
-    site.change_computer()
-    assert site.execute("--delete-user", "user4").code == DONE
-    site.restore()
-    site.cluster_id = OLD  # The plan has not been updated yet.
-    site.write()
-    site.finish("--new-hsms")
-    site.cluster_id = NEW
-    site.write()
-    assert f"with --new-hsms and --same-cluster {OLD}" in site.finish(*SAME).out
-
-    assert "user4 was deleted" in site.finish(*SAME, "--new-hsms").out
-
-
 def test_old_listing_does_not_count_on_a_computer_that_never_knew_the_former_id(site):
     site.apply(*TEAM, "user4", shared=["user2", "user3"])
     site.back_up()

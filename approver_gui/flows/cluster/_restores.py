@@ -78,15 +78,12 @@ def _changes(journal: Journal, cluster_id: str) -> Iterator[Entry]:
     """Yield the changes of the cluster's ID and HSMs, newest first."""
     acts = (Act.CLUSTER_ID_CHANGED, Act.HSMS_CHANGED, Act.RESTORE_CONFIRMED)
     entries = journal.find(*acts) if cluster_id else ()
-    local_ids = set[str]()
     for entry, following in reversed([*zip_longest(entries, entries[1:])]):
-        if entry.text("cluster") not in (cluster_id, *local_ids):
+        if entry.text("cluster") != cluster_id:
             continue
         yield entry
         if entry.act == Act.CLUSTER_ID_CHANGED:
             cluster_id = entry.text("old")
-            if local_id := entry.text("local_id"):
-                local_ids.add(local_id)
             # Version 0.9.0 recorded the HSMs just after the new ID, but under the former one.
             is_next = following and following.number == entry.number + 1
             if is_next and following.text("cluster") == cluster_id:
