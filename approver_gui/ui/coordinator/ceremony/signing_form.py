@@ -18,7 +18,13 @@ from PySide6.QtWidgets import QCheckBox, QWidget
 from approver_gui.errors import ApproverError
 from approver_gui.flows.approving.draft_titles import title_of_data
 from approver_gui.flows.ceremony.artefacts import draft_algorithm, is_draft, read_certificate
-from approver_gui.flows.ceremony.batch import BatchFile, ChosenFiles, files_in, read_chosen_file
+from approver_gui.flows.ceremony.batch import (
+    BatchFile,
+    ChosenFiles,
+    files_in,
+    mark_duplicate,
+    read_chosen_file,
+)
 from approver_gui.flows.ceremony.ceremony import LoggedIn
 from approver_gui.flows.ceremony.key_purposes import file_purpose
 from approver_gui.flows.ceremony.operations import (
@@ -160,7 +166,7 @@ class FileList(QWidget):
 
         def take(file: ChosenFiles) -> None:
             if asked == self._asked:  # otherwise other files were selected meanwhile
-                self.picks = (*self.picks, file)
+                self.picks = (*self.picks, mark_duplicate(file, self.picks))
                 go_on()
 
         go_on()

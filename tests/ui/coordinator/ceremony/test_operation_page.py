@@ -205,6 +205,26 @@ def test_several_files_are_signed_as_a_batch(operation_ui, coordinator_ui):
     assert not sign.files.isVisible()
 
 
+def test_copy_of_a_selected_file_gets_no_token(operation_ui, coordinator_ui):
+    page, sign, begun = operation_ui.page, operation_ui.page.sign, []
+    page.many_begun.connect(begun.append)
+    contents = {"own/a.json": b"1", "copy/a.json": b"1", "new/a.json": b"2", "own/b.json": b"1"}
+    paths = [coordinator_ui.folder / name for name in contents]
+    for path, data in zip(paths, contents.values(), strict=True):
+        path.parent.mkdir(exist_ok=True)
+        path.write_bytes(data)
+    sign.key.setCurrentIndex(0)
+    drop_on(page, *paths)
+    coordinator_ui.settle()
+    sign.hash.setCurrentIndex(2)  # This reads the selection again.
+    coordinator_ui.settle()
+
+    assert "a.json is already in the list" in sign.files.rows.index(1, 1).data()
+    assert page.ask.text() == "Request 3 tokens"
+    operation_ui.ask()
+    assert [item.path for item in begun[0].items] == [paths[0], *paths[2:]]
+
+
 def test_operation_without_quorum_runs_immediately_and_button_says_so(
     operation_ui, coordinator_ui
 ):
