@@ -219,7 +219,7 @@ def test_copy_of_a_selected_file_gets_no_token(operation_ui, coordinator_ui):
     sign.hash.setCurrentIndex(2)  # This reads the selection again.
     coordinator_ui.settle()
 
-    assert "a.json is already in the list" in sign.files.rows.index(1, 1).data()
+    assert sign.files.rows.index(1, 1).data().startswith("Skipped: the list already has")
     assert page.ask.text() == "Request 3 tokens"
     operation_ui.ask()
     assert [item.path for item in begun[0].items] == [paths[0], *paths[2:]]
