@@ -36,9 +36,10 @@ print(json.dumps(sorted(sys.modules)), file=sys.stderr)
 sys.exit(code)
 """
 # Runs the application, polls a file and closes the windows once it contains a given text.
+# A timer polls, because a Qt call in another thread can crash PySide (see CONTRIBUTING.md).
 _CLOSED_AT = """
-import faulthandler, json, pathlib, sys, threading
-from PySide6.QtCore import QMetaObject, Qt
+import faulthandler, json, pathlib, sys
+from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QApplication
 file, wanted, missing, *argv = sys.argv[1:]
 file = pathlib.Path(file)
@@ -46,15 +47,16 @@ if missing:
     sys.modules[missing] = None
 from approver_gui.app import main
 faulthandler.enable()
-later = Qt.ConnectionType.QueuedConnection
-def leave():
-    while not file.exists() or wanted.encode() not in file.read_bytes():
-        threading.Event().wait(0.02)
-    QMetaObject.invokeMethod(QApplication.instance(), "closeAllWindows", later)
-closer = threading.Thread(target=leave, daemon=True)
-closer.start()
+def poll():
+    if file.exists() and wanted.encode() in file.read_bytes():
+        QApplication.closeAllWindows()
+    else:
+        QTimer.singleShot(20, poll)
+def run(_app, run_event_loop=QApplication.exec):
+    QTimer.singleShot(20, poll)
+    return run_event_loop()
+QApplication.exec = run
 code = main(argv)
-closer.join(5)  # Python must not exit while the thread is inside Qt.
 print(json.dumps(sorted(sys.modules)))
 sys.exit(code)
 """

@@ -26,7 +26,6 @@ from PySide6.QtGui import (
     QDropEvent,
     QGuiApplication,
     QImage,
-    QImageWriter,
     QKeyEvent,
     QKeySequence,
     QPainter,
@@ -298,9 +297,12 @@ class CodePanel(QWidget):
 
 
 def as_png(image: QImage) -> bytes:
+    """Encode an image as PNG. A worker may call this."""
     buffer = QBuffer()
     buffer.open(QIODevice.OpenModeFlag.WriteOnly)
-    QImageWriter(buffer, b"png").write(image)
+    # With QImageWriter, PySide on Python 3.11 looks up the buffer's class without the GIL, and
+    # crashes if the window's thread is adding a class.
+    image.save(buffer, "PNG")  # type: ignore[call-overload]
     return bytes(buffer.data().data())
 
 
