@@ -182,10 +182,11 @@ def _is_up(interface: Path) -> bool:
         if interface.exists():
             raise
         return False  # the interface was removed during the check
-    if state != "unknown":
+    # Tunnels report no state, and a connected Wi-Fi adapter can stay dormant.
+    if state not in ("unknown", "dormant"):
         return state == "up"
     with suppress(OSError):  # reading this fails if the interface is down
-        return _value(interface / "carrier") == "1"  # for example, tunnels report no state
+        return _value(interface / "carrier") == "1"
     return False
 
 

@@ -72,6 +72,14 @@ def test_absence_of_network_drivers_is_detected(net, tmp_path, drivers, has_driv
 
 
 @needs_sysfs
+def test_dormant_adapter_is_connected_if_it_has_a_carrier(net):
+    add_adapter(net, "wlan0", state="dormant")
+    assert connected(net) == ("wlan0",)
+    (net / "wlan0/carrier").write_text("0\n")
+    assert connected(net) == ()
+
+
+@needs_sysfs
 def test_only_connected_adapters_and_modems_are_reported_whatever_their_names(net):
     add_software_interfaces(net)
     add_interface(net, "eth0", state="up")

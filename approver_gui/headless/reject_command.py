@@ -42,7 +42,8 @@ def run(
     """Reject a token or request, and save the signed rejection for the coordinator."""
     opened = flow.open(path, key_name)
     _require_signable(opened, username)
-    require_any_key(opened.token, store.cards())
+    inventory = store.inventory()
+    require_any_key(opened.token, inventory.cards, inventory.folder_error)
     if out:
         require_writable(out)
     if not as_json:

@@ -84,6 +84,11 @@ def read_records(approval_data: bytes) -> tuple[Record, ...]:
     return records if len(records) * RECORD_BYTES == len(approval_data) else ()
 
 
+def signed_records(token: ServiceToken) -> tuple[Record, ...]:
+    """Decode the records that a signature would cover. An altered token has none."""
+    return read_records(token.approval_data) if digest_matches(token) else ()
+
+
 def leading_records(approval_data: bytes) -> tuple[Record, ...]:
     """Decode up to 64 records from the start of the data, ignoring what follows."""
     whole = min(len(approval_data) // RECORD_BYTES, MAX_HSMS) * RECORD_BYTES
@@ -123,7 +128,7 @@ def service_of(token: ServiceToken) -> str:
     The name is decoded from the signed data if possible. Otherwise it is taken from the file's
     unverified metadata.
     """
-    records = read_records(token.approval_data)
+    records = signed_records(token)
     signed = records[0].service if records else None
     return signed or known_service(token.service) or token.service
 
@@ -209,7 +214,7 @@ def check(token: ClusterToken, now: datetime, whose: FindOwnKey) -> tuple[Findin
 
 def check_without_clock(token: ClusterToken) -> tuple[Finding, ...]:
     """Run :func:`check` as of the token's issue time, so that its age does not count."""
-    records = read_records(token.approval_data) if isinstance(token, ServiceToken) else ()
+    records = signed_records(token) if isinstance(token, ServiceToken) else ()
     issue_time = with_earliest_time(records)[0].issued_at if records else None
     return check(token, issue_time or _EPOCH, lambda _digest, _signature: None)
 
@@ -219,7 +224,7 @@ def check_without_clock(token: ClusterToken) -> tuple[Finding, ...]:
 
 def _service_token(token: ServiceToken, now: datetime, whose: FindOwnKey) -> Iterator[Finding]:
     yield _digest(token)
-    records = read_records(token.approval_data)
+    records = signed_records(token)
     if records:
         message = say("The approval data consists of {count} complete HSM records.")
         yield good("T2", message, count=len(records))
@@ -229,7 +234,7 @@ def _service_token(token: ServiceToken, now: datetime, whose: FindOwnKey) -> Ite
         yield age(with_earliest_time(records)[0], now)
         yield _reserved(records)
         yield _requester(records)
-    else:
+    elif not read_records(token.approval_data):
         message = say(
             "The approval data ({count} bytes) cannot be decoded, so the file's claims cannot"
             " be compared with it."
@@ -508,7 +513,7 @@ class EntryAnalysis(NamedTuple):
     """
 
     number: int  # starts at 1
-    records: tuple[Record, ...]
+    records: tuple[Record, ...]  # empty unless ``is_shown``
     is_shown: bool  # whether the digest matches the approval data
 
     @property
@@ -534,7 +539,7 @@ def read_entries(token: RegistrationToken) -> tuple[EntryAnalysis, ...]:
 
 def _plausible_records(entry: RegistrationEntry) -> tuple[Record, ...]:
     # Either indicator is enough, so that an invalid name cannot hide a request.
-    records = leading_records(entry.approval_data)
+    records = leading_records(entry.approval_data) if digest_matches(entry) else ()
     return tuple(
         takewhile(lambda record: is_hsm_name(record.requester) or not record.reserved, records)
     )

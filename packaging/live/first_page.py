@@ -18,6 +18,7 @@ from live.first_process import Choices, read_choices
 from live.preferences import load_preferences
 from live.sticks import MEDIA
 from PySide6.QtCore import QDateTime, QSignalBlocker, QTimer
+from PySide6.QtGui import QWheelEvent
 from PySide6.QtWidgets import QApplication, QDateTimeEdit, QGridLayout, QLineEdit, QWidget
 
 from approver_gui.flows.files import KEYS_ON_STICK
@@ -80,6 +81,11 @@ def zones(table: Path = ZONES) -> list[tuple[str, str]]:
     return [("UTC", "UTC"), *sorted(cities, key=lambda pair: pair[1])]
 
 
+class _ClockField(QDateTimeEdit):
+    def wheelEvent(self, event: QWheelEvent) -> None:  # noqa: N802 - overrides Qt
+        event.ignore()  # The page scrolls instead.
+
+
 class FirstPage(QWidget):
     """The start page's form.
 
@@ -117,7 +123,7 @@ class FirstPage(QWidget):
         self.letters = SearchableComboBox()
         self.zone = SearchableComboBox()
         self.trial = QLineEdit()
-        self.clock = QDateTimeEdit()
+        self.clock = _ClockField()
         self.keys = SearchableComboBox()
         self.journal = CheckBox("")
         self.note = Label(role="muted", wrap=True)

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """A home that has answered some of a restore's warnings, from version 0.10.0.
 
-The backup lacks user5, and predates the deletion of user4 and the replacement of user3's approval
-key. Since the restore, user4 has been kept, user6 has been deleted with a reason, and all HSMs have
+The backup lacks user5, and predates the deletion of user4 and the replacement of user3's key.
+Since the restore, user4 has been kept, user6 has been deleted with a reason, and all HSMs have
 been replaced. user3 has yet to register again, and no user has listed the key k.
 """
 
@@ -31,6 +31,7 @@ def site(tmp_path) -> RestoredSite:
     clusters = released / "home/data/clusters.json"
     clusters.write_text(clusters.read_text().replace(WRITTEN_IN, str(tmp_path)))
     shutil.copytree(released, site.folder, dirs_exist_ok=True)
+    site.registrations.mkdir()
     site.replace_hsms("RCN5519D-")
     site.cluster_id = NEW
     site.write(*TEAM, "user4", shared=["user2", "user3"])
@@ -58,7 +59,7 @@ def test_open_warnings_stay_and_answered_ones_do_not_return(site):
     ended = site.run_as_admin("--dry-run")
     assert "key of user3 was replaced" in ended.err
     assert "user4 was deleted" not in ended.out + ended.err
-    assert "Not checked since the restore: k." in site.execute("--delete-user", "user4").err
+    assert "Not checked since the restore: k." in site.execute("--delete-user", "user2").err
 
 
 def test_paused_change_still_expects_the_present_key(site):

@@ -37,7 +37,7 @@ from approver_gui.payloads.preview import HEAD_BYTES, MAX_DRAWN_BYTES, PayloadPr
 from approver_gui.signing.token_file import MAX_FILE_BYTES, ServiceToken
 from approver_gui.text import Sentence, say
 from approver_gui.tokens import operation_file, policy, rejection, request_file
-from approver_gui.tokens.codec import Token, parse
+from approver_gui.tokens.codec import Token, is_altered, original_digests, parse
 from approver_gui.tokens.content import rejection_scope
 from approver_gui.tokens.request_file import REQUEST_ENDING, ReviewRequest
 from approver_gui.tokens.sheet import (
@@ -229,7 +229,7 @@ def find_related_files(path: Path) -> Reading:
         return (yield from _with_request_payload(token_path, token, hashed))
     if not isinstance(token, ServiceToken):
         return RelatedFiles(token_path, token)
-    digest = hashlib.sha256(token.approval_data).digest()
+    digest = token.digest
     stem = token_path.stem
     sheet_names = tuple(f"{base}{SHEET_ENDING}" for base in (stem, stem.removesuffix(".token")))
     listing = list_folder(token_path.parent, MOST_NAMES)
@@ -245,7 +245,7 @@ def find_related_files(path: Path) -> Reading:
     ]
     known = {where.name for where, _file in all_sheets}
     limits = tuple(_folder_limits(listing, files, sheet_names))
-    if not matching:
+    if not matching or is_altered(token):  # No sheet describes an altered token.
         strays = _strays(listing, token_path, others, known)
         # ``files`` lacks a sheet that is too large or beyond the folder's limits.
         candidates = (token_path.with_name(name) for name in sheet_names)
@@ -372,8 +372,8 @@ def _with_other_parts(
                 file = parser.parse(untrusted)
                 sheets_by_token.setdefault(file.sheet.token, []).append((path, file))
             elif isinstance(token := parse(untrusted), ServiceToken):
-                digest = hashlib.sha256(token.approval_data).digest()
-                tokens.setdefault(digest, []).append((path, token))
+                for digest in original_digests(token):
+                    tokens.setdefault(digest, []).append((path, token))
     sheet = attached.file.sheet
     signers = _signers(own)
     own_sheets = sheets_by_token.pop(sheet.token, ())
@@ -383,8 +383,9 @@ def _with_other_parts(
         if same is None or digest not in tokens:
             continue
         # Approvers may pass signed files on, so prefer copies that the same people have signed.
+        intact = [item for item in tokens[digest] if not is_altered(item[1])]
         path, token = min(
-            tokens[digest],
+            intact or tokens[digest],
             key=lambda item: (_signers(item[1]) != signers, len(item[1].approvals), item[0]),
         )
         candidates.append(TransactionPart(path, token, *_combined(copies, same[0])))

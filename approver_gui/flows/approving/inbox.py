@@ -78,6 +78,7 @@ class InboxNote(Enum):
     REGISTRATION = say("registers your key with the cluster")
     UNSIGNED = say("accepted, not signed yet")
     UNREADABLE = say("the file cannot be read")
+    ALTERED = say("the token was altered and cannot be approved")
     ACCEPTED = say("you accepted the request {when}")
     NO_TOKEN = say("accepted {when}; waiting for the token")
     TOKEN_EXPIRED = say(
@@ -379,8 +380,8 @@ class _InboxBuilder:
         """Group the requests and tokens, and return a row for each other opened file."""
         unsigned = {row.digest for row in queued if row.outcome is FileOutcome.UNSIGNED}
         candidates = [row for row in (*files, *queued) if row.digest]
-        # Of several copies, the one with a sheet and with all of its transaction is listed.
-        candidates.sort(key=lambda row: (not row.content, -len(row.other_digests)))
+        # Of several copies, an intact one with a sheet and all of its transaction is listed.
+        candidates.sort(key=lambda it: (not it.content, -len(it.other_digests), it.is_altered))
         unique = []
         seen = set[str]()
         for row in candidates:
@@ -531,6 +532,8 @@ class _InboxBuilder:
 
     def _open_row(self, base: InboxRow, file: ListedRequest) -> InboxRow:
         row = replace(base, name=file.name, file=file, state=InboxState.REVIEW)
+        if file.is_altered:
+            return replace(row, note=InboxNote.ALTERED)
         if file.outcome is FileOutcome.UNSIGNED:
             return replace(row, note=InboxNote.UNSIGNED)
         if file.is_request:

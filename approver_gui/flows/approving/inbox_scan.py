@@ -40,7 +40,7 @@ from approver_gui.signing.token_file import (
 )
 from approver_gui.text import Sentence, say
 from approver_gui.tokens import operation_file, rejection, request_file
-from approver_gui.tokens.codec import Token, parse
+from approver_gui.tokens.codec import Token, original_digests, parse
 from approver_gui.tokens.content import content_digest, rejection_scope
 from approver_gui.tokens.rejection import RejectionFile
 from approver_gui.tokens.request_file import ReviewRequest
@@ -71,6 +71,12 @@ class _TokenCopy:
     row: ListedRequest
     signatures: int
     sheet: OperationRequest | None  # set for a request
+    sheet_digests: Collection[bytes] = ()  # under which a sheet may name a service token
+
+    @property
+    def rank(self) -> tuple[bool, int]:
+        """Of several copies, the one with the lowest rank is listed."""
+        return self.row.is_altered, self.signatures
 
 
 _Parsed = _TokenCopy | OperationRequest | ReceiptOnDrive | RejectionFile | ApproverError | None
@@ -364,9 +370,11 @@ def _token_copy(path: Path, token: Token) -> _TokenCopy | None:
     if isinstance(token, RegistrationToken):
         is_signed = any(entry.signature for entry in token.entries)
         return None if is_signed else _TokenCopy(listed(path, token, None), 0, None)
+    if isinstance(token, ServiceToken):
+        row = listed(path, token, None)
+        return _TokenCopy(row, len(token.approvals), None, original_digests(token))
     sheet = token.sheet if isinstance(token, ReviewRequest) else None
-    signatures = token.approvals if isinstance(token, ServiceToken) else token.signatures
-    return _TokenCopy(listed(path, token, sheet), len(signatures), sheet)
+    return _TokenCopy(listed(path, token, sheet), len(token.signatures), sheet)
 
 
 def _receipt(path: Path, untrusted: bytes, stamp: tuple[int, ...]) -> _Parsed:
@@ -408,16 +416,19 @@ def _is_expected(path: Path, untrusted: bytes) -> bool:
 def _listing(folder: _ScannedFolder, *, is_place: bool) -> InboxFiles:
     """Match a folder's tokens with their sheets, and list each token once."""
     items = {name: item for name, (_stamp, item) in sorted(folder.parsed.items())}
-    sheets = {it.token.hex(): it for it in items.values() if isinstance(it, OperationRequest)}
+    sheets = {it.token: it for it in items.values() if isinstance(it, OperationRequest)}
     copies: dict[str, _TokenCopy] = {}
     for copy in (item for item in items.values() if isinstance(item, _TokenCopy)):
         known = copies.setdefault(copy.row.digest, copy)
-        if copy.signatures < known.signatures:
+        if copy.rank < known.rank:
             copies[copy.row.digest] = copy
     rows = []
     parts = []
-    for digest, copy in copies.items():
-        sheet = None if copy.sheet else sheets.get(digest)
+    contents = set()  # of the listed operations
+    for copy in copies.values():
+        sheet = next(filter(None, map(sheets.get, copy.sheet_digests)), None)
+        if sheet and copy.row.is_altered:
+            contents.add(content_digest(sheet))
         if sheet and sheet.is_transaction:
             parts.append((with_sheet(copy.row, sheet), sheet))
         else:
@@ -425,7 +436,7 @@ def _listing(folder: _ScannedFolder, *, is_place: bool) -> InboxFiles:
     rows += joined_transactions(parts)
     operations = (*sheets.values(), *(copy.sheet for copy in copies.values() if copy.sheet))
     payloads = {portable_file_name(it.payload.name) for it in operations if it.payload}
-    contents = {row.content for row in rows}
+    contents.update(row.content for row in rows)
     problems = []
     for name, item in items.items():
         file = name if is_place else f"{folder.watch.name}{os.sep}{name}"

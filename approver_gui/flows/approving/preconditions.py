@@ -52,6 +52,15 @@ def require_listed(found: tuple[str, ...], listed: str) -> None:
         )
 
 
+def require_unaltered(opened: TokenOpened) -> None:
+    if opened.is_altered:
+        raise RefusedError(
+            say("An altered token cannot be approved"),
+            say("The file does not show what your signature would approve."),
+            say("Reject it, and ask the coordinator for a new token."),
+        )
+
+
 def require_signable(
     shown: TokenOpened, current: TokenOpened, decision: Decision, unseen: UnseenConsent
 ) -> None:

@@ -31,13 +31,10 @@ from approver_gui.journal import Act, Entry, Fact, Journal
 from approver_gui.payloads.preview import MAX_DRAWN_BYTES
 from approver_gui.signing.checks import (
     Finding,
-    Record,
     Verdict,
-    digest_matches,
     doubt,
     good,
     note,
-    read_entries,
     stop,
     with_earliest_time,
 )
@@ -89,12 +86,9 @@ def _asked_facts(token: Token) -> dict[str, Fact]:
         sheet = token.sheet
         key = {"hsm_key": sheet.key.reference} if sheet.key else {}
         return {"service": sheet.service, **key, "requester": sheet.requester}
-    decoded: tuple[Record, ...] = ()
-    if isinstance(token, ServiceToken) and digest_matches(token):
-        decoded = with_earliest_time(records(token))
-    elif isinstance(token, RegistrationToken):
-        shown = (entry for entry in read_entries(token) if entry.is_shown)
-        decoded = tuple(record for entry in shown for record in entry.records)
+    decoded = records(token)
+    if isinstance(token, ServiceToken):
+        decoded = with_earliest_time(decoded)
     values: dict[str, Iterable[str]] = {
         "service": (r.service or f"code {r.service_code}" for r in decoded),
         "hsm_key": (f"0x{r.key_handle:x}" for r in decoded if r.key_handle),

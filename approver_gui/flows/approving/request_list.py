@@ -36,7 +36,7 @@ from approver_gui.journal import Act, Journal
 from approver_gui.signing.checks import TOKEN_LIFE, Verdict, is_hsm_name, read_entries
 from approver_gui.signing.token_file import MAX_FILE_BYTES, RegistrationToken, ServiceToken
 from approver_gui.text import Sentence, say
-from approver_gui.tokens.codec import Token, digests, parse
+from approver_gui.tokens.codec import Token, digests, is_altered, original_digests, parse
 from approver_gui.tokens.content import content_digest
 from approver_gui.tokens.policy import change_of
 from approver_gui.tokens.policy_token import PolicyToken
@@ -85,6 +85,7 @@ class ListedRequest:
     is_registration: bool = False
     made_at: datetime | None = None  # as stated by the sheet or request
     is_policy_change: bool = False
+    is_altered: bool = False  # whether it, or another token of its transaction, fails check T1
 
     @property
     def is_open(self) -> bool:
@@ -105,7 +106,7 @@ def latest_scans(received: Path) -> list[Path]:
 
 def name_of(token: Token, sheet: OperationRequest | None) -> Sentence | str:
     """Return the name of the payload, or else a description of the operation."""
-    return _sheet_name(sheet) if sheet else meaning(token).question
+    return _sheet_name(sheet) if sheet and not is_altered(token) else meaning(token).question
 
 
 def registration_name(username: str) -> Sentence:
@@ -139,6 +140,8 @@ def _sheet_name(sheet: OperationRequest) -> Sentence | str:
 
 def with_sheet(row: ListedRequest, sheet: OperationRequest) -> ListedRequest:
     """Return a token's row with the name, sender and content digest from its sheet."""
+    if row.is_altered:
+        return row
     name = _sheet_name(sheet)
     content = content_digest(sheet)
     return replace(
@@ -148,6 +151,8 @@ def with_sheet(row: ListedRequest, sheet: OperationRequest) -> ListedRequest:
 
 def listed(path: Path, token: Token, sheet: OperationRequest | None) -> ListedRequest:
     """Describe a token or request without consulting the journal or the clock."""
+    if is_altered(token):
+        sheet = None
     issued = meaning(token).issued_at if isinstance(token, ServiceToken) else None
     expires = None
     with suppress(OverflowError):
@@ -169,6 +174,7 @@ def listed(path: Path, token: Token, sheet: OperationRequest | None) -> ListedRe
         made_at=sheet.made_at if sheet else None,
         is_registration=isinstance(token, RegistrationToken),
         is_policy_change=isinstance(token, PolicyToken),
+        is_altered=is_altered(token),
     )
 
 
@@ -205,7 +211,8 @@ def list_files(
         if isinstance(token, ServiceToken):
             if path.parent not in folders:
                 folders[path.parent] = _sheets_next_to(path)
-            matching = folders[path.parent].get(token.digest, ())
+            by_token = folders[path.parent]
+            matching = [it for d in original_digests(token) for it in by_token.get(d, ())]
             companions.update(where for where, _sheet in matching)
             sheet = matching[0][1] if matching else None
         if sheet and sheet.payload:
@@ -266,24 +273,40 @@ def joined_transactions(
 ) -> Iterator[ListedRequest]:
     """Combine the rows of a transaction's tokens, and yield one row for each transaction.
 
-    If the tokens of a transaction were issued again, the new set gets its own row.
+    If the tokens of a transaction were issued again, the new set gets its own row. So does an
+    altered token, unless the transaction needs it.
     """
     attempts: dict[object, list[dict[int, tuple[ListedRequest, OperationRequest]]]] = {}
     seen = set()
-    for row, sheet in sorted(parts, key=lambda item: (item[1].made_at, item[1].part)):
+    ordered = sorted(parts, key=lambda it: (it[1].made_at, it[1].part, it[0].is_altered))
+    for row, sheet in ordered:
         folder = row.path.parent if row.path else None
-        if (folder, row.digest) in seen:  # a signed copy
+        if (folder, sheet.token) in seen:  # a signed or altered copy
+            if row.is_altered:
+                yield row
             continue
-        seen.add((folder, row.digest))
-        sets = attempts.setdefault((folder, row.content), [])
+        seen.add((folder, sheet.token))
+        sets = attempts.setdefault((folder, row.content or content_digest(sheet)), [])
         is_continued = bool(sets) and sheet.is_issued_with(sets[-1][min(sets[-1])][1])
         if not is_continued or sheet.part in sets[-1]:
             sets.append({})
         sets[-1][sheet.part] = row, sheet
     for tokens in chain.from_iterable(attempts.values()):
-        first, *others = (tokens[part][0] for part in sorted(tokens))
-        expires = min(filter(None, (row.expires for row in (first, *others))), default=None)
-        yield replace(first, expires=expires, other_digests=tuple(row.digest for row in others))
+        yield from _transaction_rows([tokens[part][0] for part in sorted(tokens)])
+
+
+def _transaction_rows(rows: Sequence[ListedRequest]) -> Sequence[ListedRequest]:
+    """Combine the rows under the first intact token, through which the others are opened."""
+    first = next((row for row in rows if not row.is_altered), None)
+    if first is None:
+        return rows
+    joined = replace(
+        first,
+        expires=min(filter(None, (row.expires for row in rows)), default=None),
+        other_digests=tuple(row.digest for row in rows if row is not first),
+        is_altered=any(row.is_altered for row in rows),
+    )
+    return [joined]
 
 
 def _sheets_next_to(path: Path) -> _Sheets:
@@ -305,7 +328,7 @@ def _with_history(
         record = records.of(row.content)
         if entries := records.about_token(row.digest, *_DECISIONS):
             return replace(row, outcome=_DECISIONS[entries[-1].act])
-        is_reviewed = record.review(now) is not None and not row.is_request
+        is_reviewed = record.review(now) is not None and not (row.is_request or row.is_altered)
         return replace(row, step=NextStep.CONFIRM) if is_reviewed else row
 
     return [with_status(row) for row in rows]

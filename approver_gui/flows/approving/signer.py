@@ -16,7 +16,7 @@ from approver_gui.settings import LastUser, Settings
 from approver_gui.signing.checks import service_of
 from approver_gui.signing.token_file import LoginToken, RegistrationToken, ServiceToken
 from approver_gui.text import Sentence, say
-from approver_gui.tokens.codec import Token
+from approver_gui.tokens.codec import Token, is_altered
 from approver_gui.tokens.policy import change_of
 from approver_gui.tokens.policy_token import PolicyToken
 from approver_gui.tokens.request_file import ReviewRequest
@@ -29,10 +29,10 @@ if TYPE_CHECKING:
 
 
 def role_for(token: Token) -> str | None:
-    """Return the role that approves this token, or None if either role may."""
+    """Return the role that approves this token, or None if either may or it is unknown."""
     if isinstance(token, ReviewRequest):
         return role_of(token.sheet.service)
-    if not isinstance(token, ServiceToken):
+    if not isinstance(token, ServiceToken) or is_altered(token):
         return None
     is_about_key = any(record.key_handle for record in records(token))
     return role_of(service_of(token)) or (CRYPTO_USER if is_about_key else None)
@@ -165,10 +165,14 @@ def missing_key_kind(token: Token) -> MissingKey:
     return MissingKey.ANY_KEY if is_new else MissingKey.KNOWN_KEY
 
 
-def require_any_key(token: Token, cards: Sequence[KeyInfo]) -> None:
-    """Raise KeyStoreError if there are no keys, with a hint on how to get one."""
+def require_any_key(
+    token: Token, cards: Sequence[KeyInfo], folder_error: KeyStoreError | None = None
+) -> None:
+    """Raise KeyStoreError if there are no keys, with the cause or a hint on how to get one."""
     if cards:
         return
+    if folder_error:
+        raise folder_error
     lack = missing_key_kind(token)
     step = say("Generate a key: approver-gui keys create NAME")
     if lack is MissingKey.KNOWN_KEY:

@@ -18,7 +18,7 @@ from approver_gui.flows.exchange.listing import list_folder
 from approver_gui.flows.files import read_file, unreadable
 from approver_gui.signing.token_file import MAX_FILE_BYTES, RegistrationToken, ServiceToken
 from approver_gui.text import say
-from approver_gui.tokens.codec import comparison_digest, digests, parse
+from approver_gui.tokens.codec import comparison_digest, digests, is_altered, parse
 from approver_gui.tokens.policy_token import PolicyToken
 from approver_gui.tokens.request_file import ReviewRequest
 
@@ -126,8 +126,8 @@ def with_folders(
     """Return the chosen paths, with each folder replaced by the token files in it.
 
     Approvers save signed files in the same folder as the tokens. If several files contain the
-    same token, only the one with the fewest approvals is returned. For a folder without tokens,
-    its receipts are returned. Raises RefusedError if there are neither.
+    same token, only the intact one with the fewest approvals is returned. For a folder without
+    tokens, its receipts are returned. Raises RefusedError if there are neither.
 
     If ``registrations`` is true, unsigned registration tokens are included. They must never be
     signed as part of a batch. If ``receipts`` is true, receipts follow a folder's tokens.
@@ -176,7 +176,7 @@ def _tokens_in(folder: Path, *, registrations: bool, has_receipts: bool) -> tupl
     if listing.error:
         raise unreadable(folder, listing.error) from listing.error
     files = listing.paths(with_links=True)[:MAX_NAMES]
-    best: dict[bytes, tuple[int, Path]] = {}
+    best: dict[bytes, tuple[bool, int, Path]] = {}
     receipts = []
     for path in files:
         try:
@@ -193,12 +193,12 @@ def _tokens_in(folder: Path, *, registrations: bool, has_receipts: bool) -> tupl
                 | PolicyToken(signatures=signed)
                 | ReviewRequest(signatures=signed)
             ):
-                (digest,), this = digests(token), (len(signed), path)
+                (digest,), this = digests(token), (is_altered(token), len(signed), path)
                 best[digest] = min(this, best.get(digest, this))
             case RegistrationToken(entries=entries) if registrations:
                 if not any(entry.signature for entry in entries):
-                    best.setdefault(comparison_digest(token), (0, path))
+                    best.setdefault(comparison_digest(token), (False, 0, path))
             case _:
                 continue
-    tokens = sorted(path for _signed, path in best.values())
+    tokens = sorted(path for *_rank, path in best.values())
     return (*tokens, *(receipts if has_receipts or not tokens else ()))

@@ -55,7 +55,7 @@ from approver_gui.keys._rejection_signers import attributed, unverified_cause, u
 from approver_gui.keys.roster import Roster
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say
-from approver_gui.tokens.approval_count import ApprovalCount
+from approver_gui.tokens.approval_count import PRIVATE_KEY_ADVICE, ApprovalCount
 from approver_gui.tokens.codec import parse, service_digest
 from approver_gui.tokens.file_matching import is_token_like, token_of
 from approver_gui.tokens.operation_file import dump, is_sheet, parse_operation
@@ -231,7 +231,7 @@ class _FileRouter:
         if not file.is_found or is_key_of_colleague(
             (file.name, file.data), self._live, self._roster, self._own_names
         ):
-            self._warn(file, _PRIVATE_KEY)
+            self._warn(file, PRIVATE_KEY_ADVICE)
         elif is_token_like(file.name, file.data):
             self.delivery.unrelated.append(file)
 
@@ -419,10 +419,6 @@ DAMAGED_REPLY = say("The reply is damaged and was ignored. It may be a rejection
 KEY_NOT_IN_ROSTER = say(
     "This signature does not count, because no key in the roster made it. Add the signer's"
     " public key, or ask them to sign again with their registered key."
-)
-_PRIVATE_KEY = say(
-    "This is a private key, not an approval. It was neither used nor stored. If it was sent to"
-    " you, tell its owner to replace the key, and delete every copy."
 )
 _WHOLE_FILE = say(
     "This signature does not count, because it covers the whole token file. Ask the approver to"

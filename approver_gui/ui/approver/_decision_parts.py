@@ -5,8 +5,20 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from approver_gui.flows.approving.judging import TokenOpened
-from approver_gui.signing.checks import RECORD_BYTES, Finding, Record, Verdict, read_entries
-from approver_gui.signing.token_file import LoginToken, RegistrationToken, ServiceToken
+from approver_gui.signing.checks import (
+    RECORD_BYTES,
+    Finding,
+    Record,
+    Verdict,
+    digest_matches,
+    read_entries,
+)
+from approver_gui.signing.token_file import (
+    LoginToken,
+    RegistrationEntry,
+    RegistrationToken,
+    ServiceToken,
+)
 from approver_gui.text import grouped_hex, local_time
 from approver_gui.tokens.codec import Token
 from approver_gui.tokens.findings import with_verdict
@@ -41,12 +53,11 @@ def format_signed_data(token: Token) -> str:
     """Format the data that a signature covers, as hex or text. The result is not escaped."""
     match token:
         case ServiceToken():
-            return _with_records(token.approval_data, records(token))
+            return _with_records(token, records(token))
         case RegistrationToken():
             title = tr("Entry {number}")
             return "\n\n".join(
-                f"{title.format(number=read.number)}\n"
-                f"{_with_records(entry.approval_data, read.records)}"
+                f"{title.format(number=read.number)}\n{_with_records(entry, read.records)}"
                 for read, entry in zip(read_entries(token), token.entries, strict=True)
             )
         case LoginToken():
@@ -55,9 +66,14 @@ def format_signed_data(token: Token) -> str:
             return token.body.decode("ascii", "replace")
 
 
-def _with_records(data: bytes, token_records: Sequence[Record]) -> str:
-    """Format data as hex, with each record's decoded fields above its bytes."""
+def _with_records(
+    part: ServiceToken | RegistrationEntry, token_records: Sequence[Record]
+) -> str:
+    """Format approval data as hex, with each record's decoded fields above its bytes."""
+    data = part.approval_data
     parts = []
+    if not digest_matches(part):
+        parts.append(tr("These bytes are in the file, but a signature would not cover them."))
     template = tr(
         "HSM {hsm}: service code {code}, key {key}, requester {requester}, issued {issued}"
     )

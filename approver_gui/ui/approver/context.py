@@ -15,6 +15,8 @@ from approver_gui.journal import Journal
 from approver_gui.keys.store import KeyInfo, KeyList, KeyStore
 from approver_gui.settings import AppFolders, Settings
 from approver_gui.ui.controls._keyring_status import KeyringStatus
+from approver_gui.ui.controls._network_note import NetworkStatus
+from approver_gui.ui.controls.worker import ignore
 from approver_gui.ui.shell.context import WindowContext
 
 
@@ -50,12 +52,14 @@ class ApproverContext(WindowContext):
             received=places.received_folder,
         )
         self.approving.creates_profiles = True
+        self.approving.refuses_altered = True
         self.journal = journal
         self.store = store
         self.care = key_manager or KeyManager(store, journal)
         self.keyring = KeyringStatus(
             self.worker, self.care.keyring_name, may_exist=store.may_use_keyring
         )
+        self.network = NetworkStatus(self)
         self.drives = drives
         self.keys_in_memory = keys_in_memory
         self.keys_at_risk: tuple[str, ...] = ()  # in memory and without a backup
@@ -74,6 +78,16 @@ class ApproverContext(WindowContext):
 
         self.update_keys_at_risk()
         self.worker.run(self.care.inventory, take, self.trouble.emit)
+
+    def look_for_key_folder(self) -> None:
+        """List the keys again if their drive was missing and has been connected."""
+
+        def take(inventory: KeyList) -> None:
+            if inventory.folder_error is None:
+                self.look_for_keys()
+
+        if self.inventory.folder_error and not self.worker.is_busy:
+            self.worker.run(self.care.inventory, take, ignore)
 
     def update_keys_at_risk(self) -> None:
         """Find the keys that would be lost at shutdown, then emit ``backups_changed``."""

@@ -150,7 +150,7 @@ class DecisionSteps:
         from approver_gui.ui.approver.approve_dialogs import ApproveDialog
 
         opened = self._page.state
-        if not isinstance(opened, TokenOpened):
+        if not isinstance(opened, TokenOpened) or opened.is_altered:
             return
         self._asked = ApproveDialog(
             opened=opened,

@@ -58,7 +58,7 @@ _LOOKS = {
 
 def _look(row: InboxRow) -> tuple[str, str]:
     """Return the icon and the colour of a row's state."""
-    if row.note in (InboxNote.MISMATCH, InboxNote.UNREADABLE):
+    if row.note in (InboxNote.MISMATCH, InboxNote.UNREADABLE, InboxNote.ALTERED):
         return "stop", "stop"
     if row.note in (
         InboxNote.UNPROVEN,

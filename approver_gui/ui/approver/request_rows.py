@@ -45,6 +45,8 @@ def shown_id(operation_id: str) -> str:
 
 def status_of(row: ListedRequest) -> tuple[str, str]:
     """Return the icon name and the text for a row's status."""
+    if row.outcome is FileOutcome.WAITING and row.is_altered:
+        return "stop", tr("Altered")
     if row.outcome is FileOutcome.WAITING:
         return _STEP_MARKS[row.step], translate(row.step.value)
     words = translate(row.outcome.value)

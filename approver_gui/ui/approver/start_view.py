@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QPushButton, QWidget
 
+from approver_gui.errors import ApproverError
 from approver_gui.ui.approver.drive_notices import StickNotice
 from approver_gui.ui.approver.inbox_view import RequestList
 from approver_gui.ui.approver.request_finder import RequestFinder
@@ -24,7 +25,7 @@ from approver_gui.ui.controls.layouts import (
 from approver_gui.ui.controls.page_stack import PageStack, ScrollArea
 from approver_gui.ui.controls.panels import DropArea, MessagePanel
 from approver_gui.ui.controls.theme import colours, tr, translate
-from approver_gui.ui.controls.widgets import Icon, Label, button
+from approver_gui.ui.controls.widgets import Icon, Label, button, set_property
 from approver_gui.ui.shell.welcome import WelcomeCard, WelcomeView, centred, practise
 
 if TYPE_CHECKING:
@@ -32,6 +33,13 @@ if TYPE_CHECKING:
 
 MAX_PROBLEMS = 3  # The others are shown on request.
 _WIDTH = 960
+
+
+def describe_folder_error(error: ApproverError | None) -> str:
+    """Return one line about a missing key folder, or "" if there is no error."""
+    if error is None:
+        return ""
+    return f"{translate(error.title)}. {translate(error.detail)} {translate(error.hint)}"
 
 
 class StartView(QWidget):
@@ -166,10 +174,11 @@ class StartView(QWidget):
 
         UnlistedFilesDialog(self._problems, self).open()
 
-    def show_keys(self, names: Sequence[str], *, known: bool) -> None:
-        text = tr("Your keys: {names}").format(names=", ".join(names))
+    def show_keys(self, names: Sequence[str], *, known: bool, problem: str = "") -> None:
+        text = problem or tr("Your keys: {names}").format(names=", ".join(names))
         self._key_words.show_text(text if known else tr("Looking for keys..."))
-        needs_key = known and not names
+        set_property(self._key_words, "role", "doubt" if problem else "muted")
+        needs_key = known and not (names or problem)
         # This also works before the window is active.
         had_focus = self.isAncestorOf(self.window().focusWidget() or self.window())
         self.setFocusProxy(self.make_key if needs_key else self.choose)

@@ -9,18 +9,18 @@ from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from approver_gui.flows.approving.judging import TokenOpened
 from approver_gui.flows.approving.sheet import AttachedSheet
+from approver_gui.flows.approving.signer import self_approval_note
 from approver_gui.signing.checks import (
     RECORD_BYTES,
     TOKEN_LIFE,
     Finding,
-    digest_matches,
     is_slightly_ahead,
     read_entries,
     service_of,
 )
 from approver_gui.signing.token_file import LoginToken, RegistrationToken, ServiceToken
 from approver_gui.text import safe_text
-from approver_gui.tokens.codec import Token, digests, token_start
+from approver_gui.tokens.codec import Token, digests, is_altered, token_start
 from approver_gui.tokens.findings import LabelledValue, Value
 from approver_gui.tokens.policy_token import PolicyToken
 from approver_gui.tokens.request_file import ReviewRequest
@@ -190,9 +190,9 @@ def _field_bytes(approval_data: bytes, offsets: range) -> CaptionedValue:
 def _digest_origin(token: Token) -> str:
     """Return how the digest relates to ``approval_data``, or "" if no HSM issued the token."""
     match token:
-        case ServiceToken() if digest_matches(token):
+        case ServiceToken() if not is_altered(token):
             return tr('You sign "token", which is the SHA-256 of all of approval_data.')
-        case RegistrationToken() if all(map(digest_matches, token.entries)):
+        case RegistrationToken() if not is_altered(token):
             return tr('In each entry, you sign "unsigned", the SHA-256 of its approval_data.')
         case ServiceToken() | RegistrationToken():
             return tr(
@@ -221,6 +221,8 @@ def _why_not_decoded(token: Token) -> str:
             " Signing it proves that you have the key. Random data cannot prove that this is a"
             " registration, so sign only a token that you are expecting."
         )
+    if is_altered(token):
+        return tr("The file was altered, so it does not contain the signed data.")
     return tr("The signed data cannot be decoded.")
 
 
@@ -267,6 +269,31 @@ def approval_limit(opened: TokenOpened) -> str:
         "The cluster does not check what the token is used for: the requester can run any"
         " operation of this service, once. Ask for the receipt."
     )
+
+
+def trust_note(opened: TokenOpened, signer: str) -> str:
+    """Return what an approval allows beyond the payload that the dialog's question names.
+
+    Returns "" if the question names no payload, or if the signer is the requester. This
+    computer cannot know whether the requester is an executor, so the sentence must fit one too.
+    """
+    token = opened.token
+    summary = meaning(token)
+    if not isinstance(token, ServiceToken) or service_of(token) != "key-usage":
+        return ""
+    if opened.question == summary.question or self_approval_note(token, signer):
+        return ""
+    message = tr(
+        "Your approval allows one signature of any data with this key, so you are trusting"
+        " {requester} to sign only this."
+    )
+    if len(opened.parts) > 1:
+        message = tr(
+            "Your approval allows {count} signatures of any data with this key, so you are"
+            " trusting {requester} to sign only this."
+        )
+    requester = summary.requester or tr("the requester")
+    return message.format(count=len(opened.parts), requester=requester)
 
 
 def first_issued(*tokens: TokenOpened) -> datetime | None:
@@ -363,6 +390,8 @@ class TokenFacts(TurningRow):
             note = tr("no token has been issued for this request yet")
         elif _is_random(token):
             note = tr("nothing to decode: a registration token is random by design")
+        elif not read and is_altered(token):
+            note = tr("nothing: the signed data is not in this file")
         elif not read:
             note = tr("the signed data cannot be decoded")
         self._read.show_facts(note, facts_of(read))
@@ -372,6 +401,8 @@ class TokenFacts(TurningRow):
 
 def _signature_scope(token: Token) -> str:
     match token:
+        case ServiceToken() if is_altered(token):
+            return tr("this digest is not the SHA-256 of the data in the file")
         case ServiceToken():
             template = tr(
                 "you sign this digest; check T1 verifies it against the {count} bytes of data"

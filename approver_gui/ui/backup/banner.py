@@ -37,6 +37,7 @@ if TYPE_CHECKING:
     from approver_gui.flows.backup.restoring import RestoredRecords
     from approver_gui.keys.store import KeyStore
     from approver_gui.ui.controls._keyring_status import KeyringStatus
+    from approver_gui.ui.controls._network_note import NetworkStatus
 
 _POLL_MS = 3000
 _SHOWN_PATHS = 3
@@ -51,6 +52,7 @@ class KeyRestore:
     start: Callable[[Path | None], object]  # asks for a file if it receives None
     store: "KeyStore | None" = None  # if its keys share the records' folder and recovery code
     keyring: "KeyringStatus | None" = None
+    network: "NetworkStatus | None" = None
 
 
 class BackupBanner(QWidget):
@@ -297,6 +299,7 @@ class BackupBanner(QWidget):
             store=keys.store,
             keyring=keys.keyring,
             key_file=key_file,
+            network=keys.network,
         )
         dialog.only_key_asked.connect(lambda folder: self._restore_key(folder, key_file))
 

@@ -42,6 +42,7 @@ from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, local_time
 from approver_gui.ui.backup._key_fields import KeyFields
 from approver_gui.ui.controls._keyring_status import KeyringStatus
+from approver_gui.ui.controls._network_note import NetworkNote, NetworkStatus
 from approver_gui.ui.controls.dialogs import (
     TaskDialog,
     ask_file,
@@ -398,6 +399,7 @@ class RestoreRecordsDialog(TaskDialog):
         store: KeyStore | None = None,
         keyring: KeyringStatus | None = None,
         key_file: Path | None = None,
+        network: NetworkStatus | None = None,
     ) -> None:
         title = tr("Restore your records") if path else tr("A restore is unfinished")
         super().__init__(title, tr("Restore records"), parent)
@@ -418,6 +420,7 @@ class RestoreRecordsDialog(TaskDialog):
             )
             self.cancel.setText(tr("Close"))
         self.note(text)
+        self._network_note = NetworkNote(self, network, has_key=False) if network else None
         self.file = QLineEdit(str(path or ""))
         self.file.setAccessibleName(tr("Backup"))
         self.file.textChanged.connect(lambda _text: self.refresh())
@@ -490,6 +493,8 @@ class RestoreRecordsDialog(TaskDialog):
         self.primary.setText(tr("Restore") if has_key else tr("Restore records"))
         if self.protection:
             self.protection.setVisible(has_key)
+        if self._network_note:
+            self._network_note.set_has_key(has_key)
         self.refresh()
 
     def _ask_only_key(self) -> None:

@@ -16,6 +16,7 @@ from PySide6.QtGui import (
     QGuiApplication,
     QInputMethodQueryEvent,
     QKeyEvent,
+    QResizeEvent,
     QShowEvent,
 )
 from PySide6.QtWidgets import QCheckBox, QDialog, QFormLayout, QLayout, QLineEdit, QWidget
@@ -27,6 +28,7 @@ from approver_gui.flows.folder_timeout import ask_quickly, contact
 from approver_gui.keys._lost_accents import TypedSecret
 from approver_gui.signing.messages import Secret
 from approver_gui.ui.controls._accents_notice import notice_of
+from approver_gui.ui.controls._caps_lock import CapsLockHint
 from approver_gui.ui.controls._dead_keys import DeadKeyComposer, can_compose
 from approver_gui.ui.controls._input_watch import watch_input
 from approver_gui.ui.controls._unspoken import hide_edits, hide_next_keystroke
@@ -58,6 +60,7 @@ GAP, MARGIN = 16, 24
 LINE_CHARACTERS = 77
 _OPTIONAL = "approver_optional"
 _IS_CLOSED = "approver_is_closed"
+_SPOKEN = "approver_spoken"
 _P = ParamSpec("_P")
 
 
@@ -173,11 +176,24 @@ class TaskDialog(PlainDialog):
         parts = (self._above, self._middle, self._below)
         vbox(self, *parts, spacing=GAP, margin=MARGIN, grows=1)
 
-    def note(self, words: str) -> Label:
+    def note(self, words: str, *, is_pinned: bool = False) -> Label:
+        """Add a text above the fields. A pinned one stays in view, like the question."""
         label = Label(words, wrap=True)
+        label.setProperty(_SPOKEN, words)
         self.setAccessibleDescription(f"{self.accessibleDescription()} {words}".strip())
-        self.put_above(label)
+        if is_pinned:
+            self._above.addWidget(label)
+        else:
+            self.put_above(label)
         return label
+
+    def change_note(self, label: Label, words: str) -> None:
+        """Replace the text of a :meth:`note`, also for screen readers. No text hides it."""
+        label.tell(words)
+        if (before := label.property(_SPOKEN)) != words:
+            label.setProperty(_SPOKEN, words)
+            others = self.accessibleDescription().replace(before, "").strip()
+            self.setAccessibleDescription(f"{others} {words}".strip())
 
     def put_above(self, *parts: QWidget | QLayout) -> None:
         """Insert widgets or layouts between the notes and the fields."""
@@ -502,6 +518,7 @@ class SecretField(QLineEdit):
         hide_edits()
         super().__init__(maxLength=1024, echoMode=QLineEdit.EchoMode.Password)
         self._composer = DeadKeyComposer()
+        self._caps_lock = CapsLockHint(self)
         self.textChanged.connect(self._on_changed)
         self.setAccessibleName(name)
         self.textEdited.connect(lambda _text: self.setAccessibleDescription(""))
@@ -529,10 +546,28 @@ class SecretField(QLineEdit):
         return is_handled
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        self._caps_lock.follow(event)
         if self.isReadOnly() or not self._composer.press(self, event):
             super().keyPressEvent(event)
 
+    def keyReleaseEvent(self, event: QKeyEvent) -> None:
+        if self.hasFocus():
+            self._caps_lock.follow(event)
+        super().keyReleaseEvent(event)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self._caps_lock.place()
+
+    def sizeHint(self) -> QSize:
+        """Return the size without the room for the Caps Lock hint, which must move nothing."""
+        return super().sizeHint().shrunkBy(self.textMargins())
+
+    def minimumSizeHint(self) -> QSize:
+        return super().minimumSizeHint().shrunkBy(self.textMargins())
+
     def focusOutEvent(self, event: QFocusEvent) -> None:
+        self._caps_lock.reset()
         self._composer.cancel()
         super().focusOutEvent(event)
 

@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QPoint, QSignalBlocker, QSize, Qt, QTimer, Signal
-from PySide6.QtGui import QEnterEvent, QFocusEvent, QPaintEvent, QShowEvent
+from PySide6.QtGui import QEnterEvent, QFocusEvent, QPaintEvent, QShowEvent, QWheelEvent
 from PySide6.QtWidgets import (
     QAbstractItemView,
     QCheckBox,
@@ -144,6 +144,10 @@ class ComboBox(QComboBox):
         self._values: tuple[object, ...] = ()
         self._hidden_label: Label | None = None
         self._own_tip = ""
+        self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)  # The wheel must not move the focus.
+
+    def wheelEvent(self, event: QWheelEvent) -> None:
+        event.ignore()  # The page scrolls instead.
 
     def showEvent(self, event: QShowEvent) -> None:
         """Add a hidden buddy label for screen readers if there is no caption."""
@@ -398,6 +402,10 @@ class NumberField(QSpinBox):
         self.setValue(value)
         # The style sheet's padding does not apply to the inner line edit.
         self.lineEdit().setTextMargins(NUMBER_MARGIN, 0, 0, 0)
+        self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)  # The wheel must not move the focus.
+
+    def wheelEvent(self, event: QWheelEvent) -> None:
+        event.ignore()  # The page scrolls instead.
 
 
 class FileField(QWidget):

@@ -3,9 +3,10 @@
 
 from collections.abc import Callable
 
-from PySide6.QtWidgets import QSpinBox, QWidget
+from PySide6.QtWidgets import QWidget
 
 from approver_gui.payloads.display import TAB_WIDTH, escape_lines, hex_lines
+from approver_gui.ui.controls.fields import NumberField
 from approver_gui.ui.controls.layouts import hbox, vbox, widget_of
 from approver_gui.ui.controls.theme import fixed_font, tr
 from approver_gui.ui.controls.widgets import (
@@ -39,7 +40,7 @@ class PagedText(QWidget):
             self.view.setFont(fixed_font())
             set_property(self.view, "fixed", value=True)
         self.view.setTabStopDistance(self.view.fontMetrics().horizontalAdvance(" " * TAB_WIDTH))
-        self.page = with_accessible_name(QSpinBox(minimum=1, maximum=1), tr("Page"))
+        self.page = with_accessible_name(NumberField(1, 1, 1), tr("Page"))
         self.page.setKeyboardTracking(False)
         self.page.valueChanged.connect(lambda _number: self._render())
         self.previous = button(tr("Previous page"), self.page.stepDown)

@@ -89,11 +89,15 @@ def test_sharing_is_signed_and_recorded_without_a_reason(approver, is_reviewed):
         (management_token(service="cluster"), {}, "doubt"),
         (management_token(service="sharing"), {}, "doubt"),
         (management_token(), {"requester": "user8"}, "doubt"),
-        (replace(management_token(), digest=bytes(32)), {}, "doubt"),
     ],
 )
 def test_token_that_does_not_fit_a_sharing_sheet_is_reported(approver, token, changes, mark):
     assert marks(open_sharing(approver, token, **changes), "T4") == [mark]
+
+
+def test_altered_token_is_not_said_to_manage_a_key(approver):
+    opened = open_sharing(approver, replace(management_token(), digest=bytes(32)))
+    assert (marks(opened, "T1"), marks(opened, "T4")) == (["stop"], [])
 
 
 def test_key_management_token_without_a_sheet_needs_a_reason(approver):

@@ -22,6 +22,7 @@ from approver_gui.tokens.voters import Policy
 from approver_gui.ui.approver._combine_page import CombinePage, SaveRejectedDialog
 from tests.builders import NOW, a_file, a_service_token, an_approval
 from tests.flows.evidence.test_receipt_rejections import a_rejection
+from tests.flows.harness import pem_of
 from tests.hsm.approvers import key_of
 from tests.journeys.window_user import plain
 from tests.ui.onlooker import drop_on
@@ -386,6 +387,13 @@ def test_unreadable_token_shows_its_error(custodian):
     custodian.add("edited.json")
 
     assert "line 2" in custodian.status("edited.json")[1]
+
+
+@pytest.mark.parametrize("others", [(), ("token.json", "ann.sig")])
+def test_private_key_gets_the_advice_to_replace_it(custodian, others):
+    custodian.stage.lay(pem_of(key_of("ben")), "ben.key")
+    custodian.add(*others, "ben.key")
+    assert custodian.status("ben.key")[1].endswith("replace the key, and delete every copy.")
 
 
 def test_surplus_unverified_signature_is_marked(custodian):

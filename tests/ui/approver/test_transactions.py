@@ -222,7 +222,7 @@ def test_folder_of_tokens_is_approved_with_one_decision_and_one_passphrase(appro
     approver.take(approver.stick)
     assert approver.outcomes() == ["waiting"]
     dialog = approver.ask_to_approve()
-    assert "Your approval allows 3 signatures." in told(dialog)
+    assert "Your approval allows 3 signatures of any data" in told(dialog)
     assert TAPROOT_ADDRESS in joined(told(dialog))
     dialog.reject()
     saved = approver.approve("Confirmed by telephone")

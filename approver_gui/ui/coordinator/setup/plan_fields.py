@@ -5,7 +5,7 @@ from collections.abc import Callable, Collection, Sequence
 from pathlib import Path
 
 from PySide6.QtCore import QSignalBlocker, Qt, Signal
-from PySide6.QtGui import QKeyEvent, QWheelEvent
+from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QLineEdit, QPushButton, QSizePolicy, QWidget
 
 from approver_gui.flows.setup.plan_choices import Options
@@ -101,9 +101,6 @@ class ChoiceField(ComboBox):
     def value(self) -> object:
         pair = self.thing()
         return pair[0] if isinstance(pair, tuple) else None
-
-    def wheelEvent(self, event: QWheelEvent) -> None:
-        event.ignore()
 
 
 class NameChips(QWidget):
