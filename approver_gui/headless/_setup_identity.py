@@ -11,6 +11,7 @@ from approver_gui.errors import (
     UsageError,
 )
 from approver_gui.flows.cluster._changed_id import CANNOT_CHANGE_ID
+from approver_gui.flows.cluster.cluster_identity import RESTORE_ADVICE
 from approver_gui.flows.cluster.cluster_selection import ONLY_USERS_COMPARED
 from approver_gui.flows.setup._signing_key import checked_key
 from approver_gui.flows.setup.facts import Facts
@@ -20,11 +21,6 @@ from approver_gui.headless._setup_output import SetupOutput
 from approver_gui.headless.exit_codes import exit_code
 from approver_gui.headless.terminal import Terminal
 from approver_gui.text import safe_text, say
-
-_IF_RESTORED = (
-    "After a restore from a backup, put the cluster's new ID in the plan and repeat this"
-    " command with --same-cluster FORMER-ID, so that its users and keys are checked."
-)
 
 
 def inspect_cluster(
@@ -53,7 +49,7 @@ def inspect_cluster(
             refusal = None
             facts = flow.look()
         elif has_accepted and not flow.id_change:
-            output.line(_IF_RESTORED)
+            output.line(str(RESTORE_ADVICE))
         if refusal:
             _warn_no_effect(terminal, refusal)
     _report_id_change(terminal, flow, output)
@@ -117,6 +113,7 @@ def _accept_new_hsms(flow: SetupFlow, output: SetupOutput, facts: Facts) -> bool
 def _report_id_change(terminal: Terminal, flow: SetupFlow, output: SetupOutput) -> None:
     change, flow.id_change = flow.id_change, None
     if change:
+        output.has_changed_id = True
         output.line(str(change.message))
         for warning in change.warnings(has_executor=flow.means.has_executor):
             terminal.warn(warning)

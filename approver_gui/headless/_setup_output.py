@@ -92,8 +92,14 @@ class SetupOutput:
         self._reported: set[SetupStep] = set()
         self.begun: set[SetupStep] = set()
         self.change: PeopleChange | None = None
+        self.has_changed_id = False
         self._rows: Sequence[ChangeRow] = ()
         self._shown_rows: set[ChangeRow] = set()
+
+    @property
+    def unchanged(self) -> str:
+        """The words for a run that carried out no step."""
+        return "Nothing else was changed" if self.has_changed_id else "Nothing was changed"
 
     def tell_change(
         self, change: PeopleChange, rows: Sequence[ChangeRow], *, is_whole: bool = False

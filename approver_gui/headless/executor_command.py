@@ -20,6 +20,7 @@ from approver_gui.errors import (
 )
 from approver_gui.flows.cluster import cluster_connection
 from approver_gui.flows.cluster.cluster_connection import Connection, Local, ViaExecutor
+from approver_gui.flows.cluster.cluster_identity import RESTORE_ADVICE
 from approver_gui.flows.executor import authorized_keys
 from approver_gui.flows.executor.archiving import archive_journal
 from approver_gui.flows.executor.folder import ExecutorConfig, ExecutorFolder
@@ -54,6 +55,8 @@ class InstallationContext:
 
 def run(terminal: Terminal, arguments: Namespace, context: InstallationContext) -> ExitCode:
     folder = ExecutorFolder(context.places, context.journal)
+    if getattr(arguments, "new_hsms", False):  # only init and update have this option
+        terminal.remark(str(RESTORE_ADVICE))
     if not (arguments.act == "init" and arguments.dry_run):
         folder.remove_leftovers()
     with Installation(folder) as installation:

@@ -291,6 +291,8 @@ def find_key(wanted: str, state: LoggedIn, *, or_public: bool = False) -> tuple[
         message = say("{count} keys that are visible to this user match {key}.")
     if len(matches) == 1:
         return matches[0], KeyName(matches[0].reference, matches[0].label)
+    if not matches and state.survey.key_refusal:
+        raise state.survey.key_refusal
     raise UsageError(
         say("Cannot determine which key to use"),
         message.put(count=len(matches), key=wanted),

@@ -33,6 +33,10 @@ class RestoredStage(PeopleStage):
         self.controller = self.open_window(size=(1024, 600), tab=0)
 
     @property
+    def window(self):
+        return self._window
+
+    @property
     def text(self) -> str:
         return told(self._window)
 

@@ -50,11 +50,11 @@ class ExecutorSite(RestoredSite):
         ended = self.run(*options)
         while code := re.search(r"--host-done (\S+)", ended.out):
             for line in re.findall(r"approver-gui ((?:executor update|execute) .*)", ended.err):
-                self._run_line(line)
+                self.run_line(line)
             ended = self.run(*options, "--host-done", code[1])
         assert ended.code == DONE, ended.out + ended.err
 
-    def _run_line(self, line: str) -> None:
+    def run_line(self, line: str) -> None:
         words = shlex.split(line.partition(" --roster ~")[0])
         if words[0] == "executor":
             words[3] = self.registrations / words[3]

@@ -236,6 +236,9 @@ def find_related_files(path: Path) -> Reading:
     files = _ranked(listing, token_path, *sheet_names, most_bytes=MAX_FILE_BYTES)
     contents = tuple(objects(files))
     all_sheets = tuple(_operations(contents))
+    if is_altered(token):
+        claims = _rejections(token_path, original_digests(token), None, files, contents)
+        return replace(_without_sheet(token_path, token, all_sheets), rejections=claims)
     matching = [(where, file) for where, file in all_sheets if file.sheet.token == digest]
     own_payloads = [file.sheet.payload for _where, file in matching]
     others = [
@@ -245,7 +248,7 @@ def find_related_files(path: Path) -> Reading:
     ]
     known = {where.name for where, _file in all_sheets}
     limits = tuple(_folder_limits(listing, files, sheet_names))
-    if not matching or is_altered(token):  # No sheet describes an altered token.
+    if not matching:
         strays = _strays(listing, token_path, others, known)
         # ``files`` lacks a sheet that is too large or beyond the folder's limits.
         candidates = (token_path.with_name(name) for name in sheet_names)
@@ -277,6 +280,18 @@ def find_related_files(path: Path) -> Reading:
     return RelatedFiles(
         token_path, token, attached, strays=strays, limits=limits, rejections=claims
     )
+
+
+def _without_sheet(
+    path: Path, token: ServiceToken, all_sheets: Iterable[tuple[Path, SignedOperationRequest]]
+) -> RelatedFiles:
+    """Return an altered token on its own, because no sheet describes what it would approve."""
+    for where, file in all_sheets:
+        if file.sheet.token in original_digests(token):
+            message = say("The sheet {name} is not shown, because the token was altered.")
+            limits = (message.put(name=where.name),)
+            return RelatedFiles(path, token, limits=limits, original_digest=file.sheet.token)
+    return RelatedFiles(path, token)
 
 
 def _rejections(
@@ -633,8 +648,9 @@ def _token_of_payload(path: Path, size: int) -> Generator[HashingProgress, None,
 
 
 def _token_with(sheet: Path, wanted: bytes) -> tuple[Path, Token] | None:
-    """Search a sheet's folder for the token whose approval data has this SHA-256."""
+    """Search a sheet's folder for the token with this digest, or else for an altered copy."""
     likely_name = f"{sheet.name.removesuffix(SHEET_ENDING)}.json"
+    altered = None
     for path, untrusted in objects(
         related_files(sheet, likely_name, most_bytes=MAX_FILE_BYTES)
     ):
@@ -642,10 +658,11 @@ def _token_with(sheet: Path, wanted: bytes) -> tuple[Path, Token] | None:
             continue
         with suppress(TokenFileError):
             token = parse(untrusted)
-            data = token.approval_data if isinstance(token, ServiceToken) else b""
-            if data and hashlib.sha256(data).digest() == wanted:
-                return path, token
-    return None
+            if isinstance(token, ServiceToken) and wanted in original_digests(token):
+                if not is_altered(token):
+                    return path, token
+                altered = altered or (path, token)
+    return altered
 
 
 def _payload(

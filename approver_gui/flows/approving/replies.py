@@ -46,9 +46,15 @@ class SignedRejection:
 
 
 def signed_rejection(
-    key: UnlockedKey | None, token: Token, username: str, reason: str, at: datetime
+    key: UnlockedKey | None,
+    token: Token,
+    username: str,
+    reason: str,
+    at: datetime,
+    *,
+    digest: bytes = b"",
 ) -> bytes | None:
-    """Return a signed rejection file.
+    """Return a signed rejection file. ``digest`` replaces that of an altered token.
 
     Returns None if no key is unlocked, the user name is invalid, or the token is for a
     registration or a login.
@@ -60,7 +66,8 @@ def signed_rejection(
     if not is_hsm_name(username):
         return None
     data = token.approval_data if isinstance(token, ServiceToken) else token.body
-    record = rejection.Rejection(hashlib.sha256(data).digest(), username, reason, at)
+    digest = digest or hashlib.sha256(data).digest()
+    record = rejection.Rejection(digest, username, reason, at)
     body = rejection.body_of(record)
     return rejection.dump(body, signature_over(key, rejection.signed_bytes(body)))
 

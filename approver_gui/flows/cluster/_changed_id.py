@@ -203,15 +203,26 @@ def older_backup_hint(cluster: KnownCluster, address: str) -> Sentence:
         hint = say(
             "If the host reaches the restored cluster, its backup is older than the missing"
             " users. Have the owner of one of these keys log in, so that it is compared:"
-            " {keys}. The command is: approver-gui hsm public-key --connect {connection} --as"
-            " OWNER --role crypto-user --key KEY --out FILE --new-hsms. If the backup lacks"
-            " these keys too, have an admin create the users again with cloudhsm-cli. Then"
-            " repeat this step. Otherwise: {check}"
+            " {keys}. {how} If the backup lacks these keys too, have an admin create the users"
+            " again with cloudhsm-cli. Then repeat this step. Otherwise: {check}"
         ).put(
             keys=tuple(key.reference for key in cluster.keys[:_MAX_NAMED_KEYS]),
-            connection=shlex.quote(_executor_address(cluster) or address),
+            how=_how_to_log_in(cluster, _executor_address(cluster) or address),
         )
     return hint.put(check=CHECK_HOST)
+
+
+def _how_to_log_in(cluster: KnownCluster, address: str) -> Sentence:
+    command = say(
+        "The command is: approver-gui hsm public-key --connect {connection} --as OWNER --role"
+        " crypto-user --key KEY --out FILE --new-hsms."
+    ).put(connection=shlex.quote(address))
+    if address not in cluster.ways:  # The window would record it as a separate cluster.
+        return command
+    window = say(
+        'In the window, connect and answer "Only the HSMs were replaced" for now. {command}'
+    )
+    return window.put(command=command)
 
 
 def unknown_hsms(cluster: KnownCluster, marks: ClusterIdentity) -> tuple[str, ...]:

@@ -12,7 +12,7 @@ import re
 import shlex
 import sys
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, ClassVar
 
@@ -85,6 +85,13 @@ class ViaExecutor:
 
 DirectConnection = Embedded | Local | OverSsh
 Connection = DirectConnection | ViaExecutor
+
+
+def with_new_id(connection: Connection, former_id: str, new_id: str) -> Connection:
+    """Return the connection with ``new_id`` if it has ``former_id``, or else unchanged."""
+    if isinstance(connection, Local | OverSsh) and connection.cluster_id == former_id:
+        return replace(connection, cluster_id=new_id)
+    return connection
 
 
 # --- Parsing connections and building commands ---

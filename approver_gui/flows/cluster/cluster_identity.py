@@ -297,16 +297,29 @@ def _unknown_hsms_error(expected: KnownCluster, marks: ClusterIdentity) -> Other
     error = other_cluster_error(expected, reached)
     if len({marks.cluster_id, expected.cluster_id} - {""}) > 1:
         return error
-    return offering_new_hsms(error)
+    return offering_new_hsms(error, are_all_new=True)
 
 
-def offering_new_hsms(error: OtherClusterError) -> UnknownHsmsError:
+RESTORE_ADVICE = say(
+    "After a restore from a backup, put the cluster's new ID in the plan and run cluster setup"
+    " with --same-cluster FORMER-ID, so that its users and keys are checked."
+)
+
+
+def offering_new_hsms(
+    error: OtherClusterError, *, are_all_new: bool = False
+) -> UnknownHsmsError:
     """Return an error to which the user can reply that the HSMs were replaced."""
     hint = say(
         "{hint} If it is the same cluster with new HSMs, say so there, or add --new-hsms to the"
         " command. Its keys and users are then compared, and its roster and policy are kept."
     )
-    return UnknownHsmsError(error.title, error.detail, hint.put(hint=error.hint))
+    hint = hint.put(hint=error.hint)
+    if are_all_new:
+        hint = Sentence("{first} {second}").put(first=hint, second=RESTORE_ADVICE)
+    offer = UnknownHsmsError(error.title, error.detail, hint)
+    offer.are_all_new = are_all_new
+    return offer
 
 
 def other_cluster_error(

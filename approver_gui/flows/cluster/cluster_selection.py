@@ -503,7 +503,8 @@ class ClusterRecognition:
             reached = say("the cluster has unknown HSMs: {hsms}").put(hsms=doubtful)
             error = other_cluster_error(known_cluster, reached, why)
             if not result.other_keys:
-                raise offering_new_hsms(error)
+                are_all_new = known_cluster.hsms.isdisjoint(marks.hsms)
+                raise offering_new_hsms(error, are_all_new=are_all_new)
             self._foreign = doubtful
             raise error
         return self._accept(known_cluster, marks, keys)

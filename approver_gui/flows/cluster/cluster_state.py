@@ -9,7 +9,7 @@ user is logged out instead, which also ends the token.
 
 import re
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import cached_property, lru_cache
 from typing import ClassVar, Protocol, TypeVar
@@ -134,6 +134,8 @@ class ClusterState:
     trust_anchors: tuple[TrustAnchor, ...] | None = None
     mtls_level: str | None = None
     keys_listed_by: str = ""  # the user whose keys are all in ``keys``, if there is one
+    # the reason why ``keys`` is incomplete, which is also in ``unanswered``
+    key_refusal: HsmRefusedError | None = field(default=None, compare=False)
 
     def quorum_value(self, service: str) -> int | None:
         return dict(self.quorum_values).get(service)
@@ -281,6 +283,7 @@ def ask_cluster_state(
     fetched (see :func:`timeouts_of`); the result contains ``timeouts`` as given.
     """
     gaps: list[Sentence] = []
+    refusals: dict[type, HsmRefusedError] = {}  # by the type of the request
 
     def fetch(request: requests.Request[A], otherwise: T) -> A | T:
         try:
@@ -288,6 +291,7 @@ def ask_cluster_state(
         except HsmRefusedError as error:
             message = say("The cluster did not list its {what}: {sentence}")
             gaps.append(message.put(what=_LISTS[type(request)], sentence=error.sentence))
+            refusals[type(request)] = error
             return otherwise
 
     is_crypto_user = who is not None and who.role == Role.CRYPTO_USER
@@ -297,9 +301,8 @@ def ask_cluster_state(
     # Only hsm2m.medium supports mTLS, and only it has a quorum value for this service.
     has_mtls = Service.CLUSTER in dict(quorum_values)
     manages_mtls = has_mtls and who is not None and who.role == Role.ADMIN
-    earlier_gaps = len(gaps)
     keys = tuple(all_keys(lambda page: fetch(page, _NO_KEYS))) if is_crypto_user else ()
-    is_complete = is_crypto_user and len(gaps) == earlier_gaps
+    is_complete = is_crypto_user and requests.ListKeys not in refusals
     return ClusterState(
         taken_at=now,
         hsms=hsms,
@@ -312,6 +315,7 @@ def ask_cluster_state(
         trust_anchors=fetch(requests.ListTrustAnchors(), None) if manages_mtls else None,
         mtls_level=fetch(requests.GetMtlsEnforcement(), None) if manages_mtls else None,
         unanswered=tuple(gaps),
+        key_refusal=refusals.get(requests.ListKeys),
     )
 
 

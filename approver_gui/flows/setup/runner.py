@@ -49,6 +49,7 @@ from approver_gui.flows.setup import steps
 from approver_gui.flows.setup._key_doubts import KeyDoubt, confirm_key, disown_key
 from approver_gui.flows.setup._late_replies import find_late_replies, note_late_replies
 from approver_gui.flows.setup._mfa_login import MfaLogin
+from approver_gui.flows.setup._password_advice import password_advice
 from approver_gui.flows.setup.cluster_stage import ClusterStage
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.flow import SetupFlow, SetupPorts, open_setup
@@ -141,6 +142,9 @@ class SetupRunner(ClusterStage):
         self._chosen: UserConfig | None = None
         self._attempts: Counter[object] = Counter()
         self._polls = 0
+        self._has_reached_people = (
+            False  # whether this runner has begun a step for users or keys
+        )
         self._late_replies = WatchedFolder(self.folder)
         self._steps: Mapping[SetupStep, Callable[[StepView], Stop | None]] = {
             SetupStep.CLUSTER: self._cluster,
@@ -249,6 +253,7 @@ class SetupRunner(ClusterStage):
             return backup
         if view.step in _AFTER_HSMS and not self._has_its_hsms():
             return self._further_hsms()
+        self._has_reached_people |= view.step in _AFTER_HSMS
         advice = self._configure_all_hsms() if view.step in _AFTER_HSMS else None
         return advice or self._steps[view.step](view)
 
@@ -366,7 +371,14 @@ class SetupRunner(ClusterStage):
         if planned_facts(self.plan, self.facts).has_restore_warnings:
             warnings += (advice := self._restore_advice())
             self.flow.said = tuple(it for it in self.flow.said if it not in advice)
-        return FinishedStop((*dict.fromkeys(filter(None, warnings)), *self._missed_hsms()))
+        unique = dict.fromkeys(filter(None, warnings))
+        return FinishedStop((*unique, *self._missed_hsms()), self.password_advice())
+
+    def password_advice(self) -> Sentence | None:
+        """Return whose passwords to change, unless an earlier run finished the set-up."""
+        if not self._has_reached_people:
+            return None
+        return password_advice(self.plan, self.flow.entries())
 
     def _restore_advice(self) -> tuple[Sentence, ...]:
         change = self.flow.id_change

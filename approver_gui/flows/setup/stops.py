@@ -356,6 +356,7 @@ class FinishedStop:
     """Every step of the plan is done."""
 
     warnings: tuple[Sentence, ...] = ()
+    password_advice: Sentence | None = None  # only in the run that finishes the set-up
 
 
 Stop = (

@@ -34,6 +34,13 @@ class MoreMenu(QWidget):
         self._update_link()
         return action
 
+    def add_button(self, control: QPushButton) -> QAction:
+        """Hide a button, and append an action that clicks it and has its text and state."""
+        control.hide()
+        action = self.add(control.text(), control.click)
+        self.menu.aboutToShow.connect(lambda: action.setEnabled(control.isEnabled()))
+        return action
+
     def add_group(self, *actions: QAction) -> None:
         """Append related actions below a dividing line."""
         self.menu.addSeparator()

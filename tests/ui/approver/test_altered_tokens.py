@@ -11,6 +11,7 @@ from approver_gui.flows.approving.inbox import InboxNote
 from approver_gui.journal import Act
 from approver_gui.text import first_words
 from approver_gui.tokens.codec import parse
+from approver_gui.tokens.rejection import parse_rejection
 from approver_gui.ui.approver.approve_dialogs import ApproveDialog
 from tests.builders import a_file, a_registration_token, approval_data
 from tests.coins import wallet
@@ -79,6 +80,31 @@ def test_altered_token_can_only_be_rejected_and_shows_no_data_or_sheet(approver,
     facts = approver.entries()[-1].facts
     assert approver.entries()[-1].act == Act.TOKEN_REJECTED
     assert not {"requester", "hsm_key", "operation", "payload_name", "content"} & facts.keys()
+
+
+@each_alteration
+def test_rejection_names_the_token_of_the_sheet_and_does_not_blame_it(approver, alter):
+    path = lay(approver.stick, alter(key_token()), a_sheet(key_token()))
+    flow = approver.context.approving
+    opened = flow.open(path)
+    assert [(it.check_id, it.mark) for it in opened.findings] == [
+        ("T1", "stop"),
+        ("S14", "note"),
+    ]
+    saved = flow.reject(
+        opened, "It was altered", "user1", username="user1", passphrase=secret()
+    )
+    assert parse_rejection(saved.read_bytes()).rejection.token == key_token().digest
+
+
+@each_alteration
+def test_sheet_opens_an_altered_token_only_if_there_is_no_intact_one(approver, alter):
+    intact = lay(approver.stick, key_token())
+    altered = approver.lay(alter(key_token()), "request.json")
+    sheet = approver.stick / "request.sheet.json"
+    assert approver.context.approving.open(sheet).path == intact
+    intact.unlink()
+    assert approver.context.approving.open(sheet).path == altered
 
 
 def test_sheet_that_names_the_forged_digest_is_not_shown(approver):

@@ -84,7 +84,7 @@ def test_fields_are_shown_beside_the_bytes_of_the_earliest_record(show):
     [
         (a_service_token(data=a_record() + a_record(requester="eve")), "contradict", False),
         (a_service_token(data=b"unknown"), "approval_data: 7 bytes", False),
-        (a_service_token(digest=bytes(32)), "is not the SHA-256", True),
+        (a_service_token(digest=bytes(32)), "is not the SHA-256", False),
         (REGISTRATION, 'you sign "unsigned"', False),
         (
             replace(REGISTRATION, entries=(replace(an_entry(b"x"), digest=bytes(32)),)),

@@ -33,7 +33,9 @@ def send(field, kind, key, native_modifiers, text=""):
 
 
 def test_hint_follows_the_modifier_and_moves_nothing(field):
+    field.clearFocus()
     before = field.geometry(), field.sizeHint(), field.minimumSizeHint()
+    field.setFocus()
     send(field, PRESS, Qt.Key.Key_7, LOCK, "7")
     assert told(field) == "Caps Lock"
     assert (field.geometry(), field.sizeHint(), field.minimumSizeHint()) == before

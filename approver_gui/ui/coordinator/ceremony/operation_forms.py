@@ -41,6 +41,7 @@ from approver_gui.hsm.types import (
 )
 from approver_gui.keys.algorithms import kind_of
 from approver_gui.signing.messages import Secret
+from approver_gui.text import say
 from approver_gui.ui.controls._layout_items import form_label
 from approver_gui.ui.controls.dialogs import SecretField
 from approver_gui.ui.controls.fields import CheckBox, CheckList, ComboBox, SearchableComboBox
@@ -136,11 +137,19 @@ class KeyChoice(SearchableComboBox):
         self._seen: Sequence[Key] | None = None
         self._without_quorum: frozenset[KeyName] = frozenset()
         self._needs_quorum = False
+        self._refusal = ""  # the reason why the cluster did not list the keys
 
     def offer_signing_keys(self, state: LoggedIn) -> None:
         """List the keys for signing. An executor accepts only those that need approvals."""
         self._needs_quorum = state.who.is_executor
-        self.offer_keys(state.survey.keys, manage=False)
+        self.offer_listed_keys(state.survey, manage=False)
+
+    def offer_listed_keys(self, cluster_state: ClusterState, *, manage: bool) -> None:
+        self._refusal = ""
+        if error := cluster_state.key_refusal:
+            message = say("The cluster did not list its {what}: {sentence}")
+            self._refusal = translate(message.put(what=say("keys"), sentence=error.sentence))
+        self.offer_keys(cluster_state.keys, manage=manage)
 
     def offer_keys(self, keys: Sequence[Key], *, manage: bool) -> None:
         """List the private keys, starting with those that need approvals.
@@ -191,7 +200,8 @@ class KeyChoice(SearchableComboBox):
         return super().lacks(nothing)
 
     def lacks_key(self) -> str:
-        return self.lacks(tr("The cluster reports no private keys for this user."))
+        nothing = tr("The cluster reports no private keys for this user.")
+        return self.lacks(self._refusal or nothing)
 
     def chosen(self) -> KeyName:
         if name := self.name():
@@ -411,7 +421,7 @@ class ShareForm(OperationForm):
 
     def show_state(self, state: LoggedIn) -> None:
         self._state = state
-        self.key.offer_keys(state.survey.keys, manage=True)
+        self.key.offer_listed_keys(state.survey, manage=True)
         self._offer_users()
 
     def _offer_users(self) -> None:
@@ -458,7 +468,7 @@ class AttributeForm(OperationForm):
             self.value.setText(values[0])
 
     def show_state(self, state: LoggedIn) -> None:
-        self.key.offer_keys(state.survey.keys, manage=True)
+        self.key.offer_listed_keys(state.survey, manage=True)
 
     def missing(self) -> str:
         is_typed = self.name.currentText() and self.value.text()

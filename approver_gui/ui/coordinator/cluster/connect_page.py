@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QButtonGroup, QCheckBox, QComboBox, QLineEdit, QWi
 from approver_gui.errors import (
     ApproverError,
     OtherClusterError,
+    RefusedError,
     UnknownHsmsError,
 )
 from approver_gui.flows.ceremony.ceremony import (
@@ -41,12 +42,13 @@ from approver_gui.flows.cluster.cluster_connection import (
     require_there,
     to_text,
     via_executor,
+    with_new_id,
 )
 from approver_gui.flows.cluster.cluster_identity import KnownCluster
 from approver_gui.flows.files import read_file, write_file
 from approver_gui.hsm.types import MAX_FILE_BYTES, Role
 from approver_gui.keys._lost_accents import lost_accents_hint
-from approver_gui.text import safe_text
+from approver_gui.text import safe_text, say
 from approver_gui.ui.controls.blocks import (
     GAP,
     PAGE_MARGIN,
@@ -57,6 +59,7 @@ from approver_gui.ui.controls.blocks import (
 )
 from approver_gui.ui.controls.dialogs import SecretField, ask_file, ask_new_file
 from approver_gui.ui.controls.fields import ROOM, ComboBox, RadioButton
+from approver_gui.ui.controls.help_links import ask_for_help
 from approver_gui.ui.controls.layouts import (
     FlowLayout,
     hbox,
@@ -84,6 +87,7 @@ from approver_gui.ui.shell.window import Page
 if TYPE_CHECKING:
     from approver_gui.flows.ceremony.coordinator import CoordinateFlow
     from approver_gui.flows.cluster.cluster_state import ClusterState
+    from approver_gui.flows.setup.plan import SetupPlan
     from approver_gui.hsm.answers import User, UserRef
 
 # --- Login form ---
@@ -392,6 +396,11 @@ class ConnectionForm(ConnectionKindForm):
             return tr("Enter the path to cloudhsm-cli.")
         return tr("Enter a cluster ID such as cluster-abc234, or leave it empty.")
 
+    def replace_cluster_id(self, former_id: str, new_id: str) -> None:
+        for field in (self.cluster, self.far_cluster):
+            if field.text().strip() == former_id:
+                field.setText(new_id)
+
     def show_connection(self, connection: Connection) -> None:
         match connection:
             case Embedded(state_file):
@@ -416,6 +425,18 @@ class ConnectionForm(ConnectionKindForm):
 
 WIDEST = 720
 CHALLENGE_FILE = "login.token.json"
+_RESTORE_TOPIC = "tasks#restore-a-cluster-from-a-backup"
+
+
+def _no_plan_error() -> RefusedError:
+    return RefusedError(
+        say("The restore is not recorded"),
+        say(
+            "The Set-up tab has no plan for this cluster. Users who were deleted and keys that"
+            " were replaced after the backup can approve again."
+        ),
+        say("Do not sign until you have followed the guide's steps for a restore."),
+    )
 
 
 def _log_in_to_executor(flow: "CoordinateFlow") -> None:
@@ -434,6 +455,7 @@ class ConnectPage(Page):
     """
 
     setup_asked = Signal()  # the cluster is not initialised, or has no users who can log in
+    new_id_asked = Signal(object)  # the Set-up tab's plan, whose cluster was restored
     needed = Signal()  # a connection was started, or there are known clusters to choose from
 
     def __init__(self, context: CoordinatorContext) -> None:
@@ -455,9 +477,13 @@ class ConnectPage(Page):
         self.save = button(tr("Save the challenge..."), self._on_save)
         self.open = button(tr("Open the signed file..."), self._on_open, role="primary")
         self.meant = button(tr("Connect to this cluster anyway"), self._on_accept_cluster)
-        self.same = button(tr("It is the same cluster with new HSMs"), self._on_new_hsms)
-        self._choices = widget_of(FlowLayout(self.same, self.meant, spacing=GAP))
+        self.same = button("", self._on_new_hsms)
+        self.restored = button(tr("It was restored from a backup..."), self._on_restored)
+        self._question = Label(role="strong", wrap=True)
+        answers = FlowLayout(self.restored, self.same, self.meant, spacing=GAP)
+        self._choices = widget_of(vbox(None, self._question, answers, spacing=8))
         self._choices.hide()
+        self._new_id_note = Label(role="small", wrap=True)
         disconnect = partial(self._do, lambda flow: flow.close())
         self.disconnect_button = button(tr("Disconnect"), disconnect)
         self.set_up = button(tr("Set up a cluster..."), self.setup_asked.emit, role="link")
@@ -470,7 +496,8 @@ class ConnectPage(Page):
         hint = widget_of(vbox(None, self.missing))
         vbox(
             card,
-            *(self.known, self.way, self.login, self.phrase, self._progress, Rule()),
+            *(self.known, self.way, self._new_id_note, self.login, self.phrase),
+            *(self._progress, Rule()),
             hbox(self.disconnect_button, hint, *buttons, spacing=12, grows=1),
             spacing=GAP,
             margin=20,
@@ -508,6 +535,7 @@ class ConnectPage(Page):
             if any(cluster.ways for cluster in clusters):
                 self.needed.emit()
             self._show_known()
+            self._render_new_id_note()
 
         self._context.worker.run(recognition.book.faces, show, ignore)
 
@@ -575,6 +603,42 @@ class ConnectPage(Page):
         """Connect again. The cluster's keys and users are compared after the login."""
         if recognition := self._context.meeting:
             self._do(lambda _flow: recognition.expect_new_hsms(), self.connect_now)
+
+    def _on_restored(self) -> None:
+        """Lead to the Set-up tab's question, because only a plan can record a restore."""
+        from approver_gui.flows.setup.plan_store import PlanStore
+
+        context = self._context
+        cluster = context.meeting.face if context.meeting else None
+
+        def lead(plan: "SetupPlan | None") -> None:
+            if plan and cluster and plan.target.cluster_id in cluster.idents:
+                self.new_id_asked.emit(plan)
+            else:
+                self.trouble.fail(_no_plan_error())
+                ask_for_help(self, _RESTORE_TOPIC)
+
+        context.worker.run(PlanStore(context.places).load, lead, self.trouble.fail)
+
+    def follow_new_id(self, former_id: str, plan: "SetupPlan") -> None:
+        """Replace a cluster's former ID in the form and in the saved connection."""
+        context = self._context
+        new_id = plan.target.cluster_id
+        self._choices.hide()
+        self.trouble.show_trouble(None)
+        self.way.replace_cluster_id(former_id, new_id)
+        with suppress(ValueError):  # none is saved
+            saved = with_new_id(parse(context.settings.connection), former_id, new_id)
+            context.change_settings(context.settings.with_connection(to_text(saved)))
+        if context.connection:
+            context.connection = with_new_id(context.connection, former_id, new_id)
+
+        def select_again(_flow: "CoordinateFlow") -> None:
+            recognition = context.meeting
+            if recognition and recognition.face and recognition.face.cluster_id == former_id:
+                recognition.approach(plan.target.connection)
+
+        context.do(select_again)  # The other tabs then read the records under the new ID.
 
     def _on_log_in(self) -> None:
         who = self.login.who()
@@ -653,6 +717,19 @@ class ConnectPage(Page):
         self._done()
         self._choices.setVisible(isinstance(error, OtherClusterError))
         self.same.setVisible(isinstance(error, UnknownHsmsError))
+        are_all_new = isinstance(error, UnknownHsmsError) and error.are_all_new
+        question = tr(
+            "All HSMs are new. Was the cluster restored from a backup, or were only its HSMs"
+            " replaced? If it is a trial restore and the original is still in use, enter its ID"
+            " below to connect to it as a separate cluster."
+        )
+        self._question.tell(question if are_all_new else "")
+        self.restored.setVisible(are_all_new)
+        same = tr("It is the same cluster with new HSMs")
+        self.same.setText(tr("Only the HSMs were replaced") if are_all_new else same)
+        if isinstance(error, UnknownHsmsError):  # The buttons replace the rest of its hint.
+            hint = say("Check which cluster cloudhsm-cli is configured for.")
+            error = UnknownHsmsError(error.title, error.detail, hint)
         self.trouble.fail(error)
 
     # --- Rendering ---
@@ -740,3 +817,15 @@ class ConnectPage(Page):
             if control.isVisibleTo(self):
                 missing = lacking
         self.missing.tell(missing if idle else "")
+        self._render_new_id_note()
+
+    def _render_new_id_note(self) -> None:
+        """Warn before an ID is used that may be a known cluster's after a restore."""
+        connection = self.way.connection() if self.way.isVisibleTo(self) else None
+        typed = connection.cluster_id if isinstance(connection, Local | OverSsh) else None
+        known = {it.cluster_id for it in self._clusters if not it.is_embedded} - {""}
+        text = tr(
+            "A new ID here counts as a separate cluster. After a restore, change the ID on the"
+            " Set-up tab instead."
+        )
+        self._new_id_note.tell(text if typed and known and typed not in known else "")

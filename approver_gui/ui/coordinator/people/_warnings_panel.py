@@ -3,6 +3,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from datetime import datetime
 from functools import partial
 
 from PySide6.QtCore import Signal
@@ -13,6 +14,7 @@ from approver_gui.flows.cluster._restores import latest_restore
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.flows.cluster.known_keys import KnownKeys
 from approver_gui.flows.people.overview import PeopleOverview, people_overview
+from approver_gui.flows.people.policy import open_change_request
 from approver_gui.flows.setup._after_restore import (
     NO_FINDINGS,
     RestoreFindings,
@@ -25,6 +27,7 @@ from approver_gui.flows.setup._other_accounts import (
     record_staying,
     recorded_accounts,
 )
+from approver_gui.journal import Entry
 from approver_gui.keys.roster import Roster
 from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.controls.layouts import FlowLayout, vbox
@@ -42,10 +45,14 @@ class PeopleReport:
     accounts: tuple[OtherAccount, ...] = ()  # those whose person may be staying
     doubts: tuple[KeyDoubt, ...] = ()
     after_restore: RestoreFindings = NO_FINDINGS
+    sent_change: Entry | None = None  # the request of a policy change that awaits approval
 
 
 def people_report(
-    recognition: ClusterRecognition | None, state: CoordinateState, roster: Roster
+    recognition: ClusterRecognition | None,
+    state: CoordinateState,
+    roster: Roster,
+    now: datetime,
 ) -> PeopleReport:
     """Combine the session's state with the roster and the journal. This can be slow."""
     if recognition is None:
@@ -67,7 +74,8 @@ def people_report(
         *overview.warnings,
     )
     staying = tuple(it for it in (*found.returned, *accounts) if it.can_stay)
-    return PeopleReport(replace(overview, warnings=warnings), staying, doubts, found)
+    sent = open_change_request(journal, journal.cluster_id, roster, now)
+    return PeopleReport(replace(overview, warnings=warnings), staying, doubts, found, sent)
 
 
 class _StayingDialog(TaskDialog):

@@ -9,7 +9,7 @@ from typing import TypeVar
 from PySide6.QtWidgets import QLayout, QMenu, QPushButton, QWidget
 
 from approver_gui.codes.pictures import require_reader
-from approver_gui.errors import ApproverError
+from approver_gui.errors import ApproverError, UnknownHsmsError
 from approver_gui.flows.approving.code_exchange import CodeContent
 from approver_gui.flows.ceremony.importing import code_images
 from approver_gui.flows.ceremony.objections import Acknowledgement, rejection_words
@@ -26,7 +26,7 @@ from approver_gui.flows.setup.steps import UNDO, SetupStep, StepStatus
 from approver_gui.hsm.types import Role
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.messages import Secret
-from approver_gui.text import Sentence, grouped_hex
+from approver_gui.text import Sentence, grouped_hex, say
 from approver_gui.tokens.approval_count import ApprovalCount
 from approver_gui.ui.controls.blocks import CaptionedValue, ComparisonPhrase, Rule, TimeLeft
 from approver_gui.ui.controls.codes import CodePanel, ReadCodeDialog
@@ -96,6 +96,14 @@ def _fingerprint(fingerprint: bytes) -> QWidget:
         Label(FINGERPRINT_COMMAND, fixed=True, wrap=True),
     )
     return widget_of(vbox(None, *lines, spacing=4))
+
+
+def _password_hints(advice: Sentence | None) -> list[QWidget]:
+    if advice is None:
+        return []
+    return [
+        _hint("key", tr("HSM passwords"), Label(translate(advice), role="small", wrap=True))
+    ]
 
 
 def _hint(icon: str, title: str, text: Label, *more: QLayout) -> QWidget:
@@ -232,7 +240,15 @@ class FailureView(StopView[stops.FailureStop]):
         self.first = message = MessageBar()
         checks = ChecksTable()
         self.fill(message, checks)
-        message.show_trouble(stop.error)
+        error = stop.error
+        if isinstance(error, UnknownHsmsError) and error.are_all_new:
+            hint = say(
+                "If it was restored from a backup, change the cluster ID on the Set-up tab. If"
+                " only its HSMs were replaced, connect on the Requests tab and say so."
+                " Otherwise, check which cluster cloudhsm-cli is configured for."
+            )
+            error = UnknownHsmsError(error.title, error.detail, hint)
+        message.show_trouble(error)
         checks.show_findings(controller.facts.stops if stop.step is SetupStep.VERIFY else ())
 
     def _title(self) -> str:
@@ -829,6 +845,7 @@ class FinishedView(StopView[stops.FinishedStop]):
         self.fill(
             *([] if is_open else [result]),
             *_cautions(warning for warning in stop.warnings if warning not in shown_above),
+            *_password_hints(stop.password_advice),
             _hint("file", tr("Save the report"), Label(report, role="small", wrap=True), link),
             _hint(
                 "signed",

@@ -50,7 +50,7 @@ from approver_gui.ui.controls.widgets import (
 from approver_gui.ui.coordinator.ceremony.ceremony_parts import Footer, StepBar, side_margin
 from approver_gui.ui.coordinator.ceremony.ceremony_words import time_of_day
 from approver_gui.ui.coordinator.context import alert_user
-from approver_gui.ui.coordinator.setup._id_question import IdQuestionPanel
+from approver_gui.ui.coordinator.setup._id_question import IdQuestionPanel, NewIdDialog
 from approver_gui.ui.coordinator.setup.cluster_stops import CLUSTER_VIEWS
 from approver_gui.ui.coordinator.setup.dialogs import TearDownDialog
 from approver_gui.ui.coordinator.setup.people_stops import PEOPLE_VIEWS, KeyDoubtList
@@ -375,7 +375,8 @@ class ProgressPage(RunnerPage):
         self.side = SideCard(controller)
         self.delete = button(tr("Delete cluster..."), self._ask_to_delete)
         self.new_plan = button(tr("New plan"), self.new_plan_asked.emit)
-        self._lay_out(self.stages, self.delete, self.new_plan)
+        self.change_id = button(tr("Change cluster ID..."), self._ask_for_id)
+        self._lay_out(self.stages, self.delete, self.change_id, self.new_plan)
         self._id_question = IdQuestionPanel(controller)
         self._inside.insertWidget(self._inside.indexOf(self._key_doubts), self._id_question)
 
@@ -386,6 +387,10 @@ class ProgressPage(RunnerPage):
             self._area.verticalScrollBar().setValue(0)
         else:
             super().start()
+
+    def _ask_for_id(self) -> None:
+        if plan := self._controller.plan:
+            NewIdDialog(self._controller, plan, self).open()
 
     def _ask_to_delete(self) -> None:
         controller = self._controller
@@ -424,7 +429,8 @@ class ProgressPage(RunnerPage):
         can_delete = progress is not None and progress.facts.described is not None
         self.delete.setVisible(can_delete and (is_stopped or bool(self._rows)))
         self.new_plan.setVisible(self.pause.isHidden())
-        for control in (self.delete, self.view_plan):
+        self.change_id.setVisible(is_stopped and bool(plan.target.cluster_id))
+        for control in (self.delete, self.change_id, self.view_plan):
             control.setEnabled(not controller.is_working)
 
     def _render_stages(self, progress: Progress | None, plan: SetupPlan) -> None:

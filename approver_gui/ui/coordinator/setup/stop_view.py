@@ -73,6 +73,7 @@ class SetupController(QObject):
     changed = Signal()  # the progress, the error, the drives or ``is_working`` changed
     authorities_changed = Signal()  # a CA was added on this computer
     finish_asked = Signal()
+    id_changed = Signal(str, object)  # a cluster's former ID, and its plan with the new one
     report_asked = Signal()
     poll_ended = Signal(object)  # the error of a background check, or None
     idle = Signal()  # typed secrets must be cleared
@@ -144,8 +145,11 @@ class SetupController(QObject):
             self.answer(lambda runner: runner.use_folder(folder))
         self.changed.emit()
 
-    def open(self, plan: SetupPlan, *, run: bool) -> None:
-        """End the current set-up, store a plan, and then show or run it."""
+    def open(self, plan: SetupPlan, *, run: bool, runner: SetupRunner | None = None) -> None:
+        """End the current set-up, store a plan, and then show or run it.
+
+        ``runner`` is an existing one for that plan, whose messages are kept.
+        """
         earlier = self._runner
         ports = self.context.office
         store = PlanStore(self.context.places)
@@ -156,7 +160,7 @@ class SetupController(QObject):
             if earlier:
                 earlier.close()
             store.save(plan)
-            return SetupRunner(plan, ports, store.save)
+            return runner or SetupRunner(plan, ports, store.save)
 
         def opened(runner: SetupRunner) -> None:
             self._runner = self.context.setup = runner

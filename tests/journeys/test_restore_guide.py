@@ -1,0 +1,363 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A coordinator follows "Restore a cluster from a backup" in the window."""
+
+import re
+import shutil
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QApplication, QCheckBox, QLineEdit, QPushButton
+
+from approver_gui.flows.cluster.cluster_connection import to_text
+from approver_gui.flows.setup import stops
+from approver_gui.flows.setup.plan_store import PlanStore
+from approver_gui.flows.setup.plan_writer import open_plan
+from approver_gui.journal import Act
+from approver_gui.settings import Settings, save
+from approver_gui.ui.coordinator.controller import CEREMONY, CLUSTER, PEOPLE, SETUP
+from approver_gui.ui.help.window import HelpWindow
+from tests.headless.codes import DONE
+from tests.headless.setup_site import WORD
+from tests.journeys.restored_site import NEW, OLD, TEAM, RestoredSite
+from tests.journeys.test_restored_cluster_window import RestoredStage
+from tests.journeys.test_restored_executor import EXECUTOR, ExecutorSite
+from tests.journeys.window_user import Effort, WindowUser
+from tests.ui.findings import told
+from tests.ui.onlooker import press_tab
+
+pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]
+
+QUESTION = "Was the cluster restored from a backup, or were only its HSMs replaced"
+UNCHECKABLE = "A restored cluster has the passwords and quorum values of its backup"
+
+
+class Coordinator(WindowUser):
+    """The user of a window whose saved connection is the site's."""
+
+    def __init__(self, bot, site: RestoredSite) -> None:
+        self.site = site
+        self.stage = RestoredStage(bot, site)
+        super().__init__(self.stage, Effort(), by_keyboard=False)
+
+    def turn_to(self, tab: int) -> None:
+        press_tab(self.stage.window.tabs, tab)
+        self.stage.turn_to(tab)  # tells the driver which page is shown
+
+    def connect(self) -> None:
+        self.turn_to(CEREMONY)
+        self.click("Connect$")
+
+    def log_in(self, user: str = "user1") -> None:
+        self.select("User", f"{user},")
+        self.type("Password", WORD)
+        self.click("Log in$")
+
+    def enter_id(self, cluster_id: str = NEW) -> None:
+        self.type("New cluster ID", cluster_id)
+        self.click("Continue$")
+
+    def change_id(self, cluster_id: str = NEW) -> None:
+        self.turn_to(SETUP)
+        self.click("Change cluster ID")
+        self.enter_id(cluster_id)
+        self.click("It is the same cluster$")
+
+    def select_user(self, name: str) -> None:
+        table = self.stage.page.table
+        row = [member.username for member in table.rows.rows].index(name)
+        center = table.visualRect(table.rows.index(row, 1)).center()
+        self.stage.bot.mouseClick(table.viewport(), Qt.MouseButton.LeftButton, pos=center)
+        self.settle()
+
+    def carry_out(self, label: str, *, has_executor: bool = False) -> None:
+        self.click(label)
+        if has_executor and not self.find(QCheckBox, "An executor").isChecked():
+            self.click("An executor")
+        self.click("Start")
+        self.stage.finish_change()
+        self.settle()
+
+    def assert_no_warning(self) -> None:
+        for tab in (PEOPLE, SETUP):
+            self.turn_to(tab)
+            text = self.text.replace(UNCHECKABLE, "")
+            assert not re.search("(?i)restor|backup may", text), text
+        self.read("Set-up is complete")
+
+
+@pytest.fixture
+def open_window(qtbot):
+    users = []
+
+    def open_window(site) -> Coordinator:
+        users.append(Coordinator(qtbot, site))
+        return users[-1]
+
+    yield open_window
+    for user in users:
+        user.stage.close()
+
+
+def store_plan(site) -> None:
+    """Leave the plan and the connection, as a set-up in the window does."""
+    plan = open_plan(site.plan)
+    PlanStore(site.places).save(plan)
+    settings = Settings(appearance="light", language="en")
+    save(site.places.settings_file, settings.with_connection(to_text(plan.target.connection)))
+
+
+def changed_team(site):
+    """Set up four people in the window, back up, remove user4 and replace user3's key."""
+    site.apply(*TEAM, "user4")
+    store_plan(site)
+    site.back_up()
+    site.keys["user3"] = "fresh"
+    site.apply(top='leaving = ["user4"]', lost="user3")
+    return site
+
+
+@pytest.fixture
+def site(tmp_path) -> RestoredSite:
+    site = changed_team(RestoredSite(tmp_path / "site"))
+    site.restore()
+    return site
+
+
+def stored_files(site) -> dict[str, bytes]:
+    paths = (
+        site.places.clusters_file,
+        *PlanStore(site.places).current_file.parent.glob("*.toml"),
+    )
+    return {path.name: path.read_bytes() for path in paths}
+
+
+def assert_only_present_team_signs(site, password=None) -> None:
+    assert site.accepts(password, user2="user2", user3="fresh")
+    assert not site.accepts(password, user2="user2", user3="user3")
+    assert not site.accepts(password, user2="user2", user4="user4")
+
+
+@pytest.mark.parametrize("has_id", [False, True])
+def test_guide_leads_to_a_cluster_without_the_leaver_and_the_stolen_key(
+    open_window, tmp_path, has_id
+):
+    site = RestoredSite(tmp_path / "site")
+    site.connect += f" cluster={OLD}" * has_id
+    changed_team(site).restore()
+    assert site.accepts(user3="user3", user4="user4")
+    user = open_window(site)
+    user.connect()
+    user.read(QUESTION)
+    assert "--" not in user.text
+    user.click("It was restored from a backup")
+    user.enter_id()
+    user.click("It is the same cluster$")
+    user.read("The backup may lack later changes")
+    user.read("no key could be compared")
+
+    user.connect()
+    user.log_in()
+    user.turn_to(PEOPLE)
+    user.carry_out("Register user3 again")
+    user.select_user("user4")
+    user.carry_out("Remove person")
+    user.turn_to(CLUSTER)
+
+    user.assert_no_warning()
+    assert_only_present_team_signs(site)
+    (cluster,) = site.recorded().book.faces()
+    assert cluster.cluster_id == NEW
+    saved = user.stage.context.settings.connection
+    assert saved == to_text(PlanStore(site.places).load().target.connection)
+    assert (NEW in saved, OLD in saved) == (has_id, False)
+
+
+def test_guide_adds_a_user_whom_the_backup_lacks(open_window, tmp_path):
+    site = RestoredSite(tmp_path / "site")
+    site.apply("user1", "user2")
+    site.back_up()
+    site.apply()
+    store_plan(site)
+    site.log_in()
+    site.restore()
+    user = open_window(site)
+    before = stored_files(site)
+    user.change_id()
+    user.read('older than the missing users.*answer "Only the HSMs were replaced"')
+    user.click("Cancel")
+    assert stored_files(site) == before
+
+    user.connect()
+    user.click("Only the HSMs were replaced")
+    user.log_in()
+    user.change_id()
+    user.connect()
+    user.log_in()
+    user.turn_to(PEOPLE)
+    user.read("The restored cluster lacks user3")
+    user.click("Add person")
+    user.type("Newcomer's HSM user name", "user3")
+    user.click("Start")
+    user.stage.finish_change()
+
+    user.assert_no_warning()
+    assert site.accepts(user1="user1", user3="user3")
+
+
+def test_guide_leads_to_a_working_executor(open_window, tmp_path):
+    site = changed_team(ExecutorSite(tmp_path / "site"))
+    site.install()
+    site.write(top=EXECUTOR)
+    store_plan(site)
+    site.restore(top=EXECUTOR)
+    user = open_window(site)
+    user.change_id()
+    locks = user.read(r"executor update( --lock \w+)+")[0].split()
+
+    user.connect()
+    user.turn_to(PEOPLE)
+    user.click("Change policy")
+    user.type("Your HSM user name", "user1")
+    user.click_and_choose("Save file for approvers", path := site.registrations / "rules.json")
+    site.answer()
+    user.click_and_choose("Add approvals", *path.parent.glob("rules.*.signed.json"))
+    user.click("Apply policy")
+    assert site.on_host(*locks, "--roster", site.roster).code == DONE
+    key = ("--key", "k", "--out", tmp_path / "k.pem")
+    listed = site.command("hsm", "public-key", "--connect", site.via, "--as", "user1", *key)
+    assert listed.code == DONE
+
+    answer_stop = user.stage.answer_stop
+
+    def run_commands_on_host() -> None:
+        if isinstance(user.stage.stop, stops.ManualStop):
+            for line in re.findall(
+                r"approver-gui ((?:executor update|execute) .*)", user.stage.text
+            ):
+                site.run_line(line)
+        answer_stop()
+
+    user.stage.answer_stop = run_commands_on_host
+    user.turn_to(PEOPLE)
+    user.carry_out("Register user3 again", has_executor=True)
+    user.select_user("user4")
+    user.carry_out("Remove person", has_executor=True)
+
+    user.assert_no_warning()
+    site.voters = ["user2", "user3"]
+    assert site.sign("test").code == DONE
+    assert_only_present_team_signs(site, site.executor.password())
+    assert not any(map(site.can_log_in, TEAM))
+
+
+# --- Wrong answers and other ways ---
+
+
+def test_replaced_hsms_need_one_click_and_can_be_corrected_later(open_window, site):
+    user = open_window(site)
+    user.connect()
+    user.click("Only the HSMs were replaced")
+    user.log_in()
+    user.turn_to(PEOPLE)
+    assert "restor" not in user.text
+
+    user.change_id()
+
+    user.turn_to(PEOPLE)
+    user.read("key of user3 was replaced")
+    user.connect()
+    user.turn_to(PEOPLE)
+    user.read("user4 was deleted")
+
+
+def test_refused_or_cancelled_id_changes_nothing(open_window, site):
+    user = open_window(site)
+    before = stored_files(site)
+    user.turn_to(SETUP)
+    user.click("Continue the set-up")
+    user.read("change the cluster ID on the Set-up tab")
+    user.click("Change cluster ID")
+    user.type("New cluster ID", "production")
+    assert not user.controls(QPushButton, "Continue$")
+    user.enter_id(OLD)
+    user.read("already has the ID")
+    user.enter_id(NEW)
+    user.click("Cancel")
+    assert stored_files(site) == before
+    assert not user.stage.context.journal.find(Act.CLUSTER_ID_CHANGED)
+
+
+def test_typo_is_corrected_and_the_warnings_stay(open_window, site):
+    user = open_window(site)
+    user.change_id(NEW[:-1] + "x")
+    user.change_id(NEW)
+    user.read("user4 was deleted")
+    assert [it.cluster_id for it in site.recorded().book.faces()] == [NEW]
+
+
+def test_drill_has_a_way_back_to_the_original(open_window, tmp_path):
+    site = changed_team(RestoredSite(tmp_path / "site"))
+    original = shutil.copy(site.state, tmp_path / "original")
+    site.restore()
+    user = open_window(site)
+    user.change_id()
+    shutil.copy(original, site.state)
+    site.replace_hsms("RCN2342B-")
+
+    user.change_id(OLD)
+    user.connect()
+    user.log_in()
+    user.turn_to(PEOPLE)
+    user.click("The cluster has the present key of user3")
+
+    user.assert_no_warning()
+    assert PlanStore(site.places).load().target.cluster_id == OLD
+
+
+def test_plan_follows_an_id_that_a_command_has_confirmed(open_window, site):
+    site.finish("--same-cluster", OLD)
+    user = open_window(site)
+    user.turn_to(SETUP)
+    user.click("Change cluster ID")
+    user.enter_id()
+    user.read("user4 was deleted")
+    assert len(site.recorded().journal.find(Act.CLUSTER_ID_CHANGED)) == 1
+
+
+def test_id_that_was_confirmed_too_early_leads_to_the_command(open_window, tmp_path):
+    site = changed_team(RestoredSite(tmp_path / "site"))
+    user = open_window(site)
+    user.change_id()
+    site.restore()
+    user.connect()
+    user.click("It was restored from a backup")
+    user.enter_id()
+    user.read("configure the host and run")
+    command = re.search(r"setup --plan \S+ (--new-hsms --same-cluster \S+)", told(user.front))
+    options = command[1].split()
+    assert "user4 was deleted" in site.finish(*options).out
+
+
+def test_restore_without_a_plan_is_not_recorded_and_opens_the_guide(open_window, site):
+    PlanStore(site.places).clear()
+    user = open_window(site)
+    user.connect()
+    before = stored_files(site)
+    user.find(QPushButton, "It was restored from a backup").click()
+    user.stage.settle()
+    assert "can approve again" in user.stage.text
+    (guide,) = (
+        it
+        for it in QApplication.topLevelWidgets()
+        if isinstance(it, HelpWindow) and it.isVisible()
+    )
+    assert guide.section.title == "Restore a cluster from a backup"
+    guide.close()
+    assert stored_files(site) == before
+
+
+def test_form_says_that_an_unknown_id_is_a_separate_cluster(open_window, site):
+    user = open_window(site)
+    for cluster_id, is_noted in ((NEW, True), (OLD, False), ("", False)):
+        user.find(QLineEdit, "Cluster ID").setText(cluster_id)
+        assert ("counts as a separate cluster" in user.text) == is_noted
