@@ -15,6 +15,8 @@ from approver_gui.hsm.requests import Activate
 from approver_gui.keys.operation_approvals import signature_of, signature_over
 from approver_gui.keys.roster import Roster, parse, present_terms
 from approver_gui.keys.roster import dump as dump_roster
+from approver_gui.text import first_words
+from approver_gui.tokens.codec import comparison_digest
 from approver_gui.tokens.codec import dump as dump_token
 from approver_gui.tokens.policy import QuorumPolicy, differences
 from approver_gui.tokens.policy import parse as parse_change
@@ -128,6 +130,18 @@ def test_rejection_blocks_is_written_only_if_set_and_disabling_it_loosens(strict
     assert [str(change.words) for change in loosening if change.is_looser] == [
         "a script can execute a rejected operation without giving a reason"
     ]
+
+
+def test_policy_change_shows_the_words_that_approvers_see(strict):
+    path = strict.folder / "change.json"
+    change = ("change", "--sheet", "wanted", "--as", "user1", "--out", path)
+    shown = strict.policy(*change).out
+    words = first_words(comparison_digest(parse_change(path.read_bytes())))
+    assert words in " ".join(shown.split())
+    assert words in " ".join(strict.console.run("inspect", path).out.split())
+    path.unlink()
+    listed = strict.policy(*change, "--json").json["comparison_words"]
+    assert listed == first_words(comparison_digest(parse_change(path.read_bytes())))
 
 
 def test_policy_changes_only_with_enough_approvals(strict):

@@ -6,7 +6,7 @@ import shutil
 
 import pytest
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QApplication, QCheckBox, QLineEdit, QPushButton
+from PySide6.QtWidgets import QApplication, QCheckBox, QLineEdit, QPlainTextEdit, QPushButton
 
 from approver_gui.flows.cluster.cluster_connection import to_text
 from approver_gui.flows.setup import stops
@@ -22,12 +22,12 @@ from tests.journeys.restored_site import NEW, OLD, TEAM, RestoredSite
 from tests.journeys.test_restored_cluster_window import RestoredStage
 from tests.journeys.test_restored_executor import EXECUTOR, ExecutorSite
 from tests.journeys.window_user import Effort, WindowUser
-from tests.ui.findings import told
 from tests.ui.onlooker import press_tab
 
 pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]
 
 QUESTION = "Was the cluster restored from a backup, or were only its HSMs replaced"
+HOST_COMMAND = r"approver-gui ((?:executor update|execute) .*)"
 UNCHECKABLE = "A restored cluster has the passwords and quorum values of its backup"
 
 
@@ -231,9 +231,9 @@ def test_guide_leads_to_a_working_executor(open_window, tmp_path):
 
     def run_commands_on_host() -> None:
         if isinstance(user.stage.stop, stops.ManualStop):
-            for line in re.findall(
-                r"approver-gui ((?:executor update|execute) .*)", user.stage.text
-            ):
+            for name in re.findall(r"roster-\w+\.json", user.stage.text):
+                shutil.copy(site.folder / "stick" / name, site.registrations)
+            for line in re.findall(HOST_COMMAND, user.stage.text):
                 site.run_line(line)
         answer_stop()
 
@@ -333,7 +333,10 @@ def test_id_that_was_confirmed_too_early_leads_to_the_command(open_window, tmp_p
     user.click("It was restored from a backup")
     user.enter_id()
     user.read("configure the host and run")
-    command = re.search(r"setup --plan \S+ (--new-hsms --same-cluster \S+)", told(user.front))
+    command = re.search(
+        r"setup --plan \S+ (--new-hsms --same-cluster \S+)",
+        user.front.findChild(QPlainTextEdit).toPlainText(),
+    )
     options = command[1].split()
     assert "user4 was deleted" in site.finish(*options).out
 

@@ -2,6 +2,7 @@
 """A team restores its cluster from an older backup, and follows the messages in a terminal."""
 
 import re
+import shutil
 from contextlib import closing
 from dataclasses import replace
 from datetime import timedelta
@@ -338,6 +339,17 @@ def test_corrected_typo_is_reported_and_keeps_the_history(site, options):
 # --- The key list for a removal ---
 
 
+def test_dry_run_that_corrects_a_typo_does_not_deny_the_change(site):
+    site.apply()
+    assert "Nothing was changed" in site.finish("--dry-run").out
+    site.cluster_id = OLD[:-1] + "x"
+    site.write()
+    ended = site.finish("--dry-run")
+    assert site.recorded().face.cluster_id == site.cluster_id
+    assert "Nothing else was changed" in ended.out
+    assert "Nothing was changed" not in ended.out
+
+
 def with_idle_user(site) -> None:
     site.apply("user1", "user2", "user4", shared=["user2"])
     site.write("user1", "user2", top=LEAVING)
@@ -390,6 +402,29 @@ def test_enter_skips_the_listing_at_a_prompt(site):
     assert prompts == ["user1:", "user4:", "admin:"]
 
 
+def test_wrong_passwords_at_the_optional_prompt_neither_lock_nor_skip(site):
+    with_idle_user(site)
+    before = len(logins(site))
+
+    def as_admin(prompt):
+        return WORD if "admin" in prompt else "the admin's password"
+
+    for _run in range(3):
+        ended = site.run_bare(typed=as_admin)
+        assert ended.code != DONE
+    assert re.search("(?s)was not tried.*hsm public-key", ended.err)
+    assert logins(site)[before:] == ["user1"] * 2
+    assert "user4" in site.user_names()
+
+    shutil.copytree(site.folder, saved := site.folder.with_name("saved"))
+    assert site.run_bare(typed=lambda prompt: WORD * ("admin" in prompt)).code == DONE
+
+    shutil.rmtree(site.folder)
+    saved.rename(site.folder)
+    assert site.log_in().code == DONE
+    assert site.run_bare(typed=lambda _prompt: WORD).code == DONE
+
+
 def test_repeated_runs_with_a_wrong_password_do_not_lock_the_owner(tmp_path):
     site = RestoredSite(tmp_path / "site", admins=("admin", "admin2"))
     with_idle_user(site)
@@ -398,6 +433,24 @@ def test_repeated_runs_with_a_wrong_password_do_not_lock_the_owner(tmp_path):
     for _run in range(3):
         assert site.run_as_admin("--wait", "0", user1="outdated password").code == TOO_FEW
     assert logins(site)[before:].count("user1") == 2
+
+
+def test_refusal_and_every_command_with_new_hsms_mention_a_restore(site):
+    site.apply()
+    site.replace_hsms()
+    advice = "After a restore from a backup"
+    refused = site.log_in()
+    assert (refused.code, refused.err.count(advice)) == (REFUSED, 1)
+    accepted = site.log_in("--new-hsms")
+    assert (accepted.code, accepted.err.count(advice)) == (DONE, 1)
+    assert advice not in said(site.log_in())
+
+    site.replace_hsms("RCN9000D-")
+    payload = site.folder / "payload.txt"
+    payload.write_text("release")
+    sign = ("--sign", payload, "--key", "k", "--out", site.folder / "signature", "--new-hsms")
+    signed = site.execute(*sign, "--role", "crypto-user", connect=site.connect)
+    assert (signed.code, signed.err.count(advice)) == (DONE, 1)
 
 
 def test_removal_warns_if_all_hsms_are_new_since_the_listing(site):

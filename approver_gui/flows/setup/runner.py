@@ -142,9 +142,7 @@ class SetupRunner(ClusterStage):
         self._chosen: UserConfig | None = None
         self._attempts: Counter[object] = Counter()
         self._polls = 0
-        self._has_reached_people = (
-            False  # whether this runner has begun a step for users or keys
-        )
+        self._has_reached_people = False  # by beginning a step for users or keys
         self._late_replies = WatchedFolder(self.folder)
         self._steps: Mapping[SetupStep, Callable[[StepView], Stop | None]] = {
             SetupStep.CLUSTER: self._cluster,

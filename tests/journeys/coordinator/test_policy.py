@@ -12,6 +12,8 @@ from approver_gui.hsm.requests import GenerateToken, Sign
 from approver_gui.journal import Act
 from approver_gui.keys.operation_approvals import signature_of
 from approver_gui.keys.roster import Roster, parse
+from approver_gui.text import first_words
+from approver_gui.tokens.codec import comparison_digest
 from approver_gui.tokens.policy import dump as dump_change
 from approver_gui.tokens.policy import parse as parse_change
 from approver_gui.tokens.voters import Policy
@@ -137,6 +139,28 @@ def test_policy_dialog_enables_rejection_blocks(policy_ui):
     policy_ui.settle()
     assert policy_ui.kept.policy == Policy(rejection_blocks=True)
     assert "A rejection blocks execution" in told(policy_ui.page.policy_panel)
+
+
+@pytest.mark.long
+def test_policy_dialog_says_whom_the_minimum_binds(policy_ui):
+    policy_ui.page.policy_panel.change.click()
+    assert "every key, and to the admins' approvals" in told(policy_ui.dialog(PolicyDialog))
+
+
+@pytest.mark.long
+def test_comparison_words_are_shown_until_the_change_is_adopted(policy_ui, signed_by):
+    policy_ui.require_sheets()
+    panel = policy_ui.page.policy_panel
+    assert "Comparison words" not in told(panel)
+    path = policy_ui.request_relaxation()
+    words = first_words(comparison_digest(parse_change(path.read_bytes())))
+    assert f"Comparison words for {path.name}: {words}" in told(panel)
+
+    dialog = policy_ui.add(*signed_by(path, "user2", "user3"))
+    assert all(word in told(dialog) for word in words.split())
+    dialog.primary.click()
+    policy_ui.settle()
+    assert "Comparison words" not in told(panel)
 
 
 @pytest.mark.long

@@ -14,9 +14,10 @@ from approver_gui.flows.ceremony.operations import (
     ShareKeyWith,
     UnshareKeyFrom,
 )
+from approver_gui.hsm.requests import ListKeys
 from approver_gui.hsm.types import Role, Service
 from approver_gui.keys.algorithms import KeyKind
-from tests.flows.cluster_harness import word
+from tests.flows.cluster_harness import before, refused, word
 from tests.ui.coordinator.shown_pages import OperationPageDriver
 from tests.ui.findings import texts
 from tests.ui.onlooker import type_twice
@@ -187,6 +188,18 @@ def test_crypto_user_changes_own_password_without_approvals(operation_ui, coordi
     operation_ui.ask()
     assert not page.trouble.isVisible()
     assert coordinator_ui.state.runs[-1].stage.name == "executed"
+
+
+def test_forms_show_why_the_cluster_did_not_list_the_keys(operation_ui, coordinator_ui):
+    page = operation_ui.page
+    coordinator_ui.backstage.troubles[ListKeys] = before(refused())
+    coordinator_ui.context.do(lambda flow: flow.survey())
+    coordinator_ui.settle()
+    assert page.missing.text() == "The cluster did not list its keys: There is no room"
+    coordinator_ui.backstage.troubles.clear()
+    coordinator_ui.context.do(lambda flow: flow.survey())
+    coordinator_ui.settle()
+    assert page.missing.text() == "Choose the file to sign."
 
 
 def test_forms_explain_an_empty_list_of_keys_users_or_quorum_values(

@@ -5,6 +5,8 @@ from dataclasses import replace
 
 import pytest
 from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QPushButton
 
 from approver_gui.flows.people.overview import PeopleOverview
 from approver_gui.flows.people.roster import RosterReview
@@ -345,3 +347,26 @@ def test_removing_a_key_warns_if_the_policy_requires_its_person(coordinator_ui, 
     dialog = coordinator_ui.dialog(RemoveKeyDialog)
     assert "requires an approval from Person user3" in told(dialog.cost)
     dialog.reject()
+
+
+def test_rare_actions_are_under_more_and_reachable_by_keyboard(coordinator_ui, page):
+    choose(page, USER3)
+    buttons = (it for it in page.findChildren(QPushButton) if it.isVisible())
+    shown = {it.text() for it in buttons}
+    menus = [[it.text() for it in more.menu.actions()] for more in (page.more, page.panel.more)]
+    assert menus == [
+        ["Import roster...", "Export roster...", "Save as CSV..."],
+        [
+            "Change key in the roster only...",
+            page.panel.person.text(),
+            page.panel.remove.text(),
+        ],
+    ]
+    assert not shown & {*menus[0], *menus[1]}
+
+    more = page.panel.more
+    assert more.link.focusPolicy() & Qt.FocusPolicy.TabFocus
+    QTest.keyClick(more.link, Qt.Key.Key_Space)
+    for key in (Qt.Key.Key_Down, Qt.Key.Key_Down, Qt.Key.Key_Return):
+        QTest.keyClick(more.menu, key)
+    assert coordinator_ui.dialog(PersonDialog).isVisible()

@@ -19,6 +19,7 @@ from approver_gui.signing.checks import doubt
 from approver_gui.text import say
 from approver_gui.ui.coordinator.people.people_form import PeopleAction
 from approver_gui.ui.coordinator.setup import dialogs
+from approver_gui.ui.coordinator.setup._id_question import NewIdDialog, SameClusterDialog
 from approver_gui.ui.coordinator.setup.authority_dialogs import AuthoritiesDialog
 from approver_gui.ui.coordinator.setup.plan_page import StartDialog
 from approver_gui.ui.coordinator.setup.side_card import SetupReportDialog, StepsDialog
@@ -31,6 +32,7 @@ from tests.ui.coordinator.setup.two_machines import opened
 from tests.ui.scenes import Scene, dialogs_opened_by
 
 CLUSTER = "cluster-2abcdefghij"
+ID_QUESTION = IdQuestion("cluster-k4xq7mzt2ab", CLUSTER, has_known_hsm=False, can_be_same=True)
 
 
 def every_setup(stage: SetupStage, size: tuple[int, int]) -> Iterator[Scene]:
@@ -80,8 +82,7 @@ def _other_stops(stage: SetupStage) -> Iterator[Scene]:
     host = HostPlan(
         text, "/opt/cloudhsm/etc/customerCA.crt", (HostStep(text, line),), (), (line,)
     )
-    question = IdQuestion("cluster-k4xq7mzt2ab", CLUSTER, has_known_hsm=False, can_be_same=True)
-    asking = replace(facts, id_question=question)
+    asking = replace(facts, id_question=ID_QUESTION)
     controller.progress = replace(finished, facts=asking, stop=stops.IssuerStop())
     controller.changed.emit()
     yield "set-up: different cluster ID", stage.page.window()
@@ -118,6 +119,8 @@ def _dialogs(stage: SetupStage) -> Iterator[Scene]:
         lambda: StepsDialog(controller, window).open(),
         lambda: SetupReportDialog(controller, window).open(),
         lambda: StartDialog(stage.page.plan.state, context.settings, window).open(),
+        lambda: NewIdDialog(controller, controller.plan, window).open(),
+        lambda: SameClusterDialog(context, ID_QUESTION, window).open(),
         lambda: dialogs.PasteDialog(window).open(),
         lambda: dialogs.ImportSignedDialog(window).open(),
         lambda: dialogs.SkipBackupDialog(window).open(),
