@@ -8,14 +8,18 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QApplication, QCheckBox, QLineEdit, QPlainTextEdit, QPushButton
 
+from approver_gui.errors import HsmUnreachableError
 from approver_gui.flows.cluster.cluster_connection import to_text
 from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.plan_store import PlanStore
 from approver_gui.flows.setup.plan_writer import open_plan
+from approver_gui.hsm.requests import DescribeHsms
 from approver_gui.journal import Act
 from approver_gui.settings import Settings, save
+from approver_gui.text import say
 from approver_gui.ui.coordinator.controller import CEREMONY, CLUSTER, PEOPLE, SETUP
 from approver_gui.ui.help.window import HelpWindow
+from tests.flows.cluster_harness import before
 from tests.headless.codes import DONE
 from tests.headless.setup_site import WORD
 from tests.journeys.restored_site import NEW, OLD, TEAM, RestoredSite
@@ -181,11 +185,11 @@ def test_guide_adds_a_user_whom_the_backup_lacks(open_window, tmp_path):
     site.log_in()
     site.restore()
     user = open_window(site)
-    before = stored_files(site)
+    stored = stored_files(site)
     user.change_id()
     user.read('older than the missing users.*answer "Only the HSMs were replaced"')
     user.click("Cancel")
-    assert stored_files(site) == before
+    assert stored_files(site) == stored
 
     user.connect()
     user.click("Only the HSMs were replaced")
@@ -272,7 +276,7 @@ def test_replaced_hsms_need_one_click_and_can_be_corrected_later(open_window, si
 
 def test_refused_or_cancelled_id_changes_nothing(open_window, site):
     user = open_window(site)
-    before = stored_files(site)
+    stored = stored_files(site)
     user.turn_to(SETUP)
     user.click("Continue the set-up")
     user.read("change the cluster ID on the Set-up tab")
@@ -283,7 +287,7 @@ def test_refused_or_cancelled_id_changes_nothing(open_window, site):
     user.read("already has the ID")
     user.enter_id(NEW)
     user.click("Cancel")
-    assert stored_files(site) == before
+    assert stored_files(site) == stored
     assert not user.stage.context.journal.find(Act.CLUSTER_ID_CHANGED)
 
 
@@ -341,11 +345,77 @@ def test_id_that_was_confirmed_too_early_leads_to_the_command(open_window, tmp_p
     assert "user4 was deleted" in site.finish(*options).out
 
 
+@pytest.mark.parametrize("is_trial", [False, True])
+def test_cluster_that_was_recorded_as_separate_can_be_joined(open_window, tmp_path, is_trial):
+    site = changed_team(RestoredSite(tmp_path / "site"))
+    site.log_in()
+    site.restore()
+    user = open_window(site)
+    if is_trial:
+        user.type("Cluster ID", NEW)
+        site.connect += f" cluster={NEW}"
+    user.connect()
+    if not is_trial:
+        user.click("Connect to this cluster anyway")
+    user.turn_to(SETUP)
+    user.click("Change cluster ID")
+    user.enter_id()
+    if not is_trial:
+        user.click("It is the same cluster$")
+    user.read("hsm public-key with --new-hsms")
+    user.click("Cancel")
+
+    assert site.log_in("--new-hsms").code == DONE
+    user.click("Change cluster ID")
+    user.enter_id()
+    if not is_trial:
+        user.click("It is the same cluster$")
+    user.read("user4 was deleted")
+
+
+def test_open_change_of_people_continues_with_the_new_id(open_window, tmp_path):
+    site = RestoredSite(tmp_path / "site")
+    site.connect += f" cluster={OLD}"
+    site.apply(*TEAM, "user4")
+    store_plan(site)
+    site.back_up()
+    user = open_window(site)
+    user.connect()
+    user.turn_to(PEOPLE)
+    user.select_user("user4")
+    user.click("Remove person")
+    user.click("Start")
+    user.stage.answer_stop()
+    site.restore()
+
+    user.change_id()
+    user.turn_to(PEOPLE)
+    user.click("Continue")
+    user.stage.finish_change()
+
+    assert "user4" not in site.user_names()
+    assert [it.cluster_id for it in site.recorded().book.faces()] == [NEW]
+
+
+def test_typo_in_a_plan_that_never_ran_is_corrected_without_a_question(open_window, tmp_path):
+    site = RestoredSite(tmp_path / "site")
+    site.write()
+    store_plan(site)
+    unreachable = HsmUnreachableError(say("No connection"), say("Timeout."), say("Try again."))
+    site.troubles[DescribeHsms] = before(unreachable)
+    user = open_window(site)
+    user.turn_to(SETUP)
+    user.click("Change cluster ID")
+    user.enter_id()
+    assert PlanStore(site.places).load().target.cluster_id == NEW
+    assert not user.stage.context.journal.find(Act.CLUSTER_ID_CHANGED)
+
+
 def test_restore_without_a_plan_is_not_recorded_and_opens_the_guide(open_window, site):
     PlanStore(site.places).clear()
     user = open_window(site)
     user.connect()
-    before = stored_files(site)
+    stored = stored_files(site)
     user.find(QPushButton, "It was restored from a backup").click()
     user.stage.settle()
     assert "can approve again" in user.stage.text
@@ -356,7 +426,7 @@ def test_restore_without_a_plan_is_not_recorded_and_opens_the_guide(open_window,
     )
     assert guide.section.title == "Restore a cluster from a backup"
     guide.close()
-    assert stored_files(site) == before
+    assert stored_files(site) == stored
 
 
 def test_form_says_that_an_unknown_id_is_a_separate_cluster(open_window, site):

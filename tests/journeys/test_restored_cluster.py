@@ -412,7 +412,7 @@ def test_wrong_passwords_at_the_optional_prompt_neither_lock_nor_skip(site):
     for _run in range(3):
         ended = site.run_bare(typed=as_admin)
         assert ended.code != DONE
-    assert re.search("(?s)was not tried.*hsm public-key", ended.err)
+    assert re.search("(?s)only Enter works.*was not tried.*hsm public-key", ended.err)
     assert logins(site)[before:] == ["user1"] * 2
     assert "user4" in site.user_names()
 

@@ -169,6 +169,7 @@ def former_cluster(known: Sequence[KnownCluster], former_id: str, new_id: str) -
         detail = say("No cluster on this computer has the ID {former} now.")
     elif new_id in clusters:
         detail = say("{cluster} is already recorded as a separate cluster.")
+        raise _separate_cluster_refusal(detail.put(cluster=new_id))
     else:
         return clusters[former_id]
     raise id_refusal(detail.put(cluster=new_id, former=former_id))
@@ -181,11 +182,19 @@ def require_reached(
     recorded = _recorded(known, address, identity)
     if recorded and former != recorded[0]:
         detail = say("The connection belongs to {name}.")
-        raise id_refusal(detail.put(name=recorded[0].words()))
+        raise _separate_cluster_refusal(detail.put(name=recorded[0].words()))
 
 
 def id_refusal(detail: Sentence) -> RefusedError:
     return RefusedError(CANNOT_CHANGE_ID, detail, CHECK_HOST)
+
+
+def _separate_cluster_refusal(detail: Sentence) -> RefusedError:
+    hint = say(
+        "If that is the restored cluster, have the key's owner run approver-gui hsm public-key"
+        " with --new-hsms, which joins the two, and try again. Otherwise: {check}"
+    )
+    return RefusedError(CANNOT_CHANGE_ID, detail, hint.put(check=CHECK_HOST))
 
 
 def _executor_address(cluster: KnownCluster) -> str:

@@ -29,12 +29,13 @@ def password_advice(plan: SetupPlan, entries: Iterable[Entry]) -> Sentence | Non
         return None
     message = say(
         "The HSM passwords of {users} were entered on this computer, and together they are a"
-        " quorum. Have each person change theirs on another computer. No quorum may share one."
+        " quorum. Have each person change theirs on another computer. No quorum may use the"
+        " same computer."
     )
     if plan.target.is_rehearsal:
         message = say(
             "On a real cluster, {users} would now each change their HSM password on another"
-            " computer, and no quorum would share one."
+            " computer, and no quorum would use the same computer."
         )
     return message.put(users=listed(dict.fromkeys(it.username for it in (*admins, *approvers))))
 

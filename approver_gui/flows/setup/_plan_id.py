@@ -40,7 +40,7 @@ class PlanIdChange:
         """
         if self.new_id == self.former_id:
             raise self._same_id_error()
-        if self._is_recorded():
+        if self._concerns_only_plan():
             return None
         former = former_cluster(self._clusters.faces(), self.former_id, self.new_id)
         has_known_hsm = bool(former.hsms & self.runner.flow.reached_hsms())
@@ -48,19 +48,20 @@ class PlanIdChange:
 
     def confirm(self) -> None:
         """Record that it is the same cluster, and then store the changed plan."""
-        if not self._is_recorded():
+        if not self._concerns_only_plan():
             self.runner.confirm_same_cluster(self.former_id)
         self._store.save(self.runner.plan)
 
-    def _is_recorded(self) -> bool:
-        """Return whether the plan's cluster already has the new ID, such as from a command."""
+    def _concerns_only_plan(self) -> bool:
+        """Return whether the cluster was never reached, or already has the new ID."""
         known = self._clusters.faces()
+        address = to_text(self.runner.plan.target.connection)
         cluster = next((it for it in known if it.cluster_id == self.new_id), None)
         if cluster is None:
-            return False
+            return not any(self.former_id in it.idents or address in it.ways for it in known)
         if any(self.former_id in it.idents for it in known):
             return self.former_id in cluster.idents
-        return to_text(self.runner.plan.target.connection) in cluster.ways
+        return address in cluster.ways
 
     def _same_id_error(self) -> RefusedError:
         hint = say("Enter the ID that the CloudHSM console shows for the restored cluster.")

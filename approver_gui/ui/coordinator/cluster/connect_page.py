@@ -720,8 +720,8 @@ class ConnectPage(Page):
         are_all_new = isinstance(error, UnknownHsmsError) and error.are_all_new
         question = tr(
             "All HSMs are new. Was the cluster restored from a backup, or were only its HSMs"
-            " replaced? If it is a trial restore and the original is still in use, enter its ID"
-            " below to connect to it as a separate cluster."
+            " replaced? If it is a trial restore and the original is still in use, enter the"
+            " restored cluster's ID below to connect to it as a separate cluster."
         )
         self._question.tell(question if are_all_new else "")
         self.restored.setVisible(are_all_new)
