@@ -238,6 +238,24 @@ def test_everyday_question_finds_its_task_first(english, german, topic):
         assert manual.search(query)[0].location == manual.locate(f"tasks#{topic}")
 
 
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("english", "german", "topic"),
+    [
+        ("decline a request", "wie lehne ich ab", "approver#reject-a-request"),
+        ("turn down a request", "nein sagen", "approver#reject-a-request"),
+        ("which user and role", "welcher Benutzer und welche Rolle", "approver#sign-a-token"),
+        ("which username", "welchen Benutzernamen eingeben", "approver#sign-a-token"),
+        ("too few approvals", "Quorum Failed", "tokens#the-clusters-error-messages"),
+        ("token table is full", "Cluster lehnt Token ab", "tokens#the-clusters-error-messages"),
+    ],
+)
+def test_approvers_question_is_answered_in_the_first_three_results(english, german, topic):
+    for manual, query in ((Manual("en"), english), (Manual("de"), german)):
+        found = [result.section for result in manual.search(query)[:3]]
+        assert manual.section(manual.locate(topic)) in found
+
+
 @pytest.mark.parametrize(
     ("text", "query", "matches"),
     [

@@ -129,6 +129,15 @@ def test_import_accepts_openssl_key_and_leaves_file_unchanged(console, pem_file)
     assert "The PEM file is unchanged" in ended.err
 
 
+def test_import_refuses_a_dsa_key_without_the_librarys_warning(console, pem_file):
+    parameters = pem_file.with_name("parameters")
+    parameters.write_bytes(openssl("dsaparam", "1024"))
+    pem_file.write_bytes(openssl("gendsa", str(parameters)))
+    ended = console.run("keys", "import", "k", pem_file, "--passphrase-only", typed=TWICE)
+    assert "another type (DSA)" in ended.err
+    assert "deprecated" not in ended.err
+
+
 @pytest.mark.linux_only("needs /dev/fd")
 def test_import_reads_key_from_pipe(console, pem_file):
     with piped(pem_file.read_text()) as key:
