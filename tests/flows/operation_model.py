@@ -13,6 +13,7 @@ from itertools import combinations
 from typing import NamedTuple
 
 CLOCK_TOLERANCE = timedelta(hours=1)  # how long a scanned payload may outlive its token
+RECEIPT_WAIT = timedelta(days=30)  # a payload is kept while its receipt is due
 
 
 class Transfer(NamedTuple):
@@ -193,7 +194,9 @@ class ApproverModel:
 
     def may_have_copy(self, file: PaymentFile, now: datetime) -> bool:
         memory = self.memory[file]
-        return bool(memory.reviews(now)) or now < (memory.scanned_until or now)
+        awaits_receipt = any(token not in memory.receipts for token in memory.approvals)
+        grace = RECEIPT_WAIT if awaits_receipt else timedelta()
+        return bool(memory.reviews(now - grace)) or now < (memory.scanned_until or now)
 
     def _history_warnings(self, file: PaymentFile, now: datetime) -> Bounds:
         others = {other: memory for other, memory in self.memory.items() if other != file}

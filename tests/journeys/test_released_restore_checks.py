@@ -59,7 +59,7 @@ def test_open_warnings_stay_and_answered_ones_do_not_return(site):
     ended = site.run_as_admin("--dry-run")
     assert "key of user3 was replaced" in ended.err
     assert "user4 was deleted" not in ended.out + ended.err
-    assert "Not checked since the restore: k." in site.execute("--delete-user", "user2").err
+    assert "Not checked since the restore: k." in site.execute("--delete-user", "user3").err
 
 
 def test_paused_change_still_expects_the_present_key(site):

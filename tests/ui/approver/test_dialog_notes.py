@@ -15,6 +15,7 @@ from tests.headless.console import Console
 from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.approver.requests import send_request
 from tests.ui.approver.test_window import check_network
+from tests.ui.backup.steps import with_backups
 from tests.ui.findings import told
 from tests.ui.stage import key_dialogs
 
@@ -77,18 +78,15 @@ def test_key_dialog_mentions_the_network_only_while_it_is_connected(approver, ki
         assert says(dialog, CONNECTED) == is_shown
 
 
-def test_restore_of_records_mentions_the_network_only_with_a_key(approver, tmp_path):
+def test_restore_of_records_mentions_the_network_only_with_a_key(stage, tmp_path):
+    approver = with_backups(stage)
     check_network(approver, Airgap(("wlan0",)))
     backups = tmp_path / "backups"
     backups.mkdir()
     console = Console(tmp_path / "old-home")
     console.make_key()
-    assert (
-        console.run(
-            "backup", "create", "--out", backups, "--with-key", "mine", typed=[PASSPHRASE]
-        ).code
-        == 0
-    )
+    create = ("backup", "create", "--out", backups, "--with-key", "mine")
+    assert console.run(*create, typed=[PASSPHRASE]).code == 0
     approver.context.restore_asked.emit(backups)
     approver.settle()
     dialog = approver.dialog(RestoreRecordsDialog)
