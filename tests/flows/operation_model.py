@@ -134,6 +134,10 @@ class Memory:
     was_first: bool = False  # whether it was signed while the history was empty
     scanned_until: datetime | None = None
 
+    @property
+    def awaits_receipt(self) -> bool:
+        return any(token not in self.receipts for token in self.approvals)
+
     def reviews(self, now: datetime) -> list[Handout]:
         return [request for request in self.acceptances if now < request.until]
 
@@ -194,8 +198,7 @@ class ApproverModel:
 
     def may_have_copy(self, file: PaymentFile, now: datetime) -> bool:
         memory = self.memory[file]
-        awaits_receipt = any(token not in memory.receipts for token in memory.approvals)
-        grace = RECEIPT_WAIT if awaits_receipt else timedelta()
+        grace = RECEIPT_WAIT if memory.awaits_receipt else timedelta()
         return bool(memory.reviews(now - grace)) or now < (memory.scanned_until or now)
 
     def _history_warnings(self, file: PaymentFile, now: datetime) -> Bounds:
@@ -234,8 +237,11 @@ class ApproverModel:
         if memory.rejections:
             (must if memory.is_rejected else may).add(Concern("rejected"))
         names = {file.name for file in self.waiting(now) - {handout.file}}
-        if handout.is_token and not reviews and handout.file.name in names:
-            must.add(Concern("other file"))
+        unfinished = {
+            file.name for file, m in self.memory.items() if m.reviews(now) and m.awaits_receipt
+        }
+        if handout.is_token and not reviews and handout.file.name in names | unfinished:
+            (must if handout.file.name in names else may).add(Concern("other file"))
         return Bounds(frozenset(must), frozenset(must | may))
 
 
