@@ -244,6 +244,10 @@ def test_everyday_question_finds_its_task_first(english, german, topic):
     [
         ("decline a request", "wie lehne ich ab", "approver#reject-a-request"),
         ("turn down a request", "nein sagen", "approver#reject-a-request"),
+        ("refuse to approve", "Genehmigung verweigern", "approver#reject-a-request"),
+        ("refuse approval", "Genehmigung ablehnen", "approver#reject-a-request"),
+        ("reject a token", "Token ablehnen", "approver#reject-a-request"),
+        ("how do I approve", "Token genehmigen", "approver#sign-a-token"),
         ("which user and role", "welcher Benutzer und welche Rolle", "approver#sign-a-token"),
         ("which username", "welchen Benutzernamen eingeben", "approver#sign-a-token"),
         ("too few approvals", "Quorum Failed", "tokens#the-clusters-error-messages"),
