@@ -359,7 +359,13 @@ def _remove(folder: Path, hive: str) -> None:
     else:  # without _?=, as in "Installed apps"
         _set_up("/CurrentUser", program=folder / "uninstall.exe")
     _wait(lambda: not folder.exists())  # the uninstaller continues in a copy of itself
-    menus = [path for path in DRIVE.rglob("Approver GUI*") if ".tmp" not in str(path)]
+    # That copy may still be deleting its temporary folder. Unlike rglob, os.walk allows this.
+    menus = [
+        Path(parent, name)
+        for parent, folders, files in os.walk(DRIVE)
+        for name in (*folders, *files)
+        if name.startswith("Approver GUI") and ".tmp" not in f"{parent}/{name}"
+    ]
     _require(not menus, f"files were left behind: {menus}")
     for key in (REMOVAL, r"Software\Classes\approver-gui.token"):
         _wine("reg", "query", rf"{hive}\{key}", code=1)  # the registry key must not exist
