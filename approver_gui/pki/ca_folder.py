@@ -156,7 +156,9 @@ def read_csr(path: Path) -> CsrSummary:
     try:
         csr, key = read_holder(path)
     except ParseError as error:
-        raise RefusedError(title, about(path.name, error.what), hint) from error
+        raise RefusedError(
+            title, about(path.name, error.what), error.next_step(hint)
+        ) from error
     if not isinstance(csr, x509.CertificateSigningRequest):
         raise RefusedError(title, about(path.name, say("it is a certificate, not a CSR")), hint)
     return CsrSummary(

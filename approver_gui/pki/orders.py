@@ -22,6 +22,7 @@ from cryptography.hazmat.primitives.asymmetric import ec, ed25519, mldsa, rsa
 from cryptography.hazmat.primitives.asymmetric.types import CertificatePublicKeyTypes
 from cryptography.x509.oid import AuthorityInformationAccessOID, ExtendedKeyUsageOID, NameOID
 
+from approver_gui.incoming.file_types import INTEGER, SEQUENCE, element
 from approver_gui.incoming.mail import out_of_mail
 from approver_gui.incoming.pem import blocks
 from approver_gui.incoming.text import ParseError, base64_bytes, decode_text
@@ -35,7 +36,14 @@ from approver_gui.keys.certifying import (
     key_usage,
 )
 from approver_gui.pki.alternative_names import NAME_TYPES
-from approver_gui.pki.drafts import Artefact, extension, read_draft
+from approver_gui.pki.drafts import (
+    Artefact,
+    DraftKind,
+    children,
+    extension,
+    read_draft,
+    with_signature,
+)
 from approver_gui.pki.order_file import (
     OrderError,
     OrderTable,
@@ -58,6 +66,7 @@ from approver_gui.pki.record import (
     read_objects,
     revocation_reason,
     scan,
+    skipped_crl_warnings,
 )
 from approver_gui.text import grouped, same_name, say
 
@@ -241,12 +250,18 @@ def read_holder(path: Path) -> tuple[_Holder, _Key]:
     if len(csrs) + has_certificate != 1:
         raise ParseError(say("the file must contain either one CSR or a certificate"))
     holder: _Holder = as_chain(objects)[0] if has_certificate else csrs.pop()
+    oid = cast("x509.Certificate", holder).public_key_algorithm_oid  # CSRs have it too
     key = None
     with suppress(ValueError, *NOT_UNDERSTOOD):
         # The builder would turn a key that is restricted to RSA-PSS into an unrestricted one.
-        oid = cast("x509.Certificate", holder).public_key_algorithm_oid  # CSRs have it too
         if oid != x509.PublicKeyAlgorithmOID.RSASSA_PSS:
             key = holder.public_key()
+    if key is None and oid == x509.PublicKeyAlgorithmOID.EC_PUBLIC_KEY:
+        message = say(
+            "the public key is damaged or its curve is unsupported, as are brainpoolP224r1,"
+            " brainpoolP320r1 and explicit Brainpool parameters"
+        )
+        raise ParseError(message, say("ask for a CSR on a named curve such as P-256"))
     if not isinstance(key, tuple(_PRIVATE_HALVES)):
         raise ParseError(say("the public key is damaged or of an unsupported type"))
     if isinstance(holder, x509.CertificateSigningRequest) and not _is_self_signed(holder):
@@ -553,11 +568,7 @@ def _crl(order: OrderTable, issuer: x509.Certificate, now: datetime) -> bytes:
         entries = list(last)
         number = crl_number(last) + 1
     elif not order.flag("first"):
-        message = say(
-            "the CA's record contains no CRL; add the newest CRL to the record's folder, or"
-            " set first = true if this CA has never issued one"
-        )
-        raise order.error("first", message)
+        raise _missing_crl_error(order, issuer)
     listed = {entry.serial_number: entry for entry in entries}
     ordered = {e.serial_number: e for e in _revocations(order, issuer, min(begin, now), listed)}
     entries = [ordered.get(entry.serial_number, entry) for entry in entries]
@@ -568,6 +579,17 @@ def _crl(order: OrderTable, issuer: x509.Certificate, now: datetime) -> bytes:
     extensions = (authority_identifier(issuer), False), (x509.CRLNumber(number), False)
     builder = builder.last_update(begin).next_update(end)
     return _draft(order, builder, extensions, issuer.public_key())
+
+
+def _missing_crl_error(order: OrderTable, issuer: x509.Certificate) -> OrderError:
+    skipped = skipped_crl_warnings(order.file("record", Path), issuer.subject, ())
+    if warning := next(skipped, None):
+        return OrderError("first", say("The CA's record contains no usable CRL."), warning)
+    message = say(
+        "the CA's record contains no CRL; add the newest CRL to the record's folder, or"
+        " set first = true if this CA has never issued one"
+    )
+    return order.error("first", message)
 
 
 def _revocations(
@@ -609,10 +631,28 @@ def _crl_entry(
         moment = earlier.revocation_date_utc
         outdated = x509.CRLReason.oid, _HOLD_INSTRUCTION
         kept = [item for item in earlier.extensions if item.oid not in outdated]
-    entry = x509.RevokedCertificateBuilder(serial, extensions=kept).revocation_date(moment)
+    entry = x509.RevokedCertificateBuilder(abs(serial), extensions=kept).revocation_date(moment)
     if reason != REASONS[0]:  # RFC 5280 5.3.1 omits "unspecified"
         entry = entry.add_extension(x509.CRLReason(x509.ReasonFlags(reason)), critical=False)
-    return entry.build()
+    return entry.build() if serial >= 0 else _with_serial(entry.build(), serial)
+
+
+def _with_serial(entry: x509.RevokedCertificate, serial: int) -> x509.RevokedCertificate:
+    """Give a CRL entry a negative serial number, which RFC 5280 4.1.2.2 says to tolerate.
+
+    The library reads and copies such entries but does not build them, so this edits a
+    temporary CRL.
+    """
+    moment = entry.revocation_date_utc
+    builder = x509.CertificateRevocationListBuilder(x509.Name([]), moment, moment, [], [entry])
+    crl = builder.sign(ed25519.Ed25519PrivateKey.generate(), None)
+    version, algorithm, *fields, entries = children(crl.tbs_certlist_bytes)
+    _positive, *rest = children(children(entries)[0])
+    number = element(INTEGER, serial.to_bytes((~serial).bit_length() // 8 + 1, signed=True))
+    entries = element(SEQUENCE, element(SEQUENCE, b"".join((number, *rest))))
+    draft = element(SEQUENCE, b"".join((version, algorithm, *fields, entries)))
+    edited = with_signature(DraftKind.CRL, draft, algorithm, crl.signature)
+    return cast("x509.CertificateRevocationList", edited)[0]
 
 
 def _revocable_serial(path: Path, issuer: x509.Certificate) -> int:

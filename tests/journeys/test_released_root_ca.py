@@ -11,9 +11,10 @@ from pathlib import Path
 
 import pytest
 
+from approver_gui.errors import RefusedError
 from approver_gui.flows.certificates.root_ca import read_folder
 from approver_gui.pki.drafts import read_draft
-from approver_gui.pki.orders import prepare_order
+from approver_gui.pki.orders import prepare, prepare_order
 from tests.builders import a_file, a_service_token
 from tests.headless.codes import DONE
 from tests.headless.console import Console
@@ -67,3 +68,23 @@ def test_receipt_of_a_brainpool_certificate_verifies(team, name):
         "receipt", "verify", f"{path}.receipt.json", *options
     )
     assert ended.code == DONE, ended.out
+
+
+def test_order_with_lower_case_attribute_names_gives_the_same_subject(team):
+    stored = read_draft((team / "ca/root.der").read_bytes())
+    draft = read_draft(prepare(team / "ca/root.toml", NEXT_DAY))
+    assert draft.parsed.subject == stored.parsed.subject
+
+
+@pytest.mark.parametrize("name", CERTIFICATES)
+def test_refusal_of_a_brainpool_csr_names_the_curve(team, name):
+    with pytest.raises(RefusedError, match="curve is unsupported"):
+        prepare(team / f"ca/{name}.toml", NEXT_DAY)
+
+
+def test_version_2_file_is_imported_only_if_it_is_unencrypted(team):
+    console = Console(team / "new")
+    typed = ["pem pass", PASSPHRASE, PASSPHRASE]
+    ended = console.run("keys", "import", "k", team / "encrypted.key", typed=typed)
+    assert "encrypted PKCS#8 version 2" in ended.err
+    assert console.run("keys", "import", "k", team / "plain.key", typed=typed[1:]).code == DONE

@@ -1,0 +1,66 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Decide whether a file that cannot be parsed may be a CRL.
+
+This looks only at the first DER tags, so it works on truncated files and does not depend on
+what ``cryptography`` accepts. Sources: RFC 5280, 2986, 5652 and 5958.
+"""
+
+import base64
+import re
+
+from approver_gui.incoming.text import ParseError, decode_text, plain_bytes
+
+_LENGTH = rb"(?:[\x00-\x80]|\x81.|\x82..|\x83...|\x84....)"
+_SEQUENCE = rb"\x30" + _LENGTH
+_CRL_START = _SEQUENCE * 2 + rb"(?:\x02\x01\x01)?" + _SEQUENCE + rb"\x06"
+_CRL_IN_PKCS7 = rb"\xa1" + _LENGTH + _CRL_START
+_OTHER_STARTS = (
+    _SEQUENCE + rb"[\x02\x06\xa0]",  # a draft, private key, ECDSA signature, PKCS #7 or #12
+    _SEQUENCE * 2 + rb"\x06",  # a public key or an encrypted private key
+    _SEQUENCE * 2 + rb"\xa0\x03\x02",  # a certificate
+    _SEQUENCE * 2 + rb"\x02\x01\x00" + _SEQUENCE + rb"[\x30\x31]",  # a CSR
+)
+_NAME_ATTRIBUTE = b"\x06\x03\x55\x04"
+# Raw ECDSA and EdDSA, RSA and ML-DSA signatures have no structure, only a size.
+_SIGNATURE_BYTES = (56, 64, 96, 114, 132, *range(256, 513, 32), 2420, 3309, 4627)
+_PEM_BLOCK = re.compile(r"-----BEGIN ?([^\n-]*)-*([^-]*)")
+
+
+def may_be_crl(untrusted: bytes) -> bool:
+    """Return whether a DER, PEM or base64 file cannot be identified as anything else."""
+    if _is_other_object(untrusted):
+        return False
+    try:
+        text = decode_text(untrusted)
+    except ParseError:
+        return True
+    blocks = _PEM_BLOCK.findall(text) or [("", text)]
+    return not all(_is_other_block(label, body) for label, body in blocks)
+
+
+def starts_like_crl(untrusted: bytes) -> bool:
+    """Return whether the first bytes of a file are those of a CRL in DER or PEM."""
+    is_pem = b"-----BEGIN X509 CRL" in plain_bytes(untrusted)
+    return is_pem or re.match(_CRL_START, untrusted, re.DOTALL) is not None
+
+
+def _is_other_block(label: str, body: str) -> bool:
+    if label.endswith(("KEY", "PARAMETERS", "REQUEST", "SIGNATURE", "TRUSTED CERTIFICATE")):
+        return True
+    # Other labels prove nothing: certutil -encode labels any file CERTIFICATE.
+    digits = re.sub(r"[^A-Za-z0-9+/]", "", body)
+    if len(digits) % 4 == 1:  # less than a byte
+        digits = digits[:-1]
+    return "CRL" not in label and _is_other_object(base64.b64decode(digits + "=="))
+
+
+def _is_other_object(data: bytes) -> bool:
+    if any(re.match(start, data, re.DOTALL) for start in _OTHER_STARTS):
+        return re.search(_CRL_IN_PKCS7, data, re.DOTALL) is None
+    return _is_raw_signature(data)
+
+
+def _is_raw_signature(data: bytes) -> bool:
+    if len(data) not in _SIGNATURE_BYTES or starts_like_crl(data) or _NAME_ATTRIBUTE in data:
+        return False
+    return not data.strip(b"\xef\xbb\xbf\xfe\xff").isascii()  # Text, or an erased block.

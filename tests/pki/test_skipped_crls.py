@@ -1,0 +1,151 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the warnings about skipped CRLs, and for recovering their revocations."""
+
+import base64
+from datetime import timedelta
+
+import pytest
+from cryptography.hazmat.primitives import hashes
+from cryptography.hazmat.primitives.asymmetric import ec
+from cryptography.hazmat.primitives.serialization import (
+    BestAvailableEncryption,
+    Encoding,
+    NoEncryption,
+    PrivateFormat,
+    pkcs7,
+)
+
+from approver_gui.errors import RefusedError
+from approver_gui.flows.certificates.root_ca import read_folder
+from approver_gui.pki._crl_detection import may_be_crl
+from approver_gui.pki.drafts import spki_of
+from approver_gui.pki.order_warnings import order_warnings
+from approver_gui.pki.record import crl_number, read_record
+from tests.cluster.foundry import pem
+from tests.pki.authority import CRL, LEAF, SoftwareCa, csr
+
+FORMS = {
+    "DER": bytes,
+    "PEM": lambda der: pem(der, "X509 CRL"),
+    "certutil": lambda der: pem(der, "CERTIFICATE"),
+    "UTF-16": lambda der: pem(der, "X509 CRL").decode().encode("utf-16"),
+    "base64": base64.encodebytes,
+}
+
+
+@pytest.fixture
+def ca(tmp_path):
+    ca = SoftwareCa(tmp_path / "ca")
+    ca.serials = {name: ca.issue(f"{name}.pem", LEAF).serial_number for name in "ab"}
+    ca.issue("1.crl", CRL | {"first": True})
+    return ca
+
+
+@pytest.fixture
+def absent_crl(ca) -> bytes:
+    """CRL number 2, which revokes a.pem and is not in the folder."""
+    crl = publish(ca, "2.crl", "a")
+    (ca.folder / "2.crl").unlink()
+    return crl.public_bytes(Encoding.DER)
+
+
+def publish(ca, file_name, *names, **more):
+    ca.now += timedelta(days=1)
+    revoke = [{"certificate": f"{name}.pem"} for name in names]
+    return ca.issue(file_name, CRL | {"revoke": revoke} | more)
+
+
+def warnings_of(ca) -> str:
+    """Return the warnings, which must be the same for ``issued``, the tab and ``prepare``."""
+    warnings = read_record(ca.folder, ca.folder / "root.pem").warnings
+    assert read_folder(ca.folder, (), ca.now).warnings == warnings
+    assert order_warnings(CRL, ca.folder, ca.draft(CRL).data) == warnings
+    return " ".join(map(str, warnings))
+
+
+@pytest.mark.parametrize("form", FORMS)
+def test_crl_is_recognised_wherever_it_is_truncated(absent_crl, form):
+    data = FORMS[form](absent_crl)
+    assert [size for size in range(len(data)) if not may_be_crl(data[:size])] == []
+
+
+@pytest.mark.parametrize(
+    ("name", "damage"),
+    [
+        ("2.der", lambda der: der[:96]),
+        ("2.CER", lambda der: der + b"\n"),
+        ("2.der", lambda der: b"\1" + der[1:]),
+        ("2.der", lambda _der: bytes(512)),
+        ("2.der", lambda _der: b""),
+        ("2.crl", lambda der: pem(der, "X509 CRL")[:15]),
+        ("2.crl.txt", FORMS["PEM"]),
+        ("latest", bytes),
+    ],
+)
+def test_skipped_crl_is_named_until_it_is_replaced(ca, absent_crl, name, damage):
+    (ca.folder / name).write_bytes(damage(absent_crl))
+    assert warnings_of(ca).startswith(name)
+    assert "revocations may be missing" in warnings_of(ca)
+    (ca.folder / name).unlink()
+    (ca.folder / "2.der").write_bytes(absent_crl)
+    (ca.folder / "2.der.bak").write_bytes(absent_crl)
+    assert warnings_of(ca) == ""
+
+
+def test_refusal_names_the_only_crl_if_it_is_unreadable(ca, absent_crl):
+    (ca.folder / "1.crl").unlink()
+    (ca.folder / "2.der").write_bytes(absent_crl[:-1])
+    with pytest.raises(RefusedError, match="no usable CRL") as caught:
+        ca.draft(CRL)
+    assert "2.der cannot be read" in str(caught.value.hint)
+
+
+def test_drafts_keys_csrs_signatures_and_chains_cause_no_warning(ca, dice):
+    encryptions = NoEncryption(), BestAvailableEncryption(b"secret")
+    others = [
+        *(ca.draft(order).data for order in (CRL, LEAF)),
+        *(ca.key.private_bytes(Encoding.DER, PrivateFormat.PKCS8, it) for it in encryptions),
+        spki_of(ca.key.public_key()),
+        csr().public_bytes(Encoding.DER)[:-1],
+        ca.root.public_bytes(Encoding.DER)[:-1],
+        ca.key.sign(b"data", ec.ECDSA(hashes.SHA256())),
+        *(dice.randbytes(size) for size in (64, 256, 512, 3309)),
+        pkcs7.serialize_certificates([ca.root], Encoding.DER),
+    ]
+    others += [base64.b64encode(data) for data in others]
+    others.append(pkcs7.serialize_certificates([ca.root], Encoding.PEM))
+    for index, data in enumerate(others):
+        (ca.folder / f"other-{index}.der").write_bytes(data)
+    assert warnings_of(ca) == ""
+
+
+def assert_recovered(ca, crl, number):
+    assert {entry.serial_number for entry in crl} == {*ca.serials.values()}
+    assert crl_number(crl) == number
+    assert warnings_of(ca) == ""
+
+
+def test_reused_highest_number_is_corrected_by_moving_the_later_crl_out(ca, absent_crl):
+    publish(ca, "later.crl", "b")
+    (ca.folder / "2.der").write_bytes(absent_crl)
+    with pytest.raises(RefusedError, match=r"later\.crl and 2\.der are different CRLs"):
+        warnings_of(ca)
+    (ca.folder / "later.crl").unlink()
+    assert_recovered(ca, publish(ca, "last.crl", "b"), 3)
+
+
+def test_reused_earlier_number_is_corrected_by_revoking_the_named_serial(ca, absent_crl):
+    publish(ca, "later.crl", "b")
+    publish(ca, "3.crl")
+    (ca.folder / "2.der").write_bytes(absent_crl)
+    assert warnings_of(ca).endswith(f"again: {ca.serials['a']:x}.")
+    assert_recovered(ca, publish(ca, "last.crl", "a"), 4)
+
+
+def test_restarted_numbering_is_corrected_by_revoking_the_named_serial(ca, absent_crl):
+    (ca.folder / "1.crl").unlink()
+    publish(ca, "later.crl", "b", first=True)
+    (ca.folder / "2.der").write_bytes(absent_crl)
+    publish(ca, "3.crl")
+    assert warnings_of(ca).endswith(f"again: {ca.serials['b']:x}.")
+    assert_recovered(ca, publish(ca, "last.crl", "b"), 4)
