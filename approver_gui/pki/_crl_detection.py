@@ -19,10 +19,11 @@ _OTHER_STARTS = (
     _SEQUENCE * 2 + rb"\x06",  # a public key or an encrypted private key
     _SEQUENCE * 2 + rb"\xa0\x03\x02",  # a certificate
     _SEQUENCE * 2 + rb"\x02\x01\x00" + _SEQUENCE + rb"[\x30\x31]",  # a CSR
+    rb"\x06.[\x2a\x2b]",  # the name of a curve
 )
 _NAME_ATTRIBUTE = b"\x06\x03\x55\x04"
 # Raw ECDSA and EdDSA, RSA and ML-DSA signatures have no structure, only a size.
-_SIGNATURE_BYTES = (56, 64, 96, 114, 132, *range(256, 513, 32), 2420, 3309, 4627)
+_SIGNATURE_BYTES = (56, 64, 65, 96, 114, 128, 132, *range(256, 513, 32), 2420, 3309, 4627)
 _PEM_BLOCK = re.compile(r"-----BEGIN ?([^\n-]*)-*([^-]*)")
 
 
@@ -39,19 +40,29 @@ def may_be_crl(untrusted: bytes) -> bool:
 
 
 def starts_like_crl(untrusted: bytes) -> bool:
-    """Return whether the first bytes of a file are those of a CRL in DER or PEM."""
-    is_pem = b"-----BEGIN X509 CRL" in plain_bytes(untrusted)
-    return is_pem or re.match(_CRL_START, untrusted, re.DOTALL) is not None
+    """Return whether a file starts as a CRL does in DER, PEM, base64 or OpenSSL's text."""
+    text = plain_bytes(untrusted).decode("ascii", "replace")
+    if re.search(
+        r"^(-----BEGIN X509 CRL-+\s+M|Certificate Revocation List \(CRL\):)", text, re.M
+    ):
+        return True
+    forms = untrusted, _decoded(text.removeprefix("-----BEGIN CERTIFICATE-----"))
+    return any(re.match(_CRL_START, data, re.DOTALL) for data in forms)
 
 
 def _is_other_block(label: str, body: str) -> bool:
     if label.endswith(("KEY", "PARAMETERS", "REQUEST", "SIGNATURE", "TRUSTED CERTIFICATE")):
         return True
     # Other labels prove nothing: certutil -encode labels any file CERTIFICATE.
+    return "CRL" not in label and _is_other_object(_decoded(body))
+
+
+def _decoded(body: str) -> bytes:
+    """Decode base64 that may be truncated."""
     digits = re.sub(r"[^A-Za-z0-9+/]", "", body)
     if len(digits) % 4 == 1:  # less than a byte
         digits = digits[:-1]
-    return "CRL" not in label and _is_other_object(base64.b64decode(digits + "=="))
+    return base64.b64decode(digits + "==")
 
 
 def _is_other_object(data: bytes) -> bool:

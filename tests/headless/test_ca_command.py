@@ -81,11 +81,11 @@ def test_revocations_of_a_crl_with_a_repeated_number_are_reported_until_repeated
 
     serial = ca.issue("leaf.pem", LEAF).serial_number
     revoking = CRL | {"revoke": [{"certificate": "leaf.pem"}]}
-    ca.issue("theirs.txt", revoking | {"first": True})
+    ca.issue("../theirs.crl", revoking | {"first": True})
     ca.issue("1.crl", CRL | {"first": True})
     ca.issue("2.crl", CRL)
     assert warnings(CRL) == ("", "")
-    (ca.folder / "theirs.txt").rename(ca.folder / "theirs.crl")
+    (ca.folder / "../theirs.crl").rename(ca.folder / "theirs.crl")
     for text in warnings(CRL):
         assert f"from theirs.crl. Revoke these serial numbers again: {serial:x}." in text
     assert warnings(revoking)[1] == ""

@@ -5,6 +5,7 @@ import base64
 from datetime import timedelta
 
 import pytest
+from cryptography import x509
 from cryptography.hazmat.primitives import hashes
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.serialization import (
@@ -80,6 +81,8 @@ def test_crl_is_recognised_wherever_it_is_truncated(absent_crl, form):
         ("2.crl", lambda der: pem(der, "X509 CRL")[:15]),
         ("2.crl.txt", FORMS["PEM"]),
         ("latest", bytes),
+        ("2.txt", FORMS["certutil"]),
+        ("2.crl.part", lambda der: der[:-1]),
     ],
 )
 def test_skipped_crl_is_named_until_it_is_replaced(ca, absent_crl, name, damage):
@@ -146,6 +149,18 @@ def test_restarted_numbering_is_corrected_by_revoking_the_named_serial(ca, absen
     (ca.folder / "1.crl").unlink()
     publish(ca, "later.crl", "b", first=True)
     (ca.folder / "2.der").write_bytes(absent_crl)
+    record = read_record(ca.folder, ca.folder / "root.pem")
+    assert "later.crl is later than CRL 2" in str(record.warnings[-1])
     publish(ca, "3.crl")
     assert warnings_of(ca).endswith(f"again: {ca.serials['b']:x}.")
     assert_recovered(ca, publish(ca, "last.crl", "b"), 4)
+
+
+def test_revocation_in_a_skipped_crl_without_a_number_is_named(ca, absent_crl):
+    entries = list(x509.load_der_x509_crl(absent_crl))
+    builder = x509.CertificateRevocationListBuilder(
+        ca.root.subject, ca.now, ca.now, [], entries
+    )
+    ca.save("old.crl", builder.sign(ca.key, hashes.SHA256()))
+    assert warnings_of(ca).endswith(f"again: {ca.serials['a']:x}.")
+    assert_recovered(ca, publish(ca, "last.crl", "a", "b"), 2)
