@@ -15,12 +15,14 @@ import json
 import os
 import platform
 import re
+import shlex
 import shutil
 import subprocess
 import sys
 import tempfile
 import tomllib
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from dataclasses import asdict, dataclass, replace
 from itertools import chain
 from pathlib import Path
@@ -298,6 +300,28 @@ def create_empty(base: Path, place: Path) -> None:
             f"{base} cannot create a virtual environment:\n{done.stderr or done.stdout}",
             "Use a Python that includes the venv module.",
         )
+
+
+def ownership_advice(root: Path, user_id: int) -> str:
+    """Return how to regain the generated folders that another user owns, or "" if none."""
+    folders = (root / name for name in ("build", ".venv", ".rehearsal"))
+    foreign = [folder for folder in folders if _has_other_owner(folder, user_id)]
+    if not foreign:
+        return ""
+    names = ", ".join(folder.name for folder in foreign)
+    command = shlex.join(["sudo", "chown", "-R", str(user_id), *map(str, foreign)])
+    return (
+        f"Another user owns files in {names}, probably after sudo. Use a new clone, or run this"
+        f" and try again:\n\n    {command}"
+    )
+
+
+def _has_other_owner(folder: Path, user_id: int) -> bool:
+    with suppress(OSError):
+        return any(
+            path.lstat().st_uid != user_id for path in chain([folder], folder.rglob("*"))
+        )
+    return False
 
 
 def base_interpreter() -> Path:

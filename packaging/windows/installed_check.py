@@ -125,7 +125,7 @@ def register_the_context_menu() -> str:
     Wine does not evaluate the condition, so tests/packaging checks it against real names.
     """
     condition = _registry_value(rf"HKCU\{MENU}", "AppliesTo")
-    _require(condition.startswith('System.FileName:~"*-????????.json" OR '), condition)
+    _require(condition.startswith('(System.FileName:~"*-????????.json" OR '), condition)
     return f"{condition.count(' OR ') + 1} name patterns"
 
 

@@ -31,11 +31,14 @@ OutFile "${OUT}"
 !define NO_RIGHTS 5
 !define FILES_LEFT 6
 
-; The names of token files, in Advanced Query Syntax. Most end with eight digits of the digest (see propose_name in
-; flows/ceremony/sheets.py), followed by a number if the name was taken.
+; The names of token files, in Advanced Query Syntax. See propose_name in flows/ceremony/sheets.py, token_name in
+; flows/exchange/operation_names.py and send_transaction in flows/ceremony/batch.py. A number is added if a name was taken.
 !define NAMED "System.FileName:~"
-!define TOKEN_NAMES '${NAMED}"*-????????.json" OR ${NAMED}"*-????????-?.json" OR ${NAMED}"*token.json" OR \
-  ${NAMED}"*.unsigned.json" OR ${NAMED}"*.signed.json" OR ${NAMED}"*.signed-?.json"'
+!define NOT_NAMED "NOT System.FileName:~"
+!define TOKEN_NAMES '(${NAMED}"*-????????.json" OR ${NAMED}"*-????????-?.json" OR ${NAMED}"*token.json" OR \
+  ${NAMED}"*-token-?.json" OR ${NAMED}"*-token-??.json" OR ${NAMED}"*-token-???.json" OR \
+  ${NAMED}"*.part?.json" OR ${NAMED}"*.part??.json" OR ${NAMED}"*.part???.json" OR \
+  ${NAMED}"*.unsigned.json" OR ${NAMED}"*.signed.json" OR ${NAMED}"*.signed-?.json") AND ${NOT_NAMED}"*.sheet.json"'
 
 !define MULTIUSER_EXECUTIONLEVEL Highest
 !define MULTIUSER_MUI

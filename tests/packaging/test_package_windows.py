@@ -25,8 +25,10 @@ from windows.package import (
     pack_folder,
 )
 
-from approver_gui.flows.approving.sheet import SHEET_ENDING
+from approver_gui.flows.approving._reply_names import unused_reply_path
+from approver_gui.flows.approving.sheet import SHEET_ENDING, sheet_path_for
 from approver_gui.flows.ceremony.sheets import propose_name
+from approver_gui.flows.exchange.operation_names import receipt_name, token_name
 from approver_gui.flows.files import numbered
 from approver_gui.signing import parse
 from approver_gui.ui.coordinator.cluster.connect_page import CHALLENGE_FILE
@@ -161,7 +163,18 @@ def test_installer_does_not_change_default_program_for_json_files():
 
 def has_context_menu(name: str) -> bool:
     patterns = re.findall(r'\$\{NAMED\}"([^"]+)"', SETUP)
-    return any(fnmatchcase(name, pattern) for pattern in patterns)
+    (excluded,) = re.findall(r'\) AND \$\{NOT_NAMED\}"([^"]+)"', SETUP)
+    return any(fnmatchcase(name, it) for it in patterns) and not fnmatchcase(name, excluded)
+
+
+@pytest.mark.parametrize("part", [0, 1, 100])
+@pytest.mark.parametrize("number", [1, 10, 100])
+def test_context_menu_is_offered_for_the_tokens_of_an_operation(tmp_path, number, part):
+    token = tmp_path / token_name("a21be34e", number, part)
+    for path in (token, unused_reply_path(token, "ann", "signed")):
+        assert has_context_menu(path.name)
+        assert not has_context_menu(sheet_path_for(path).name)
+    assert not has_context_menu(receipt_name("a21be34e", part))
 
 
 @pytest.mark.parametrize(("whose", "about"), [("", ""), ("ann", ""), ("", "01-payments")])

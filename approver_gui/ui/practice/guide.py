@@ -1,8 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """The practice banner, the start-up progress window and the guide that drives them."""
 
+import shlex
+import sys
 from collections.abc import Callable, Sequence
 from functools import partial
+from pathlib import Path
 from typing import TYPE_CHECKING, TypeVar, cast
 
 from PySide6.QtCore import QObject, Qt
@@ -111,6 +114,14 @@ class PracticeBanner(Panel):
             announce(self, step)
 
 
+def _program_command() -> str:
+    """Return the command that starts this program, which ``dev.py run`` does not install."""
+    script = Path(__file__).parents[3] / "packaging/dev.py"
+    if script.is_file() and not Path(sys.executable).with_name("approver-gui").exists():
+        return shlex.join(["python3", str(script), "run"])
+    return "approver-gui"
+
+
 class PracticeEndDialog(TaskDialog):
     """The dialog that ends practice and suggests the next step for each role."""
 
@@ -129,7 +140,7 @@ class PracticeEndDialog(TaskDialog):
             "Set up a cluster. Open the coordinator's window on Linux and choose 'Set up a"
             " new cluster'. You can rehearse the set-up without an AWS account."
         )
-        coordinator += "\n\napprover-gui --coordinator"
+        coordinator += f"\n\n{_program_command()} --coordinator"
         self.put_above(
             MessagePanel("next", tr("If you approve requests"), approver),
             MessagePanel("next", tr("If you coordinate"), coordinator),
