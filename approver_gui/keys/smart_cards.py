@@ -32,6 +32,7 @@ from approver_gui.keys.inserted_cards import (
 from approver_gui.keys.sealed import MAX_NAME_CHARACTERS, check_name
 from approver_gui.signing import rsa_key
 from approver_gui.signing.messages import Secret
+from approver_gui.system import typed_path
 from approver_gui.text import say
 
 if TYPE_CHECKING:
@@ -190,8 +191,8 @@ class SmartCardKeys:
 
         If ``module`` is empty, all installed modules are tried.
         """
-        if Path(module).is_file():  # The helper process has another working directory.
-            module = str(Path(module).absolute())
+        if typed_path(module).is_file():  # The helper process has another working directory.
+            module = str(typed_path(module).absolute())
         wanted = (module,) if module else modules()
         if not wanted:
             raise KeyStoreError(

@@ -226,7 +226,7 @@ def test_smart_card_key_is_refused(create, keyed, tmp_path):
     key = SmartCardKey("card", NOW, "card.so", "S1", "Card", "01", a_key().public)
     SmartCardKeys(keyed.places.keys_folder).put_in(key)
     result = create("--with-key", "card")
-    assert (result.code == DONE, "never leaves its smart card" in result.err) == (False, True)
+    assert (result.code == DONE, "from its smart card" in result.err) == (False, True)
     assert not list((tmp_path / "drive").iterdir())
 
 

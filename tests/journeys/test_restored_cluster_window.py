@@ -114,6 +114,8 @@ def test_messages_lead_to_a_cluster_without_the_leaver_and_the_old_key(open_stag
     for words in ("The backup may lack later changes", "passwords and quorum", "user4 was del"):
         assert words in stage.text
     assert "Set-up is complete" not in stage.text
+    assert "Continue the restore" in stage.text
+    assert "first signature" not in stage.text
 
     stage.push("Register user3 again")
     stage.turn_to(PEOPLE)

@@ -91,7 +91,7 @@ def test_wrong_pin_is_rejected_and_no_pin_is_stored(store, tmp_path):
 @needs_soft_card
 def test_smart_card_key_cannot_be_backed_up_and_deleting_it_leaves_it_on_the_card(store):
     refused(
-        "never leaves its smart card",
+        "from its smart card",
         lambda: store.backup("mine", Secret(PIN)),
         lambda: store.change_passphrase("mine", Secret(PIN), Secret("another long one")),
     )

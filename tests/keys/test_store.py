@@ -398,7 +398,8 @@ def test_inventory_reports_invalid_key_files_and_leaves_them(store, folder):
         "folder": "The file cannot be read: Is a directory.",
         "large": "The file cannot be read: File too large.",
         "pipe": "The file cannot be read: Invalid argument.",
-        "renamed": "The file was renamed; it contains the key 'user1'.",
+        "renamed": "The file was renamed; it contains the key 'user1'."
+        " Rename it to user1.key.json, unless that file exists.",
         "torn": "The file does not contain the JSON of an encrypted key.",
     }
     assert sorted(path.name for path in folder.iterdir()) == before

@@ -113,8 +113,9 @@ def test_missing_renamed_and_duplicate_keys_are_named_in_the_error(folder, tmp_p
     assert_error(missing, folder.read, "ann")
     renamed = (
         "Cannot use the key file",
-        "Problem with the file of key 'bob': The file was renamed; it contains the key 'ann'.",
-        "Restore the key from its backup under another name.",
+        "Problem with the file of key 'bob': The file was renamed; it contains the key 'ann'."
+        " Rename it to ann.key.json, unless that file exists.",
+        f"The file is in {folder.lock_path.parent}.",
     )
     assert_error(renamed, folder.read, "bob")
 
@@ -463,7 +464,7 @@ def test_smart_card_key_has_no_file_to_change_and_stays_on_its_card(card_store, 
     store, card = card_store
     expected = (
         "This key is on a smart card",
-        "The key 'ann' never leaves its smart card, so there is no key file.",
+        "Approver GUI cannot copy the key 'ann' from its smart card, so there is no key file.",
         "If the smart card is lost, create and register a new key.",
     )
     assert_error(expected, store.backup, "ann", secret())

@@ -334,12 +334,12 @@ NOT_COUNTED = {
     "M13 user1: does not count. So it was.": (FORGED, mistaken(MistakeKind.HASHED_TWICE)),
     "M13 user1: So it was.": (FORGED, mistaken(MistakeKind.PSS)),
     "M14 user1: does not count. So it was.": (FORGED, mistaken(MistakeKind.OTHER_KEY)),
-    "M14 user1: does not verify with the registered key": (FORGED, {}),
+    "M14 user1: does not verify with the roster's key": (FORGED, {}),
     "M15 user3: under both user3 and user2": (
         a_copy(signed("user2"), [approval_of("user3", key="user2")]),
         {},
     ),
-    "M15 user2: the same registered key": (
+    "M15 user2: the same key in the roster": (
         signed("user1", "user2", key="shared"),
         {"voters": ONE_KEY},
     ),

@@ -86,6 +86,18 @@ def inspect_key(path: Path) -> GivenKey:
     return GivenKey(path, block.is_encrypted)
 
 
+def original_file_advice(path: Path, *, has_passphrase: bool) -> Sentence:
+    """Return what to do with the file that a key is imported from."""
+    advice = say(
+        "Keep {path} locked away, off this computer. Approver GUI cannot export the key again,"
+        " and a backup needs your new passphrase."
+    ).put(path=str(path))
+    if has_passphrase:
+        return advice
+    risk = say("The file has no passphrase, so anyone who copies it can sign as you. {advice}")
+    return risk.put(advice=advice)
+
+
 def inspect_backup(path: Path, purpose: KeyPurpose = APPROVER) -> GivenBackup:
     """Read the metadata of a key backup without decrypting it."""
     try:
@@ -408,6 +420,34 @@ class KeyManager:
             " register another one first."
         ).put(key=name)
 
+    def backup_reminder(self, name: str) -> Sentence | None:
+        """Return a reminder to check a key's backup before deleting the key.
+
+        Returns None if the key has no backup, or if :meth:`deletion_warning` describes it.
+        """
+        with suppress(JournalError):
+            if (last := self.last_backups().get(name)) and last.opens_as_now:
+                return say(
+                    "This computer knows only that a backup of {key} was once written. Check"
+                    " that you still have it, its recovery code and its passphrase."
+                ).put(key=name)
+        return None
+
+    def history_warning(self, key_info: KeyInfo) -> Sentence | None:
+        """Return a warning if deleting a key would delete payload history, otherwise None."""
+        history = EarlierPayloads.beside(self._journal.path)
+        if self._has_other_name(key_info) or not history.has_entries(key_info.fingerprint):
+            return None
+        return say(
+            "Deleting {key} also deletes its history of payloads and payees, so a changed"
+            " account may raise no warning. Before you approve more payments, load a baseline"
+            " in the review or with approver-gui profile learn."
+        ).put(key=key_info.name)
+
+    def _has_other_name(self, key_info: KeyInfo) -> bool:
+        others = (key for key in self._store.cards() if key.name != key_info.name)
+        return any(key.fingerprint == key_info.fingerprint for key in others)
+
     def keys_without_backup(self) -> tuple[str, ...]:
         """Return the names of the keys that have no confirmed backup, except smart card keys.
 
@@ -569,7 +609,7 @@ class KeyManager:
         key_info = self._store.card(name)
         with journalled_task(self._journal, Task.KEY_DELETION, key=name):
             remark = self._store.delete(name)
-        if all(key.fingerprint != key_info.fingerprint for key in self._store.cards()):
+        if not self._has_other_name(key_info):
             EarlierPayloads.beside(self._journal.path).forget(key_info.fingerprint)
         self._done(Act.KEY_DELETED, key_info)
         return remark

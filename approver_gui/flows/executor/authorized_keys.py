@@ -16,6 +16,7 @@ from pathlib import Path
 from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.cluster.cluster_connection import own_command
 from approver_gui.flows.files import read_file
+from approver_gui.incoming.file_types import EXPOSED_KEY_ADVICE
 from approver_gui.incoming.text import decode_text
 from approver_gui.settings import AppFolders
 from approver_gui.text import say
@@ -56,9 +57,10 @@ def read_ssh_key(path: Path) -> str:
     detail = say(
         "{path} must contain exactly one OpenSSH public key, on one line and without options."
     )
+    hint = say("Use the .pub file that ssh-keygen created on the coordinator's computer.")
     if "PRIVATE KEY" in text or text.startswith("PuTTY-User-Key-File"):
         detail = say("{path} contains a private key. Specify the public key (.pub) instead.")
-    hint = say("Use the .pub file that ssh-keygen created on the coordinator's computer.")
+        hint = EXPOSED_KEY_ADVICE.put(otherwise=hint)
     raise RefusedError(say("Cannot use this SSH key"), detail.put(path=str(path)), hint)
 
 

@@ -24,6 +24,7 @@ from approver_gui.flows.folder_timeout import (
     watching,
 )
 from approver_gui.flows.receipts.receipt_file import dump
+from approver_gui.flows.setup._key_doubts import private_key_error
 from approver_gui.flows.setup._late_replies import note_late_replies
 from approver_gui.flows.setup._mfa_login import MfaLogin
 from approver_gui.flows.setup.cluster_info import ClusterInfo
@@ -175,7 +176,8 @@ class TokenExchange:
             self.reply = self.pending.check(signed, public_pem)
             self._problem = None
         elif self._saved:
-            self._problem = self._invalid_reply(self.pending)
+            exposed = private_key_error(tuple(self._returned.items()))
+            self._problem = exposed or self._invalid_reply(self.pending)
 
     def final_check(self, drives: Callable[[], Sequence[Path]]) -> FinalFindings | None:
         """Run the final check. Returns None unless the token has its quorum."""

@@ -32,6 +32,7 @@ from approver_gui.flows.ceremony.operations import (
 )
 from approver_gui.flows.ceremony.signatures import SignatureStore
 from approver_gui.flows.cluster import cluster_state
+from approver_gui.flows.cluster._login_attempts import last_attempt_warning
 from approver_gui.flows.cluster.cluster_selection import ClusterJournal, ClusterRecognition
 from approver_gui.flows.cluster.cluster_state import (
     CanAsk,
@@ -300,7 +301,8 @@ class ToolSetup:
             if existing and existing.is_consistent:
                 message = say("{user} ({role}) already exists. The password was not changed.")
                 return ToolResult(message.put(**values), was_there=True)
-            log_in(hsm, admin, self._journal)
+            with last_attempt_warning(self._journal, admin.username, admin.role):
+                log_in(hsm, admin, self._journal)
             _require_no_approvals(dict(hsm.ask(ListQuorumValues())), Service.USER)
             facts: dict[str, Fact] = {"username": username.lower(), "role": role.value}
             with journalled(self._journal, Task.USER_CREATION, by=admin.username, **facts):

@@ -179,8 +179,8 @@ def test_new_token_for_recently_approved_request_gets_a_note(approver):
     approver.sign(a_service_token(service="key-usage", requester="user1"))
     approver.clock.move(minutes=3)
     assert words_of(again(), "T13") == (
-        "You approved the same request from user1 at 2026-03-14T12:00:00Z, with another token."
-        " Approving this token allows the operation again."
+        "You approved another token from user1 at 2026-03-14T12:00:00Z, for the same key or"
+        " service. Each token allows one operation, so ask whether the first one was used."
     )
     assert again().verdict is Verdict.GOOD
     assert not words_of(again(requester="user2"), "T13")

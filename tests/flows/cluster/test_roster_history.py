@@ -406,8 +406,7 @@ def test_invalid_key_file_is_reported_with_the_reason(tmp_path, kind):
     assert type(error.value) is kind
     assert str(error.value) == (
         f"Cannot use a key in the roster: {tmp_path / 'a.pem'}: {error.value.__cause__.detail}"
-        " Replace the file with the registered public key, in the format that openssl pkey"
-        " -pubout writes."
+        f" {error.value.__cause__.hint}"
     )
 
 

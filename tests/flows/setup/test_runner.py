@@ -35,7 +35,7 @@ from tests.flows.setup.runs import CLUSTER, Run, password_of
 from tests.headless.console import everything_below
 from tests.headless.setup_site import now
 from tests.hsm.approvers import approved
-from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE
+from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE, a_key
 
 pytestmark = pytest.mark.long
 
@@ -375,6 +375,8 @@ def test_key_is_registered_only_after_a_valid_reply_and_a_confirmation(run):
     run.sign(stop, "user2")
     (run.drive / "user2.pem").rename(key := run.backups / "user2.pem")
     assert "public key is missing" in str(run.runner.poll().stop.token.problem.detail)
+    run.runner.offer((("user.key", a_key().der()),))
+    assert "tell its owner to replace it" in str(run.runner.poll().stop.token.problem.hint)
     run.runner.add_files([key])
     shown = run.runner.poll().stop
     assert "registration_begun" not in run.changes()

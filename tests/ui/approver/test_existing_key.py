@@ -44,7 +44,7 @@ def test_key_is_imported_from_the_welcome_page_in_four_clicks_and_a_file_choice(
     words += words_of(user)
     user.click_and_choose("PEM file or backup", bare.lay(pem_of(another_key()), "ann.key"))
     words += words_of(user)
-    user.read(r"Keep .*ann\.key until you have a backup")
+    user.read(r"anyone who copies it .* Keep .*ann\.key locked away")
     assert not re.search(r"(?i)destroy|delete", user.text)
     import_key(user)
 

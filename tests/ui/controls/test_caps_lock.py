@@ -6,7 +6,9 @@ from PySide6.QtCore import QEvent, Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QApplication, QLineEdit, QWidget
 
+from approver_gui.errors import WrongPassphraseError
 from approver_gui.system import IS_WINDOWS
+from approver_gui.text import say
 from approver_gui.ui.controls.dialogs import SecretField
 from approver_gui.ui.controls.layouts import hbox
 from tests.ui.findings import told
@@ -60,3 +62,11 @@ def test_caps_lock_key_switches_the_hint_only_if_it_locks(field):
         send(field, PRESS, Qt.Key.Key_CapsLock, pressed)
         send(field, RELEASE, Qt.Key.Key_CapsLock, released)
         assert told(field) == hint
+
+
+@pytest.mark.parametrize(("modifiers", "hint"), [(LOCK, "Caps Lock"), (SHIFT, "")])
+def test_hint_returns_with_a_wrong_passphrase(field, modifiers, hint):
+    send(field, PRESS, Qt.Key.Key_A, modifiers, "A")
+    field.clearFocus()
+    field.ask_again(WrongPassphraseError(say("Wrong"), say("Wrong."), say("Try again.")))
+    assert told(field) == hint

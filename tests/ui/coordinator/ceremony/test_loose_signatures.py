@@ -294,7 +294,7 @@ def test_signatures_are_reassigned_once_after_swapped_keys_are_corrected(seated)
     table.ask_to_sign()
     approve_without_sheets(table)
     assert table.headline == "2 of 2 approvals"
-    assert "registered key" not in told(table.page.view)
+    assert "roster's key" not in told(table.page.view)
     seated.keeper.save(right, ids)
     for _ in range(2):
         seated.do(lambda flow: flow.reload_roster())

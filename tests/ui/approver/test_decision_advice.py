@@ -1,0 +1,26 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the advice after an approval or a login token has been signed."""
+
+from tests.builders import a_login_token
+from tests.ui.findings import told
+
+
+def test_rejection_after_an_approval_says_that_it_stays_valid(approver):
+    path = approver.lay()
+    approver.take(path)
+    approver.approve()
+    approver.take(path)
+    dialog = approver.ask_to_reject()
+    assert "stays valid for the cluster" in told(dialog)
+    approver.click(dialog.cancel)
+    approver.reject()
+    assert "does not cancel the earlier approval" in told(approver.page.trouble)
+
+
+def test_signed_login_token_is_not_called_an_approval_or_sent_to_the_coordinator(approver):
+    approver.open(a_login_token())
+    approver.approve("I am logging in myself")
+    text = told(approver.page)
+    assert "only for a login that you started yourself" in text
+    assert "Approval saved" not in text
+    assert "coordinator" not in text
