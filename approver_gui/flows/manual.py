@@ -19,7 +19,7 @@ from approver_gui.text import Sentence, say
 from approver_gui.translations import resources
 
 GUIDE_GROUPS: Sequence[tuple[Sentence, Sequence[str]]] = (
-    (say("Everyone"), ("tasks", "tokens", "walkthrough")),
+    (say("Everyone"), ("tasks", "recovery", "tokens", "walkthrough")),
     (say("Approvers"), ("approver", "install", "cards", "journal", "live")),
     (
         say("Coordinators"),
@@ -65,7 +65,7 @@ _K1, _B, _HEADING_WEIGHT = 1.2, 0.5, 1.2
 _EXACT, _PHRASE = 3, 1.4
 """The factors for an option, heading or error message that occurs as typed, and other text."""
 _GUIDE_FACTORS = {
-    **dict.fromkeys(("tasks", *GUIDES_WITH_CHECKLIST), 1.2),
+    **dict.fromkeys(("tasks", "recovery", *GUIDES_WITH_CHECKLIST), 1.2),
     **dict.fromkeys(("commands", "certificates", "python", "transactions", "live"), 0.8),
 }
 _CHECK_FACTOR = 0.7

@@ -181,7 +181,7 @@ def test_search_finds_a_name_that_is_typed_as_words(manual, query, name, places)
 
 
 def test_question_that_spells_a_short_name_still_finds_its_task_first():
-    assert Manual("en").search("lost key")[0].location.guide == "tasks"
+    assert Manual("en").search("lost key")[0].location.guide == "recovery"
 
 
 @pytest.mark.long

@@ -126,7 +126,7 @@ def prepare_team():
     line = ("--out", "backup", "--with-key", BOB, "--passphrase-fd", "FD", "--json")
     team.backup = team.run(BOB, "backup", "create", *line, secrets=[PASSPHRASE]).json
 
-    # "Lost or stolen laptop" in tasks.md
+    # "Lost or stolen laptop" in recovery.md
     lost, team.homes[BOB] = team.fingerprints[BOB].hex(), "new-laptop"
     team.create_key(BOB)
     line = ("backup", "restore", team.backup["file"], "--recovery-code-fd", "FD")

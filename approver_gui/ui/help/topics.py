@@ -38,8 +38,8 @@ TOPICS: dict[str, str] = {
     "JournalPage": "journal#search-the-journal",
     "ChangeProgressPage": "coordinator-reference#managing-approvers",
     # --- Set-up ---
-    "NewIdDialog": "tasks#restore-a-cluster-from-a-backup",
-    "SameClusterDialog": "tasks#restore-a-cluster-from-a-backup",
+    "NewIdDialog": "recovery#restore-a-cluster-from-a-backup",
+    "SameClusterDialog": "recovery#restore-a-cluster-from-a-backup",
     "SignElsewhereView": "setup#signing-the-csr-on-another-computer",
     "SignCsrDialog": "setup#signing-the-csr-on-another-computer",
     "ImportSignedDialog": "setup#signing-the-csr-on-another-computer",

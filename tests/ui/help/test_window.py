@@ -110,7 +110,7 @@ def test_search_works_by_keyboard_and_highlights_matches(window):
 def test_search_highlights_the_synonyms_that_it_found(window):
     window.search.setText("my notebook was nicked")
     QTest.keyClick(window.search, Qt.Key.Key_Return)
-    assert _shows(window, "tasks#lost-or-stolen-laptop")
+    assert _shows(window, "recovery#lost-or-stolen-laptop")
     marked = {s.cursor.selectedText().lower() for s in window.browser.extraSelections()}
     assert marked == {"laptop", "stolen", "computer"}
 
