@@ -2,6 +2,11 @@
 """Benchmarks complete approvals of different tokens, with a new and with a long journal.
 
 An approval includes reading, checking, signing, journalling, writing and reading back.
+
+``signing`` opens, signs and saves 200 different tokens, and signs each with ``openssl`` and
+``base64`` too. It then continues to 2,000 approvals, and compares the median of 11 more with
+that of 11 first approvals in new journals. It does this for tokens on their own, and again for
+tokens with a sheet and a payment file, which ``openssl`` does not check or sign.
 """
 
 import json

@@ -1,5 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Benchmarks the approver's review of a PSBT with 100 inputs, and therefore 100 tokens."""
+"""Benchmarks the approver's review of a PSBT with 100 inputs, and therefore 100 tokens.
+
+``coins`` opens a PSBT with 100 inputs and its 100 tokens and sheets in a new process, then
+signs and saves them, without a window or a baseline. The review includes importing the readers.
+``start`` fails if a window loads them or pycryptodome.
+"""
 
 import sys
 from pathlib import Path

@@ -1,5 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Benchmarks preparing, previewing and finishing a CRL of 10,000 entries."""
+"""Benchmarks preparing, previewing and finishing a CRL of 10,000 entries.
+
+``crl`` adds one revocation to a record whose CRL has 9,999 entries. It times ``prepare``, the
+approver's preview and finishing with an RSA-3072 key, without a baseline.
+"""
 
 import sys
 from datetime import UTC, datetime, timedelta

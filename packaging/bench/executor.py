@@ -1,5 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Benchmarks the time that an executor adds to a ceremony, for ``bench/main.py``."""
+"""Benchmarks the time that an executor adds to a ceremony, for ``bench/main.py``.
+
+``executor`` connects, requests a token, adds two instant approvals with sheets, signs with
+RSA-2048 and closes the session. It does this on one embedded cluster, alternately with a direct
+login and through ``executor:home=DIR``, and subtracts the best of seven runs of each. The
+difference includes starting the executor's process, but not an SSH connection. The time for
+each extra signature is a tenth of the difference between a batch of 11 files and one file.
+"""
 
 import sys
 from datetime import UTC, datetime

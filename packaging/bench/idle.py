@@ -1,5 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Measures the CPU time of idle windows whose shared folder has 300 executed operations."""
+"""Measures the CPU time of idle windows whose shared folder has 300 executed operations.
+
+``idle`` executes 300 payments through a shared folder, then opens an approver's window and the
+logged-in coordinator's on it. Once they have read the folder, it measures each process's CPU
+time for one minute, which includes a slow scan. The baselines are the same windows with an
+empty home, no folder and no login. All four run at once. Disconnect removable drives first.
+"""
 
 import sys
 from concurrent.futures import ThreadPoolExecutor

@@ -1,5 +1,15 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Measures the approver's inbox with many operations, and its effect on opening a token."""
+"""Measures the approver's inbox with many operations, and its effect on opening a token.
+
+``inbox`` connects a drive with 1,000 operation folders, each with a request, a payload, a token
+and a sheet. It then waits while the drive is polled, adds an operation, and shows more rows. On
+one drive the operations span a year; on the other, all requests are still open.
+
+``token`` starts the approver's window with a payment's token, as a double click does, and
+measures from the process's start until the review is painted. The inbox's folder is alternately
+empty and filled with 300 other operations. Each of the seven runs has a new home, without a key
+or journal.
+"""
 
 from datetime import UTC, datetime, timedelta
 from pathlib import Path

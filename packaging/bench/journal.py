@@ -1,5 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Benchmarks long journals: memory use, verification speed and the journal page."""
+"""Benchmarks long journals: memory use, verification speed and the journal page.
+
+``journal`` also times ``inspect`` of one payment from the start of its process to its exit,
+without a journal and with that of five years (18,750 entries, each for an opened token), and
+reports the best of five runs.
+"""
 
 import hashlib
 import os

@@ -4,6 +4,16 @@
 Run it with ``python packaging/bench/main.py [PART...]``. Background load varies, so runs of
 both sides are interleaved and the best of each is used. The ratio is therefore more reliable
 than either time.
+
+``start`` ends once a window is usable: it is painted, idle and has no background work. Each
+window is timed on its first start and for a returning user, who has a key, a saved connection
+and a journal of 2,000 entries. On its first start, the coordinator's window shows the welcome
+page before it loads its controller. The time includes that loading.
+
+The other pages are built in short steps that begin 0.3 s after the start. These steps count
+towards the longest pause.
+
+``approval`` creates a key, approves a token and opens the journal.
 """
 
 import argparse

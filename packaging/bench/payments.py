@@ -1,5 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Measures ``inspect`` and the approver's window with a pain.001 file of 10,000 payments."""
+"""Measures ``inspect`` and the approver's window with a pain.001 file of 10,000 payments.
+
+``payments`` opens a pain.001 file of 10,000 payments, without history and after ``profile
+learn`` has read the previous month's file for the same 10,000 payees.
+"""
 
 import os
 import resource

@@ -2,7 +2,16 @@
 """Counts the warnings in a simulated honest year, and the planted frauds that are flagged.
 
 The commands run in this process, through the program's entry point and with a simulated clock.
-Every honest file is approved. Frauds are only inspected, so they never enter the history.
+
+``bench year`` generates a year of payments for a fictitious company with 60 employees and 70
+suppliers: monthly payroll and expenses as pain.001, and weekly supplier runs as CSV. It
+includes joiners, leavers, rises, a 13th salary, new suppliers, credit notes, and changed names
+and accounts.
+
+The approver sets a limit of EUR 5,000 and a cap of EUR 15,000, learns three earlier months and
+a payee list, and then inspects and signs every file. A warning is *needless* if no payee in the
+file is new or changed. Frauds are altered copies of the honest files, which are inspected but
+not approved. A fraud counts as flagged only if a warning points to the altered payment.
 """
 
 import io
