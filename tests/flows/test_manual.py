@@ -235,7 +235,8 @@ def test_search_for_a_command_or_option_puts_its_text_first(manual):
 )
 def test_everyday_question_finds_its_task_first(english, german, topic):
     for manual, query in ((Manual("en"), english), (Manual("de"), german)):
-        assert manual.search(query)[0].location == manual.locate(f"tasks#{topic}")
+        expected = manual.locate(f"tasks#{topic}") or manual.locate(f"recovery#{topic}")
+        assert manual.search(query)[0].location == expected
 
 
 @pytest.mark.long
