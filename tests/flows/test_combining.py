@@ -311,8 +311,9 @@ def test_sheet_of_the_token_is_found_and_its_signatures_are_counted(is_stored):
         (
             [("ann", "ben")],
             "M14",
-            "The signature from ann does not match ann.pub. Check that this is their public"
-            " key, or ask them to sign again.",
+            "The signature from ann does not match ann.pub. Ask them to sign again, and report"
+            " it if they never signed. Use another public key only after you compare it with"
+            " its owner.",
         ),
         (
             [("ben",)],

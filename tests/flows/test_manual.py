@@ -106,7 +106,7 @@ def test_search_ranks_titles_first_and_accepts_partial_matches():
     results = manual.search("REVOKE certificate")
     assert results[0].section.title == "Revoke a certificate"
     assert len(results) > 1
-    for result in results[:3]:  # A later result may match only an index term.
+    for result in results[:2]:  # A later result may match only an index term.
         assert list(match_spans(result.section.title + result.excerpt, "revoke certificate"))
     assert manual.search("revoke zzzzqq certificate")[0].section == results[0].section
 

@@ -81,6 +81,7 @@ def test_renamed_key_file_works_again_under_the_advised_name(keyed, token_file):
     renamed = path.rename(path.with_name("other.key.json"))
     assert "Rename it to mine.key.json" in keyed.run("keys", "list").err
     assert "backup" not in keyed.run("keys", "export-public", "other").err
+    assert "Rename it" in keyed.run("reject", token_file, *SIGNER, "--reason", "Not mine").err
     renamed.rename(path)
     sign(keyed, token_file)
 
@@ -159,3 +160,15 @@ def test_tilde_is_expanded_unless_the_current_folder_has_one(tmp_path, monkeypat
         assert parse_arguments([f"--home={literal}"]).home == Path(literal)
     Path("~").mkdir()
     assert parse_arguments(["--home=~/x"]).home == Path("~/x")
+
+
+def test_private_key_after_a_public_one_is_not_to_be_shared(console, token_file):
+    token_file.write_bytes(a_key().public.pem() + private_file())
+    assert "Do not share it" in console.run("inspect", token_file).err
+
+
+def test_private_key_in_place_of_a_path_is_not_printed(console, token_file, key_list):
+    key_list.write_text(json.dumps({"carol": private_file().decode()}))
+    ended = console.run("tally", token_file, token_file, "--roster", key_list, "--need", 2)
+    assert "tell its owner to replace it" in ended.err
+    assert "MII" not in ended.err

@@ -176,7 +176,9 @@ class TokenExchange:
             self.reply = self.pending.check(signed, public_pem)
             self._problem = None
         elif self._saved:
-            exposed = private_key_error(tuple(self._returned.items()))
+            exposed = private_key_error(
+                tuple(self._returned.items()), self.pending.username, self.pending.digests[0]
+            )
             self._problem = exposed or self._invalid_reply(self.pending)
 
     def final_check(self, drives: Callable[[], Sequence[Path]]) -> FinalFindings | None:

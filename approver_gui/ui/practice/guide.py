@@ -114,12 +114,12 @@ class PracticeBanner(Panel):
             announce(self, step)
 
 
-def _program_command() -> str:
-    """Return the command that starts this program, which ``dev.py run`` does not install."""
+def _clone_command() -> str:
+    """Return the command that starts this program in a clone, or "" if it is installed."""
     script = Path(__file__).parents[3] / "packaging/dev.py"
     if script.is_file() and not Path(sys.executable).with_name("approver-gui").exists():
         return shlex.join(["python3", str(script), "run"])
-    return "approver-gui"
+    return ""
 
 
 class PracticeEndDialog(TaskDialog):
@@ -140,7 +140,9 @@ class PracticeEndDialog(TaskDialog):
             "Set up a cluster. Open the coordinator's window on Linux and choose 'Set up a"
             " new cluster'. You can rehearse the set-up without an AWS account."
         )
-        coordinator += f"\n\n{_program_command()} --coordinator"
+        if command := _clone_command():
+            approver += f"\n\n{command} --"  # Without an argument, it starts practice.
+        coordinator += f"\n\n{command or 'approver-gui'} --coordinator"
         self.put_above(
             MessagePanel("next", tr("If you approve requests"), approver),
             MessagePanel("next", tr("If you coordinate"), coordinator),
