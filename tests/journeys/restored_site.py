@@ -75,6 +75,12 @@ class _Remarks(io.StringIO):
         return super().write(text)
 
 
+def _cluster_name(prompt: str) -> str:
+    """Return the name that a prompt asks the user to type."""
+    quoted = re.search(r"type '(.+)'", prompt)
+    return quoted[1] if quoted else OLD
+
+
 class RestoredSite(NearSite):
     """The set-up runs the cluster in this process. Other commands start a stand-in for it."""
 
@@ -188,7 +194,7 @@ class RestoredSite(NearSite):
     def command(self, *argv: object, home: str = "home") -> Ended:
         """Run a command, typing the cluster's name or the password at each prompt."""
         out, err = io.StringIO(), _Remarks(self)
-        terminal = Terminal(out, err, lambda _prompt: OLD, lambda _prompt: WORD)
+        terminal = Terminal(out, err, _cluster_name, lambda _prompt: WORD)
         ports = Ports(terminal, {}, now, no_box, QUICK)
         code = main(["--home", str(self.folder / home), *map(str, argv)], ports)
         return Ended(code, out.getvalue(), err.getvalue())

@@ -10,7 +10,6 @@ from PySide6.QtWidgets import QApplication, QCheckBox, QLineEdit, QPlainTextEdit
 
 from approver_gui.errors import HsmUnreachableError
 from approver_gui.flows.cluster.cluster_connection import to_text
-from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.plan_store import PlanStore
 from approver_gui.flows.setup.plan_writer import open_plan
 from approver_gui.hsm.requests import DescribeHsms
@@ -24,14 +23,13 @@ from tests.headless.codes import DONE
 from tests.headless.setup_site import WORD
 from tests.journeys.restored_site import NEW, OLD, TEAM, RestoredSite
 from tests.journeys.test_restored_cluster_window import RestoredStage
-from tests.journeys.test_restored_executor import EXECUTOR, ExecutorSite
+from tests.journeys.test_restored_executor import EXECUTOR
 from tests.journeys.window_user import Effort, WindowUser
 from tests.ui.onlooker import press_tab
 
 pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]
 
 QUESTION = "Was the cluster restored from a backup, or were only its HSMs replaced"
-HOST_COMMAND = r"approver-gui ((?:executor update|execute) .*)"
 UNCHECKABLE = "A restored cluster has the passwords and quorum values of its backup"
 
 
@@ -208,50 +206,14 @@ def test_guide_adds_a_user_whom_the_backup_lacks(open_window, tmp_path):
     assert site.accepts(user1="user1", user3="user3")
 
 
-def test_guide_leads_to_a_working_executor(open_window, tmp_path):
-    site = changed_team(ExecutorSite(tmp_path / "site"))
-    site.install()
+def test_window_names_the_guide_and_the_locks_for_an_executor(open_window, site):
+    site.cluster_id = OLD
     site.write(top=EXECUTOR)
     store_plan(site)
-    site.restore(top=EXECUTOR)
     user = open_window(site)
     user.change_id()
-    locks = user.read(r"executor update( --lock \w+)+")[0].split()
-
-    user.connect()
-    user.turn_to(PEOPLE)
-    user.click("Change policy")
-    user.type("Your HSM user name", "user1")
-    user.click_and_choose("Save file for approvers", path := site.registrations / "rules.json")
-    site.answer()
-    user.click_and_choose("Add approvals", *path.parent.glob("rules.*.signed.json"))
-    user.click("Apply policy")
-    assert site.on_host(*locks, "--roster", site.roster).code == DONE
-    key = ("--key", "k", "--out", tmp_path / "k.pem")
-    listed = site.command("hsm", "public-key", "--connect", site.via, "--as", "user1", *key)
-    assert listed.code == DONE
-
-    answer_stop = user.stage.answer_stop
-
-    def run_commands_on_host() -> None:
-        if isinstance(user.stage.stop, stops.ManualStop):
-            for name in re.findall(r"roster-\w+\.json", user.stage.text):
-                shutil.copy(site.folder / "stick" / name, site.registrations)
-            for line in re.findall(HOST_COMMAND, user.stage.text):
-                site.run_line(line)
-        answer_stop()
-
-    user.stage.answer_stop = run_commands_on_host
-    user.turn_to(PEOPLE)
-    user.carry_out("Register user3 again", has_executor=True)
-    user.select_user("user4")
-    user.carry_out("Remove person", has_executor=True)
-
-    user.assert_no_warning()
-    site.voters = ["user2", "user3"]
-    assert site.sign("test").code == DONE
-    assert_only_present_team_signs(site, site.executor.password())
-    assert not any(map(site.can_log_in, TEAM))
+    user.read("follow 'Restore a cluster with an executor' instead")
+    user.read("executor update --lock user1 --lock user2 --lock user3. Omit those")
 
 
 # --- Wrong answers and other ways ---

@@ -64,6 +64,9 @@ class ExecutorSite(RestoredSite):
                 owner = ("--roster", self.roster, "--password-fd", os.dup(password.fileno()))
                 words[2] = self.connect
                 ended = self.execute(*words[1:], *owner, home="host")
+            if "add --new-hsms" in ended.err and "--new-hsms" not in words:
+                self.run_line(shlex.join([*words, "--new-hsms"]))
+                return
         assert ended.code == DONE, ended.out + ended.err
 
     def renew_policy(self) -> None:

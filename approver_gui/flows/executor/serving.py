@@ -160,7 +160,9 @@ def _log_in(ask: CanAsk, username: str, folder: ExecutorFolder) -> UserRef:
             ),
             say(
                 "If the admins reset it, someone else may be able to use the keys. Find out"
-                " who, then run executor update --lock on the executor's host."
+                " who, then run executor update --lock on the executor's host. A restored"
+                " cluster can also have an older password. Do not connect again until the"
+                " executor is updated: five failed logins lock the account."
             ),
             code=error.code,
             sentence=error.sentence,
