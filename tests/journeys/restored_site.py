@@ -195,7 +195,7 @@ class RestoredSite(NearSite):
         """Run a command, typing the cluster's name or the password at each prompt."""
         out, err = io.StringIO(), _Remarks(self)
         terminal = Terminal(out, err, _cluster_name, lambda _prompt: WORD)
-        ports = Ports(terminal, {}, now, no_box, QUICK)
+        ports = Ports(terminal, {}, self.clock, no_box, QUICK)
         code = main(["--home", str(self.folder / home), *map(str, argv)], ports)
         return Ended(code, out.getvalue(), err.getvalue())
 

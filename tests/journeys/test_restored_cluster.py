@@ -111,11 +111,17 @@ def test_team_that_changed_nothing_needs_one_login(site):
     assert logins(site) == [*before, "user1"]
 
 
-def test_missing_key_is_generated_only_under_a_new_label(site):
+def restore_without_later_key(site):
     site.apply()
     site.back_up()
     site.apply(label="later")
     site.restore(label="later")
+    # Listings are stored in whole seconds, and the next one must be later than the key.
+    site.clock = lambda: now() + timedelta(seconds=1)
+
+
+def test_missing_key_is_generated_only_under_a_new_label(site):
+    restore_without_later_key(site)
     assert "Not checked since the restore: later." in site.finish(*SAME).out
     site.log_in()
 
@@ -128,10 +134,7 @@ def test_missing_key_is_generated_only_under_a_new_label(site):
 
 
 def test_key_is_unchecked_again_after_a_second_restore(site):
-    site.apply()
-    site.back_up()
-    site.apply(label="later")
-    site.restore(label="later")
+    restore_without_later_key(site)
     site.finish(*SAME)
     site.log_in()
     site.replace_hsms("RCN5519D-")
