@@ -1,8 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Benchmarks comparing the approver's own copy of a 2 GiB file in the window.
 
-``checksum`` compares the approver's own copy of a 2 GiB file in the window. The file is sparse,
-so the time excludes the disk.
+The file is sparse, so the time excludes the disk.
 """
 
 import hashlib
