@@ -164,3 +164,12 @@ def test_revocation_in_a_skipped_crl_without_a_number_is_named(ca, absent_crl):
     ca.save("old.crl", builder.sign(ca.key, hashes.SHA256()))
     assert warnings_of(ca).endswith(f"again: {ca.serials['a']:x}.")
     assert_recovered(ca, publish(ca, "last.crl", "a", "b"), 2)
+
+
+def test_late_crl_causes_no_warning_once_its_certificate_has_expired(ca, absent_crl):
+    (ca.folder / "1.crl").unlink()
+    publish(ca, "later.crl", "b", first=True)
+    (ca.folder / "2.der").write_bytes(absent_crl)
+    ca.now += timedelta(days=LEAF["days"])
+    publish(ca, "3.crl")
+    assert warnings_of(ca) == ""

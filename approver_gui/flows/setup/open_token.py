@@ -171,14 +171,16 @@ class TokenExchange:
         if self.reply:  # a key is never replaced while it is compared
             return
         self._returned.update(files)
-        if pair := verified_pair(self._returned.items(), self.pending.check):
+        returned = tuple(self._returned.items())
+        pair = verified_pair(returned, self.pending.check)
+        exposed = private_key_error(
+            returned, self.pending.username, self.pending.digests[0], has_public_key=bool(pair)
+        )
+        if pair:
             (_name, signed), (_key_name, public_pem) = pair
             self.reply = self.pending.check(signed, public_pem)
-            self._problem = None
+            self._problem = exposed
         elif self._saved:
-            exposed = private_key_error(
-                tuple(self._returned.items()), self.pending.username, self.pending.digests[0]
-            )
             self._problem = exposed or self._invalid_reply(self.pending)
 
     def final_check(self, drives: Callable[[], Sequence[Path]]) -> FinalFindings | None:

@@ -29,6 +29,7 @@ TOPICS: dict[str, str] = {
     "ReceiptMatchView": "approver#check-the-receipt",
     "SavedView": "approver#return-your-reply",
     "ConfirmationView": "approver#what-a-request-adds",
+    "ReviewView:sheet": "approver#what-a-sheet-adds",
     "ReviewView": "approver#sign-a-token",
     "RequestList": "approver#your-inbox",
     "ApprovePage": "approver#approvers-checklist",
@@ -104,7 +105,8 @@ TOPICS: dict[str, str] = {
 }
 """Topics by the name of a widget's class. The first entry that is visible in a window applies.
 
-Names are used because importing the classes would load every page of both windows.
+Names are used because importing the classes would load every page of both windows. A name can
+end with the value of the widget's ``help_state`` property.
 """
 
 
@@ -117,10 +119,11 @@ def current_topic(window: QWidget) -> str:
     if isinstance(focus, Table) and (check_id := focus.current_check_id()):
         return check_id
     visible = {
-        kind.__name__
+        kind.__name__ + state
         for widget in (window, *window.findChildren(QWidget))
         if widget.isVisible() and widget.window() is window
         for kind in type(widget).__mro__
+        for state in ("", widget.property("help_state") or "")
     }
     topic = next((topic for name, topic in TOPICS.items() if name in visible), "")
     parent = window.parentWidget()

@@ -375,10 +375,11 @@ def test_key_is_registered_only_after_a_valid_reply_and_a_confirmation(run):
     run.sign(stop, "user2")
     (run.drive / "user2.pem").rename(key := run.backups / "user2.pem")
     assert "public key is missing" in str(run.runner.poll().stop.token.problem.detail)
-    run.runner.offer((("user.key", a_key().der()),))
+    run.runner.offer(((f"{run.runner.poll().stop.user.username}.key", a_key().der()),))
     assert "tell its owner to replace it" in str(run.runner.poll().stop.token.problem.hint)
     run.runner.add_files([key])
     shown = run.runner.poll().stop
+    assert "contains a private key" in str(shown.token.problem)
     assert "registration_begun" not in run.changes()
     run.runner.register_key()
     (member,) = (member for member in run.runner.run().facts.roster.members if member.key)

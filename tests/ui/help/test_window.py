@@ -17,10 +17,11 @@ from approver_gui.ui.approver.review import WarningBanner
 from approver_gui.ui.controls.tables import FindingsTable
 from approver_gui.ui.controls.theme import LIGHT
 from approver_gui.ui.help.document import HelpDocument, section_as_pdf
-from approver_gui.ui.help.topics import TOPICS
+from approver_gui.ui.help.topics import TOPICS, current_topic
 from approver_gui.ui.help.window import HelpWindow
 from approver_gui.ui.shell.settings_dialog import SettingsDialog
 from tests.builders import a_service_token
+from tests.flows.approving.operation import lay
 
 ENGLISH = Manual("en")
 LANGUAGES = pytest.mark.parametrize("language", ["en", "de"])
@@ -238,7 +239,8 @@ def test_section_is_saved_as_pdf_without_replacing_a_file(approver, tmp_path):
 @LANGUAGES
 def test_every_topic_names_a_widget_class_and_a_section(language):
     source = "".join(path.read_text() for path in Path(ui.__file__).parent.rglob("*.py"))
-    assert [name for name in TOPICS if f"\nclass {name}(" not in source] == []
+    classes = (name.partition(":")[0] for name in TOPICS)
+    assert [name for name in classes if f"\nclass {name}(" not in source] == []
     topics = {*TOPICS.values(), *re.findall(r'open_help(?:\(|, )"([a-z].+?)"', source)}
     assert [topic for topic in topics if not Manual(language).locate(topic)] == []
 
@@ -290,3 +292,12 @@ def test_finding_in_the_banner_opens_its_check(approver):
     [link] = [b for b in banner.findChildren(QPushButton) if b.text() == "T6"]
     QTest.keyClick(link, Qt.Key.Key_Return)
     assert _shows(approver.dialog(HelpWindow), "T6")
+
+
+def test_topic_of_a_review_depends_on_its_sheet(approver, tmp_path):
+    approver.open()
+    assert current_topic(approver.window) == "approver#sign-a-token"
+    approver.reject()
+    (folder := tmp_path / "operation").mkdir()
+    approver.take(lay(folder))
+    assert current_topic(approver.window) == "approver#what-a-sheet-adds"

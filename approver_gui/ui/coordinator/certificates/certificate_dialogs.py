@@ -309,6 +309,8 @@ class PublishCrlDialog(OrderDialog):
         if ca.crl:
             text = tr("CRL {next} includes all revocations from CRL {last}.")
             self.note(text.format(next=ca.crl.number + 1, last=ca.crl.number))
+        elif ca.warnings:
+            self.note(translate(ca.warnings[0]))
         else:
             text = tr(
                 "This is the first CRL. If the CA already has one, copy it to the CA's folder"

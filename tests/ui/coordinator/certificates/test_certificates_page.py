@@ -296,7 +296,9 @@ def test_lost_revocations_are_shown_next_to_the_crl_status_until_repeated(qtbot,
     operator, ca = Operator(stage), SoftwareCa(tmp_path / "ca", now=stage.clock())
     revoke = [{"certificate": name} for name in ("a.pem", "b.pem")]
     serials = [ca.issue(entry["certificate"], LEAF).serial_number for entry in revoke]
-    rivals = [ca.issue("rival", CRL | {"first": True, "revoke": [entry]}) for entry in revoke]
+    rivals = [
+        ca.issue("../rival", CRL | {"first": True, "revoke": [entry]}) for entry in revoke
+    ]
     ca.issue("1.crl", CRL | {"first": True})
     ca.issue("2.crl", CRL)
     page = operator.certificates()
