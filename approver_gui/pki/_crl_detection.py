@@ -7,7 +7,9 @@ what ``cryptography`` accepts. Sources: RFC 5280, 2986, 5652 and 5958.
 
 import base64
 import re
+from contextlib import suppress
 
+from approver_gui.incoming.file_types import whole_elements
 from approver_gui.incoming.text import ParseError, decode_text, plain_bytes
 
 _LENGTH = rb"(?:[\x00-\x80]|\x81.|\x82..|\x83...|\x84....)"
@@ -24,6 +26,7 @@ _OTHER_STARTS = (
 _NAME_ATTRIBUTE = b"\x06\x03\x55\x04"
 # Raw ECDSA and EdDSA, RSA and ML-DSA signatures have no structure, only a size.
 _SIGNATURE_BYTES = (56, 64, 65, 96, 114, 128, 132, *range(256, 513, 32), 2420, 3309, 4627)
+_START_BYTES = 256
 _PEM_BLOCK = re.compile(r"-----BEGIN ?([^\n-]*)-*([^-]*)")
 
 
@@ -39,14 +42,13 @@ def may_be_crl(untrusted: bytes) -> bool:
     return not all(_is_other_block(label, body) for label, body in blocks)
 
 
-def starts_like_crl(untrusted: bytes) -> bool:
-    """Return whether a file starts as a CRL does in DER, PEM, base64 or OpenSSL's text."""
-    text = plain_bytes(untrusted).decode("ascii", "replace")
-    if re.search(
-        r"^(-----BEGIN X509 CRL-+\s+M|Certificate Revocation List \(CRL\):)", text, re.M
-    ):
+def looks_like_crl(untrusted: bytes) -> bool:
+    """Return whether a file has a CRL's PEM block, or starts as a CRL does in DER or base64."""
+    plain = plain_bytes(untrusted)
+    if re.search(rb"^-----BEGIN X509 CRL-+\s+M", plain, re.MULTILINE):
         return True
-    forms = untrusted, _decoded(text.removeprefix("-----BEGIN CERTIFICATE-----"))
+    start = plain[:_START_BYTES].decode("ascii", "replace")
+    forms = untrusted, _decoded(start.removeprefix("-----BEGIN CERTIFICATE-----"))
     return any(re.match(_CRL_START, data, re.DOTALL) for data in forms)
 
 
@@ -67,11 +69,22 @@ def _decoded(body: str) -> bytes:
 
 def _is_other_object(data: bytes) -> bool:
     if any(re.match(start, data, re.DOTALL) for start in _OTHER_STARTS):
-        return re.search(_CRL_IN_PKCS7, data, re.DOTALL) is None
+        return not (re.search(_CRL_IN_PKCS7, data, re.DOTALL) or _is_followed_by_crl(data))
     return _is_raw_signature(data)
 
 
+def _is_followed_by_crl(data: bytes) -> bool:
+    """Return whether a CRL was appended to other DER objects."""
+    end = 0
+    with suppress(ValueError):
+        for _tag, _content, whole in whole_elements(data):
+            end += len(whole)
+            if re.match(_CRL_START, data[end : end + _START_BYTES], re.DOTALL):
+                return True
+    return False
+
+
 def _is_raw_signature(data: bytes) -> bool:
-    if len(data) not in _SIGNATURE_BYTES or starts_like_crl(data) or _NAME_ATTRIBUTE in data:
+    if len(data) not in _SIGNATURE_BYTES or looks_like_crl(data) or _NAME_ATTRIBUTE in data:
         return False
     return not data.strip(b"\xef\xbb\xbf\xfe\xff").isascii()  # Text, or an erased block.

@@ -18,6 +18,7 @@ from cryptography.hazmat.primitives.asymmetric.types import PublicKeyTypes
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 from cryptography.x509.oid import ExtendedKeyUsageOID
 
+from approver_gui.incoming._nesting import require_shallow
 from approver_gui.incoming.file_types import SEQUENCE, element, whole_elements
 from approver_gui.keys.certifying import NOT_UNDERSTOOD, find_extension
 from approver_gui.signing.checks import Finding, doubt, good, stop
@@ -106,6 +107,7 @@ def with_signature(
 ) -> Artefact:
     """Join a draft and a signature without verifying it. Raises ValueError."""
     der = element(SEQUENCE, draft + identifier + element(BIT_STRING, b"\0" + signature))
+    require_shallow(der)
     match kind:
         case DraftKind.CERTIFICATE:
             return x509.load_der_x509_certificate(der)
@@ -121,7 +123,7 @@ def read_draft(untrusted: bytes) -> Draft | None:
         try:
             with warnings.catch_warnings(action="ignore"):  # such as a negative serial number
                 return _read_as(kind, untrusted)
-        except (ValueError, IndexError, KeyError, *NOT_UNDERSTOOD):
+        except (ValueError, IndexError, *NOT_UNDERSTOOD):
             continue
     return None
 

@@ -18,6 +18,7 @@ from cryptography import x509
 from cryptography.hazmat.primitives.serialization import Encoding
 
 from approver_gui.errors import KeyStoreError, RefusedError
+from approver_gui.incoming._nesting import require_shallow, require_shallow_pem
 from approver_gui.incoming.file_types import SEQUENCE, element, whole_elements
 from approver_gui.keys.certifying import NOT_UNDERSTOOD
 from approver_gui.keys.pem import public_der
@@ -73,8 +74,10 @@ def read_chain(untrusted: bytes) -> list[x509.Certificate]:
     """Parse certificates in PEM, or one in DER. Raises RefusedError."""
     with _refusing(say("The certificate file has no readable certificate."), _GIVE_CERTIFICATE):
         if _PEM_START in untrusted:
+            require_shallow_pem(untrusted)
             chain = x509.load_pem_x509_certificates(untrusted)
         else:
+            require_shallow(untrusted)
             chain = [x509.load_der_x509_certificate(untrusted)]
         # These are parsed on first use, so that errors would otherwise come later.
         chain[0].public_key(), chain[0].subject, chain[0].extensions

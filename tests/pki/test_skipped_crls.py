@@ -83,6 +83,8 @@ def test_crl_is_recognised_wherever_it_is_truncated(absent_crl, form):
         ("latest", bytes),
         ("2.txt", FORMS["certutil"]),
         ("2.crl.part", lambda der: der[:-1]),
+        ("2.txt", lambda der: b"Revoked Certificates:\n" * 1000 + pem(der, "X509 CRL")),
+        ("2.der", lambda der: csr().public_bytes(Encoding.DER) + der),
     ],
 )
 def test_skipped_crl_is_named_until_it_is_replaced(ca, absent_crl, name, damage):
@@ -119,6 +121,13 @@ def test_drafts_keys_csrs_signatures_and_chains_cause_no_warning(ca, dice):
     others.append(pkcs7.serialize_certificates([ca.root], Encoding.PEM))
     for index, data in enumerate(others):
         (ca.folder / f"other-{index}.der").write_bytes(data)
+    assert warnings_of(ca) == ""
+
+
+def test_text_dump_of_a_crl_causes_no_warning(ca):
+    (ca.folder / "1.txt").write_text(
+        "Certificate Revocation List (CRL):\n    Version 2 (0x1)\n"
+    )
     assert warnings_of(ca) == ""
 
 
@@ -164,6 +173,17 @@ def test_revocation_in_a_skipped_crl_without_a_number_is_named(ca, absent_crl):
     ca.save("old.crl", builder.sign(ca.key, hashes.SHA256()))
     assert warnings_of(ca).endswith(f"again: {ca.serials['a']:x}.")
     assert_recovered(ca, publish(ca, "last.crl", "a", "b"), 2)
+
+
+def test_warning_about_a_crl_from_the_future_ends_when_it_is_moved_out(ca):
+    today = ca.now
+    publish(ca, "2.crl")
+    ca.now = today
+    ca.foreign_crl("7.crl")
+    (warning,) = read_record(ca.folder, ca.folder / "root.pem").warnings
+    assert "If 2.crl is dated in the future, move it out" in str(warning)
+    (ca.folder / "2.crl").unlink()
+    assert warnings_of(ca) == ""
 
 
 def test_late_crl_causes_no_warning_once_its_certificate_has_expired(ca, absent_crl):
