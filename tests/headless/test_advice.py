@@ -12,6 +12,7 @@ from cryptography.hazmat.primitives.serialization import (
     PrivateFormat,
 )
 
+from approver_gui.flows.cluster.cluster_connection import local, over_ssh
 from approver_gui.headless.command_line import parse_arguments
 from tests.builders import a_file, a_login_token, a_service_token, an_approval
 from tests.headless.codes import DONE, USAGE
@@ -79,8 +80,8 @@ def test_key_backup_is_neither_requested_again_nor_assumed_to_exist(
 def test_renamed_key_file_works_again_under_the_advised_name(keyed, token_file):
     (path,) = keyed.home.rglob("mine.key.json")
     renamed = path.rename(path.with_name("other.key.json"))
-    assert "Rename it to mine.key.json" in keyed.run("keys", "list").err
-    assert "backup" not in keyed.run("keys", "export-public", "other").err
+    assert str(path) in keyed.run("keys", "list").err
+    assert str(path) in keyed.run("keys", "export-public", "other").err
     assert "Rename it" in keyed.run("reject", token_file, *SIGNER, "--reason", "Not mine").err
     renamed.rename(path)
     sign(keyed, token_file)
@@ -151,6 +152,23 @@ def test_usage_error_names_the_fd_option_instead_of_the_secret(capsys, line, opt
         parse_arguments(line.split())
     error = capsys.readouterr().err
     assert (caught.value.code, option in error, "Heron" in error) == (USAGE, True, False)
+
+
+def test_reason_may_start_like_a_secret_option(capsys):
+    reject = ["reject", "token.json", *SIGNER]
+    reason = "--password=x was in the mail"
+    assert parse_arguments([*reject, "--reason", reason]).reason == reason
+    with pytest.raises(SystemExit):
+        parse_arguments([*reject, "--json", "--passphrase=Heron and more"])
+    assert "Heron" not in capsys.readouterr().err
+
+
+@pytest.mark.linux_only("coordinators need Linux")
+def test_tilde_is_expanded_only_for_a_local_tool(console):
+    expanded = str(Path.home() / "cli")
+    assert local("~/cli", "").tool == expanded
+    assert over_ssh("bastion", "~/cli", "").tool == "~/cli"
+    assert expanded in console.run("hsm", "check", "--tool=~/cli").out
 
 
 def test_tilde_is_expanded_unless_the_current_folder_has_one(tmp_path, monkeypatch):

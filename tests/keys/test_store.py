@@ -399,7 +399,7 @@ def test_inventory_reports_invalid_key_files_and_leaves_them(store, folder):
         "large": "The file cannot be read: File too large.",
         "pipe": "The file cannot be read: Invalid argument.",
         "renamed": "The file was renamed; it contains the key 'user1'."
-        " Rename it to user1.key.json, unless that file exists.",
+        f" Rename it to {folder / 'user1.key.json'}, unless that file exists.",
         "torn": "The file does not contain the JSON of an encrypted key.",
     }
     assert sorted(path.name for path in folder.iterdir()) == before

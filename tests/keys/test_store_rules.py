@@ -114,8 +114,8 @@ def test_missing_renamed_and_duplicate_keys_are_named_in_the_error(folder, tmp_p
     renamed = (
         "Cannot use the key file",
         "Problem with the file of key 'bob': The file was renamed; it contains the key 'ann'."
-        " Rename it to ann.key.json, unless that file exists.",
-        f"The file is in {folder.lock_path.parent}.",
+        f" Rename it to {folder.lock_path.with_name('ann.key.json')}, unless that file exists.",
+        "If you cannot correct the file, restore the key from its backup under another name.",
     )
     assert_error(renamed, folder.read, "bob")
 

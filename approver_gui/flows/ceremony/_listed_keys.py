@@ -47,7 +47,7 @@ def restore_warning(operation: object, known: KnownKeys) -> Sentence | None:
     message = say(
         "Not checked since the restore: {keys}. Deleting {user} could leave a key without its"
         " quorum, permanently. To list the keys, have {owners} or {user} log in on this"
-        " computer, or connect through the executor."
+        " computer, or connect through the executor after it is updated."
     )
     return with_key_names(message, keys).put(user=_deleted_user(operation)) if keys else None
 

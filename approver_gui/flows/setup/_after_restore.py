@@ -45,7 +45,7 @@ class RestoreFindings:
         message = say(
             "Not checked since the restore: {keys}. The backup may lack a key, or share it with"
             " other users. Have {owners} log in on this computer, in the window or with hsm"
-            " public-key, or connect through the executor."
+            " public-key, or connect through the executor after it is updated."
         )
         return (with_key_names(message, self.unchecked_keys),) if self.unchecked_keys else ()
 

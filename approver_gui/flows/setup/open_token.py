@@ -173,9 +173,7 @@ class TokenExchange:
         self._returned.update(files)
         returned = tuple(self._returned.items())
         pair = verified_pair(returned, self.pending.check)
-        exposed = private_key_error(
-            returned, self.pending.username, self.pending.digests[0], has_public_key=bool(pair)
-        )
+        exposed = private_key_error(returned, self.pending.username, self.pending.digests[0])
         if pair:
             (_name, signed), (_key_name, public_pem) = pair
             self.reply = self.pending.check(signed, public_pem)
