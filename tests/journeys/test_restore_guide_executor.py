@@ -168,7 +168,7 @@ def test_guide_ends_with_a_signature_and_without_the_leaver(qtbot, tmp_path, is_
         user.renew_policy()
         roster = user.export_roster("renewed.json")
 
-    update = ("executor", "update", "--roster", roster, "--hsms", 2)  # 6 and 7
+    update = ("executor", "update", "--roster", roster, "--hsms", 2)  # 7
     done(admins.on_host(*update, *([] if is_locked else LOCKS)))
 
     ssh_key = tmp_path / "admin.pub"  # 8
