@@ -67,6 +67,9 @@ SINGULAR: Mapping[str, tuple[Sentence, ...]] = {
             " are required."
         ),
     ),
+    "{count} files have changed since you chose them: {files}.": (
+        say("{files} has changed since you chose it."),
+    ),
     "And {count} more gaps, repeats or restarts.": (say("And 1 more gap, repeat or restart."),),
     " And {count} more notes.": (say(" And 1 more note."),),
     "changing the policy needs {new} approvals instead of {old}": (

@@ -8,6 +8,7 @@ from pathlib import Path
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony import batch, objections
+from approver_gui.flows.ceremony._changed_files import changed_files, origins_of, signed_words
 from approver_gui.flows.ceremony._late_rejections import LateRejection, late_status
 from approver_gui.flows.ceremony.artefacts import duplicate_crls
 from approver_gui.flows.ceremony.ceremony import (
@@ -162,6 +163,7 @@ def show(
     """Print the result. For a folder, print the outcome of each file."""
     warn_of_duplicate_crls(terminal, _saved_pem_files(arguments, result))
     _remark_next_step(terminal, result)
+    _remark_changed_files(terminal, result)
     ids = {ceremony.id for ceremony in _ceremonies(result)}
     late = [rejection for rejection in _late if rejection.ceremony in ids]
     if arguments.json:
@@ -183,6 +185,14 @@ def _remark_next_step(terminal: Terminal, result: Result) -> None:
     stage = result.stage if isinstance(result, batch.Execution) else None
     if isinstance(stage, Executed) and stage.receipt.next_step:
         terminal.remark(f"Note: {stage.receipt.next_step}")
+
+
+def _remark_changed_files(terminal: Terminal, result: Result) -> None:
+    signed = (it for it in _executions(result) if isinstance(it.stage, Executed))
+    origins = (origin for execution in signed for origin in origins_of(execution.operation))
+    if changed := changed_files(origins):
+        message = signed_words(changed, had_approvals=bool(_ceremonies(result)))
+        terminal.remark(f"WARNING: {message}")  # ``Terminal.warn`` would add it to the JSON.
 
 
 def _show_details(terminal: Terminal, arguments: Namespace, result: Result) -> None:
@@ -223,12 +233,16 @@ def _show_details(terminal: Terminal, arguments: Namespace, result: Result) -> N
             terminal.show(f"{name}: {line}" if is_folder else line)
 
 
-def _ceremonies(result: Result) -> list[Ceremony]:
+def _executions(result: Result) -> list[batch.Execution]:
     if isinstance(result, TransactionResult):
-        return result.ceremonies
+        return [*result.executions]
     if isinstance(result, FolderResult):
-        return [place.deed for place in result.found.places if isinstance(place.deed, Ceremony)]
-    return [result] if isinstance(result, Ceremony) else []
+        return [place.deed for place in result.found.places if place.deed]
+    return [result]
+
+
+def _ceremonies(result: Result) -> list[Ceremony]:
+    return [execution for execution in _executions(result) if isinstance(execution, Ceremony)]
 
 
 def objection_lines(ceremony: Ceremony) -> list[str]:

@@ -11,11 +11,12 @@ from typing import cast
 
 from approver_gui.errors import FileAccessError, RefusedError, UsageError
 from approver_gui.flows.ceremony import artefacts, batch, operations, review_requests
+from approver_gui.flows.ceremony._changed_files import read_chosen
 from approver_gui.flows.ceremony.ceremony import LoggedIn
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.mtls_checks import find_anchor
 from approver_gui.flows.ceremony.operations import Operation, SignPayload
-from approver_gui.flows.ceremony.payload import FileSource, payload_of, read_source
+from approver_gui.flows.ceremony.payload import FileSource, payload_of
 from approver_gui.flows.ceremony.review_requests import (
     RequestState,
     RequestStore,
@@ -147,7 +148,7 @@ class RequestedOperation:
         elif arguments.sign and arguments.sign.is_dir():
             self.folder_files = batch.files_in([arguments.sign])
         elif arguments.sign:
-            self._source = read_source(arguments.sign)
+            self._source = read_chosen(arguments.sign)
         users = arguments.share, arguments.unshare, arguments.create_user, arguments.delete_user
         for name in (*users, arguments.change_password, arguments.remove_mfa):
             if name is not None:  # an empty name is also rejected

@@ -107,6 +107,7 @@ def test_practice(qtbot, tmp_path, size):
     [
         "every_page",
         "every_late_rejection_page",
+        "every_changed_file_page",
         "every_transaction_page",
         "every_people_dialog",
     ],

@@ -15,6 +15,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, TypeVar
 
 from approver_gui.errors import FileAccessError, RefusedError, TokenFileError
+from approver_gui.flows.ceremony._changed_files import read_chosen
 from approver_gui.flows.ceremony.artefacts import read_approved_file
 from approver_gui.flows.ceremony.ceremony import (
     Ceremony,
@@ -24,7 +25,7 @@ from approver_gui.flows.ceremony.ceremony import (
 )
 from approver_gui.flows.ceremony.objections import Acknowledgement, require_acknowledged
 from approver_gui.flows.ceremony.operations import KeyName, SignPayload
-from approver_gui.flows.ceremony.payload import FileSource, Payload, PayloadSource, read_source
+from approver_gui.flows.ceremony.payload import FileSource, Payload, PayloadSource
 from approver_gui.flows.ceremony.receipts import ENDING
 from approver_gui.flows.exchange.listing import list_folder
 from approver_gui.flows.files import read_file, unreadable
@@ -120,9 +121,9 @@ def read_transaction_file(path: Path, network: str, public_pem: bytes = b"") -> 
     from approver_gui.coins.secp256k1 import public_key_of
     from approver_gui.coins.transactions import read_transaction, require_size
 
-    with suppress(OSError):  # ``read_source`` explains the error
+    with suppress(OSError):  # ``read_chosen`` explains the error
         require_size(path.stat().st_size, network)
-    source = read_source(path)
+    source = read_chosen(path)
     require_size(source.size, network)
     public_key = public_key_of(public_pem) if public_pem else _ANY_KEY
     try:

@@ -6,6 +6,7 @@ writes an order: a TOML file that describes it. The subfolder ``orders`` stores 
 its input file and draft, so that ``approver-gui prepare`` can use the order again.
 """
 
+import hashlib
 import re
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
@@ -19,6 +20,7 @@ from tempfile import TemporaryDirectory
 from approver_gui.errors import ApproverError, FileAccessError, RefusedError
 from approver_gui.flows.approving.draft_titles import draft_file_name, title_in_name
 from approver_gui.flows.ceremony import receipts, signatures
+from approver_gui.flows.ceremony._changed_files import ChosenSource, FileOrigin, Origins
 from approver_gui.flows.ceremony.artefacts import read_certificate
 from approver_gui.flows.ceremony.batch import Execution
 from approver_gui.flows.ceremony.ceremony import CoordinateState, Executed, SignedOut
@@ -532,14 +534,28 @@ def _with_captions(prepare: Callable[[], bytes], captions: Mapping[str, Sentence
 
 def prepare_file(path: Path, now: datetime) -> PreparedDraft:
     """Prepare the draft for an order file, and read the issuer's certificate that it names."""
+    origins = _origins_of(path)  # first, so that a change during the reading is noticed
     values = read_order(path)
+    for key in ("for", "public_key"):
+        if isinstance(name := values.get(key), str):
+            origins += _origins_of(path.parent / name)
     draft = prepare_order(values, path.parent, now)
-    source = of_bytes(f"{path.stem}.der", draft)
+    digest = hashlib.sha256(draft).digest()
+    name = f"{path.stem}.der"
+    source = ChosenSource(name, len(draft), digest, draft, origins=origins, is_order=True)
     warnings = order_warnings(values, path.parent, draft)
     if "issuer" not in values:
         return PreparedDraft(path, source, warnings=warnings)
     issuer = path.parent / str(values["issuer"])
     return PreparedDraft(path, source, None, read_certificate(issuer), issuer.name, warnings)
+
+
+def _origins_of(path: Path) -> Origins:
+    """Read an order's file for later comparisons. Preparing the order reports any error."""
+    with suppress(FileAccessError, ValueError):
+        data = read_file(path, MAX_FILE_BYTES)
+        return (FileOrigin(path, len(data), hashlib.sha256(data).digest()),)
+    return ()
 
 
 # --- Finished artefacts ---

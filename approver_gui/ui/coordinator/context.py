@@ -33,6 +33,7 @@ from approver_gui.ui.shell.context import WindowContext
 # The first page does not need these flows, so they are imported on first use.
 if TYPE_CHECKING:
     from approver_gui.cluster.port import Description
+    from approver_gui.flows.ceremony._sent_files import SentFiles
     from approver_gui.flows.ceremony.coordinator import CoordinateFlow
     from approver_gui.flows.ceremony.review_requests import ReviewRequests
     from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
@@ -124,6 +125,12 @@ class CoordinatorContext(WindowContext):
         from approver_gui.flows.ceremony.review_requests import RequestStore, ReviewRequests
 
         return ReviewRequests(RequestStore.of(self.places), self.journal, self.clock)
+
+    @cached_property
+    def sent_files(self) -> "SentFiles":
+        from approver_gui.flows.ceremony._sent_files import SentFiles
+
+        return SentFiles()
 
     @cached_property
     def office(self) -> "SetupPorts | None":

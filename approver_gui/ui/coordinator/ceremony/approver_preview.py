@@ -74,6 +74,7 @@ class ApproverPreview(QWidget):
         self._drafts: Sequence[OperationDraft] = ()
         self._warning_counts: dict[OperationDraft, int] = {}
         self._shown: OperationDraft | None = None
+        self._next_name = ""
         self.preview: DraftPreview | None = None
         self.file = ComboBox(tr("File to preview"))
         self.file.set_width_in_characters(_CHOICE_CHARACTERS)
@@ -127,9 +128,18 @@ class ApproverPreview(QWidget):
             with QSignalBlocker(self.file):
                 self.file.clear()
                 self.file.addItems(names)
+        if drafts:
+            with QSignalBlocker(self.file):
+                if self._next_name in names:
+                    self.file.setCurrentIndex(names.index(self._next_name))
+            self._next_name = ""
         self.file.setVisible(len(drafts) > 1)
         self.setVisible(bool(drafts))
         self._update()
+
+    def select_next(self, name: str) -> None:
+        """Select this file in the next batch that is previewed."""
+        self._next_name = safe_text(name)
 
     def _selected(self) -> OperationDraft | None:
         return self._drafts[self.file.currentIndex()] if self._drafts else None

@@ -24,6 +24,7 @@ from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ContentDialog
 from approver_gui.ui.coordinator.context import CoordinatorContext
 
 if TYPE_CHECKING:
+    from approver_gui.flows.ceremony._changed_files import Origins
     from approver_gui.flows.ceremony._unread_replies import UnreadEntries
 
 KEPT_CONTENTS = 8
@@ -42,9 +43,11 @@ class CeremonyModel(QObject):
         super().__init__(page)
         self.context = context
         self.page = page
-        self.state = CeremonyPageState().after(context.state, context.clock())
+        state = CeremonyPageState().after(context.state, context.clock())
+        self.state = context.sent_files.follow(state)
         self.notes = tuple[ReplyNote, ...]()
         self.unread: UnreadEntries = {}
+        self.changed_files: Origins = ()
         self.contents = DecodedContents(self)
 
     def set(self, state: CeremonyPageState) -> None:
@@ -53,7 +56,8 @@ class CeremonyModel(QObject):
 
     def refresh(self, state: CeremonyPageState) -> None:
         """Set a state, updated with the flow's current ceremonies."""
-        self.set(state.after(self.context.state, self.context.clock()))
+        state = state.after(self.context.state, self.context.clock())
+        self.set(self.context.sent_files.follow(state))
 
     def fail(self, error: ApproverError) -> None:
         self.set(replace(self.state, acting="", trouble=error))

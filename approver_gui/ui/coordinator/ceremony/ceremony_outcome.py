@@ -115,7 +115,10 @@ class EndedView(ScrolledView):
             self.again: NextAction.NEW_TOKEN,
         }
         self.bar = Footer()
-        controls = FlowLayout(self.more, self.new_button, self.again, apart=3, spacing=12)
+        self._comparing = Label(tr("Reading the file..."), role="muted")
+        self._comparing.hide()
+        parts = (self._comparing, self.more, self.new_button, self.again)
+        controls = FlowLayout(*parts, apart=len(parts), spacing=12)
         self.bar.lines.addLayout(controls)
 
     def _lay_out_result(self, row: ResultRow, *below: QWidget) -> None:
@@ -127,6 +130,11 @@ class EndedView(ScrolledView):
         title = marked(self._mark, vbox(None, self.headline, self.by, spacing=0))
         messages = (self.late_panel, self.panel, self.problems)
         self.lay_out((title, *messages, row, self.advice, self._receipt_row, *below), self.bar)
+
+    def show_comparing(self, *, is_comparing: bool) -> None:
+        """Disable *Request new token* while the chosen file is compared."""
+        self.again.setEnabled(not is_comparing)
+        self._comparing.setVisible(is_comparing)
 
     def _usual_save(self) -> QAction:
         return self.save_here if self._drive else self.save
@@ -248,6 +256,7 @@ class OutcomeView(EndedView):
         is_unsaved: bool = False,
         is_request_open: bool = False,
         saved_path: Path | None = None,
+        is_replaced: bool = False,
     ) -> None:
         self.show_execution(execution, content)
         self._draw_steps(execution, is_reviewed=is_reviewed)
@@ -257,6 +266,9 @@ class OutcomeView(EndedView):
         self._show_result(has_result=has_result, is_unsaved=is_unsaved, path=saved_path)
         self.show_log(event_log)
         self._draw_footer(execution, is_logged_in=is_logged_in, is_request_open=is_request_open)
+        if is_replaced:
+            self.again.hide()
+            self.advice.tell("")
         if saved_path and self._is_numbered_crl(execution, saved_path):
             advice = tr("Publish the CRL under its old name, which is the one in its URL.")
             self.advice.tell(advice)

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The outcome stage: saving results and receipts, and repeating or removing an operation."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
@@ -13,7 +13,7 @@ from approver_gui.flows.ceremony import receipts
 from approver_gui.flows.ceremony._headlines import deciding_part
 from approver_gui.flows.ceremony.artefacts import duplicate_crls
 from approver_gui.flows.ceremony.batch import Batch, Execution, overview, save_transaction
-from approver_gui.flows.ceremony.ceremony import Executed, LoggedIn
+from approver_gui.flows.ceremony.ceremony import Ceremony, Executed, LoggedIn
 from approver_gui.flows.ceremony.execution_steps import may_repeat, request_again
 from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.page_state import idle_batch
@@ -26,6 +26,8 @@ from approver_gui.flows.folder_timeout import require_response
 from approver_gui.text import Sentence, say
 from approver_gui.ui.controls.dialogs import ask_new_file
 from approver_gui.ui.controls.theme import tr
+from approver_gui.ui.controls.worker import Worker
+from approver_gui.ui.coordinator.ceremony._file_watch import ChosenFileWatch
 from approver_gui.ui.coordinator.ceremony._recipient_dialog import RecipientDialog
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import SaveBatchDialog, ask_to_remove
 from approver_gui.ui.coordinator.ceremony.ceremony_model import CeremonyModel, PagePart
@@ -42,11 +44,16 @@ class OutcomeStage(PagePart):
     report_asked = Signal(str)  # ID of the ceremony or direct operation
 
     def __init__(
-        self, model: CeremonyModel, requests: OpenRequests, review: ReviewStage
+        self,
+        model: CeremonyModel,
+        requests: OpenRequests,
+        review: ReviewStage,
+        files: ChosenFileWatch,
     ) -> None:
         super().__init__(model)
         self._requests = requests
         self._review = review
+        self._files = files
 
     def show(self, view: OutcomeView, execution: Execution) -> None:
         state = self._state
@@ -60,6 +67,7 @@ class OutcomeStage(PagePart):
             saved_path=state.saved_paths.get(execution.id),
             is_reviewed=bool(ceremony and ceremony.review),
             is_request_open=bool(ceremony and self._requests.is_open(ceremony)),
+            is_replaced=self._context.sent_files.is_replaced(execution),
         )
 
     def request_again(self) -> None:
@@ -67,7 +75,27 @@ class OutcomeStage(PagePart):
         if ceremony and ceremony.review:
             self._review.reissue(ceremony)
         elif ceremony and may_repeat(ceremony):
+            reason = ceremony.sheet.sheet.reason if ceremony.sheet else ""
+            repeat = partial(self._repeat, ceremony)
+            self._files.repeat_if_unchanged(ceremony.operation, reason, ceremony.id, repeat)
+
+    def _repeat(self, ceremony: Ceremony) -> None:
+        if ceremony.id not in self._state.successors:  # A batch may have repeated it meanwhile.
             self._model.run(partial(request_again, ceremony=ceremony))
+
+    def repeat_transaction(self, retry: Callable[[], None]) -> None:
+        """Call ``retry`` for the selected transaction, unless its file has changed."""
+        if (status := idle_batch(self._state)) is None:
+            return
+        batch = status.batch
+        first = status.places[0]
+
+        def repeat() -> None:
+            if self._state.chosen == batch.id:
+                retry()
+
+        ceremony_id = first.deed.id if first.deed else ""
+        self._files.repeat_if_unchanged(first.item.wish, batch.reason, ceremony_id, repeat)
 
     def sign_more(self) -> None:
         batch = self._state.batch
@@ -106,6 +134,8 @@ class ResultSaver(PagePart):
         super().__init__(model)
         self._watch = watch
         self._error: ApproverError | None = None
+        self._comparer = Worker(self)
+        self._comparer.crashed.connect(self._context.worker.crashed)
 
     def _fail(self, error: ApproverError) -> None:
         self._error = error
@@ -185,7 +215,9 @@ class ResultSaver(PagePart):
 
     def offer_recipient_files(self) -> None:
         if files := recipient_files(self._state.shown):
-            dialog = RecipientDialog(self._context, files, self._page)
+            sent = self._context.sent_files
+            origins = {execution.id: sent.origins(execution) for execution in self._state.shown}
+            dialog = RecipientDialog(self._context, files, self._page, origins, self._comparer)
             dialog.saved.connect(self.mark_saved)
             dialog.open()
 

@@ -14,6 +14,7 @@ from PySide6.QtWidgets import QApplication
 from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.approving.code_exchange import CodeContent, ScannedInput
 from approver_gui.flows.ceremony._dropped_folders import ScannedDrop, scan_drop, sort_images
+from approver_gui.flows.ceremony._file_notes import with_file_notes
 from approver_gui.flows.ceremony._open_findings import without_accepted
 from approver_gui.flows.ceremony._reply_notes import (
     NoteCause,
@@ -99,6 +100,8 @@ class CollectingStage(PagePart):
             unread=self._model.unread,
         )
         status = page_status(self._state, facts)
+        sent = self._context.sent_files
+        status = with_file_notes(status, self._state, facts, sent, self._model.changed_files)
         return without_sheet_notes(status) if self._context.is_first_lesson else status
 
     def view_state(self) -> CeremonyViewState:

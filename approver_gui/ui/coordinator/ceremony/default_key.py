@@ -72,6 +72,12 @@ class DefaultKey(QObject):
         self._only_for = only_for
         self._select()
 
+    def keep(self, key: KeyName | None) -> None:
+        """Select a key as if the user had chosen it, so that no default replaces it."""
+        self._is_chosen = True
+        with self._selecting():
+            self._choice.select(key)
+
     def look_up(self, find_purposes: FindPurposes) -> None:
         """Find the purposes of the files and keys in the background, then select a key."""
         context = self._context

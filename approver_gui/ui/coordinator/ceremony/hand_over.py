@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony._unread_replies import pending_operations
@@ -55,6 +56,9 @@ from approver_gui.ui.coordinator.ceremony.request_actions import OpenRequests
 from approver_gui.ui.coordinator.ceremony.request_view import CopyRequestDialog
 from approver_gui.ui.coordinator.ceremony.transaction_view import HandOutTransactionDialog
 
+if TYPE_CHECKING:
+    from approver_gui.flows.ceremony._sent_files import ReplacedOperation
+
 SendDialog = HandOutDialog | HandOutTransactionDialog | ShowCodeDialog
 
 
@@ -70,7 +74,10 @@ class HandOver(PagePart):
         self._listed: set[str] | None = None  # the executed ceremonies on the page
         self._unlisted: dict[str, list[WaitingReceipt]] = {}  # by operation ID
         self._tried_unlisted: set[tuple[str, Path, str]] = set()  # see ``DriveCopies.tried``
+        self._replaced: list[ReplacedOperation] = []  # by operations that expect replies
+        self._cleared: set[tuple[Path, str, ReplacedOperation]] = set()  # with destination IDs
         watch.looked.connect(self._write_due_files)
+        watch.looked.connect(self._remove_replaced_tokens)
         watch.looked.connect(self._write_unlisted_receipts)
 
     # --- State ---
@@ -79,6 +86,10 @@ class HandOver(PagePart):
         """Watch the folders of the operations that expect replies or still need a receipt."""
         live, unsaved = self._copies.open_operations(self._state, self._watch.found)
         live |= {s.operation_id for g in self._requests.groups.values() for s in g.requests}
+        self._replaced = [
+            it for it in self._context.sent_files.replaced() if it.later_ids & live
+        ]
+        live |= {it.operation_id for it in self._replaced}  # A rejection may still arrive.
         shown = {c.operation_id for c in with_receipts(selected_group(self._state)[1])}
         self._read_unlisted_receipts()
         unsaved |= self._unlisted.keys()
@@ -247,6 +258,19 @@ class HandOver(PagePart):
             self._context.worker.run(
                 partial(is_available, folder), write, self._model.noticed.emit
             )
+
+    def _remove_replaced_tokens(self) -> None:
+        """Delete a replaced operation's tokens from each drive that has its replacement."""
+        found = self._watch.found
+        due = {
+            (folder, found.places.ids[folder], replaced)
+            for replaced in self._replaced
+            for folder in replaced.folders_to_clear(found)
+        }
+        for folder, _id, replaced in due - self._cleared:
+            job = partial(replaced.remove_tokens, folder, self._context.journal)
+            self._context.worker.run(job, ignore, self._model.noticed.emit)
+        self._cleared = due
 
     def _write_unlisted_receipts(self) -> None:
         found = self._watch.found

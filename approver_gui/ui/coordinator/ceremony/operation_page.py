@@ -10,13 +10,15 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING, TypeVar, cast
 
-from PySide6.QtCore import QSignalBlocker, Qt, Signal, SignalInstance
+from PySide6.QtCore import QSignalBlocker, Qt, Signal
 from PySide6.QtGui import QDragEnterEvent, QResizeEvent, QShowEvent, QStandardItemModel
-from PySide6.QtWidgets import QLineEdit, QWidget
+from PySide6.QtWidgets import QLineEdit, QPushButton, QWidget
 
 from approver_gui.errors import ApproverError, ChangedKeyError, HsmRefusedError, RefusedError
+from approver_gui.flows.ceremony._changed_files import Origins
+from approver_gui.flows.ceremony._file_notes import FileCorrection
 from approver_gui.flows.ceremony._listed_keys import (
     listed_keys_note,
     unchecked_keys,
@@ -34,6 +36,7 @@ from approver_gui.flows.ceremony.operations import LEAST_M, Operation, SignPaylo
 from approver_gui.flows.ceremony.review_requests import (
     DEFAULT_REVIEW,
     RequestListing,
+    StoredRequest,
     placeholder_password,
 )
 from approver_gui.flows.ceremony.sheets import SheetPurpose
@@ -72,6 +75,7 @@ from approver_gui.ui.controls.widgets import (
     shortened,
 )
 from approver_gui.ui.controls.worker import ignore
+from approver_gui.ui.coordinator.ceremony._changed_notice import ChangedFileNotice
 from approver_gui.ui.coordinator.ceremony.approver_preview import ApproverPreview
 from approver_gui.ui.coordinator.ceremony.ceremony_parts import Footer
 from approver_gui.ui.coordinator.ceremony.ceremony_view import words_for
@@ -291,6 +295,7 @@ def _ask_first(flow: CoordinateFlow, batch: Batch) -> Batch:
 
 # --- Page ---
 
+_T = TypeVar("_T")
 _KeyForm = SignForm | TransactionForm | ShareForm | AttributeForm
 _SHORT_LABEL = 40  # A longer label may push the key's reference out of its field.
 _COLUMN = 820
@@ -384,6 +389,9 @@ class OperationPage(FileDropPage):
         self.transaction.failed.connect(self._fail)
         self.register_anchor.failed.connect(self._fail)
         self._build()
+        self.notice.changed.connect(self._render)
+        self.sign.reselected.connect(self.notice.dismiss)
+        self.transaction.reselected.connect(self.notice.dismiss)
         self.panel.reason.textChanged.connect(lambda _text: self._render())
         self.sign.options.toggled.connect(lambda _is_open: self._render())
         self.approver_preview.changed.connect(self._on_checked)
@@ -413,15 +421,18 @@ class OperationPage(FileDropPage):
         preview = vbox(None, self.approver_preview)
         preview.addStretch(0)
         preview.setStretchFactor(self.approver_preview, 1)
-        parts = (top, self.trouble, self.anew, self._card, self.panel, preview)
-        self._column = vbox(None, *parts, spacing=GAP, margin=PAGE_MARGIN, grows=5)
+        self.notice = ChangedFileNotice(self._context)
+        parts = (top, self.notice, self.trouble, self.anew, self._card, self.panel, preview)
+        self._column = vbox(None, *parts, spacing=GAP, margin=PAGE_MARGIN, grows=6)
         self._column.setAlignment(self.anew, Qt.AlignmentFlag.AlignLeft)
         self._area = ScrollArea(self._column)
         self.back = icon_button("back", tr("Back to requests"), self.left.emit)
         self.missing = Label(role="muted", wrap=True)
         self.missing.setAlignment(Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter)
-        self.ask = button("", self._on_ask, role="primary")
-        self.review = button(tr("Send for review"), self._on_review)
+        self.ask = button("", lambda: self._send(self.ask, self._on_ask), role="primary")
+        self.review = button(
+            tr("Send for review"), lambda: self._send(self.review, self._on_review)
+        )
         self._footer = Footer()
         line = (self.back, self.missing, self.review, self.ask)
         self._footer.lines.addLayout(hbox(*line, spacing=12, grows=1))
@@ -468,6 +479,7 @@ class OperationPage(FileDropPage):
         if isinstance(form := self.kind.thing(), OperationForm):
             if form is not self._shown_form:
                 self._shown_form.hide()
+                self.notice.dismiss()
                 self._shown_form = self._added(form)
                 form.show()
             if isinstance(self._context.state, LoggedIn):
@@ -493,6 +505,15 @@ class OperationPage(FileDropPage):
         else:
             self.choose(self.sign)
             self.sign.fill(before)
+
+    def start_corrected(self, correction: FileCorrection) -> None:
+        """Open the form with an earlier operation's settings and its file's new content."""
+        form = self.transaction if transaction_of(correction.operation) else self.sign
+        self.choose(form)
+        form.fill_changed(correction.operation)
+        self.panel.reason.setText(correction.reason)
+        self.notice.report_correction(correction)
+        self._area.verticalScrollBar().setValue(0)
 
     def _on_as_transaction(self) -> None:
         """Move the key and the file from the signing form to the transaction form."""
@@ -520,6 +541,28 @@ class OperationPage(FileDropPage):
             return error
         return with_override(operation, self.panel.consent.reason.text())
 
+    def _send(self, clicked: QPushButton, send: Callable[[], None]) -> None:
+        """Call ``send``, unless a chosen file no longer has the content that the form shows."""
+        form = self._form()
+        if not isinstance(form, SignForm | TransactionForm) or not form.origins:
+            send()
+            return
+        origins = form.origins
+        files = self._files()
+
+        def compared(changed: Origins) -> None:
+            if (origins, files) != (form.origins, self._files()):
+                return  # Other files were dropped meanwhile.
+            if changed:
+                form.read_again(changed)
+                self.approver_preview.select_next(changed[0].path.name)
+                self.notice.report_click(changed)
+                self._area.verticalScrollBar().setValue(0)
+            elif clicked.isEnabled():
+                send()
+
+        self.notice.compare(origins, compared)
+
     def _on_ask(self) -> None:
         form = self._form()
         preview = self._preview
@@ -546,10 +589,10 @@ class OperationPage(FileDropPage):
                 return flow.run(wanted, abandon=abandon).runs[-1].id
             return flow.request(wanted, reason, abandon=abandon).ceremonies[-1].id
 
-        self._begin(step, self.begun)
+        self._begin(step, self.begun.emit)
 
     def _begin_batch(self, batch: Batch) -> None:
-        self._begin(lambda flow: _ask_first(flow, batch), self.many_begun)
+        self._begin(lambda flow: _ask_first(flow, batch), self.many_begun.emit)
 
     def _on_review(self) -> None:
         override = self.panel.consent.reason.text()
@@ -558,12 +601,17 @@ class OperationPage(FileDropPage):
         reason = self.panel.reason.text()
         period = self.panel.review_period
         abandon = self.panel.consent.abandoned()
+
+        def created(requests: Sequence[StoredRequest]) -> None:
+            self._context.sent_files.add_requests(requests, operations)
+            self.review_created.emit(requests)
+
         self._begin(
             lambda flow: reviews.create(flow, operations, reason, period, abandon=abandon),
-            self.review_created,
+            created,
         )
 
-    def _begin(self, step: Callable[[CoordinateFlow], object], begun: SignalInstance) -> None:
+    def _begin(self, step: Callable[[CoordinateFlow], _T], begun: Callable[[_T], None]) -> None:
         form = self._form()
         known_keys = self._transaction_keys() if form is self.new_key else set()
         self._is_requesting = True
@@ -571,13 +619,13 @@ class OperationPage(FileDropPage):
         self.trouble.show_trouble(None)
         self._render()
 
-        def done(what: object) -> None:
+        def done(what: _T) -> None:
             self._is_requesting = False
             form.clear()
             self.panel.reason.clear()
             self._read_reviewed_keys()
             self._render()
-            begun.emit(what)
+            begun(what)
             created = self._transaction_keys() - known_keys if form is self.new_key else ()
             for key in created:
                 self.transaction_key_created.emit(key)
@@ -632,7 +680,8 @@ class OperationPage(FileDropPage):
         is_direct |= self._form() is self.new_key
         can_review = bool(drafts) and not missing and not is_direct
         self.review.setVisible(not is_direct)
-        self.review.setEnabled(can_review and not self._is_requesting)
+        can_send = not (self._is_requesting or self.notice.blocks_sending)
+        self.review.setEnabled(can_review and can_send)
         self.review.setAccessibleDescription(missing)
         prefers_review = not is_direct and self._had_review()
         set_property(self.review, "role", "primary" if prefers_review else "")
@@ -645,15 +694,23 @@ class OperationPage(FileDropPage):
         self.panel.setVisible(preview is not None and not self._repeats_form(preview))
         self._render_rows(is_direct=is_direct, prefers_review=prefers_review)
         self.back.setVisible(bool(state.ceremonies or state.runs or self._has_open_requests))
+        self._render_notice(has_preview=preview is not None)
         self._footer.waiting.setVisible(self._is_requesting)
         note, role = self._footer_note(preview, missing, prefers_review=prefers_review)
+        if self.notice.is_comparing:
+            note, role = tr("Reading the file..."), "muted"
         self.missing.show_text(tr("Waiting for a response...") if self._is_requesting else note)
         set_property(self.missing, "role", role)
         can_ask = preview is not None and preview.refusal is None and not missing
-        self.ask.setEnabled(can_ask and not self._is_requesting)
+        self.ask.setEnabled(can_ask and can_send)
         for choice in (self.kind, self._card):
-            choice.setEnabled(not self._is_requesting)
+            choice.setEnabled(not (self._is_requesting or self.notice.is_comparing))
         self._render_titles(preview, missing)
+
+    def _render_notice(self, *, has_preview: bool) -> None:
+        files = self._files()
+        is_shown = has_preview and self.approver_preview.is_complete
+        self.notice.follow(files[0].wish if files else None, is_content_shown=is_shown)
 
     def _footer_note(
         self, preview: OperationPreview | None, missing: str, *, prefers_review: bool
@@ -665,7 +722,7 @@ class OperationPage(FileDropPage):
             return tr("Stops: {count}").format(count=len(stops)), "stop"
         if (default_key := self._default_key()) and default_key.warnings:
             return tr("This key has another purpose."), "doubt"
-        if preview.cautions or self.approver_preview.has_warnings:
+        if preview.cautions or self.approver_preview.has_warnings or not self.notice.isHidden():
             return tr("Read the warnings first."), "doubt"
         if preview.needed and not prefers_review and len(self._files()) <= 1:
             return tr("A token usually expires after 10 minutes."), "muted"

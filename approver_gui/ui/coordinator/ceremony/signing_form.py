@@ -1,11 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """The form for signing, and its list of files.
 
-Each file is read once. That copy, or the digest of a large file, is what is sent later.
+The copy of a file that was last read and shown, or the digest of a large one, is what is sent.
 """
 
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from datetime import datetime
 from functools import partial
 from pathlib import Path
@@ -17,6 +17,12 @@ from PySide6.QtWidgets import QCheckBox, QWidget
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.approving.draft_titles import title_of_data
+from approver_gui.flows.ceremony._changed_files import (
+    ChosenSource,
+    Origins,
+    namesake_words,
+    origins_of,
+)
 from approver_gui.flows.ceremony.artefacts import draft_algorithm, is_draft, read_certificate
 from approver_gui.flows.ceremony.batch import (
     BatchFile,
@@ -116,6 +122,7 @@ class FileList(QWidget):
         super().__init__()
         self._worker = worker
         self._asked = 0
+        self._known: KnownFiles = {}
         self.paths: tuple[Path, ...] = ()
         self.picks: tuple[ChosenFiles, ...] = ()  # the files read so far, in order
         columns: Sequence[Column[ChosenFiles]] = (
@@ -155,11 +162,12 @@ class FileList(QWidget):
         asked = self._asked
         self.paths = tuple(paths)
         self.picks = ()
+        self._known = known or {}
 
         def go_on() -> None:
             if self.is_reading:
                 path = self.paths[len(self.picks)]
-                job = partial(read_chosen_file, path, make, (known or {}).get(path))
+                job = partial(read_chosen_file, path, make, self._known.get(path))
                 self._worker.run(job, take, self._worker.crashed.emit)
             self.table.show_rows(self.picks)
             self.changed.emit()
@@ -170,6 +178,11 @@ class FileList(QWidget):
                 go_on()
 
         go_on()
+
+    def rebuild(self, make: MakePayload | None, stale: Collection[Path] = ()) -> None:
+        """Build the payloads again from the copies. Only the ``stale`` files are read again."""
+        known = {**self._known, **{file.path: file.source for file in self.picks}}
+        self.read(self.paths, make, {path: known[path] for path in known.keys() - {*stale}})
 
 
 def _digest_or_error(file: ChosenFiles) -> str:
@@ -182,6 +195,7 @@ class SignForm(OperationForm):
     """A form for choosing the key and files to sign, with defaults for the options."""
 
     failed = Signal(object)  # the error if the file cannot be read or signed
+    reselected = Signal()  # the files were cleared, or the user chose others
 
     def __init__(self, context: CoordinatorContext) -> None:
         super().__init__()
@@ -194,6 +208,7 @@ class SignForm(OperationForm):
         self._algorithm: tuple[Mechanism, Hash] | None = None  # as named by the draft
         self._asked = 0
         self._reading = False
+        self._keeps_output = False  # whether a draft leaves the signature format unchanged
         self._offered: object = None  # the signing options listed for the selected key
         self.key = KeyChoice(has_default=False)
         self.default_key = DefaultKey(self.key, context)
@@ -247,6 +262,8 @@ class SignForm(OperationForm):
         self._prepared: PreparedDraft | None = None
         self.order_warnings = MessagePanel("doubt")
         self.form.addRow(self.order_warnings)
+        self.namesakes = MessagePanel("stop")
+        self.form.addRow(self.namesakes)
         self.as_transaction = button(tr("Sign as a transaction"))
         self.transaction_note = MessagePanel("note")
         hint = vbox(None, self.transaction_note, FlowLayout(self.as_transaction))
@@ -327,6 +344,7 @@ class SignForm(OperationForm):
             self.take_all([chosen])
 
     def take(self, path: Path) -> None:
+        self._start_selection()
         self._asked += 1  # supersede any read in progress
         self._reading = False
         self.files.read([path], self._payload_factory())
@@ -334,6 +352,7 @@ class SignForm(OperationForm):
     def take_all(self, chosen: Sequence[Path]) -> None:
         """Select files, and the contents of folders. Several files form a batch."""
         if chosen:
+            self._start_selection()
             self._run(
                 lambda: files_in(chosen),
                 lambda paths: self.files.read(paths, self._payload_factory()),
@@ -341,8 +360,29 @@ class SignForm(OperationForm):
 
     def _hash_again(self) -> None:
         """Rebuild the payloads with the current options, superseding any earlier rebuild."""
-        known = {file.path: file.source for file in self.files.picks}
-        self.files.read(self.files.paths, self._payload_factory(), known)
+        self.files.rebuild(self._payload_factory())
+
+    @property
+    def origins(self) -> Origins:
+        return tuple(origin for file in self.files.picks for origin in origins_of(file.source))
+
+    def read_again(self, changed: Origins) -> None:
+        """Show the present content of changed files, and keep the key and the options."""
+        self.default_key.keep(self.key.name())
+        self._keeps_output = True
+        source = self.files.picks[0].source
+        if isinstance(source, ChosenSource) and source.is_order:
+            self._prepare_again(source.origins[0].path)
+        else:
+            self.files.rebuild(self._payload_factory(), [origin.path for origin in changed])
+
+    def _prepare_again(self, order: Path) -> None:
+        self.files.read((), None)
+        self._run(partial(_prepare_order, order, self._context.clock()), self._show_draft)
+
+    def _start_selection(self) -> None:
+        self._keeps_output = False
+        self.reselected.emit()
 
     def _on_from_order(self) -> None:
         if path := ask_file(
@@ -358,8 +398,11 @@ class SignForm(OperationForm):
     def take_draft(self, draft: "PreparedDraft") -> None:
         """Select a draft with its key and certificate, replacing any other input."""
         self.clear()
-        self._prepared = draft
         self.default_key.reset(draft.key, only_for=Purpose.CERTIFICATES)
+        self._show_draft(draft)
+
+    def _show_draft(self, draft: "PreparedDraft") -> None:
+        self._prepared = draft
         self._set_certificate(draft.certificate_name, draft.certificate)
         self.files.read([draft.path], self._payload_factory(), {draft.path: draft.source})
 
@@ -374,7 +417,8 @@ class SignForm(OperationForm):
             self._is_draft, self._algorithm = result
             if self._is_draft:
                 self.is_digest.setChecked(False)
-                self.output.choose(OutputForm.PEM)
+                if not self._keeps_output:
+                    self.output.choose(OutputForm.PEM)
                 self._choose_draft_algorithm()
             elif was_draft and self.output.form() is OutputForm.PEM:
                 self.output.choose(OutputForm.BASE64)
@@ -487,6 +531,9 @@ class SignForm(OperationForm):
         warnings = draft.warnings if draft and source == draft.source else ()
         self.order_warnings.tell(" ".join(map(translate, warnings)))
         self.form.setRowVisible(self.order_warnings, bool(warnings))
+        namesakes = translate(self._namesake_words())
+        self.namesakes.tell(namesakes)
+        self.form.setRowVisible(self.namesakes, bool(namesakes))
         text = tr("No file selected")
         if source:
             size = grouped(source.size).localised(tr)
@@ -508,6 +555,10 @@ class SignForm(OperationForm):
             self._digest_title.show_text(title)
             self.digest.show_digest(digest)
 
+    def _namesake_words(self) -> Sentence | None:
+        usable = (file.source for file in self.files.picks if not file.trouble)
+        return namesake_words([*filter(None, usable)])
+
     # --- Building the operation ---
 
     def missing(self) -> str:
@@ -519,14 +570,21 @@ class SignForm(OperationForm):
             return tr("Reading the file...")
         if done < count:
             return tr("Reading the files: {done} of {all}...").format(done=done, all=count)
+        return self._missing_choice()
+
+    def _missing_choice(self) -> str:
+        """Return what is still missing once the files have been read."""
+        if self._namesake_words():
+            return tr("Files with the same name cannot be told apart.")
         if (self._sources or self.key.currentText()) and (lacking := self.key.lacks_key()):
             return lacking
         if self.output.form() is OutputForm.CMS and not self._certificate:
             return tr("Choose the key's certificate. It must be included in a CMS signature.")
-        none = tr("None of these files can be signed.")
-        return (
-            "" if self.batch_files() else none if count > 1 else tr("Choose the file to sign.")
-        )
+        if self.batch_files():
+            return ""
+        if len(self.files.paths) > 1:
+            return tr("None of these files can be signed.")
+        return tr("Choose the file to sign.")
 
     def build_operation(self, password: Secret) -> SignPayload:
         return self.batch_files()[0].wish
@@ -547,8 +605,25 @@ class SignForm(OperationForm):
     def fill(self, before: SignPayload) -> None:
         """Restore the key, mechanism and format of an earlier operation, but no files."""
         self.clear()
-        payload = before.payload
         self.default_key.reset(before.key)
+        self._fill_options(before)
+        self.choose.setFocus()
+
+    def fill_changed(self, before: SignPayload) -> None:
+        """Restore an earlier operation's key and options, and read its file again."""
+        self.clear()
+        self.default_key.keep(before.key)
+        self._fill_options(before)
+        self._keeps_output = True
+        source = before.payload.source
+        path = origins_of(source)[0].path
+        if isinstance(source, ChosenSource) and source.is_order:
+            self._prepare_again(path)
+        else:
+            self.files.read([path], self._payload_factory())
+
+    def _fill_options(self, before: SignPayload) -> None:
+        payload = before.payload
         self.mechanism.choose(payload.mechanism)
         self.hash.choose(payload.hash_function)
         self.output.choose(before.output)
@@ -559,9 +634,9 @@ class SignForm(OperationForm):
         if before.public_pem:
             self.pem.show_text(tr("Same as before"))
         self.options.set_open(self.is_digest.isChecked() or bool(before.public_pem))
-        self.choose.setFocus()
 
     def clear(self) -> None:
+        self._start_selection()
         self._asked = self._asked + 1
         self._reading = False
         self._public_pem = None

@@ -14,13 +14,15 @@ from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from approver_gui.errors import ApproverError, RefusedError
+from approver_gui.flows.ceremony._changed_files import Origins, origins_of, read_chosen
 from approver_gui.flows.ceremony.batch import BatchFile
 from approver_gui.flows.ceremony.ceremony import LoggedIn
 from approver_gui.flows.ceremony.operations import KeyName, SignPayload
-from approver_gui.flows.ceremony.payload import FileSource, read_source
+from approver_gui.flows.ceremony.payload import FileSource
 from approver_gui.flows.ceremony.transactions import (
     SignTransaction,
     UnsignedTransaction,
+    transaction_of,
     transaction_operations,
 )
 from approver_gui.hsm.answers import Key
@@ -72,13 +74,23 @@ class NetworkChoice(QWidget):
         self.chain.textChanged.connect(lambda _text: self.changed.emit())
 
     def showEvent(self, event: QShowEvent) -> None:
+        self._offer_networks()
+        super().showEvent(event)
+
+    def _offer_networks(self) -> None:
         from approver_gui.coins.networks import NAMED_NETWORKS
 
         named = ((network.name, translate(network.label)) for network in NAMED_NETWORKS)
         self.list.offer(
             [("", self.list.itemText(0)), *named, (_ANY_CHAIN, tr("Another chain"))]
         )
-        super().showEvent(event)
+
+    def select(self, name: str) -> None:
+        self._offer_networks()
+        self.list.choose(name)
+        if self.name() != name:
+            self.list.choose(_ANY_CHAIN)
+            self.chain.setText(name.removeprefix(_ANY_CHAIN))
 
     def _on_chosen(self) -> None:
         self.chain.setVisible(self.list.thing() == _ANY_CHAIN)
@@ -108,6 +120,7 @@ class TransactionForm(OperationForm):
     """A form for the key, the file and the network of a transaction."""
 
     failed = Signal(object)  # the error if the public key cannot be exported
+    reselected = Signal()  # the file was cleared, or the user chose another
 
     def __init__(self, context: CoordinatorContext) -> None:
         super().__init__()
@@ -150,6 +163,7 @@ class TransactionForm(OperationForm):
             self.take(path)
 
     def take(self, path: Path) -> None:
+        self.reselected.emit()
         self._path = path
         self._source = None
         self.default_key.look_up(lambda: [Purpose.TRANSACTIONS])
@@ -166,6 +180,16 @@ class TransactionForm(OperationForm):
                     say("Choose one file."),
                 )
             )
+
+    @property
+    def origins(self) -> Origins:
+        return origins_of(self._source)
+
+    def read_again(self, _changed: Origins) -> None:
+        """Show the file's present content, and keep the key and the network."""
+        self.default_key.keep(self.key.name())
+        self._source = None
+        self._update()
 
     def retry(self) -> None:
         """Export the public key and read the transaction again."""
@@ -195,7 +219,7 @@ class TransactionForm(OperationForm):
         finish = partial(self._finish, inputs)
         run = self._context.worker.run
         if path and source is None:
-            run(partial(read_source, path), finish, finish)
+            run(partial(read_chosen, path), finish, finish)
         elif not (source and name and key and network):
             self._is_busy = False
         elif pem is None:
@@ -278,7 +302,16 @@ class TransactionForm(OperationForm):
             self.take(path)
         (self.network if path else self.choose).setFocus()
 
+    def fill_changed(self, before: SignPayload) -> None:
+        """Restore an earlier transaction's key and network, and read its file again."""
+        self.clear()
+        self.default_key.keep(before.key)
+        if transaction := transaction_of(before):
+            self.network.select(transaction.network)
+        self.take(origins_of(before)[0].path)
+
     def clear(self) -> None:
+        self.reselected.emit()
         self._path = self._source = None
         self.network.clear()
         self.retry()

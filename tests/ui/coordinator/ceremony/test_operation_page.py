@@ -33,7 +33,7 @@ def choose_key(sign, label: str) -> None:
     sign.key.setCurrentIndex(sign.key.findText(label, Qt.MatchFlag.MatchStartsWith))
 
 
-def test_file_is_read_once_and_that_copy_is_signed(operation_ui, coordinator_ui):
+def test_changed_file_is_shown_again_before_it_is_sent(operation_ui, coordinator_ui):
     page = operation_ui.page
     assert page.kind.currentText() == "Sign a file"
     assert "2 approvals" in page.sign.key.itemText(0)
@@ -51,8 +51,12 @@ def test_file_is_read_once_and_that_copy_is_signed(operation_ui, coordinator_ui)
     page.sign.hash.setCurrentIndex(1)
     coordinator_ui.settle()
     operation_ui.ask()
+    assert not operation_ui.begun
+    assert "payment-0042.json, 16 bytes" in page.sign.file.accessibleName()
+    coordinator_ui.bot.waitUntil(page.ask.isEnabled)
+    operation_ui.ask()
     payload = operation_ui.asked_for.payload
-    assert payload.content == b'{"pay": 42}'
+    assert payload.content == b'{"pay": 1000000}'
     assert (payload.mechanism, payload.hash_function) == (Mechanism.ECDSA, Hash.SHA384)
     assert operation_ui.asked_for.output is OutputForm.BASE64
     assert page.missing.text() == "Choose the file to sign."  # the form is reset
@@ -208,7 +212,7 @@ def test_several_files_are_signed_as_a_batch(operation_ui, coordinator_ui):
 def test_copy_of_a_selected_file_gets_no_token(operation_ui, coordinator_ui):
     page, sign, begun = operation_ui.page, operation_ui.page.sign, []
     page.many_begun.connect(begun.append)
-    contents = {"own/a.json": b"1", "copy/a.json": b"1", "new/a.json": b"2", "own/b.json": b"1"}
+    contents = {"own/a.json": b"1", "copy/a.json": b"1", "new/c.json": b"2", "own/b.json": b"1"}
     paths = [coordinator_ui.folder / name for name in contents]
     for path, data in zip(paths, contents.values(), strict=True):
         path.parent.mkdir(exist_ok=True)
@@ -305,7 +309,7 @@ def test_session_lost_during_token_request_is_reported(operation_ui, coordinator
     operation_ui.take(b"data")
     coordinator_ui.lose_at(GenerateToken)
     page.ask.click()
-    assert page.missing.text() == "Waiting for a response..."
+    coordinator_ui.bot.waitUntil(lambda: page.missing.text() == "Waiting for a response...")
     assert not page.ask.isEnabled()
     coordinator_ui.settle()
     assert isinstance(coordinator_ui.context.state, SignedOut)

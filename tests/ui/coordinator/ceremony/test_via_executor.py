@@ -4,6 +4,7 @@
 from collections.abc import Iterator
 from contextlib import closing
 from dataclasses import replace
+from hashlib import sha256
 
 import pytest
 from PySide6.QtCore import Qt
@@ -32,6 +33,7 @@ from tests.flows.executor.conftest import make_executor
 from tests.flows.executor.harness import LABEL, SHEETS
 from tests.hsm.approvers import approved_sheet
 from tests.ui.coordinator.ceremony.test_objections import REASON, rejected
+from tests.ui.coordinator.chosen_files import NEW, ChosenFileWindow
 from tests.ui.coordinator.executor_stage import ExecutorStage
 from tests.ui.findings import rows, told
 
@@ -111,6 +113,18 @@ def test_form_accepts_one_destination_or_a_folder(coordinator_ui, typed, expecte
         restored = coordinator_ui.show(ConnectionForm())
         restored.show_connection(expected)
         assert restored.connection() == expected
+
+
+@pytest.mark.long
+def test_corrected_file_is_signed_after_a_rejection(window):
+    driver = ChosenFileWindow(window)
+    driver.choose(key=LABEL)
+    driver.add(rejected(driver.send().token, "user2"))
+    driver.write(NEW)
+    driver.press(driver.page.outcome.again)
+    assert "This does not bind the new content." in driver.text
+    driver.sign(driver.send())
+    assert window.executor_facts(Act.EXECUTION_DONE, "sha256") == [sha256(NEW).hexdigest()]
 
 
 @pytest.mark.long

@@ -1,0 +1,58 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Finding the files of an operation's void tokens in a folder."""
+
+import hashlib
+from collections.abc import Iterable
+from contextlib import suppress
+from pathlib import Path
+
+from approver_gui.errors import TokenFileError
+from approver_gui.files import read_limited
+from approver_gui.flows.ceremony.record import index_of
+from approver_gui.flows.ceremony.token_locks import locked_tokens
+from approver_gui.flows.exchange.listing import list_folder
+from approver_gui.journal import Journal
+from approver_gui.signing.token_file import MAX_FILE_BYTES
+from approver_gui.tokens.codec import digests, parse
+from approver_gui.tokens.operation_file import is_sheet, parse_operation
+from approver_gui.tokens.rejection import is_rejection, parse_rejection
+
+
+def void_token_files(
+    ceremony_ids: Iterable[str], folder: Path, journal: Journal
+) -> dict[Path, bytes]:
+    """Return the files of the void tokens of these ceremonies' operations, with each SHA-256.
+
+    Signed copies are included, because approvers would be offered them. A rejected token's
+    unsigned sheet is not, so that another coordinator can see what was rejected.
+    """
+    void = _void_digests(ceremony_ids, journal)
+    files = []
+    rejected = set[bytes]()
+    for path in list_folder(folder).paths() if void else ():
+        with suppress(OSError, TokenFileError):
+            data = read_limited(path, MAX_FILE_BYTES) if path.suffix == ".json" else b""
+            if is_rejection(data):
+                rejected.add(parse_rejection(data).rejection.token)
+            elif is_sheet(data):
+                sheet = parse_operation(data)
+                files.append((path, data, sheet.sheet.token, not sheet.signatures))
+            else:
+                files.append((path, data, digests(parse(data))[0], False))
+    return {
+        path: hashlib.sha256(data).digest()
+        for path, data, digest, is_unsigned_sheet in files
+        if digest in void and not (is_unsigned_sheet and digest in rejected)
+    }
+
+
+def _void_digests(ceremony_ids: Iterable[str], journal: Journal) -> set[bytes]:
+    index = index_of(journal)
+    in_use = locked_tokens(journal)
+    void = set[bytes]()
+    for ceremony_id in ceremony_ids:
+        record = index.record_of(ceremony_id)
+        if own := record.token(ceremony_id):
+            unused = (t for t in record.tokens if t.ended or t.digest not in in_use)
+            void |= {bytes.fromhex(t.digest) for t in unused if t.is_replaced_by(own)}
+    return void
