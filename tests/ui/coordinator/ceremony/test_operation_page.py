@@ -307,10 +307,12 @@ def test_missing_public_keys_and_too_few_approvers_are_reported_early(coordinato
 def test_session_lost_during_token_request_is_reported(operation_ui, coordinator_ui):
     page = operation_ui.page
     operation_ui.take(b"data")
-    coordinator_ui.lose_at(GenerateToken)
+    coordinator_ui.hold(GenerateToken)
     page.ask.click()
-    coordinator_ui.bot.waitUntil(lambda: page.missing.text() == "Waiting for a response...")
+    coordinator_ui.bot.waitUntil(coordinator_ui.reached.is_set)
+    assert page.missing.text() == "Waiting for a response..."
     assert not page.ask.isEnabled()
+    coordinator_ui.sessions[-1].abort()
     coordinator_ui.settle()
     assert isinstance(coordinator_ui.context.state, SignedOut)
     assert "The session has ended" in told(page.trouble)
