@@ -67,6 +67,9 @@ SINGULAR: Mapping[str, tuple[Sentence, ...]] = {
             " are required."
         ),
     ),
+    "{count} approvers are no longer users on the cluster: {names}.": (
+        say("The approver {names} is no longer a user on the cluster."),
+    ),
     "{count} files have changed since you chose them: {files}.": (
         say("{files} has changed since you chose it."),
     ),

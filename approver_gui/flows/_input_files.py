@@ -34,11 +34,17 @@ from approver_gui.errors import (
 )
 from approver_gui.flows.cluster.roster_keeper import read_roster
 from approver_gui.flows.exchange._returned import (
+    signature_damage,
     sort_returned,
 )
 from approver_gui.flows.exchange.listing import list_folder
 from approver_gui.flows.files import read_file
-from approver_gui.incoming.file_types import FileKind, identify_file
+from approver_gui.incoming.file_types import (
+    EXPOSED_KEY_ADVICE,
+    FileKind,
+    contains_private_key,
+    identify_file,
+)
 from approver_gui.keys import _loose_files
 from approver_gui.keys.pem import parse_public_pem
 from approver_gui.keys.roster import Roster
@@ -50,7 +56,9 @@ from approver_gui.signing.token_file import DIGEST_BYTES, MAX_FILE_BYTES, Approv
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.codec import parse
 from approver_gui.tokens.operation_file import is_sheet, parse_operation
+from approver_gui.tokens.policy_token import PolicyToken
 from approver_gui.tokens.rejection import Rejection, is_rejection, parse_rejection
+from approver_gui.tokens.request_file import ReviewRequest
 from approver_gui.tokens.statements import meaning, records
 from approver_gui.tokens.voters import Policy
 
@@ -325,6 +333,55 @@ def problem_of(file: InputFile) -> Sentence | None:
         return file.untrusted.detail
     errors = (content for _name, content in sort_returned([(file.name, file.untrusted)])[0])
     return next((error.detail for error in errors if isinstance(error, ApproverError)), None)
+
+
+# --- The first file of a command ---
+
+_TOKEN_FIRST = say("The token comes first. List it before the signatures and public keys.")
+_KIND_WORDS = {
+    InputKind.SIGNATURES: say("This is a signature."),
+    InputKind.ROSTER: say("This is a roster, which is given with --roster."),
+    InputKind.SHEET: say("This is an operation sheet."),
+    InputKind.REJECTION: say("This is a rejection."),
+}
+
+
+def parse_original(file: InputFile) -> ServiceToken:
+    """Return the token whose approvals are counted. Each error names the file."""
+    if isinstance(file.untrusted, FileAccessError):
+        raise file.untrusted
+    try:
+        token = parse(file.untrusted)
+    except TokenFileError as error:
+        raise _not_a_token(file, error) from error
+    if isinstance(token, ServiceToken):
+        return token
+    message = say("{path} is a registration or login token, which has only one signer.")
+    hint = say("Specify the token that the cluster issued for an operation.")
+    if isinstance(token, ReviewRequest):
+        message = say("{path} is a request for review.")
+        hint = _TOKEN_FIRST
+    elif isinstance(token, PolicyToken):
+        message = say("{path} is a policy change.")
+    raise RefusedError(
+        say("Only service tokens can be merged"), message.put(path=file.name), hint
+    )
+
+
+def _not_a_token(file: InputFile, error: TokenFileError) -> TokenFileError:
+    named = say("{path}: {why}").put(path=file.name)
+    known = identify_file(file.data)
+    what = _KIND_WORDS.get(file.kind)
+    if not what and known and known.kind is not FileKind.TOKEN:
+        what = known.what
+    if not what and signature_damage(file.data):
+        what = say("This looks like a damaged signature.")
+    if not what:
+        return TokenFileError(error.title, named.put(why=error.detail), error.hint)
+    hint = _TOKEN_FIRST
+    if contains_private_key(file.data):
+        hint = EXPOSED_KEY_ADVICE.put(otherwise=hint)
+    return TokenFileError(say("This is not a token file"), named.put(why=what), hint)
 
 
 # --- Selecting the current token ---

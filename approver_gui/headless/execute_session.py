@@ -20,7 +20,7 @@ from approver_gui.flows.ceremony.checks import cautions, needed
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.execution_steps import is_vetoed
 from approver_gui.flows.ceremony.final_check import FinalReader, silent_words, unreadable_words
-from approver_gui.flows.ceremony.operations import Operation
+from approver_gui.flows.ceremony.operations import Operation, SignPayload
 from approver_gui.flows.ceremony.payload import large_file_note
 from approver_gui.flows.ceremony.review_requests import RequestStore, ReviewRequests
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
@@ -189,6 +189,16 @@ class ApprovalSession:
             self._arguments, "with_payload", False
         )  # absent from older callers
         return is_requested or any(ceremony.needs_payload for ceremony in ceremonies)
+
+    def _report_default_form(self, operation: Operation, *, has_receipt: bool) -> None:
+        """Say that OpenSSL cannot read a signature in base64, unless that form was chosen."""
+        is_chosen = getattr(self._arguments, "form", None)  # absent from older callers
+        if is_chosen or not isinstance(operation, SignPayload):
+            return
+        if operation.output is signatures.OutputForm.BASE64:
+            note = "Note: The signature will be in base64. For OpenSSL, use --form der"
+            later = ", or run 'finish --form der' on the receipt afterwards"
+            self._remark(f"{note}{later if has_receipt else ''}.")
 
     def _report_large_files(self, ceremonies: Sequence[Ceremony]) -> None:
         sheets = (ceremony.sheet.sheet for ceremony in ceremonies if ceremony.sheet)

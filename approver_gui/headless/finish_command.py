@@ -25,14 +25,17 @@ def run(terminal: Terminal, arguments: Namespace) -> ExitCode:
         data = signed.data
         kind = signed.kind
     elif arguments.form:
+        form = OutputForm(arguments.form)
+        if not form.is_finished:
+            refuse_options(arguments, ("certificate",), f"--form {form.value}")
         chain = read_certificate(arguments.certificate) if arguments.certificate else b""
-        data = finish_receipt(receipt, arguments.payload, OutputForm(arguments.form), chain)
-        kind = artefact_name(data)
+        data = finish_receipt(receipt, arguments.payload, form, chain)
+        kind = artefact_name(data) if form.is_finished else say("Signature")
     else:
         raise UsageError(
             say("Invalid combination of options"),
             say("--form is required unless the receipt is for a transaction."),
-            say("Add --form pem or --form cms."),
+            say("Add --form with der, raw, pem or cms."),
         )
     write_file(arguments.out, data)
     path = safe_text(str(arguments.out))

@@ -2,6 +2,7 @@
 """Tests for ``execute --form pem|cms``, ``finish`` and ``hsm public-key``."""
 
 import hashlib
+from base64 import b64decode
 from dataclasses import replace
 from functools import partial
 
@@ -17,8 +18,9 @@ from approver_gui.hsm.requests import GenerateToken
 from approver_gui.keys.algorithms import KeyKind
 from approver_gui.tokens.operation_file import parse_operation
 from approver_gui.verify import verify_receipt
+from tests.flows.ceremony.test_recipient_files import succeeds
 from tests.flows.cluster_harness import DOCUMENT, a_roster
-from tests.headless.codes import DONE, FILE, REFUSED
+from tests.headless.codes import DONE, FILE, REFUSED, USAGE
 from tests.headless.console import Console, run_alone
 from tests.headless.test_execute_command import BatchTerminal, Counter, both
 from tests.headless.test_request_command import create
@@ -168,6 +170,40 @@ def test_finish_refuses_a_wrong_payload_a_forged_receipt_and_an_existing_output_
     assert not out.exists()
     assert "Certificate, verified" in finish(receipt, draft).out
     assert finish(receipt, draft).code == FILE
+
+
+@pytest.mark.parametrize("key", ["release-key", "seal-key"], ids=["ec", "rsa"])
+def test_finish_converts_a_signature_for_openssl_and_refuses_a_forged_one(terminal, key):
+    out = sign(
+        terminal, "firmware", DOCUMENT, key=key, warning="use --form der, or run 'finish"
+    )
+    folder, console = terminal.folder, Console(terminal.folder / "home")
+
+    genuine = receipt_of(out)
+
+    def finish(form, name, *options, receipt=genuine):
+        files = ("--payload", out.with_suffix(".der"), "--out", folder / name)
+        return console.run("finish", receipt, "--form", form, *files, *options).code
+
+    assert (finish("der", "sig"), finish("raw", "raw")) == (DONE, DONE)
+    assert (folder / "raw").read_bytes() == b64decode(out.read_bytes())
+    saved(terminal, "key.pem", terminal.public(key))
+    assert succeeds("openssl dgst -sha256 -verify key.pem -signature sig firmware.der", folder)
+    parsed = receipt_file.parse(receipt_of(out).read_bytes())
+    forged = receipt_file.dump(replace(parsed, signature=parsed.signature[::-1]))
+    assert finish("der", "bad", receipt=saved(terminal, "forged.json", forged)) == REFUSED
+    assert finish("der", "bad", "--certificate", out) == USAGE
+    assert not (folder / "bad").exists()
+
+
+def test_execute_mentions_der_only_if_no_form_was_chosen(terminal):
+    def remarks(name, *options):
+        payload = terminal.folder / "payment.json"
+        files = ("--sign", payload, "--out", terminal.folder / name)
+        return terminal.run(*files, "--key", "free-key", *options).err
+
+    assert "For OpenSSL, use --form der.\n" in remarks("default")
+    assert "--form" not in remarks("chosen", "--form", "base64")
 
 
 def test_receipt_verify_checks_both_the_content_and_the_signature_of_a_certificate(terminal):

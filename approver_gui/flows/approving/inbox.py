@@ -142,6 +142,8 @@ class InboxRow:
     reminder: InboxReminder | None = None  # set if the row remains until the approver acts
     causes: tuple[Entry, ...] = ()  # the journal entries that the reminder is about
     shown_reply: Entry | None = None  # the decision whose QR code can be shown again
+    # the approver's last decision, if it is a rejection that follows their approval
+    reversal: Entry | None = field(default=None, kw_only=True, compare=False)
 
     @property
     def needs_approver(self) -> bool:
@@ -202,6 +204,14 @@ class _ListedOperation:
                 used = approvals.get(digest, entry)
                 replaced.update(key for key, it in approvals.items() if _replaces(used, it))
         return replaced
+
+    def reversal(self) -> Entry | None:
+        """Return the last decision if it is a rejection that follows an approval."""
+        decisions = [entry for entry in self.events if entry.act in _DECISIONS]
+        has_approved = any(entry.act == Act.TOKEN_SIGNED for entry in decisions)
+        return (
+            decisions[-1] if has_approved and decisions[-1].act == Act.TOKEN_REJECTED else None
+        )
 
     def final_event(self) -> Entry:
         """Return the event that ended it. Closing an unused token does not hide that event."""
@@ -445,7 +455,7 @@ class _InboxBuilder:
 
         A waiting token takes the place of its acceptance's row, which has the same state.
         """
-        base = _base_row(key, operation)
+        base = replace(_base_row(key, operation), reversal=operation.reversal())
         rows = [
             self._reminder_row(base, operation, kind)
             for kind in InboxReminder

@@ -15,7 +15,7 @@ from approver_gui.payloads.formats import OPAQUE, Purpose, format_of_family, pur
 from approver_gui.payloads.preview import urgent
 from approver_gui.signing.checks import Finding, Verdict, doubt, good, note, stop
 from approver_gui.signing.token_file import ServiceToken
-from approver_gui.text import say
+from approver_gui.text import Sentence, say
 
 PURPOSE_SUBJECT = "purpose"
 """The first word of ``Finding.subject`` in the warning about a key's purpose."""
@@ -154,18 +154,21 @@ def _check_purpose(attached: AttachedSheet, profile: KeyProfile) -> Iterator[Fin
         actual = format_of_family(OPAQUE).purpose
     if expected is None or actual is None or expected in (Purpose.ANY, actual):
         return
-    kind = attached.picture.kind if attached.picture else PURPOSE_LABELS[actual]
+    wanted = say("something else") if actual is Purpose.ANY else PURPOSE_LABELS[actual]
+    if attached.picture:
+        wanted = Sentence("{purpose}: {kind}").put(purpose=wanted, kind=attached.picture.kind)
     message = say(
-        "Your profile says that this key is for {purpose}, but this file is not: {kind}. Ask"
-        " why this key was chosen. If the key has several purposes, change its profile."
+        "So far, this key was for {purpose}, but this request is for {wanted}. Ask why this key"
+        " was chosen. Its purpose comes from your first approval, unless you set one. To change"
+        " it, edit the key profile."
     )
     if is_bare:
         message = say(
-            "Your profile says that this key is for {purpose}, but without the payload this is"
+            "So far, this key was for {purpose}, but without the payload this request is"
             " a bare digest, which could be of anything. Get the file before you approve."
         )
-    message = message.put(purpose=PURPOSE_LABELS[expected], kind=kind)
-    subject = say("the key is for {purpose}").put(purpose=PURPOSE_LABELS[expected])
+    message = message.put(purpose=PURPOSE_LABELS[expected], wanted=wanted)
+    subject = say("so far, the key was for {purpose}").put(purpose=PURPOSE_LABELS[expected])
     message = urgent(message, say("Wrong purpose"), subject)
     yield Finding(
         "S10", Verdict.DOUBT, message, subject=f"{PURPOSE_SUBJECT} {expected} {actual}"

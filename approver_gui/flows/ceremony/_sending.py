@@ -40,6 +40,7 @@ from approver_gui.flows.ceremony.operations import (
     Operation,
     SignPayload,
     UnshareKeyFrom,
+    role_of,
     wipe,
 )
 from approver_gui.flows.ceremony.outcomes import (
@@ -69,14 +70,23 @@ from approver_gui.flows.cluster.cluster_state import (
     roster_with_cluster,
 )
 from approver_gui.flows.receipts.receipt_file import dump as dump_receipt
-from approver_gui.hsm.answers import KeyPair, Signature
+from approver_gui.hsm.answers import INCONSISTENT, KeyPair, Signature
 from approver_gui.hsm.executor_protocol import UnrecordedSignature
 from approver_gui.hsm.refusals import Refusal
+from approver_gui.hsm.requests import ListUsers
 from approver_gui.journal import Act, error_facts
+from approver_gui.signing.token_file import ServiceToken
 from approver_gui.text import Sentence, say
+from approver_gui.tokens.codec import parse
 
 _Execution = Ceremony | DirectOperation
 _Outcome = Executed | SignatureUnverified
+_JOINED = Sentence("{first} {second}")
+# AWS does not publish the message for an approval from a deleted user.
+_APPROVAL_REFUSALS = (
+    *(Refusal.QUORUM_NEEDED, Refusal.QUORUM_FAILED, Refusal.TOO_FEW),
+    *(Refusal.TOKEN_USED_OR_FOREIGN, Refusal.NO_USER, Refusal.UNKNOWN),
+)
 
 
 class SendingSession(CeremonySession):
@@ -97,9 +107,12 @@ class SendingSession(CeremonySession):
             self._roll_back(execution, error)
             if isinstance(execution, DirectOperation):
                 raise
-            if not self._is_used_up(execution, operation, error):
+            is_used_up = self._is_used_up(execution, operation, error)
+            deleted = self._deleted_approvers(operation, approval, error)
+            if not is_used_up:
+                _name_deleted(error, deleted)
                 raise
-            self._void_used_token(execution, error)
+            self._void_used_token(execution, error, deleted)
         except (HsmSessionLostError, HsmUnreachableError) as error:
             self._roll_back(execution, error)
             if isinstance(execution, Ceremony):
@@ -209,7 +222,7 @@ class SendingSession(CeremonySession):
             facts["warning"] = str(answer.warning)
             self._update_notices(answer.warning)
         event = Act.EXECUTION_DONE if isinstance(stage, Executed) else Act.EXECUTION_UNPROVEN
-        self.journal.record(event, ceremony=ceremony_id, **facts)
+        self.journal.record(event, **self._id_facts(ceremony_id), **facts)
 
     def _check_effect(
         self,
@@ -253,7 +266,8 @@ class SendingSession(CeremonySession):
         wipe(operation)
         if isinstance(operation, UnshareKeyFrom):  # Assume the worse outcome.
             self._note_executed(operation, None)
-        self.journal.record(Act.EXECUTION_UNKNOWN, ceremony=execution.id, **error_facts(error))
+        facts = {**self._id_facts(execution.id), **error_facts(error)}
+        self.journal.record(Act.EXECUTION_UNKNOWN, **facts)
 
     def _roll_back(self, execution: _Execution, error: ApproverError) -> None:
         """Restore the previous state after an attempt that executed nothing.
@@ -270,12 +284,38 @@ class SendingSession(CeremonySession):
         else:
             reason = VoidReason.SESSION_LOST
             self.put(voided(execution, reason, ENDED[reason]))
-        self.journal.record(Act.EXECUTION_REFUSED, ceremony=execution.id, **error_facts(error))
+        facts = {**self._id_facts(execution.id), **error_facts(error)}
+        self.journal.record(Act.EXECUTION_REFUSED, **facts)
         self.missed_hsms.withdraw(execution.id)
 
-    def _void_used_token(self, ceremony: Ceremony, error: HsmRefusedError) -> None:
+    def _void_used_token(
+        self, ceremony: Ceremony, error: HsmRefusedError, deleted: Sentence | None
+    ) -> None:
         reason, message = token_end(error)
+        if deleted:
+            message = _JOINED.put(first=deleted, second=message)
         self.void(replace(ceremony, override_reason=None), reason, message)
+
+    def _deleted_approvers(
+        self, operation: Operation, approval: bytes | None, error: HsmRefusedError
+    ) -> Sentence | None:
+        """Name the approvers in a refused file whom the cluster no longer lists, if any."""
+        token = parse(approval) if approval and error.code in _APPROVAL_REFUSALS else None
+        if not isinstance(token, ServiceToken):
+            return None
+        try:  # ``self.ask`` would end the session on a failure, and so hide the refusal.
+            users = self._open.ask(ListUsers())
+        except ApproverError:
+            return None
+        roles = (role_of(operation.service), INCONSISTENT)
+        listed = {user.username.lower() for user in users if user.role in roles}
+        names = tuple(
+            it.username for it in token.approvals if it.username.lower() not in listed
+        )
+        if not (names and listed):  # The list lacks even the requester.
+            return None
+        message = say("{count} approvers are no longer users on the cluster: {names}.")
+        return message.put(count=len(names), names=names)
 
     def _is_used_up(
         self, ceremony: Ceremony, operation: Operation, error: HsmRefusedError
@@ -307,6 +347,16 @@ def awaiting_response(operation: Operation) -> OutcomeUnknown:
     """Return the stage of an operation from the start of its execution until the response."""
     message = say("Execution has started, but the cluster has not responded yet.")
     return unknown(operation, message)
+
+
+def _name_deleted(error: HsmRefusedError, deleted: Sentence | None) -> None:
+    """Put the deleted approvers first in a refusal, and replace its advice."""
+    if deleted:
+        error.detail = _JOINED.put(first=deleted, second=error.detail)
+        error.hint = say(
+            "Cancel this operation if it is still open. Then request a new token, and have the"
+            " remaining approvers approve it."
+        )
 
 
 def _invalid_command_error(error: ValueError) -> RefusedError:

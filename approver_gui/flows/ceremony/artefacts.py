@@ -18,11 +18,12 @@ from approver_gui.flows.ceremony.payload import (
     payload_of,
     read_source,
 )
-from approver_gui.flows.ceremony.signatures import OutputForm
+from approver_gui.flows.ceremony.signatures import OutputForm, content
 from approver_gui.flows.files import read_file
 from approver_gui.flows.receipts import receipt as receipts
 from approver_gui.flows.receipts import receipt_file
 from approver_gui.hsm.types import Hash, Mechanism
+from approver_gui.keys.signatures import forms
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.sheet import AS_DIGEST
@@ -113,7 +114,7 @@ def finish(
 def finish_receipt(
     receipt: receipt_file.ReceiptFile, file: Path, form: OutputForm, certificate: bytes
 ) -> bytes:
-    """Return the verified artefact for a receipt and the file that was signed.
+    """Return the verified artefact or signature for a receipt and the file that was signed.
 
     The approvals are not verified. Raises RefusedError or FileAccessError.
     """
@@ -123,6 +124,8 @@ def finish_receipt(
         if finding.check_id in ("Q3", "Q4") and finding.verdict is not Verdict.GOOD:
             raise _unusable(finding.words)
     algorithm = Mechanism(sheet.argument("mechanism")), Hash(sheet.argument("hash"))
+    if not form.is_finished:  # Q4 has verified the signature.
+        return content(forms(receipt.signature, algorithm[0].value), form)
     payload = payload_of(source, *algorithm, is_digest=sheet.argument("sent_as") == AS_DIGEST)
     pem = receipt.public_pem
     return finish(payload.bound(pem), form, certificate, pem, receipt.signature)

@@ -187,12 +187,16 @@ def read_key_purposes(
 
 def purpose_warning(known: Collection[Purpose], purpose: Purpose | None) -> Sentence | None:
     """Return a warning if a key with the ``known`` purposes is not meant for a payload."""
+    change = say("If it is, continue: signing adds this purpose.")
     if purpose is Purpose.PAYMENTS and Purpose.CERTIFICATES in known:
         known = (Purpose.CERTIFICATES,)  # even if it has signed a payment file before
+        change = say("A CA's key always gets this warning, so use another key for payments.")
     if not known or purpose is None or purpose in known:
         return None
     message = say(
-        "This key is used for {known}, not for {purpose}. Check that it is the right key."
-    )
+        "So far, this key was for {known}, but this request is for {purpose}. A key gets its"
+        " purpose from its set-up or its first request, even a cancelled one. Check that it is"
+        " the right key. {change}"
+    ).put(change=change)
     used = tuple(words for item, words in _FILES.items() if item in known)
     return message.put(known=used, purpose=_FILES[purpose])

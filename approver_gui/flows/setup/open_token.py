@@ -37,6 +37,7 @@ from approver_gui.flows.setup.registration import (
     verified_pair,
 )
 from approver_gui.flows.setup.stops import OpenToken
+from approver_gui.incoming.file_types import EXTRACT_KEY_ADVICE, is_certificate
 from approver_gui.incoming.pem import is_key_like
 from approver_gui.journal import Act, Entry, Journal, Task, TaskOutcome, act_of
 from approver_gui.signing.token_file import RegistrationToken
@@ -241,15 +242,15 @@ class TokenExchange:
                     and any(entry.signature for entry in token.entries)
                 ):
                     message = say("{file} is signed, but its public key is missing.")
-                    if any(map(is_key_like, self._returned.values())):
+                    hint = say("Add the signer's public key, or have the token signed again.")
+                    if any(map(_may_be_public_key, self._returned.values())):
                         message = say(
                             "None of the public keys verifies the signature in {file}."
                         )
-                    return TokenFileError(
-                        say("Cannot verify the signed file"),
-                        message.put(file=name),
-                        say("Add the signer's public key, or have the token signed again."),
-                    )
+                    else:  # A folder is not searched for certificates in binary form.
+                        hint = Sentence("{hint} {fix}").put(hint=hint, fix=EXTRACT_KEY_ADVICE)
+                    title = say("Cannot verify the signed file")
+                    return TokenFileError(title, message.put(file=name), hint)
         return None
 
     def _competing_changes(self) -> int:
@@ -260,6 +261,10 @@ class TokenExchange:
         is_policy = isinstance(self.pending, PolicyRenewal)
         act = Act.RULES_CHANGED if is_policy else Act.EXECUTION_BEGUN
         return sum(entry.act == act for entry in journal.about())
+
+
+def _may_be_public_key(untrusted: bytes) -> bool:
+    return is_key_like(untrusted) and not is_certificate(untrusted)
 
 
 def remove_stale_files(

@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QSizePolicy, QVBoxLayout, QWidget
 from approver_gui.flows.approving.draft_titles import without_unverified_mark
 from approver_gui.flows.approving.inbox import InboxNote, InboxRow, InboxState
 from approver_gui.signing.checks import TOKEN_LIFE
-from approver_gui.text import Figures, Sentence, safe_text, short_time
+from approver_gui.text import Figures, Sentence, safe_text, say, short_time
 from approver_gui.ui.approver.request_rows import shown_name
 from approver_gui.ui.controls.blocks import (
     GAP,
@@ -107,17 +107,30 @@ def state_of(row: InboxRow) -> str:
 
 def note_of(row: InboxRow, now: datetime) -> str:
     """Return the reason for a row's state, with a time if it is today, otherwise a date."""
-    shown = short_time(row.at or now)
-    when = tr("on {date}").format(date=shown[:10])
-    if shown[:10] == short_time(now)[:10]:
-        when = tr("at {time}").format(time=shown[11:16])
-    notes = [row.note]
+    notes = [row.note.value]
+    if row.reversal:
+        both = say("you approved it, then rejected it {at}").put(at=_when(row.reversal.at, now))
+        notes = [both, *_AFTER_REVERSAL.get(row.note, notes)]
     if row.state is InboxState.DONE and row.pending:
-        notes.append(InboxNote.EARLIER_TOKENS)
+        notes.append(InboxNote.EARLIER_TOKENS.value)
     if row.drive:
-        notes.append(InboxNote.RETURN)
-    values = {"when": when, "drive": row.drive, "count": len(row.pending)}
-    return " \u00b7 ".join(translate(note.value.put(**values)) for note in notes)
+        notes.append(InboxNote.RETURN.value)
+    values = {"when": _when(row.at or now, now), "drive": row.drive, "count": len(row.pending)}
+    return " \u00b7 ".join(translate(note.put(**values)) for note in notes)
+
+
+def _when(at: datetime, now: datetime) -> str:
+    shown = short_time(at)
+    if shown[:10] == short_time(now)[:10]:
+        return tr("at {time}").format(time=shown[11:16])
+    return tr("on {date}").format(date=shown[:10])
+
+
+_AFTER_REVERSAL = {  # in place of the notes that name only one of the two decisions
+    InboxNote.REJECTED: (),
+    InboxNote.NO_RECEIPT: (say("ask the coordinator whether it was executed"),),
+    InboxNote.UNTOLD: (say("the rejection is not signed; tell the coordinator yourself"),),
+}
 
 
 class ListedRequestRow(QWidget):

@@ -133,12 +133,14 @@ class PracticeEndDialog(TaskDialog):
     ) -> None:
         super().__init__(tr("After practice: your next step"), tr("End practice"), parent)
         approver = tr(
-            "Create your key. Open Approver GUI outside practice, choose 'Create a key', and"
-            " register the key with your coordinator."
+            "Open Approver GUI outside practice, and choose 'Use a key I already have'. If you"
+            " have none, choose 'Create a key' and register it with your coordinator."
         )
         coordinator = tr(
-            "Set up a cluster. Open the coordinator's window on Linux and choose 'Set up a"
-            " new cluster'. You can rehearse the set-up without an AWS account."
+            "If your team has a cluster, keep using cloudhsm-cli and choose 'Combine"
+            " signatures' in the approver's window. Or open the coordinator's window on Linux,"
+            " and choose 'Connect to a cluster' or 'Set up a new cluster'. You can rehearse the"
+            " set-up without an AWS account."
         )
         if command := _clone_command():
             approver += f"\n\n{command} --"  # Without an argument, it starts practice.

@@ -4,6 +4,7 @@
 Times are in minutes from now. An entry's number follows from its time.
 """
 
+import re
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from functools import partial
@@ -27,6 +28,7 @@ from approver_gui.journal import Act, Entry
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import say, utc
 from approver_gui.tokens.content import RejectionScope
+from approver_gui.ui.approver.inbox_view import note_of
 from tests.builders import NOW
 
 CONTENT, OTHER, R1, R2 = (pair * 32 for pair in ("c0", "c1", "a1", "a2"))
@@ -125,6 +127,27 @@ def groups(*items, **options):
 
 
 # --- States from the journal ---
+
+
+@pytest.mark.parametrize(
+    ("entries", "text"),
+    [
+        (
+            [signed(-30), rejected(-20)],
+            "you approved it, then rejected it at .*; ask .* executed",
+        ),
+        (
+            [signed(-30, sheet=None), rejected(-20)],
+            "you approved it, then rejected it at [^;]*",
+        ),
+        ([rejected(-20)], "you rejected it at .*"),
+        ([rejected(-30), signed(-20, T2)], "you approved it at .* for the receipt"),
+    ],
+)
+def test_row_names_an_approval_and_its_later_rejection(entries, text):
+    (result,) = inbox(*entries).rows
+    assert re.fullmatch(text, note_of(result, NOW).replace(" \u00b7", ";"))
+
 
 THREE = signed(-30, T1), signed(-29, T2), signed(-28, T3)
 PARTS = signed(-30, T1, signing_digests=("d1",)), signed(-29, T2, signing_digests=("d2",))

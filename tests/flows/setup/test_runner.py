@@ -36,6 +36,7 @@ from tests.headless.console import everything_below
 from tests.headless.setup_site import now
 from tests.hsm.approvers import approved
 from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE, a_key
+from tests.pki.foreign_drafts import certificate_of
 
 pytestmark = pytest.mark.long
 
@@ -375,6 +376,8 @@ def test_key_is_registered_only_after_a_valid_reply_and_a_confirmation(run):
     run.sign(stop, "user2")
     (run.drive / "user2.pem").rename(key := run.backups / "user2.pem")
     assert "public key is missing" in str(run.runner.poll().stop.token.problem.detail)
+    run.runner.offer((("card.pem", certificate_of(key.read_bytes())),))
+    assert "-pubkey -noout" in str(run.runner.poll().stop.token.problem.hint)
     run.runner.offer(((f"{run.runner.poll().stop.user.username}.key", a_key().der()),))
     assert "tell its owner to replace it" in str(run.runner.poll().stop.token.problem.hint)
     run.runner.add_files([key])

@@ -16,7 +16,10 @@ from approver_gui.flows.ceremony.key_purposes import (
 )
 from approver_gui.flows.ceremony.operations import KeyName
 from approver_gui.payloads.formats import Purpose
-from approver_gui.text import Sentence
+from approver_gui.text import Sentence, say
+from approver_gui.ui.controls.panels import MessagePanel
+from approver_gui.ui.controls.theme import translate
+from approver_gui.ui.controls.widgets import FormRows
 from approver_gui.ui.controls.worker import Worker
 from approver_gui.ui.coordinator.ceremony.operation_forms import KeyChoice
 from approver_gui.ui.coordinator.context import CoordinatorContext
@@ -28,6 +31,7 @@ class DefaultKey(QObject):
     """Keeps the key that was last used for a purpose selected, until the user chooses one."""
 
     changed = Signal()  # a look-up has finished
+    _selected = Signal()  # the key or the files may have changed
 
     def __init__(self, choice: KeyChoice, context: CoordinatorContext) -> None:
         super().__init__(choice)
@@ -50,11 +54,36 @@ class DefaultKey(QObject):
     @property
     def warnings(self) -> tuple[Sentence, ...]:
         """A warning for each purpose of the files that the selected key does not have."""
-        key = self._choice.name()
+        return self._warnings_for(self._choice.name())
+
+    def _warnings_for(self, key: KeyName | None) -> tuple[Sentence, ...]:
         known = self.keys.of(key) if key and not self.is_busy else ()
         return tuple(
             filter(None, (purpose_warning(known, p) for p in dict.fromkeys(self._purposes)))
         )
+
+    def add_note(self, form: FormRows) -> None:
+        """Add the row that says why the only key, or the suggested one, is not selected."""
+        note = MessagePanel("note")
+        form.addRow(note)
+        form.setRowVisible(note, False)
+
+        def render() -> None:
+            text = self._why_not_selected()
+            note.tell(text)
+            form.setRowVisible(note, bool(text))
+
+        self._selected.connect(render)
+
+    def _why_not_selected(self) -> str:
+        names = self._choice.names
+        key = names[0] if len(names) == 1 else self._suggested
+        if key is None or key not in names or self._choice.currentText():
+            return ""
+        if not (warnings := self._warnings_for(key)):
+            return ""
+        message = say("{key} was not selected automatically. {why}")
+        return translate(message.put(key=key.label or key.short, why=warnings[0]))
 
     def show_state(self, state: LoggedIn) -> None:
         with self._selecting():
@@ -108,17 +137,20 @@ class DefaultKey(QObject):
             self.changed.emit()
 
     def _select(self) -> None:
-        if self._is_chosen:
-            return
+        if not self._is_chosen:
+            with self._selecting():
+                self._choice.select(self._default())
+        self._selected.emit()
+
+    def _default(self) -> KeyName | None:
         names = self._choice.names
         suggested = self._suggested
         key = self.keys.default_key(
             self._purposes, names, None if self._only_for else suggested
         )
         if suggested and self._only_for and {*self._purposes} <= {self._only_for, None}:
-            key = suggested
-        with self._selecting():
-            self._choice.select(key)
+            return suggested
+        return key
 
     @contextmanager
     def _selecting(self) -> Iterator[None]:
@@ -130,3 +162,4 @@ class DefaultKey(QObject):
 
     def _on_chosen(self) -> None:
         self._is_chosen |= not self._is_selecting
+        self._selected.emit()

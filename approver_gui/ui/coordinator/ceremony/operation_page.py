@@ -721,7 +721,7 @@ class OperationPage(FileDropPage):
         if self._form() is self.transaction and (stops := self.transaction.stops()):
             return tr("Stops: {count}").format(count=len(stops)), "stop"
         if (default_key := self._default_key()) and default_key.warnings:
-            return tr("This key has another purpose."), "doubt"
+            return tr("So far, this key had another purpose."), "doubt"
         if preview.cautions or self.approver_preview.has_warnings or not self.notice.isHidden():
             return tr("Read the warnings first."), "doubt"
         if preview.needed and not prefers_review and len(self._files()) <= 1:

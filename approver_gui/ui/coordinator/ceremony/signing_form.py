@@ -216,6 +216,7 @@ class SignForm(OperationForm):
         self._sources: tuple[FileSource, ...] = ()  # those that the default key is for
         self._add_file_row()
         self.field(tr("Key"), self.key)
+        self.default_key.add_note(self.form)
         self.certificate = ElidedLabel(tr("No file selected"))
         self.choose_certificate = button(tr("Choose..."), self._on_choose_certificate)
         self._certificate_row = hbox(self.choose_certificate, self.certificate, grows=1)

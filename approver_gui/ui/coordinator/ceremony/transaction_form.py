@@ -139,6 +139,7 @@ class TransactionForm(OperationForm):
         self.choose = button(tr("Choose file..."), self._on_choose)
         self.form.captioned(tr("File"), self.choose, hbox(self.file, self.choose, grows=0))
         self.field(tr("Key"), self.key)
+        self.default_key.add_note(self.form)
         self.network = NetworkChoice()
         self.form.captioned(tr("Network"), self.network.list, self.network)
         self.error = MessageBar()

@@ -61,13 +61,27 @@ def test_key_of_the_last_payment_file_is_preselected_after_a_restart(seated, pag
     assert form.key.name() is None
 
 
+def test_form_says_why_the_suggested_key_is_not_selected_until_a_key_is_chosen(seated, page):
+    take(seated, ("notes.txt", b"Release notes"))
+    page.sign.key.choose(key(page, "pay"))
+    seated.settle()
+    seated.press(page.ask)
+    seated.controller.sign_like(seated.state.ceremonies[-1].operation)
+    take(seated, ("january.xml", SALARIES))
+    assert "pay was not selected automatically. So far, this key was for releases" in told(page)
+    page.sign.key.choose(key(page, "pay"))
+    seated.settle()
+    assert "not selected" not in told(page)
+    assert told(page).count("its first request, even a cancelled one") == 1
+
+
 def test_chosen_ca_key_stays_with_a_warning_but_never_becomes_the_default(seated, page):
     page.sign.key.choose(key(page, "a-root"))
     take(seated, ("january.xml", SALARIES))
     assert page.sign.key.name().label == "a-root"
-    assert "used for certificates and CRLs, not for payment files" in told(
-        page.approver_preview
-    )
+    text = told(page.approver_preview)
+    assert "was for certificates and CRLs, but this request is for payment files" in text
+    assert "signing adds this purpose" not in text
     seated.press(page.review)
     take(seated, ("february.xml", SALARIES))
     assert page.sign.key.name() is None

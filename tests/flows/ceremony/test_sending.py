@@ -1,0 +1,93 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for what is recorded and reported when an operation is sent to the cluster."""
+
+from contextlib import suppress
+
+import pytest
+
+from approver_gui.errors import HsmRefusedError
+from approver_gui.flows.ceremony.ceremony import ReadyToExecute
+from approver_gui.hsm.requests import DeleteUser, ListTokens, ListUsers, Sign
+from approver_gui.hsm.types import Role
+from tests.flows.cluster_harness import (
+    CoordinatorHarness,
+    after,
+    answering,
+    before,
+    logged_in,
+    lost,
+    refused,
+    unknown,
+)
+
+pytestmark = pytest.mark.linux_only("coordinators need Linux")
+
+DELETED = "The approver user2 is no longer a user on the cluster."
+
+
+@pytest.fixture
+def coordinator(tmp_path):
+    harness = CoordinatorHarness(tmp_path)
+    harness.log_in()
+    return harness
+
+
+def execution_ids(coordinator):
+    entries = (it for it in coordinator.entries() if it.act.startswith("execution_"))
+    return [(entry.act, entry.facts.get("operation_id")) for entry in entries]
+
+
+def delete(coordinator, name):
+    logged_in(coordinator.cluster, "admin").ask(DeleteUser(name, Role.CRYPTO_USER))
+
+
+@pytest.mark.parametrize(
+    ("fault", "event"),
+    [(None, "done"), (before(refused()), "refused"), (after(unknown()), "unknown")],
+)
+def test_each_entry_of_an_execution_has_the_operation_id(coordinator, fault, event):
+    ceremony = coordinator.ready()
+    coordinator.troubles[Sign] = fault
+    with suppress(HsmRefusedError):
+        coordinator.execute(ceremony)
+    assert execution_ids(coordinator) == [
+        ("execution_begun", ceremony.operation_id),
+        (f"execution_{event}", ceremony.operation_id),
+    ]
+
+
+def test_execution_without_a_token_has_no_operation_id(coordinator):
+    coordinator.flow.run(coordinator.a_signing(label="free-key"))
+    assert execution_ids(coordinator) == [("execution_begun", None), ("execution_done", None)]
+
+
+def test_refusal_names_the_deleted_approver_and_a_new_token_succeeds(coordinator):
+    ceremony = coordinator.ready()
+    delete(coordinator, "user2")
+    coordinator.asked.clear()
+    with pytest.raises(HsmRefusedError, match=DELETED):
+        coordinator.execute(ceremony)
+    assert (type(coordinator.asked[-1]), coordinator.asked_for(Sign)) == (ListUsers, 1)
+    coordinator.flow.forget(ceremony.id)
+    assert coordinator.execute(coordinator.ready(None, "user1", "user3")).receipt.forms
+
+
+def test_deleted_approver_is_named_if_the_refusal_used_up_the_token(coordinator):
+    ceremony = coordinator.ready()
+    delete(coordinator, "user2")
+    coordinator.troubles[ListTokens] = answering(lambda _tokens: ())
+    assert str(coordinator.execute(ceremony).words).startswith(DELETED)
+
+
+def test_refusal_is_unchanged_if_the_users_cannot_be_listed(coordinator):
+    def sign_and_fail_later(hsm, request):
+        coordinator.troubles[ListUsers] = before(lost())
+        return hsm.ask(request)
+
+    ceremony = coordinator.ready()
+    delete(coordinator, "user2")
+    coordinator.troubles[Sign] = sign_and_fail_later
+    with pytest.raises(HsmRefusedError) as refusal:
+        coordinator.execute(ceremony)
+    assert "no longer a user" not in str(refusal.value)
+    assert isinstance(coordinator.stage_of(ceremony), ReadyToExecute)
