@@ -330,16 +330,16 @@ def pip_command(requirement: str, prefix: str = sys.prefix) -> str:
     return shlex.join(command)
 
 
-def typed_path(text: str) -> Path:
-    """Return a path, expanding a ``~`` that the shell left, as in ``--home=~/keys``.
+def typed_path(text: str, folder: Path = Path()) -> Path:
+    """Return a path relative to ``folder``, expanding a ``~`` as in ``--home=~/keys``.
 
-    A ``~`` in the current folder takes priority, because it may already contain data.
+    A ``~`` in that folder takes priority, because it may already contain data.
     """
     path = Path(text)
-    if text.startswith("~") and path.parts[0] == "~" and not os.path.lexists("~"):
+    if text.startswith("~") and path.parts[0] == "~" and not os.path.lexists(folder / "~"):
         with suppress(RuntimeError):  # The account has no home folder.
             return path.expanduser()
-    return path
+    return folder / path
 
 
 def user_folders(environ: Mapping[str, str]) -> tuple[Path, Path, Path]:

@@ -582,7 +582,7 @@ def _crl(order: OrderTable, issuer: x509.Certificate, now: datetime) -> bytes:
 
 
 def _missing_crl_error(order: OrderTable, issuer: x509.Certificate) -> OrderError:
-    skipped = skipped_crl_warnings(order.file("record", Path), issuer.subject, ())
+    skipped = skipped_crl_warnings(order.file("record", Path), issuer, ())
     if warning := next(skipped, None):
         return OrderError("first", say("The CA's record contains no usable CRL."), warning)
     message = say(

@@ -8,6 +8,7 @@ import pytest
 from approver_gui.cluster.aws_answers import no_credentials
 from approver_gui.hsm.embedded.cluster import Cluster
 from tests.flows.setup.runs import CLUSTER, SUBNETS
+from tests.headless.setup_site import NearSite
 from tests.journeys.test_every_hsm import at_aws, disconnect
 
 pytestmark = pytest.mark.linux_only("coordinators need Linux")
@@ -47,6 +48,17 @@ def test_finished_plan_announces_the_hsm_that_it_adds_to_an_empty_cluster(run):
     preview = run.site.run("--dry-run").out
     assert "HSMs to add" in preview
     assert ("Nothing to do" in preview, "delete the HSMs" in preview) == (False, False)
+
+
+def test_command_says_that_it_uses_a_folder_called_tilde(tmp_path):
+    site = NearSite(tmp_path)
+    site.write_plan()
+    site.edit_plan(('folder = "registrations"', 'folder = "~/tokens"'))
+    assert "home folder" not in site.run("--dry-run").err
+    (tmp_path / "~").mkdir()
+    ended = site.run("--dry-run", "--json")
+    assert f"The plan uses {tmp_path / '~'}, which is not your home folder." in ended.err
+    assert "home folder" not in ended.out
 
 
 def test_upgrade_advice_requires_a_dry_run_with_nothing_to_do():

@@ -110,3 +110,11 @@ def test_json_depth_limit_applies_to_attachments():
     fields = json.loads(dump(TOKEN)) | {"more": json.loads("[" * 9 + "]" * 9)}
     with pytest.raises(TokenFileError, match="nested deeper"):
         parse(attached(json.dumps(fields).encode()))
+
+
+@pytest.mark.parametrize(
+    ("start", "encoding"), [("Here it is:\n\n> ", "utf-8"), ("", "utf-8-sig"), ("", "utf-16")]
+)
+def test_number_with_thousands_of_digits_is_refused_in_any_saved_form(start, encoding):
+    with pytest.raises(TokenFileError, match="a number in the file is too large"):
+        parse(f'{start}{{"version": {"9" * 5000}}}\n'.encode(encoding))

@@ -193,3 +193,80 @@ def test_late_crl_causes_no_warning_once_its_certificate_has_expired(ca, absent_
     ca.now += timedelta(days=LEAF["days"])
     publish(ca, "3.crl")
     assert warnings_of(ca) == ""
+
+
+def signed_crl(ca, number=None, names="", *, days=1, is_delta=False):
+    """Return a CRL as another program would issue it, with or without a number."""
+    ca.now += timedelta(days=days)
+    entries = [x509.RevokedCertificateBuilder(ca.serials[it], ca.now).build() for it in names]
+    builder = x509.CertificateRevocationListBuilder(
+        ca.root.subject, ca.now, ca.now + timedelta(days=30), [], entries
+    )
+    if number is not None:
+        builder = builder.add_extension(x509.CRLNumber(number), critical=False)
+    if is_delta:
+        builder = builder.add_extension(x509.DeltaCRLIndicator(1), critical=True)
+    return builder.sign(ca.key, hashes.SHA256())
+
+
+def test_renamed_newest_crl_is_named_although_it_adds_no_entry(ca):
+    ca.save("2.crl.published", signed_crl(ca, 2))
+    assert warnings_of(ca).startswith("2.crl.published is a newer CRL of this CA")
+    (ca.folder / "2.crl.published").rename(ca.folder / "2.crl")
+    assert warnings_of(ca) == ""
+    assert crl_number(publish(ca, "3.crl")) == 3
+
+
+def test_refusal_names_the_only_crl_if_it_is_renamed_and_empty(ca):
+    (ca.folder / "1.crl").rename(ca.folder / "1.crl.published")
+    with pytest.raises(RefusedError, match="no usable CRL") as caught:
+        ca.draft(CRL)
+    assert "1.crl.published is a newer CRL" in str(caught.value.hint)
+
+
+def test_renamed_copy_delta_and_crl_of_an_earlier_root_cause_no_warning(ca, tmp_path):
+    ca.save("1.bak", signed_crl(ca, 1))
+    ca.save("delta.bak", signed_crl(ca, 2, is_delta=True))
+    earlier = SoftwareCa(tmp_path / "earlier")
+    earlier.serials = {"c": 12}
+    assert earlier.root.subject == ca.root.subject
+    ca.save("earlier-8.bak", signed_crl(earlier, 8))
+    assert warnings_of(ca) == ""
+    # Without its root, a CRL with further entries could be a damaged CRL of this CA.
+    ca.save("earlier-9.bak", signed_crl(earlier, 9, "c"))
+    assert warnings_of(ca).startswith("earlier-9.bak is skipped")
+    ca.save("earlier-root.pem", earlier.root)
+    assert warnings_of(ca) == ""
+
+
+@pytest.mark.parametrize("kept", ["ab", "b"])
+def test_refusal_of_crls_without_a_number_names_the_latest(ca, kept):
+    (ca.folder / "1.crl").unlink()
+    ca.save("z-old.crl", signed_crl(ca, names="a"))
+    ca.save("latest.crl", signed_crl(ca, names=kept))
+    with pytest.raises(RefusedError, match="they have no CRL number") as caught:
+        warnings_of(ca)
+    hint = str(caught.value.hint)
+    assert hint.startswith("Keep latest.crl,")
+    assert (f"{ca.serials['a']:x}" in hint) == ("a" not in kept)
+    (ca.folder / "z-old.crl").unlink()
+    assert_recovered(ca, publish(ca, "last.crl", *(set("ab") - set(kept))), 1)
+
+
+def test_crl_number_zero_is_a_number(ca):
+    (ca.folder / "1.crl").unlink()
+    ca.save("none.crl", signed_crl(ca))
+    ca.save("0.crl", signed_crl(ca, 0))
+    assert read_record(ca.folder, ca.folder / "root.pem").crl.path.name == "0.crl"
+    ca.save("other-0.crl", signed_crl(ca, 0))
+    with pytest.raises(RefusedError, match="with the same number, 0"):
+        warnings_of(ca)
+
+
+def test_crl_without_a_number_is_named_while_it_is_later_than_the_numbered_ones(ca):
+    (ca.folder / "a.pem").unlink()
+    ca.save("latest.crl", signed_crl(ca, names="a"))
+    assert warnings_of(ca).startswith("latest.crl is later than the numbered CRLs")
+    assert warnings_of(ca).endswith(f"again: {ca.serials['a']:x}.")
+    publish(ca, "2.crl")
+    assert warnings_of(ca) == ""

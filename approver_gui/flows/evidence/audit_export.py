@@ -402,7 +402,15 @@ def verify_export(folder: Path) -> VerifiedExport:
             else json.loads(_read_text(folder / _COVERAGE), object_hook=_without_words)
         )
         origin = ("", None) if is_old else _origin(stated)
-    except (ValueError, LookupError, TypeError, OverflowError, UsageError, csv.Error) as error:
+    except (
+        ValueError,
+        LookupError,
+        TypeError,
+        OverflowError,
+        RecursionError,
+        UsageError,
+        csv.Error,
+    ) as error:
         raise FileAccessError(
             say("Cannot read the export"),
             say("README.txt, index.csv or coverage.json is damaged."),

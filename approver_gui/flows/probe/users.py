@@ -201,7 +201,7 @@ def _load(path: Path) -> ProbeUsers:
         serials = tuple(fields["serials"])
         password = Secret(str(fields["password"]))
         return ProbeUsers(path, fields["connection"], serials, password, tuple(keys))
-    except (ValueError, TypeError, KeyError, ApproverError) as error:
+    except (ValueError, TypeError, KeyError, RecursionError, ApproverError) as error:
         raise FileAccessError(
             say("Cannot resume the probe's clean-up"),
             say("The credentials in {path} are damaged.").put(path=str(path)),

@@ -63,6 +63,7 @@ from approver_gui.hsm.types import KeyClass, Role, Service
 from approver_gui.keys.algorithms import ClusterMode, HsmType, kind_of
 from approver_gui.payloads.formats import Purpose
 from approver_gui.settings import AppFolders
+from approver_gui.system import typed_path
 from approver_gui.text import Sentence, say
 
 PLAN_FILE = "plan.toml"
@@ -537,7 +538,7 @@ class PlanDraft:
         )
 
     def _path(self, text: str, default_name: str) -> Path:
-        return self.folder / (text if text.strip() else default_name)
+        return typed_path(text if text.strip() else default_name, self.folder)
 
 
 def cluster_users(facts: Facts) -> list[UserConfig]:

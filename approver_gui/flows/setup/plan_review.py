@@ -7,6 +7,7 @@ after every edit. The checks that need the network are in ``plan_checks``.
 
 from collections import Counter
 from collections.abc import Callable, Iterator
+from contextlib import suppress
 from dataclasses import dataclass
 from decimal import ROUND_HALF_UP, Decimal
 from enum import Enum
@@ -399,6 +400,7 @@ def advice(draft: PlanDraft) -> tuple[PlanRemark, ...]:
     return _collect(
         draft,
         (Topic.WHERE, _cluster_advice),
+        (Topic.WHERE, _folder_advice),
         (Topic.AUTHORITY, _authority_advice),
         (Topic.ADMINS, _admin_advice),
         (Topic.USERS, _user_advice),
@@ -423,6 +425,12 @@ def _cluster_advice(draft: PlanDraft) -> _Remarks:
             say("The cost will increase"),
             text.put(existing=draft.existing_hsms, planned=draft.hsms),
         )
+
+
+def _folder_advice(draft: PlanDraft) -> _Remarks:
+    with suppress(ApproverError):  # This is reported as a problem.
+        if notice := draft.plan().tilde_notice():
+            yield say("A folder called ~ is used"), notice
 
 
 def _authority_advice(draft: PlanDraft) -> _Remarks:

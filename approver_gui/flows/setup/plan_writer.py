@@ -193,8 +193,9 @@ def _path(path: Path | None, folder: Path) -> str | None:
         return None
     path = path.absolute()
     text = (path.relative_to(folder) if path.is_relative_to(folder) else path).as_posix()
-    # The parser strips white space from both ends of an embedded cluster's path.
-    return f"{'./' if text[0].isspace() else ''}{text}{'/.' if text[-1].isspace() else ''}"
+    # The parser expands ~, and strips white space from both ends of an embedded cluster's path.
+    needs_dot = text[0].isspace() or text.partition("/")[0] == "~"
+    return f"{'./' if needs_dot else ''}{text}{'/.' if text[-1].isspace() else ''}"
 
 
 def _toml(value: _Value) -> str:

@@ -93,3 +93,8 @@ def test_cluster_id_is_added_without_losing_comments(tmp_path, header):
     assert sum(header in path.read_bytes() for path in tmp_path.iterdir()) == 1
     with pytest.raises(RefusedError, match="cluster-abc234"):
         add_cluster_id(file, "cluster-other", NOW)
+
+
+def test_number_with_thousands_of_digits_is_refused(tmp_path):
+    with pytest.raises(RefusedError, match="a number in the file is too large"):
+        parse_plan(b"version = " + b"9" * 5000, tmp_path / "plan.toml")

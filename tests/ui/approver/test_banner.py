@@ -28,7 +28,7 @@ REJECTED = featured(
     note("V6", say("Unverified: a file in the folder says that ben rejected this: wrong month"))
 )
 HARMLESS = doubt("T6", say("The token is 11 min old by this computer's clock."))
-LONG_STOP = stop("S13", say("The file differs from the one that its sheet describes. " * 5))
+LONG_STOP = stop("S1", say("The file differs from the one that its sheet describes. " * 5))
 
 
 def add_findings(stage, *findings) -> None:
@@ -133,6 +133,13 @@ def test_stop_comes_before_an_urgent_warning(approver):
     ]
 
 
+def test_stop_that_a_new_token_cannot_end_has_its_own_advice(approver):
+    approver.open(a_service_token())
+    add_findings(approver, stop("S3", say("The file differs.")))
+    lines = told(approver.page.review.warning).splitlines()
+    assert lines[1].startswith("Do not sign this. Ask the coordinator for the unchanged file")
+
+
 def test_warning_does_not_hide_what_a_token_without_a_sheet_allows(approver):
     approver.open(a_service_token(service="key-usage", requester=b"user-1"))
     assert "may sign anything with this key" in told(approver.page.review.warning.notes)
@@ -143,7 +150,7 @@ def test_warning_does_not_hide_what_a_token_without_a_sheet_allows(approver):
     ("findings", "advice"),
     [
         ((), "Verify each row through your own contact, not the coordinator, then tick it."),
-        ((LONG_STOP,), "Do not sign this. Ask the coordinator for a new token."),
+        ((LONG_STOP,), "Ask the coordinator for a new token."),
     ],
 )
 def test_advice_is_on_the_screen_at_double_text_size(request, qapp, language, findings, advice):

@@ -5,7 +5,6 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial
 from operator import attrgetter
-from pathlib import Path
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QLineEdit, QWidget
@@ -24,6 +23,7 @@ from approver_gui.flows.setup.plan_review import Topic, name_problem
 from approver_gui.flows.setup.plan_state import PlanState
 from approver_gui.hsm.types import Role
 from approver_gui.keys.algorithms import KeyKind
+from approver_gui.system import typed_path
 from approver_gui.text import Sentence
 from approver_gui.ui.controls.blocks import Disclosure, Rule
 from approver_gui.ui.controls.dialogs import ask_file, ask_folder, ask_new_file
@@ -247,7 +247,7 @@ class PlanForm(QWidget):
         field = self._text(
             "roots",
             get=lambda draft: str(draft.root_file(root) or ""),
-            put=lambda draft, text: draft.with_root_file(root, Path(text) if text else None),
+            put=lambda d, text: d.with_root_file(root, typed_path(text) if text else None),
         )
         return path_cell(caption, field, ask_file)
 

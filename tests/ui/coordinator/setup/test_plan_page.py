@@ -2,6 +2,7 @@
 """Tests of the Plan page, operated through its visible controls."""
 
 from dataclasses import replace
+from pathlib import Path
 from random import Random
 
 import pytest
@@ -335,6 +336,12 @@ def test_wrong_root_file_is_a_problem(ui):
     ui.choose(file)
     ui.press("Choose: AWS's root certificate")
     assert ui.titles("stop") == ["AWS's root certificate"]
+
+
+def test_typed_root_file_can_be_in_the_home_folder(ui):
+    ui.plan_aws()
+    ui.enter("AWS's root certificate", "~/root.crt")
+    assert [root.file for root in ui.page.draft.roots] == [Path.home() / "root.crt"]
 
 
 def test_existing_cluster_lists_the_regions_clusters_without_choosing_one(ui):
