@@ -3,6 +3,7 @@
 
 from argparse import Namespace
 from collections.abc import Iterable
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -163,7 +164,6 @@ def show(
     """Print the result. For a folder, print the outcome of each file."""
     warn_of_duplicate_crls(terminal, _saved_pem_files(arguments, result))
     _remark_next_step(terminal, result)
-    _remark_changed_files(terminal, result)
     ids = {ceremony.id for ceremony in _ceremonies(result)}
     late = [rejection for rejection in _late if rejection.ceremony in ids]
     if arguments.json:
@@ -172,13 +172,16 @@ def show(
         terminal.show_json(
             {**head, **_fields(arguments, result), "warnings": terminal.said.warnings}
         )
-        return
-    terminal.show(words)
-    for line in dict.fromkeys(
-        f"*** {late_status([it])} *** {it.words()} ({it.advice()})" for it in late
-    ):
-        terminal.show(line)
-    _show_details(terminal, arguments, result)
+    else:
+        terminal.show(words)
+        for line in dict.fromkeys(
+            f"*** {late_status([it])} *** {it.words()} ({it.advice()})" for it in late
+        ):
+            terminal.show(line)
+        _show_details(terminal, arguments, result)
+    terminal.flush()
+    with suppress(KeyboardInterrupt):  # Hashing a large file is slow, and the result stands.
+        _remark_changed_files(terminal, result)
 
 
 def _remark_next_step(terminal: Terminal, result: Result) -> None:

@@ -437,6 +437,9 @@ def _listing(folder: _ScannedFolder, *, is_place: bool) -> InboxFiles:
     operations = (*sheets.values(), *(copy.sheet for copy in copies.values() if copy.sheet))
     payloads = {portable_file_name(it.payload.name) for it in operations if it.payload}
     contents.update(row.content for row in rows)
+    rejected = {it.rejection.token for it in items.values() if isinstance(it, RejectionFile)}
+    # The coordinator deletes a void token, but keeps its sheet to show what was rejected.
+    contents.update(content_digest(sheets[token]) for token in rejected & sheets.keys())
     problems = []
     for name, item in items.items():
         file = name if is_place else f"{folder.watch.name}{os.sep}{name}"

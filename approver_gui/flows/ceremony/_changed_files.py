@@ -35,7 +35,7 @@ class ReplacedFileError(RefusedError):
     def __init__(self) -> None:
         super().__init__(
             say("The file has changed"),
-            say("sent again with other content"),
+            say("sent again with different content"),
             say("No token was requested."),
         )
 
@@ -129,8 +129,8 @@ def changed_files(origins: Iterable[FileOrigin], *, is_polling: bool = False) ->
     for origin in dict.fromkeys(origins):
         folder = origin.path.parent
         compare = partial(origin.has_changed, is_polling=is_polling)
-        # A timeout blocks only these invented names, and so no other job. The folder is asked
-        # first, so that a batch waits once for a silent drive and not for each file.
+        # A timeout blocks only these placeholder paths, and so no other job. The folder is
+        # asked first, so that a batch waits once for a silent drive and not for each file.
         with suppress(FileAccessError), watching():
             in_folder(folder / "*compared", partial(contact, folder))
             if in_folder(origin.path / "*compared", compare):
@@ -180,11 +180,7 @@ def namesake_words(sources: Sequence[FileSource]) -> Sentence | None:
         first = by_name.setdefault(name, source)
         if first.path and source.path and first.sha256 != source.sha256:
             return say(
-                "Two different files are named {name}: one in {first} and one in {second}."
-                " Rename one of them, and choose the files again."
-            ).put(
-                name=first.name,
-                first=verbatim(str(first.path.parent)),
-                second=verbatim(str(source.path.parent)),
-            )
+                "Two different files have the same name: {first} and {second}. Rename one of"
+                " them, and choose the files again."
+            ).put(first=verbatim(str(first.path)), second=verbatim(str(source.path)))
     return None

@@ -38,7 +38,7 @@ from approver_gui.journal import Journal
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say, verbatim
 
-_NOT_BINDING = say("This does not bind the new content.")
+_NOT_BINDING = say("The rejection does not bind the new content.")
 
 # --- The form ---
 
@@ -60,7 +60,9 @@ class FileCorrection:
             return joined(*self.rejections)
         effect = _NOT_BINDING
         if not _signed_data(self.operation).isdisjoint(_signed_data(present)):
-            effect = say("This still applies, because the key would sign the same data.")
+            effect = say(
+                "The rejection still applies, because the key would sign the same data."
+            )
         return joined(*self.rejections, effect)
 
 
@@ -176,7 +178,8 @@ def with_file_notes(
     notes = [OpenProblem(Verdict.DOUBT, _warning(*pair)) for pair in by_effect.items()]
     if replaced := _replaced_origins(state, sent):
         message = say(
-            "{files} was sent again with other content, so this operation cannot be repeated."
+            "{files} was sent again with different content, so this operation cannot be"
+            " repeated. It signed nothing."
         )
         notes.append(OpenProblem(None, about_files(message, replaced[:1])))
         if status.next_action is NextAction.NEW_TOKEN:

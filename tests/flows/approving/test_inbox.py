@@ -441,6 +441,19 @@ def test_zipped_operation_is_named_until_it_is_extracted(approver):
     assert str(problem).startswith("key-usage-rent-4567cdef (1).zip is not listed")
 
 
+def test_sheet_without_its_token_is_reported_unless_the_token_was_rejected(approver):
+    opened = approver.token()
+    approver.reject(opened)
+    rejections = {it: it.read_bytes() for it in approver.operation.glob("*reject*")}
+    for path in (opened.path, *rejections):
+        path.unlink()
+    (problem,) = approver.inbox(approver.stick).problems
+    assert "its token is not in the same folder" in str(problem)
+    for path, data in rejections.items():
+        path.write_bytes(data)
+    assert approver.inbox(approver.stick).problems == ()
+
+
 def test_registration_row_names_its_user(approver):
     registration(approver)
     (row,) = approver.inbox(approver.stick).rows

@@ -119,5 +119,5 @@ def test_namesakes_need_one_name_and_different_content(tmp_path, names, content,
         (tmp_path / folder).mkdir()
         (tmp_path / folder / name).write_bytes(data)
         sources.append(read_chosen(tmp_path / folder / name))
-    folders = f"one in {tmp_path / 'north'} and one in {tmp_path / 'south'}"
+    folders = f"{sources[0].path} and {sources[1].path}"
     assert (folders in str(namesake_words(sources))) is is_refused

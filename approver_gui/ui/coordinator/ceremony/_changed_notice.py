@@ -42,7 +42,7 @@ class ChangedFileNotice(MessagePanel):
         self._worker = Worker(self)  # A large file must not delay the session.
         self._worker.crashed.connect(context.worker.crashed)
         pause_ms = max(_PAUSE_MS, QGuiApplication.styleHints().mouseDoubleClickInterval())
-        self._pause = Timer(self, pause_ms, self._on_seen, once=True)
+        self._pause = Timer(self, pause_ms, self._on_pause_ended, once=True)
 
     @property
     def blocks_sending(self) -> bool:
@@ -103,6 +103,6 @@ class ChangedFileNotice(MessagePanel):
         self._pause.stop()
         self.tell("")
 
-    def _on_seen(self) -> None:
+    def _on_pause_ended(self) -> None:
         self._is_unseen = False
         self.changed.emit()

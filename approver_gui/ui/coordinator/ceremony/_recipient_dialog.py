@@ -104,7 +104,9 @@ class RecipientDialog(TaskDialog):
         }
         texts = [translate(changed_words(changed))] if changed else []
         if self._copies:
-            texts.append(tr("The signed content is saved too. Give that copy to recipients."))
+            texts.append(
+                tr("The signed content will be saved too. Give that copy to recipients.")
+            )
         if len(self._copies) < len(files):
             texts.append(
                 tr(

@@ -75,7 +75,7 @@ class HandOver(PagePart):
         self._unlisted: dict[str, list[WaitingReceipt]] = {}  # by operation ID
         self._tried_unlisted: set[tuple[str, Path, str]] = set()  # see ``DriveCopies.tried``
         self._replaced: list[ReplacedOperation] = []  # by operations that expect replies
-        self._cleared: set[tuple[Path, str, ReplacedOperation]] = set()  # with destination IDs
+        self._cleared: set[tuple[Path, ReplacedOperation, frozenset[str]]] = set()
         watch.looked.connect(self._write_due_files)
         watch.looked.connect(self._remove_replaced_tokens)
         watch.looked.connect(self._write_unlisted_receipts)
@@ -262,12 +262,12 @@ class HandOver(PagePart):
     def _remove_replaced_tokens(self) -> None:
         """Delete a replaced operation's tokens from each drive that has its replacement."""
         found = self._watch.found
-        due = {
-            (folder, found.places.ids[folder], replaced)
+        due = {  # With the file names, so that a late approval is deleted too.
+            (folder, replaced, frozenset(found.names.get(folder, ())))
             for replaced in self._replaced
             for folder in replaced.folders_to_clear(found)
         }
-        for folder, _id, replaced in due - self._cleared:
+        for folder, replaced, _names in due - self._cleared:
             job = partial(replaced.remove_tokens, folder, self._context.journal)
             self._context.worker.run(job, ignore, self._model.noticed.emit)
         self._cleared = due

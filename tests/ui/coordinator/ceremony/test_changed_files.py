@@ -24,7 +24,7 @@ from tests.ui.findings import column, told
 pytestmark = pytest.mark.long
 
 CHANGED = "pay.csv has changed since you chose it."
-REPLACED = "pay.csv was sent again with other content"
+REPLACED = "pay.csv was sent again with different content"
 
 
 @pytest.fixture
@@ -93,7 +93,7 @@ def test_batch_previews_the_changed_file_and_keeps_a_missing_one(window):
 
 def test_form_refuses_two_different_files_with_one_name(window):
     window.choose(window.pay, window.stage.lay(NEW, "PAY.csv"))
-    assert f"one in {window.work} and one in {window.stage.stick}. Rename" in window.text
+    assert f"{window.pay} and {window.stage.stick / 'PAY.csv'}. Rename" in window.text
     assert not window.form.ask.isEnabled()
     assert not window.form.review.isEnabled()
 
@@ -139,7 +139,10 @@ def test_new_token_opens_the_form_with_the_same_key_options_and_reason(window):
     window.write(bytes(range(48)))
     window.press(window.page.outcome.again)
     assert CHANGED in window.text
-    assert f'user2 rejected the earlier content: "{REASON}". This does not bind' in window.text
+    assert (
+        f'user2 rejected the earlier content: "{REASON}". The rejection does not bind'
+        in window.text
+    )
     assert not window.form.ask.isEnabled()
     second = window.send()
     payload = second.operation.payload
@@ -190,8 +193,8 @@ def test_corrected_file_keeps_its_key_although_another_was_last_used_for_its_pur
 @pytest.mark.parametrize(
     ("data", "effect"),
     [
-        (ethereum_payment(value=2 * ETHER, chain=56), "This does not bind"),
-        (ethereum_payment(chain=56) + b"\n", "This still applies"),
+        (ethereum_payment(value=2 * ETHER, chain=56), "The rejection does not bind"),
+        (ethereum_payment(chain=56) + b"\n", "The rejection still applies"),
     ],
     ids=["corrected", "saved again"],
 )
@@ -212,7 +215,7 @@ def test_transaction_opens_the_form_and_says_whether_a_rejection_binds(window, d
     assert effect in window.text
     second = window.send()
     assert second.operation.payload.given_bytes == data
-    assert bool(second.verified_rejections) is (effect == "This still applies")
+    assert bool(second.verified_rejections) is (effect == "The rejection still applies")
     if not second.verified_rejections:
         window.page.show_ceremony(earlier)
         assert REPLACED in window.text
@@ -231,7 +234,7 @@ def test_batch_skips_a_changed_file_and_points_to_its_row(window):
     window.press(window.page.outcome.again)
     assert window.send().operation.payload.content == NEW
     window.page.show_ceremony(batch_id)
-    assert column(view.rows, 2)[0] == "sent again with other content"
+    assert column(view.rows, 2)[0] == "sent again with different content"
     assert not view.bar.again.isVisible()
 
 
@@ -255,6 +258,9 @@ def test_sending_other_content_removes_the_old_tokens_and_keeps_the_rejection(wi
         assert len(token_files(folder)) == 2
         window.copy(window.stage.state.live()[0])
     sheet = f"{old.operation_id}-token-1.sheet.json"
+    assert {path.name for path in folder.glob("*.json")} == {name, sheet}
+    (folder / "late.signed.json").write_bytes(window.stage.signed_by(old, "user2"))
+    window.poll()
     assert {path.name for path in folder.glob("*.json")} == {name, sheet}
     window.page.show_ceremony(old.id)
     assert REPLACED in window.text

@@ -122,7 +122,7 @@ def test_corrected_file_is_signed_after_a_rejection(window):
     driver.add(rejected(driver.send().token, "user2"))
     driver.write(NEW)
     driver.press(driver.page.outcome.again)
-    assert "This does not bind the new content." in driver.text
+    assert "The rejection does not bind the new content." in driver.text
     driver.sign(driver.send())
     assert window.executor_facts(Act.EXECUTION_DONE, "sha256") == [sha256(NEW).hexdigest()]
 
