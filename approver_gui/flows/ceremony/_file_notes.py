@@ -179,7 +179,7 @@ def with_file_notes(
     if replaced := _replaced_origins(state, sent):
         message = say(
             "{files} was sent again with different content, so this operation cannot be"
-            " repeated. It signed nothing."
+            " repeated."
         )
         notes.append(OpenProblem(None, about_files(message, replaced[:1])))
         if status.next_action is NextAction.NEW_TOKEN:
