@@ -34,18 +34,21 @@ from approver_gui.errors import (
 )
 from approver_gui.flows.cluster.roster_keeper import read_roster
 from approver_gui.flows.exchange._returned import (
-    signature_damage,
     sort_returned,
 )
 from approver_gui.flows.exchange.listing import list_folder
 from approver_gui.flows.files import read_file
 from approver_gui.incoming.file_types import (
     EXPOSED_KEY_ADVICE,
+    DerKind,
     FileKind,
     contains_private_key,
     identify_file,
+    kind_of,
 )
+from approver_gui.incoming.text import has_known_header
 from approver_gui.keys import _loose_files
+from approver_gui.keys._loose_files import hex_signature, wrong_size
 from approver_gui.keys.pem import parse_public_pem
 from approver_gui.keys.roster import Roster
 from approver_gui.keys.roster import parse as parse_roster
@@ -374,14 +377,27 @@ def _not_a_token(file: InputFile, error: TokenFileError) -> TokenFileError:
     what = _KIND_WORDS.get(file.kind)
     if not what and known and known.kind is not FileKind.TOKEN:
         what = known.what
-    if not what and signature_damage(file.data):
-        what = say("This looks like a damaged signature.")
+    what = what or _guessed_kind(file.data)
     if not what:
         return TokenFileError(error.title, named.put(why=error.detail), error.hint)
     hint = _TOKEN_FIRST
     if contains_private_key(file.data):
         hint = EXPOSED_KEY_ADVICE.put(otherwise=hint)
     return TokenFileError(say("This is not a token file"), named.put(why=what), hint)
+
+
+def _guessed_kind(untrusted: bytes) -> Sentence | None:
+    """Describe a file that has no header by which it could be identified."""
+    if kind_of(untrusted) is DerKind.PKCS12:
+        return FileKind.PRIVATE_KEY.value[0]
+    if has_known_header(untrusted) or kind_of(untrusted):
+        return None
+    size = wrong_size(untrusted)
+    if size == DIGEST_BYTES:
+        return say("This looks like a digest.")
+    if size or hex_signature(untrusted):
+        return say("This looks like a damaged signature.")
+    return None
 
 
 # --- Selecting the current token ---

@@ -180,7 +180,7 @@ def show(
             terminal.show(line)
         _show_details(terminal, arguments, result)
     terminal.flush()
-    with suppress(KeyboardInterrupt):  # Hashing a large file is slow, and the result stands.
+    with suppress(KeyboardInterrupt):  # This can be slow, and must not change the exit code.
         _remark_changed_files(terminal, result)
 
 

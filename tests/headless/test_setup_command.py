@@ -41,6 +41,7 @@ from tests.headless.setup_site import DECLINED, USERS, WORD, NearSite, Site, now
 from tests.hsm.approvers import public_pem, signed
 from tests.hsm.embedded.owned import quick_foundry
 from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE
+from tests.pki.foreign_drafts import certificate_of
 
 pytestmark = pytest.mark.long
 
@@ -338,6 +339,19 @@ def test_token_file_is_named_after_user_and_removed_when_wait_ends(site):
         site.run()
     assert len(names(site)) == 2
     assert site.acts().count("registration_cancelled") == 2
+
+
+def test_certificate_in_place_of_a_public_key_is_named_once(site):
+    def reply(_seconds: float) -> None:
+        (token,) = site.registrations.glob("registration-*")
+        if not (site.registrations / "card.crt").exists():
+            (site.registrations / "user1.json").write_bytes(signed(token.read_bytes(), "user1"))
+            (site.registrations / "card.crt").write_bytes(certificate_of(public_pem("user1")))
+
+    site.pauses = reply
+    ended = site.run("--wait", 1)
+    assert ended.code == TOO_FEW
+    assert ended.err.count("card.crt is a certificate, not a public key. To extract") == 1
 
 
 def test_no_token_is_requested_if_the_signing_key_cannot_be_unlocked(tmp_path):

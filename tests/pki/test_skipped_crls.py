@@ -211,7 +211,7 @@ def signed_crl(ca, number=None, names="", *, days=1, is_delta=False):
 
 def test_renamed_newest_crl_is_named_although_it_adds_no_entry(ca):
     ca.save("2.crl.published", signed_crl(ca, 2))
-    assert warnings_of(ca).startswith("2.crl.published is a newer CRL of this CA")
+    assert warnings_of(ca).startswith("2.crl.published has this CA's highest CRL number")
     (ca.folder / "2.crl.published").rename(ca.folder / "2.crl")
     assert warnings_of(ca) == ""
     assert crl_number(publish(ca, "3.crl")) == 3
@@ -221,7 +221,7 @@ def test_refusal_names_the_only_crl_if_it_is_renamed_and_empty(ca):
     (ca.folder / "1.crl").rename(ca.folder / "1.crl.published")
     with pytest.raises(RefusedError, match="no usable CRL") as caught:
         ca.draft(CRL)
-    assert "1.crl.published is a newer CRL" in str(caught.value.hint)
+    assert "1.crl.published has this CA's highest" in str(caught.value.hint)
 
 
 def test_renamed_copy_delta_and_crl_of_an_earlier_root_cause_no_warning(ca, tmp_path):

@@ -86,6 +86,7 @@ _JOINED = Sentence("{first} {second}")
 _APPROVAL_REFUSALS = (
     *(Refusal.QUORUM_NEEDED, Refusal.QUORUM_FAILED, Refusal.TOO_FEW),
     *(Refusal.TOKEN_USED_OR_FOREIGN, Refusal.NO_USER, Refusal.UNKNOWN),
+    "E5",  # An executor refuses before the cluster can.
 )
 
 

@@ -187,7 +187,7 @@ def read_key_purposes(
 
 def purpose_warning(known: Collection[Purpose], purpose: Purpose | None) -> Sentence | None:
     """Return a warning if a key with the ``known`` purposes is not meant for a payload."""
-    change = say("If it is, continue: signing adds this purpose.")
+    change = say("If it is, use it: signing adds this purpose.")
     if purpose is Purpose.PAYMENTS and Purpose.CERTIFICATES in known:
         known = (Purpose.CERTIFICATES,)  # even if it has signed a payment file before
         change = say("A CA's key always gets this warning, so use another key for payments.")

@@ -8,7 +8,7 @@ from datetime import datetime
 from hashlib import sha256
 from pathlib import Path
 
-from approver_gui.errors import ApproverError, FileAccessError, TokenFileError
+from approver_gui.errors import ApproverError, FileAccessError
 from approver_gui.flows.ceremony.final_check import FinalFindings, FinalReader
 from approver_gui.flows.ceremony.operation_folders import WaitingReceipt, write_receipts
 from approver_gui.flows.ceremony.receipts import receipt_of
@@ -24,6 +24,7 @@ from approver_gui.flows.folder_timeout import (
     watching,
 )
 from approver_gui.flows.receipts.receipt_file import dump
+from approver_gui.flows.setup._invalid_replies import invalid_reply_error
 from approver_gui.flows.setup._key_doubts import private_key_error
 from approver_gui.flows.setup._late_replies import note_late_replies
 from approver_gui.flows.setup._mfa_login import MfaLogin
@@ -37,12 +38,9 @@ from approver_gui.flows.setup.registration import (
     verified_pair,
 )
 from approver_gui.flows.setup.stops import OpenToken
-from approver_gui.incoming.file_types import EXTRACT_KEY_ADVICE, is_certificate
-from approver_gui.incoming.pem import is_key_like
 from approver_gui.journal import Act, Entry, Journal, Task, TaskOutcome, act_of
-from approver_gui.signing.token_file import RegistrationToken
 from approver_gui.text import Sentence, say
-from approver_gui.tokens.codec import comparison_digest, digests, parse, token_start
+from approver_gui.tokens.codec import comparison_digest, token_start
 
 _REGISTERING = act_of(Task.REGISTRATION, TaskOutcome.BEGUN)
 
@@ -180,7 +178,7 @@ class TokenExchange:
             self.reply = self.pending.check(signed, public_pem)
             self._problem = exposed
         elif self._saved:
-            self._problem = exposed or self._invalid_reply(self.pending)
+            self._problem = exposed or invalid_reply_error(returned, self.pending)
 
     def final_check(self, drives: Callable[[], Sequence[Path]]) -> FinalFindings | None:
         """Run the final check. Returns None unless the token has its quorum."""
@@ -231,28 +229,6 @@ class TokenExchange:
         with suppress(ApproverError):  # the session has ended in any case
             self.pending.cancel()
 
-    def _invalid_reply(self, registration: Registration) -> ApproverError | None:
-        """Return why a signed copy of the token does not count, or None if there is none."""
-        for name, data in self._returned.items():
-            with suppress(TokenFileError):
-                token = parse(data)
-                if (
-                    isinstance(token, RegistrationToken)
-                    and digests(token) == registration.digests
-                    and any(entry.signature for entry in token.entries)
-                ):
-                    message = say("{file} is signed, but its public key is missing.")
-                    hint = say("Add the signer's public key, or have the token signed again.")
-                    if any(map(_may_be_public_key, self._returned.values())):
-                        message = say(
-                            "None of the public keys verifies the signature in {file}."
-                        )
-                    else:  # A folder is not searched for certificates in binary form.
-                        hint = Sentence("{hint} {fix}").put(hint=hint, fix=EXTRACT_KEY_ADVICE)
-                    title = say("Cannot verify the signed file")
-                    return TokenFileError(title, message.put(file=name), hint)
-        return None
-
     def _competing_changes(self) -> int:
         journal = self._cluster.means.journal
         if isinstance(self.pending, Registration):
@@ -261,10 +237,6 @@ class TokenExchange:
         is_policy = isinstance(self.pending, PolicyRenewal)
         act = Act.RULES_CHANGED if is_policy else Act.EXECUTION_BEGUN
         return sum(entry.act == act for entry in journal.about())
-
-
-def _may_be_public_key(untrusted: bytes) -> bool:
-    return is_key_like(untrusted) and not is_certificate(untrusted)
 
 
 def remove_stale_files(

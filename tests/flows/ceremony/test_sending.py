@@ -7,8 +7,10 @@ import pytest
 
 from approver_gui.errors import HsmRefusedError
 from approver_gui.flows.ceremony.ceremony import ReadyToExecute
+from approver_gui.hsm.executor_protocol import executor_refusal
 from approver_gui.hsm.requests import DeleteUser, ListTokens, ListUsers, Sign
 from approver_gui.hsm.types import Role
+from approver_gui.text import say
 from tests.flows.cluster_harness import (
     CoordinatorHarness,
     after,
@@ -77,6 +79,14 @@ def test_deleted_approver_is_named_if_the_refusal_used_up_the_token(coordinator)
     delete(coordinator, "user2")
     coordinator.troubles[ListTokens] = answering(lambda _tokens: ())
     assert str(coordinator.execute(ceremony).words).startswith(DELETED)
+
+
+def test_deleted_approver_is_named_if_an_executor_refuses_first(coordinator):
+    ceremony = coordinator.ready()
+    delete(coordinator, "user2")
+    coordinator.troubles[Sign] = before(executor_refusal("E5", say("Too few approvals.")))
+    with pytest.raises(HsmRefusedError, match=DELETED):
+        coordinator.execute(ceremony)
 
 
 def test_refusal_is_unchanged_if_the_users_cannot_be_listed(coordinator):

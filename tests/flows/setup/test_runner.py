@@ -15,6 +15,7 @@ from approver_gui.errors import (
     WrongPassphraseError,
 )
 from approver_gui.flows.approving.code_exchange import CodeContent, content_of
+from approver_gui.flows.exchange.watched_folder import PATIENCE_LOOKS
 from approver_gui.flows.receipts.receipt import check_execution, read_signed_file
 from approver_gui.flows.receipts.receipt_file import parse
 from approver_gui.flows.setup import stops
@@ -29,6 +30,7 @@ from approver_gui.hsm.requests import CreateUser, GenerateKeyPair
 from approver_gui.hsm.types import Role
 from approver_gui.keys.algorithms import KeyKind
 from approver_gui.signing.messages import Secret
+from approver_gui.tokens import codec
 from tests.cluster.foundry import DAY, certificates, lay_down, of_length, signed_by
 from tests.flows.cluster_harness import after, unknown
 from tests.flows.setup.runs import CLUSTER, Run, password_of
@@ -367,6 +369,23 @@ def test_choosing_another_person_cancels_the_token_and_forgets_the_password(run)
     assert (progress.stop.user, progress.passwords_held, tokens(run)) == (USER1, ("admin",), [])
     run.until(stops.FinishedStop)
     assert run.changes() == ONCE
+
+
+@pytest.mark.parametrize("is_bare", [False, True])
+def test_signers_certificate_is_named_although_other_public_keys_are_present(run, is_bare):
+    run.sign(run.until(stops.RegistrationStop).stop, "user2")
+    key = run.drive / "user2.pem"
+    (run.drive / "card.crt").write_bytes(certificate_of(key.read_bytes()))
+    key.write_bytes(a_key().public.pem())
+    if is_bare:
+        (reply,) = run.drive.glob("user2-*.json")
+        (entry,) = codec.parse(reply.read_bytes()).entries
+        (run.drive / "user2.sig").write_bytes(entry.signature)
+        reply.unlink()
+    for _scan in range(PATIENCE_LOOKS + 2):
+        problem = run.runner.poll().stop.token.problem
+    assert str(problem.detail) == "card.crt is a certificate, not a public key."
+    assert "-pubkey -noout" in str(problem.hint)
 
 
 def test_key_is_registered_only_after_a_valid_reply_and_a_confirmation(run):

@@ -59,6 +59,15 @@ def test_tool_on_another_host_keeps_its_tilde(tmp_path):
     assert draft_of(plan, a_draft(tmp_path)).connection().tool == "~/cloudhsm-cli"
 
 
+def test_local_tool_is_in_the_home_folder_although_a_folder_is_called_tilde(
+    tmp_path, monkeypatch
+):
+    (tmp_path / "~").mkdir()
+    monkeypatch.chdir(tmp_path)
+    plan = open_plan(write(tmp_path, OVER_SSH.replace("ssh:bastion ", "local:")))
+    assert Path(plan.target.connection.tool) == Path.home() / "cloudhsm-cli"
+
+
 @pytest.mark.parametrize("is_literal", [False, True])
 def test_saving_keeps_the_meaning_of_each_path(tmp_path, is_literal):
     literal = tmp_path / "~"
