@@ -1,19 +1,17 @@
 # SPDX-License-Identifier: Apache-2.0
 """Explaining why the files that were returned for a registration token do not count."""
 
+from base64 import b64encode
 from collections.abc import Iterator
 from contextlib import suppress
 
-from cryptography import x509
-from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
-
+from approver_gui.cluster import x509
 from approver_gui.errors import TokenFileError
 from approver_gui.flows.exchange.watched_folder import Files
 from approver_gui.flows.setup.registration import Registration, verified_pair
 from approver_gui.incoming.file_types import EXTRACT_KEY_ADVICE, is_certificate, kind_of
 from approver_gui.incoming.pem import blocks, is_key_like
 from approver_gui.incoming.text import decode_text
-from approver_gui.keys.certifying import NOT_UNDERSTOOD
 from approver_gui.signing.token_file import RegistrationToken
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.codec import digests, parse
@@ -34,13 +32,12 @@ def certificate_error(files: Files, registration: Registration) -> TokenFileErro
 
 
 def _certified_keys(files: Files) -> Iterator[tuple[str, bytes]]:
-    """Yield the name of each certificate's file, and its public key in PEM."""
+    """Yield the name of each certificate's file, and its public key in base64."""
     for name, data in files:
-        with suppress(ValueError, IndexError, *NOT_UNDERSTOOD):
+        with suppress(ValueError, IndexError):
             if is_certificate(data):
                 der = data if kind_of(data) else blocks(decode_text(data))[0].der
-                key = x509.load_der_x509_certificate(der).public_key()
-                yield name, key.public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo)
+                yield name, b64encode(x509.certificate(der).key.spki)
 
 
 def invalid_reply_error(files: Files, registration: Registration) -> TokenFileError | None:

@@ -72,7 +72,7 @@ def test_file_with_another_purpose_gets_one_urgent_warning(approver):
     set_profile(approver)
     approve(approver, FEBRUARY)
     opened = open_next(approver, CERTIFICATE)
-    assert urgent(opened) == ["Wrong purpose: the key is for payments"]
+    assert urgent(opened) == ["Wrong purpose: so far, the key was for payments"]
     assert marks(opened, "S10").count("doubt") == 1
     assert "good" not in marks(opened, "S10")
 
