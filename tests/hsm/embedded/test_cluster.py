@@ -5,6 +5,7 @@ import gc
 import json
 import re
 import stat
+import sys
 import tracemalloc
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
@@ -167,17 +168,20 @@ def test_read_only_commands_do_not_write_to_disk(quorum_cluster, path):
 def test_long_session_does_not_leak_memory(quorum_cluster):
     hsm = quorum_cluster.session().log_in("user1")
     hsm.ask(an_ec_key("key"))
+    # Python's type cache keeps the attribute names that extension modules look up.
+    clear_caches = getattr(sys, "_clear_internal_caches", None) or sys._clear_type_cache
 
     def least_used():
         """Return the minimum memory use over 140 commands.
 
         The minimum is needed because sqlite3 only frees cursors periodically.
         """
-        gc.collect()
         used = []
         for _ in range(70):
             hsm.ask(r.ListUsers())
             hsm.ask(an_ecdsa("key"))
+            gc.collect()
+            clear_caches()
             used.append(tracemalloc.get_traced_memory()[0])
         return min(used)
 
