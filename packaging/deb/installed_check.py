@@ -59,6 +59,7 @@ def main() -> int:
         sign_a_token,
         read_transactions,
         cards,
+        askpass,
         refused_by_the_kernel,
         window_on_a_screen,
         window_offscreen,
@@ -169,6 +170,12 @@ def cards() -> str:
     asked = "import sys; sys.path.insert(0, '/usr/lib/approver-gui'); import pkcs11, zxingcpp"
     _run("/usr/bin/python3", "-ISBc", asked)
     return "their modules load"
+
+
+def askpass() -> str:
+    """Check that a user's ssh can run the script that protects accounts on jump hosts."""
+    _run_as_user("test", "-x", str(TREE / "hsm/askpass.sh"))
+    return "executable"
 
 
 def refused_by_the_kernel() -> str:

@@ -46,6 +46,7 @@ _STARTS: Mapping[str, str] = {
 }
 """The launchers, and the arguments that each inserts before the user's."""
 _SCRIPTS = ("postinst", "prerm")
+_ASKPASS = f"{TREE}/approver_gui/hsm/askpass.sh"
 _FOLDER = 0o755
 _FILE = 0o644
 _PROGRAM_FILE = 0o755
@@ -225,7 +226,7 @@ def installed_kib(root: Path) -> int:
 
 def _normalise_files(root: Path, made_at: int) -> None:
     """Give every file a fixed mode and timestamp, so that builds are reproducible."""
-    executables = {root / place for place in _STARTS} | {
+    executables = {root / place for place in (*_STARTS, _ASKPASS)} | {
         root / "DEBIAN" / name for name in _SCRIPTS
     }
     for path in (root, *root.rglob("*")):

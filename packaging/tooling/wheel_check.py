@@ -30,8 +30,9 @@ VERSIONS = ("3.11.2", "3.12", "3.13", "3.14", "3.15")
 _BUILD = ROOT / "build"
 _NEWEST = "--newest"
 _IMPORT_ALL = """
-import importlib, pathlib, approver_gui
+import importlib, os, pathlib, approver_gui
 package = pathlib.Path(approver_gui.__file__).parent
+assert os.access(package / "hsm/askpass.sh", os.X_OK), "askpass.sh is not executable"
 paths = sorted(path.relative_to(package.parent) for path in package.rglob("*.py"))
 for path in paths:
     importlib.import_module(".".join(path.with_suffix("").parts).removesuffix(".__init__"))

@@ -151,6 +151,17 @@ def test_deb_is_reproducible_and_has_expected_control_fields(
     ]
 
 
+@needs_dpkg
+def test_deb_installs_the_askpass_script_as_an_executable(tmp_path: Path):
+    root = make_package_root(tmp_path / "root")
+    script = root / TREE / "approver_gui/hsm/askpass.sh"
+    script.parent.mkdir()
+    shutil.copyfile(ROOT / "approver_gui/hsm/askpass.sh", script)  # without its mode
+    command = ["dpkg-deb", "--contents", str(close(root, ABOUT, tmp_path))]
+    listing = subprocess.run(command, check=True, capture_output=True, text=True).stdout
+    assert re.search(r"^-rwxr-xr-x .*/hsm/askpass\.sh$", listing, re.M)
+
+
 def test_deb_templates_have_no_unfilled_placeholders(tmp_path: Path):
     root = make_package_root(tmp_path)
     files = (path for path in root.rglob("*") if path.is_file() and path.suffix != ".gz")

@@ -154,6 +154,13 @@ def is_announced(error: ApproverError, widget: QWidget) -> bool:
     return any(it in (error, error.__cause__) and it.detail == error.detail for it in announced)
 
 
+def _refer_below(sentence: str, value: str) -> str:
+    """Replace a value, with any quotation marks, by a reference to the field that shows it."""
+    for shown in (f'"{value}"', f"\u201e{value}\u201c", value):
+        sentence = sentence.replace(shown, tr("(see below)"))
+    return sentence
+
+
 class MessageBar(Panel):
     """A banner that shows an action's result or error on the page that started it.
 
@@ -241,10 +248,12 @@ class MessageBar(Panel):
             return
         title = f"{safe_text(about)}: " * bool(about) + translate(error.title)
         sentences = [translate(error.detail), translate(error.hint)]
-        to_copy = "\n".join((*verbatim_values(error.detail), *verbatim_values(error.hint)))
+        values = (*verbatim_values(error.detail), *verbatim_values(error.hint))
+        to_copy = "\n".join(values)
         is_long = len(to_copy) > MAX_SHOWN_CHARACTERS
-        if is_long:  # a label would truncate the text or fill the window
-            sentences = [sentence.replace(to_copy, "") for sentence in sentences]
+        for value in values:
+            if len(value) > MAX_SHOWN_CHARACTERS:  # A label would fill the window.
+                sentences = [_refer_below(sentence, value) for sentence in sentences]
         self._draw("stop", title, *sentences)
         if isinstance(error, HsmRefusedError) and re.fullmatch("E[0-9]", error.code):
             self._check_links.show_checks([error.code])  # one of an executor's checks
