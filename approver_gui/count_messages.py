@@ -70,6 +70,19 @@ SINGULAR: Mapping[str, tuple[Sentence, ...]] = {
     "{count} approvers are no longer users on the cluster: {names}.": (
         say("The approver {names} is no longer a user on the cluster."),
     ),
+    (
+        "{count} older files already have the usual names: {names}. They will not be replaced,"
+        " so the new files will get a number."
+    ): (
+        say(
+            "An older file already has the name {names}. It will not be replaced, so the new"
+            " file will get a number."
+        ),
+    ),
+    (
+        "{count} older files still have the usual names: {older}. Use the new files instead:"
+        " {new}."
+    ): (say("An older file still has the name {older}. Use the new file instead: {new}."),),
     "{count} files have changed since you chose them: {files}.": (
         say("{files} has changed since you chose it."),
     ),

@@ -11,6 +11,7 @@ from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony import batch, objections
 from approver_gui.flows.ceremony._changed_files import changed_files, origins_of, signed_words
 from approver_gui.flows.ceremony._late_rejections import LateRejection, late_status
+from approver_gui.flows.ceremony._numbered_names import numbered_results
 from approver_gui.flows.ceremony.artefacts import duplicate_crls
 from approver_gui.flows.ceremony.ceremony import (
     Ceremony,
@@ -27,6 +28,7 @@ from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.signatures import OutputForm, artefact_name
 from approver_gui.flows.cluster._missed_hsms import without_advice
 from approver_gui.headless._late_result import late_fields
+from approver_gui.headless._used_names import warn_of_numbered_names
 from approver_gui.headless.exit_codes import ExitCode, error_fields, exit_code
 from approver_gui.headless.terminal import Terminal
 from approver_gui.headless.token_output import finding_fields, show_rows
@@ -180,6 +182,8 @@ def show(
             terminal.show(line)
         _show_details(terminal, arguments, result)
     terminal.flush()
+    if isinstance(result, FolderResult):
+        warn_of_numbered_names(terminal, numbered_results(result.found.places))
     with suppress(KeyboardInterrupt):  # This can be slow, and must not change the exit code.
         _remark_changed_files(terminal, result)
 

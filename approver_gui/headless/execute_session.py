@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 
 from approver_gui.errors import ApproverError, FileAccessError, JournalError
 from approver_gui.flows.ceremony import batch, objections, outputs, returned_files, signatures
+from approver_gui.flows.ceremony._certificate_dates import chain_caution
 from approver_gui.flows.ceremony._late_rejections import RecentFolders, late_rejections
 from approver_gui.flows.ceremony._listed_keys import listed_keys_note
 from approver_gui.flows.ceremony._unread_replies import UnreadReplies, sheets_by_id
@@ -199,6 +200,10 @@ class ApprovalSession:
             note = "Note: The signature will be in base64. For OpenSSL, use --form der"
             later = ", or run 'finish --form der' on the receipt afterwards"
             self._remark(f"{note}{later if has_receipt else ''}.")
+
+    def _report_certificate_dates(self, form: signatures.OutputForm, chain: bytes) -> None:
+        if caution := chain_caution(form, chain, self._context.clock()):
+            self._remark(f"Caution: {caution}")
 
     def _report_large_files(self, ceremonies: Sequence[Ceremony]) -> None:
         sheets = (ceremony.sheet.sheet for ceremony in ceremonies if ceremony.sheet)

@@ -2,8 +2,10 @@
 """The ``finish`` command, which creates the result of a sign operation from its receipt."""
 
 from argparse import Namespace
+from datetime import datetime
 
 from approver_gui.errors import UsageError
+from approver_gui.flows.ceremony._certificate_dates import chain_caution
 from approver_gui.flows.ceremony.artefacts import finish_receipt, read_certificate
 from approver_gui.flows.ceremony.signatures import OutputForm, artefact_name
 from approver_gui.flows.ceremony.transactions import finish_from_receipts
@@ -16,7 +18,8 @@ from approver_gui.headless.terminal import Terminal
 from approver_gui.text import safe_text, say
 
 
-def run(terminal: Terminal, arguments: Namespace) -> ExitCode:
+def run(terminal: Terminal, arguments: Namespace, *, now: datetime | None = None) -> ExitCode:
+    """Write the result. A certificate's validity is checked only if ``now`` is given."""
     require_free(arguments.out)
     receipt = receipt_file.parse(read_file(arguments.receipt, receipt_file.MAX_FILE_BYTES))
     if receipt.sheet.sheet.is_transaction:
@@ -30,6 +33,8 @@ def run(terminal: Terminal, arguments: Namespace) -> ExitCode:
             refuse_options(arguments, ("certificate",), f"--form {form.value}")
         chain = read_certificate(arguments.certificate) if arguments.certificate else b""
         data = finish_receipt(receipt, arguments.payload, form, chain)
+        if now and (caution := chain_caution(form, chain, now)):
+            terminal.remark(f"Caution: {caution}")
         kind = artefact_name(data) if form.is_finished else say("Signature")
     else:
         raise UsageError(

@@ -11,6 +11,7 @@ from pathlib import Path
 
 from approver_gui.errors import ApproverError, JournalError, RefusedError
 from approver_gui.files import make_folder_like_parent
+from approver_gui.flows.ceremony._certificate_dates import certificate_caution
 from approver_gui.flows.ceremony._late_rejections import late_rejections, late_status
 from approver_gui.flows.ceremony._listed_keys import listed_keys_note
 from approver_gui.flows.ceremony._registration_note import registration_note
@@ -110,6 +111,8 @@ def create(terminal: Terminal, arguments: Namespace, context: ExecuteContext) ->
             requested[0], state.survey, state.known_keys, state.roster, state.who
         ):
             terminal.remark(f"Caution: {caution}")
+        if dates := certificate_caution(requested[0], context.clock()):
+            terminal.remark(f"Caution: {dates}")
         if note := listed_keys_note(requested[0], state.known_keys):
             terminal.remark(f"Note: {note}")
         if note := registration_note(requested[0], state.survey):
@@ -305,6 +308,7 @@ def withdraw(
         if stored.state is RequestState.EXECUTED:
             reviews.require_open(stored)  # explains that it is too late
         terminal.show(f"Withdrawn: {headline(stored.sheet, None)}")
+    terminal.remark("Note: Approvers are not told. Tell them not to review it.")
     _send_rejections(terminal, recognition, recognition.keeper, clock, open_hsm, *requests)
     return ExitCode.DONE
 

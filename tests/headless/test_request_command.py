@@ -363,7 +363,8 @@ def test_status_reports_stored_rejections_and_withdrawal(tmp_path):
     ended = coordinator.run(*status)
     assert (ended.code, "user2 accepted the request" in ended.out) == (TOO_FEW, True)
     assert "user3 rejected the request: wrong account" in ended.out
-    assert coordinator.run("request", "withdraw", request).code == DONE
+    ended = coordinator.run("request", "withdraw", request)
+    assert (ended.code, "Approvers are not told" in ended.err) == (DONE, True)
     refusal = coordinator.run(*status)
     assert (refusal.code, "was withdrawn" in refusal.err) == (REFUSED, True)
 

@@ -24,17 +24,19 @@ def _authority(pem: bytes) -> x509.AuthorityKeyIdentifier:
     return x509.AuthorityKeyIdentifier.from_issuer_public_key(load_pem_public_key(pem))
 
 
-def _certificate(pem: bytes, subject: str, issuer: str, signer: bytes) -> x509.Certificate:
+def _certificate(
+    pem: bytes, subject: str, issuer: str, signer: bytes, end: datetime = END
+) -> x509.Certificate:
     key = load_pem_public_key(pem)
-    builder = x509.CertificateBuilder(name(issuer), name(subject), key, 4711, START, END)
+    builder = x509.CertificateBuilder(name(issuer), name(subject), key, 4711, START, end)
     builder = builder.add_extension(x509.BasicConstraints(ca=True, path_length=None), True)
     builder = builder.add_extension(x509.SubjectKeyIdentifier.from_public_key(key), False)
     return builder.add_extension(_authority(signer), False).sign(STRANGER, None)
 
 
-def certificate_of(pem: bytes, subject: str = "Root") -> bytes:
+def certificate_of(pem: bytes, subject: str = "Root", *, end: datetime = END) -> bytes:
     """Return a certificate for a key, issued by another CA."""
-    return _certificate(pem, subject, "Parent", pem).public_bytes(Encoding.PEM)
+    return _certificate(pem, subject, "Parent", pem, end).public_bytes(Encoding.PEM)
 
 
 def _for_signer(draft: bytes, signer: bytes, hash_name: str) -> bytes:

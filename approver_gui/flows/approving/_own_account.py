@@ -1,17 +1,20 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Which key a registration should use, whose account it is for, and whom the key signs as."""
+"""Which key a registration should use, whose account it is for, and which key it replaces."""
 
 import re
 from collections.abc import Collection, Sequence
 
 from approver_gui.errors import JournalError
+from approver_gui.flows.approving.record import records_of
 from approver_gui.journal import Act, Entry, Journal
 from approver_gui.keys._loose_files import name_in
 from approver_gui.keys.store import KeyInfo
 from approver_gui.settings import LastUser, Settings
 from approver_gui.signing.token_file import RegistrationToken
-from approver_gui.text import Sentence, say
+from approver_gui.text import Sentence, say, short_time
 from approver_gui.tokens.codec import Token
+
+_SIGNER_FACTS = ("kind", "fingerprint", "username", "role", "cluster")
 
 
 def _signatures(token: Token, journal: Journal) -> Sequence[Entry]:
@@ -40,6 +43,57 @@ def used_keys(token: Token, journal: Journal, settings: Settings) -> tuple[str, 
     used = [entry.text("fingerprint") for entry in reversed(_signatures(token, journal))]
     used += (user.fingerprint for user in settings.remembered)
     return tuple(dict.fromkeys(used))
+
+
+def latest_signatures(journal: Journal, key_infos: Sequence[KeyInfo]) -> tuple[Entry, ...]:
+    """Return the latest signature of each kind, key, user and cluster, the latest first.
+
+    The result is empty unless there are several keys. It uses the records that the checks have
+    already read, because searching a long journal would pause the window.
+    """
+    if len(key_infos) <= 1:
+        return ()
+    try:
+        history = records_of(journal).history()
+    except JournalError:  # signing reports it
+        return ()
+    acts = {Act.TOKEN_SIGNED, Act.REQUEST_ACCEPTED}
+    latest: dict[object, Entry] = {}
+    for entry in reversed(history):
+        if entry.act in acts:
+            latest.setdefault(tuple(map(entry.facts.get, _SIGNER_FACTS)), entry)
+    return tuple(latest.values())
+
+
+def replaced_key_note(
+    user: LastUser, key_infos: Sequence[KeyInfo], signatures: Sequence[Entry]
+) -> Sentence | None:
+    """Return a note if another key was registered for a user since this key last signed.
+
+    A registration names no cluster and may never have been used, so only the approver knows
+    whether it replaced the key. ``signatures`` is the result of :func:`latest_signatures`.
+    """
+    names = {key_info.fingerprint.hex(): key_info.name for key_info in key_infos}
+    for entry in signatures:
+        if entry.text("role") != user.role:
+            continue
+        fingerprint = entry.text("fingerprint")
+        is_registration = entry.text("kind") == "registration"
+        is_same_user = entry.text("username").lower() == user.username.lower()
+        if fingerprint == user.fingerprint:
+            if is_registration or user.cluster in ("", entry.text("cluster")):
+                return None
+        elif is_registration and is_same_user and fingerprint in names:
+            return say(
+                "On {day}, you signed a registration of the key {new} for {user}. If it"
+                " replaced the key {old} on this cluster, choose {new}."
+            ).put(
+                day=short_time(entry.at).partition(" ")[0],
+                new=names[fingerprint],
+                old=names[user.fingerprint],
+                user=user.username,
+            )
+    return None
 
 
 def key_to_register(

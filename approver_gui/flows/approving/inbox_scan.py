@@ -7,6 +7,7 @@ A file is parsed again only when its size or time changes, and an incomplete fil
 later scan. Everything that cannot be listed is reported. Nothing is written.
 """
 
+import json
 import os
 import re
 from collections.abc import Collection, Iterator, Sequence
@@ -56,7 +57,7 @@ _WATCHED_FOLDERS = 3  # the newest ones, whose files an idle window compares at 
 _MAX_OTHER_FOLDERS = _MAX_OTHER_NAMES = 200  # limits on looking for unlisted folders
 _MAX_SAMPLES = 3  # the number of nested operation folders examined in each of them
 _NAME_MARKS = ("token", "key-usage", "registration", ".request.", ".sheet.", ".receipt.")
-_CONTENT_MARKS = (b'"approval_data"', b'"payloadType"')
+_CONTENT_MARKS = ('"approval_data"', '"payloadType"')
 _ZIPPED = re.compile(r"(.+?)(?: ?\(\d+\))?\.zip", re.IGNORECASE)  # Browsers number downloads.
 _NESTED = say(
     "The operations in the folder {name} are not listed. Move their folders to the top level,"
@@ -392,7 +393,7 @@ def _receipt(path: Path, untrusted: bytes, stamp: tuple[int, ...]) -> _Parsed:
 def _large_file(path: Path, stamp: tuple[int, ...]) -> _Parsed:
     """Parse a receipt that is larger than a token may be, or return why it is not listed."""
     is_receipt = "receipt" in path.name.lower()
-    if not (is_receipt or _is_expected(path, b"")):
+    if not (is_receipt or _has_name_mark(path)):
         return None
     try:
         untrusted = read_file(
@@ -407,10 +408,26 @@ def _large_file(path: Path, stamp: tuple[int, ...]) -> _Parsed:
 
 def _is_expected(path: Path, untrusted: bytes) -> bool:
     """Return whether a file seems meant for an approver, so that a fault must be reported."""
-    name = path.name.lower()
-    is_named = bool(folder_id(path.parent.name)) or any(mark in name for mark in _NAME_MARKS)
-    is_json = name.endswith((".json", ".token"))
-    return (is_named and is_json) or any(mark in untrusted for mark in _CONTENT_MARKS)
+    if any(mark.encode() in untrusted for mark in _CONTENT_MARKS):
+        return True
+    if not path.name.lower().endswith((".json", ".token")):
+        return False
+    is_in_operation = bool(folder_id(path.parent.name))
+    return _has_name_mark(path) or (is_in_operation and not _is_other_json(untrusted))
+
+
+def _has_name_mark(path: Path) -> bool:
+    return any(mark in path.name.lower() for mark in _NAME_MARKS)
+
+
+def _is_other_json(untrusted: bytes) -> bool:
+    """Return whether a file is intact JSON, such as the payload of a replaced operation."""
+    text = untrusted.decode(json.detect_encoding(untrusted), "replace")
+    try:
+        json.loads(text)
+    except (ValueError, RecursionError):
+        return False
+    return not any(mark in text for mark in _CONTENT_MARKS)
 
 
 def _listing(folder: _ScannedFolder, *, is_place: bool) -> InboxFiles:

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """What an operation's page and the form say about a chosen file that has changed."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from enum import Enum, auto
@@ -99,21 +99,25 @@ class _Effect(Enum):
 
     APPROVED_AND_SIGNED = auto()
     SIGNED = auto()  # without approvals
+    LIVE = auto()  # without a review
     REVIEWED_AND_LIVE = auto()
     REVIEWED_AND_UNUSED = auto()
     SKIPPED = auto()  # in a batch
     SKIPPED_WITHOUT_TOKEN = auto()  # Its row cannot be opened.
 
 
-def watched_files(state: CeremonyPageState, sent: SentFiles) -> Origins:
-    """Return the selection's files whose change would be reported."""
-    return tuple(dict.fromkeys(origin for origin, _effect in _effects(state, sent)))
+def watched_files(state: CeremonyPageState, sent: SentFiles) -> Mapping[FileOrigin, Enum]:
+    """Return the selection's files whose change would be reported, each with its state."""
+    return dict(_effects(state, sent))
 
 
 def _effects(state: CeremonyPageState, sent: SentFiles) -> Iterator[tuple[FileOrigin, _Effect]]:
     batch = state.batch
     for execution in batch.among(state.deeds).values() if batch else state.shown:
-        if effect := _effect_on(execution):
+        effect = _effect_on(execution)
+        if effect is _Effect.LIVE and not _is_correctable(execution, state, sent):
+            continue
+        if effect:
             yield from ((origin, effect) for origin in sent.origins(execution))
     if batch and state.has_files:
         status = overview(batch, state.deeds)
@@ -132,13 +136,28 @@ def _effect_on(execution: Execution) -> _Effect | None:
         return _Effect.REVIEWED_AND_LIVE
     if execution.review and isinstance(execution.stage, TokenUnusable):
         return _Effect.REVIEWED_AND_UNUSED
-    return None
+    return _Effect.LIVE if execution.is_live else None
+
+
+def _is_correctable(execution: Execution, state: CeremonyPageState, sent: SentFiles) -> bool:
+    """Return whether a live token is for a single file whose path was not sent again.
+
+    Cancelling a batch would end the tokens of its other files too.
+    """
+    batch = state.batch or state.batch_of(execution.id)
+    is_single = batch is None or batch.transaction is not None
+    return is_single and not sent.is_sent_again(execution)
 
 
 def _warning(effect: _Effect, changed: Sequence[FileOrigin]) -> Sentence:
     match effect:
         case _Effect.APPROVED_AND_SIGNED | _Effect.SIGNED:
             return signed_words(changed, had_approvals=effect is _Effect.APPROVED_AND_SIGNED)
+        case _Effect.LIVE:
+            advice = say(
+                "The token is for the earlier content. To use the new content, cancel the"
+                " operation and request a new token."
+            )
         case _Effect.REVIEWED_AND_LIVE:
             advice = say(
                 "The token is for the reviewed content. To use the new content, cancel the"
@@ -178,8 +197,9 @@ def with_file_notes(
     notes = [OpenProblem(Verdict.DOUBT, _warning(*pair)) for pair in by_effect.items()]
     if replaced := _replaced_origins(state, sent):
         message = say(
-            "{files} was sent again with different content, so this operation cannot be"
-            " repeated."
+            "This operation was not signed, and cannot be repeated because {files} was sent"
+            " again with different content. If you still need the earlier content, choose its"
+            " copy in this operation's folder on the drive, or create the file again."
         )
         notes.append(OpenProblem(None, about_files(message, replaced[:1])))
         if status.next_action is NextAction.NEW_TOKEN:

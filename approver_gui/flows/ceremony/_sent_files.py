@@ -95,7 +95,11 @@ class SentFiles:
         ]
 
     def is_replaced(self, execution: Execution) -> bool:
-        return execution.id in self._unused and bool(self._later_ids(self.origins(execution)))
+        return execution.id in self._unused and self.is_sent_again(execution)
+
+    def is_sent_again(self, execution: Execution) -> bool:
+        """Return whether a later operation has sent an execution's path with other content."""
+        return bool(self._later_ids(self.origins(execution)))
 
     def _add(self, operation_id: str, origins: Origins) -> None:
         if origins:

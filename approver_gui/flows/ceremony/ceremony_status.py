@@ -12,6 +12,7 @@ from datetime import datetime
 from enum import Enum, auto
 from hashlib import sha256
 
+from approver_gui.flows.ceremony._certificate_dates import certificate_caution, chain_caution
 from approver_gui.flows.ceremony._headlines import headline, headline_of, progress, veto_words
 from approver_gui.flows.ceremony._missing_sheets import excused_words
 from approver_gui.flows.ceremony._open_findings import (
@@ -161,6 +162,7 @@ def page_status(state: CeremonyPageState, facts: PageFacts) -> PageStatus:
         status = _with_repeat_warnings(status, group)
     if facts.unread:
         status = _with_unread(status, state, facts)
+    status = _with_certificate_caution(status, state, facts)
     is_rejected = any(problem.check_id == "M28" for problem in status.problems)
     if is_rejected and status.next_action is NextAction.NEW_TOKEN:
         status = replace(status, next_action=NextAction.NONE)
@@ -171,6 +173,21 @@ def page_status(state: CeremonyPageState, facts: PageFacts) -> PageStatus:
         next_action=NextAction.NONE if is_acting else status.next_action,
         problems=tuple(problems),
     )
+
+
+def _with_certificate_caution(
+    status: PageStatus, state: CeremonyPageState, facts: PageFacts
+) -> PageStatus:
+    """Add the caution about a certificate, which can expire during a review."""
+    caution = None
+    if facts.requests:
+        stored = facts.requests.requests[0]
+        caution = chain_caution(stored.output, stored.certificate, facts.now)
+    elif shown := state.shown:
+        caution = certificate_caution(shown[0].operation, facts.now)
+    if caution is None:
+        return status
+    return replace(status, problems=(*status.problems, OpenProblem(Verdict.DOUBT, caution)))
 
 
 def _with_unread(status: PageStatus, state: CeremonyPageState, facts: PageFacts) -> PageStatus:

@@ -18,6 +18,7 @@ from typing import assert_never
 
 from approver_gui.errors import KeyStoreError, RefusedError, TokenFileError
 from approver_gui.flows.files import read_file, read_in_pieces
+from approver_gui.flows.receipts._token_checks import other_token, token_findings
 from approver_gui.flows.receipts.receipt_file import MAX_FILE_BYTES, ReceiptFile, parse
 from approver_gui.keys._rejection_signers import attributed, unverified_cause, unverified_words
 from approver_gui.keys.algorithms import Hash, Mechanism
@@ -29,11 +30,9 @@ from approver_gui.signing.checks import (
     TOKEN_LIFE,
     Finding,
     Verdict,
-    check,
     doubt,
     good,
     note,
-    read_records,
     stop,
     worst_verdict,
 )
@@ -48,8 +47,6 @@ from approver_gui.tokens.sheet import (
     LONGEST_LIFE,
     SERVICES,
     OperationRequest,
-    PayloadFacts,
-    check_sheet,
     impossible_signing,
     token_issued_at,
 )
@@ -392,13 +389,10 @@ def _quorum(tally: ApprovalCount, *, is_known: bool, requires_sheet: bool) -> Fi
 
 
 def _token(receipt: ReceiptFile, tally: ApprovalCount) -> Finding:
-    sheet = receipt.sheet.sheet
-    token = receipt.token
-    if hashlib.sha256(token.approval_data).digest() != sheet.token:
-        return stop("Q2", say("The token in the receipt is not the one that the sheet names."))
-    if token.digest != sheet.token:
-        return stop("Q2", say("The approvals in the receipt belong to another token."))
-    problems = [item for item in _token_findings(receipt, tally) if item.verdict is not _GOOD]
+    if mismatch := other_token(receipt):
+        return mismatch
+    findings = (*token_findings(receipt), *_bad_approvals(tally))
+    problems = [item for item in findings if item.verdict is not _GOOD]
     counts = {"count": len(tally.votes), "needed": tally.needed}
     if not tally.is_complete:
         message = say(
@@ -415,20 +409,7 @@ def _token(receipt: ReceiptFile, tally: ApprovalCount) -> Finding:
     return good("Q2", message, **counts)
 
 
-def _token_findings(receipt: ReceiptFile, tally: ApprovalCount) -> Iterator[Finding]:
-    """Check the token against its metadata and the sheet, as the approvers did."""
-    sheet = receipt.sheet.sheet
-    token = receipt.token
-    for finding in check_sheet(sheet, token, sheet.made_at, PayloadFacts.NONE):
-        if finding.check_id == "S2":
-            yield finding
-    # An unpublished service code causes a warning before signing, but is normal in a receipt.
-    is_published = all(record.service for record in read_records(token.approval_data))
-    for finding in check(token, sheet.made_at, lambda _digest, _signature: None):
-        if finding.check_id in ("T3", "T4", "T5") and (
-            is_published or finding.verdict is _STOP
-        ):
-            yield finding
+def _bad_approvals(tally: ApprovalCount) -> Iterator[Finding]:
     for approval in tally.findings:
         if approval.check_id in _BAD_SIGNATURE_CHECKS:
             message = say(

@@ -891,7 +891,8 @@ class _RunComparison:
             gaps = [later - earlier for earlier, later in pairwise(days) if later > earlier]
             if self._days_since(last) < (min(gaps) / 2 if gaps else FIRST_EARLY_DAYS):
                 message = say(
-                    "{name} was paid the same amount, {amount}, as recently as {date}."
+                    "The same amount, {amount}, was already approved or paid for {name} on"
+                    " {date}."
                 )
                 amount = _money(series, item.total)
                 day = date.fromordinal(last).isoformat()

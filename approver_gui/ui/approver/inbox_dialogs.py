@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QWidget
 
 from approver_gui.codes.pictures import is_installed
 from approver_gui.flows.approving.code_exchange import ANSWER_VERSION
-from approver_gui.flows.approving.inbox import InboxRow, InboxState
+from approver_gui.flows.approving.inbox import InboxNote, InboxRow, InboxState
 from approver_gui.flows.approving.record import PENDING_LIMIT, InboxReminder
 from approver_gui.text import Sentence, safe_text
 from approver_gui.ui.approver.inbox_view import note_of, state_of
@@ -49,11 +49,18 @@ def _advice(row: InboxRow) -> str:
 def _closing(row: InboxRow) -> tuple[str, str]:
     """Return the action that closes a row and its confirmation, or two empty strings."""
     if row.pending:
-        return tr("Close without receipt..."), tr(
+        confirmation = tr(
             "Close it only if you know that the token was not used, or if you have checked its"
             " use in another way. Your decision is recorded in the journal. A receipt that"
             " arrives later is still checked."
         )
+        if row.total and row.note is InboxNote.NO_RECEIPT and not row.reversal:
+            trust = tr(
+                "The payees in this file stay trusted unless you reject it. If a payee or an"
+                " account was wrong, open the token and reject it first."
+            )
+            confirmation = f"{confirmation}\n\n{trust}"
+        return tr("Close without receipt..."), confirmation
     if row.reminder is InboxReminder.UNSENT:
         return tr("Discard reply..."), tr(
             "The coordinator will not receive this reply. Your decision stays in the journal."

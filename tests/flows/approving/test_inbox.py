@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for the inbox's states, stored replies and receipts, without a window."""
 
+import json
 import shutil
 from dataclasses import replace
 from datetime import timedelta
@@ -12,6 +13,7 @@ from approver_gui.flows.approving.code_exchange import answer_to, stored_answer
 from approver_gui.flows.approving.flow import ApproveFlow
 from approver_gui.flows.approving.inbox import close_row
 from approver_gui.flows.approving.inbox_reader import InboxReader
+from approver_gui.flows.approving.inbox_scan import InboxScanner
 from approver_gui.flows.approving.token_queue import with_batch_folders
 from approver_gui.flows.receipts.receipt import key_fingerprint
 from approver_gui.flows.receipts.receipt_file import dump
@@ -452,6 +454,29 @@ def test_sheet_without_its_token_is_reported_unless_the_token_was_rejected(appro
     for path, data in rejections.items():
         path.write_bytes(data)
     assert approver.inbox(approver.stick).problems == ()
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "cp1252"])
+@pytest.mark.parametrize(
+    ("name", "text", "is_reported"),
+    [
+        ("manifest.json", '{"payee": "M\u00fcller"}', False),
+        ("manifest.json", json.dumps(["x" * 100] * 20_000), False),
+        ("manifest.json", '{"payee": "M', True),
+        ("manifest.json", "", True),
+        ("manifest.json", '{"version": "2.0", "approval_data": "?"}', True),
+        ("0123abcd-token-1.json", '{"version": "2.0"}', True),
+    ],
+    ids=["intact", "large", "cut off", "empty", "renamed token", "token"],
+)
+def test_json_without_a_sheet_is_reported_unless_it_is_an_intact_other_file(
+    approver, name, text, is_reported, encoding
+):
+    (approver.operation / name).write_text(text, encoding)
+    scanner = InboxScanner()
+    for _scan in range(9):  # An incomplete file is given time to arrive.
+        list(scanner.scan([approver.stick], approver.received))
+    assert [name in str(problem) for problem in scanner.files.problems] == [True] * is_reported
 
 
 def test_registration_row_names_its_user(approver):

@@ -347,7 +347,8 @@ def test_payee_without_a_name_or_account_is_shown_as_a_dash():
 
 def early(days_ago, level=URGENT, rows=(1,)):
     text = (
-        f"{ACME.name} was paid the same amount, 1,000.00 EUR, as recently as {ago(days_ago)}."
+        f"The same amount, 1,000.00 EUR, was already approved or paid for {ACME.name} on"
+        f" {ago(days_ago)}."
     )
     return about(ACME.name, level, "Paid again early", text, rows)
 

@@ -135,14 +135,14 @@ RULES = {
     ),
     "paid again early": Rule(
         URGENT,
-        "was paid the same amount, 700.00 EUR",
+        "700.00 EUR, was already approved or paid",
         [[pay(700)]] * 3,
         [pay(700)],
         [pay(700)],
         gaps=(13, 14),
     ),
     "paid again early without an earlier interval": Rule(
-        URGENT, "was paid the same amount", [[pay(700)]], [pay(700)], [pay(700)], gaps=(4, 5)
+        URGENT, "already approved or paid", [[pay(700)]], [pay(700)], [pay(700)], gaps=(4, 5)
     ),
     "new payee within the limit": Rule(
         NOTE, "within your limit, 5,000.00 EUR", INVOICES, [pay(5000, NEWCOMER)], [pay(800)]
@@ -337,7 +337,7 @@ def test_amount_is_compared_under_a_new_name_without_a_profile():
 def test_paid_again_early_uses_local_dates_but_no_guess(due, is_early):
     first, second = (replace(pay(700), due=text) for text in ("27.02.2026", due))
     results = findings([first], [second], last_gap=1)
-    assert any("was paid the same amount" in text for _rank, text in results) == is_early
+    assert any("already approved or paid" in text for _rank, text in results) == is_early
 
 
 @pytest.mark.parametrize(

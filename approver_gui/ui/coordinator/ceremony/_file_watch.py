@@ -1,12 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """Comparing an operation's chosen files while it is shown, and before it is repeated."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from functools import partial
 
 from PySide6.QtCore import Signal
 
 from approver_gui.flows.ceremony._changed_files import (
+    FileOrigin,
     Origins,
     changed_files,
     changed_words,
@@ -35,7 +36,8 @@ class ChosenFileWatch(PagePart):
         self._comparer = Worker(self)
         for worker in (self._watcher, self._comparer):
             worker.crashed.connect(self._context.worker.crashed)
-        self._watched: Origins = ()
+        # A file is compared in full again when its state changes, as it does by signing.
+        self._watched: Mapping[FileOrigin, object] = {}
         self._is_new = False  # whether the watched files have not been compared yet
         self._timer = Timer(self, LOOK_MS, self._poll)
 

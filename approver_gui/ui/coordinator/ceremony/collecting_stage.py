@@ -15,6 +15,7 @@ from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.approving.code_exchange import CodeContent, ScannedInput
 from approver_gui.flows.ceremony._dropped_folders import ScannedDrop, scan_drop, sort_images
 from approver_gui.flows.ceremony._file_notes import with_file_notes
+from approver_gui.flows.ceremony._numbered_names import numbered_words
 from approver_gui.flows.ceremony._open_findings import without_accepted
 from approver_gui.flows.ceremony._reply_notes import (
     NoteCause,
@@ -25,6 +26,7 @@ from approver_gui.flows.ceremony._reply_notes import (
 from approver_gui.flows.ceremony._unread_replies import pending_operations
 from approver_gui.flows.ceremony.ceremony import Ceremony, LoggedIn, TokenUnusable
 from approver_gui.flows.ceremony.ceremony_status import (
+    OpenProblem,
     PageFacts,
     PageStatus,
     page_status,
@@ -102,6 +104,9 @@ class CollectingStage(PagePart):
         status = page_status(self._state, facts)
         sent = self._context.sent_files
         status = with_file_notes(status, self._state, facts, sent, self._model.changed_files)
+        if names := self._model.numbered_names.get(self._state.chosen):
+            warning = OpenProblem(Verdict.DOUBT, numbered_words(names))
+            status = replace(status, problems=(*status.problems, warning))
         return without_sheet_notes(status) if self._context.is_first_lesson else status
 
     def view_state(self) -> CeremonyViewState:

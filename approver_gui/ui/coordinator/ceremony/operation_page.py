@@ -17,6 +17,7 @@ from PySide6.QtGui import QDragEnterEvent, QResizeEvent, QShowEvent, QStandardIt
 from PySide6.QtWidgets import QLineEdit, QPushButton, QWidget
 
 from approver_gui.errors import ApproverError, ChangedKeyError, HsmRefusedError, RefusedError
+from approver_gui.flows.ceremony._certificate_dates import certificate_caution
 from approver_gui.flows.ceremony._changed_files import Origins
 from approver_gui.flows.ceremony._file_notes import FileCorrection
 from approver_gui.flows.ceremony._listed_keys import (
@@ -817,6 +818,8 @@ class OperationPage(FileDropPage):
             preview = preview_of(operations[0], state)
             if len(operations) > 1:
                 preview = preview_of_files(preview, self._files(), state)
+            if caution := certificate_caution(operations[0], self._context.clock()):
+                preview = replace(preview, cautions=(*preview.cautions, caution))
             is_transaction = self._form() is self.transaction
             if is_transaction:  # Every part has the same content.
                 operations = operations[:1]

@@ -341,7 +341,9 @@ class ReviewStage(PagePart):
         lost = tr(
             "No token can be requested for it, and the reviews received so far will be lost."
         )
-        if ask_to_discard(self._page, tr("Withdraw this request?"), lost, tr("Withdraw")):
+        advice = tr("Approvers are not told. Tell them not to review it.")
+        text = f"{lost}\n\n{advice}"
+        if ask_to_discard(self._page, tr("Withdraw this request?"), text, tr("Withdraw")):
             self._context.worker.run(
                 lambda: self.reviews.withdraw(group.requests),
                 lambda _none: self._requests.reload(done),

@@ -24,7 +24,7 @@ from tests.ui.findings import column, told
 pytestmark = pytest.mark.long
 
 CHANGED = "pay.csv has changed since you chose it."
-REPLACED = "pay.csv was sent again with different content"
+REPLACED = "This operation was not signed, and cannot be repeated because pay.csv was sent"
 
 
 @pytest.fixture

@@ -193,7 +193,9 @@ def test_request_can_be_withdrawn_after_its_token_expires(env, count):
     def confirm():
         box = QApplication.activeModalWidget()
         assert isinstance(box, QMessageBox)
+        text = f"{box.text()} {box.informativeText()}"
         next(it for it in box.buttons() if it.text() == "Withdraw").click()
+        assert "Approvers are not told." in text
 
     first = env.stage.a_signing()
     second = replace(first, payload=replace(first.payload, name="other.json"))

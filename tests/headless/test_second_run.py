@@ -1,0 +1,225 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for commands that are run again, or after a certificate or roster has changed."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+
+from approver_gui.errors import ApproverError
+from approver_gui.flows.ceremony._certificate_dates import chain_caution
+from approver_gui.flows.ceremony._numbered_names import NumberedName, numbered_words
+from approver_gui.flows.ceremony.signatures import OutputForm
+from approver_gui.flows.receipts import receipt_file
+from approver_gui.hsm.requests import Sign
+from approver_gui.keys.roster import Roster, dump
+from approver_gui.tokens.operation_file import new
+from tests.flows.cluster_harness import DOCUMENT, a_roster, after, unknown
+from tests.headless.codes import DONE, REFUSED, TOO_FEW, UNKNOWN
+from tests.headless.console import Console
+from tests.headless.test_execute_command import BatchTerminal, Counter, both
+from tests.headless.test_execute_transaction import TransactionTerminal
+from tests.headless.test_finished_output import receipt_of, saved, sign
+from tests.headless.test_request_command import create
+from tests.pki.foreign_drafts import END, START, certificate_of, crl_draft, csr_draft
+
+NEW_NAME = "Note: Another attempt needs a new name for --out-token"
+EXPIRED = "Caution: A certificate for the CMS signature expired at 2035-12-30"
+
+
+@pytest.fixture
+def terminal(tmp_path):
+    return Counter(tmp_path)
+
+
+@pytest.fixture
+def folders(tmp_path):
+    return BatchTerminal(tmp_path)
+
+
+def about_older_files(text):
+    return [line for line in text.splitlines() if "older file" in line]
+
+
+# --- Numbered names ---
+
+
+def test_first_run_of_a_folder_mentions_no_older_file(folders):
+    (folders.files / "a-2.json").write_bytes(b"not a numbered copy")
+    ended = folders.sign_all(key="free-key")
+    assert (ended.code, about_older_files(ended.err)) == (DONE, [])
+
+
+def test_older_results_in_a_folder_get_one_warning_before_the_tokens_and_one_after(folders):
+    for name in ("a.json.sig.b64", "b.json.receipt.json"):
+        (folders.out / name).write_text("older")
+    ended = folders.sign_all("--json", meanwhile=[folders.approve("a", "b", "c")])
+    before, later = map(about_older_files, ended.err.split("Tokens: "))
+    assert before == [
+        "WARNING: 2 older files already have the usual names: a.json.sig.b64,"
+        " b.json.receipt.json. They will not be replaced, so the new files will get a number."
+    ]
+    assert later == [
+        "WARNING: 2 older files still have the usual names: a.json.sig.b64,"
+        " b.json.receipt.json. Use the new files instead: a.json-2.sig.b64,"
+        " b.json-2.receipt.json."
+    ]
+    assert (ended.code, ended.json["warnings"]) == (DONE, [])
+    assert (folders.out / "a.json.sig.b64").read_text() == "older"
+
+
+def test_older_crl_and_csr_are_recognised_by_the_kind_of_draft(folders):
+    public = folders.public("free-key")
+    for path in folders.files.iterdir():
+        path.unlink()
+    (folders.files / "a.der").write_bytes(crl_draft(public, hash_name="sha384"))
+    (folders.files / "b.der").write_bytes(csr_draft(public))
+    for name in ("a.crl", "b.csr", "a.pem"):
+        (folders.out / name).write_text("older")
+    chain = saved(folders, "root.pem", certificate_of(public))
+    ended = folders.sign_all("--form", "pem", "--certificate", chain, key="free-key")
+    before, later = about_older_files(ended.err)
+    assert "names: a.crl, b.csr. They" in before
+    assert later.endswith("instead: a-2.crl, b-2.csr.")
+
+
+def test_older_sheet_and_receipt_of_a_single_file_are_named(terminal):
+    for name in ("token.sheet.json", "signature.receipt.json"):
+        (terminal.folder / name).write_text("older")
+    ended = terminal.sign(meanwhile=[both(terminal)])
+    before, sheet, receipt = about_older_files(ended.err)
+    assert "An older file already has the name signature.receipt.json." in before
+    assert sheet.endswith("token.sheet.json. Use the new file instead: token-2.sheet.json.")
+    assert receipt.endswith("Use the new file instead: signature-2.receipt.json.")
+    assert NEW_NAME not in ended.err
+
+
+def test_older_receipt_of_a_transaction_is_named(tmp_path):
+    terminal = TransactionTerminal(tmp_path, inputs=2)
+    terminal.out.with_name("signed.2.receipt.json").write_text("older")
+    before, later = about_older_files(terminal.sign(meanwhile=[terminal.approve()]).err)
+    assert "the name signed.2.receipt.json." in before
+    assert later.endswith("instead: signed.2-2.receipt.json.")
+
+
+def test_summary_names_ten_files_and_counts_the_others():
+    names = [NumberedName(f"{letter}.sig", f"{letter}-2.sig") for letter in "abcdefghijkl"]
+    assert str(numbered_words(names)).endswith("i-2.sig, j-2.sig, and 2 more.")
+
+
+# --- The token's name ---
+
+
+def test_advice_to_use_a_new_token_name_works(terminal):
+    ended = terminal.sign("--wait", "1")
+    assert (ended.code, f"{NEW_NAME}.\n" in ended.err) == (TOO_FEW, True)
+    with pytest.raises(ApproverError, match="already exists"):
+        terminal.sign()
+    terminal.next_token()
+    ended = terminal.sign(meanwhile=[both(terminal)])
+    assert (ended.code, about_older_files(ended.err)) == (DONE, [])
+
+
+def test_transaction_with_several_tokens_also_needs_a_new_folder(tmp_path):
+    ended = TransactionTerminal(tmp_path, inputs=2).sign("--wait", "1")
+    assert f"{NEW_NAME}, in a new folder." in ended.err
+
+
+def test_folder_of_tokens_needs_no_new_name(folders):
+    ended = folders.sign_all("--wait", "1")
+    assert (ended.code, NEW_NAME in ended.err) == (TOO_FEW, False)
+
+
+def test_another_attempt_is_not_mentioned_after_an_unknown_outcome(terminal):
+    terminal.desk.troubles[Sign] = after(unknown())
+    ended = terminal.sign(meanwhile=[both(terminal)])
+    assert (ended.code, NEW_NAME in ended.err) == (UNKNOWN, False)
+
+
+# --- Certificates ---
+
+
+@pytest.mark.parametrize(
+    ("now", "form", "words"),
+    [
+        (START - timedelta(minutes=4), OutputForm.CMS, ""),
+        (END, OutputForm.CMS, ""),
+        (END + timedelta(seconds=1), OutputForm.PEM, ""),
+        (END + timedelta(seconds=1), OutputForm.CMS, "expired at 2035-12-30"),
+        (START - timedelta(minutes=6), OutputForm.CMS, "not valid until 2026-01-01"),
+    ],
+)
+def test_caution_names_a_certificate_that_is_not_valid(terminal, now, form, words):
+    caution = chain_caution(form, certificate_of(terminal.public(), "Releases"), now)
+    assert (caution is None) == (not words)
+    if words:
+        assert words in str(caution)
+        assert str(caution).endswith("Its subject is CN=Releases.")
+
+
+def test_unreadable_certificate_gets_no_caution():
+    assert chain_caution(OutputForm.CMS, b"not a certificate", END) is None
+
+
+def cms_options(terminal):
+    chain = saved(terminal, "chain.pem", certificate_of(terminal.public()))
+    return "--form", "cms", "--certificate", chain
+
+
+@pytest.mark.parametrize("is_reviewed", [False, True])
+@pytest.mark.parametrize("kind", [Counter, BatchTerminal])
+def test_expired_certificate_gets_one_caution_before_the_token(tmp_path, kind, is_reviewed):
+    terminal = kind(tmp_path)
+    terminal.desk.clock.now = END - timedelta(hours=1)
+    source = terminal.files if kind is BatchTerminal else terminal.folder / "payment.json"
+    options = ("--sign", source, "--key", "release-key", *cms_options(terminal))
+    if is_reviewed:
+        request = create(terminal, *options)
+        options = ("--request", request.parent if kind is BatchTerminal else request)
+    terminal.desk.clock.move(hours=2)
+    ended = terminal.run(*options, "--out", terminal.out, "--wait", "1")
+    assert (ended.code, ended.err.count(EXPIRED)) == (TOO_FEW, 1)
+    assert ended.err.index(EXPIRED) < ended.err.index("Comparison words")
+
+
+def test_finish_cautions_by_the_injected_clock_and_still_writes(terminal):
+    options = cms_options(terminal)
+    out = sign(terminal, "notes", DOCUMENT, *options)
+    console = Console(terminal.folder / "home")
+    finish = ("finish", receipt_of(out), "--payload", out.with_suffix(".der"), *options)
+    assert console.run(*finish, "--out", terminal.folder / "valid.p7s").err == ""
+    console.clock.now = END + timedelta(days=1)
+    ended = console.run(*finish, "--out", terminal.folder / "expired.p7s")
+    assert (ended.code, EXPIRED in ended.err) == (DONE, True)
+
+
+# --- Old receipts ---
+
+
+@pytest.mark.parametrize(
+    "fault", ["", "other file", "removed approval", "other token", "other requester"]
+)
+def test_old_roster_is_advised_only_if_nothing_else_is_wrong(terminal, fault):
+    out = sign(terminal, "notes", DOCUMENT)
+    receipt = receipt_file.parse(receipt_of(out).read_bytes())
+    token = receipt.token
+    if fault == "removed approval":
+        receipt = replace(receipt, token=replace(token, approvals=token.approvals[:1]))
+    elif fault == "other token":
+        receipt = replace(receipt, token=replace(token, digest=bytes(32)))
+    elif fault == "other requester":
+        receipt = replace(receipt, sheet=new(replace(receipt.sheet.sheet, requester="user9")))
+    path = saved(terminal, "copy.json", receipt_file.dump(receipt))
+    payload = saved(terminal, "payload", b"other" if fault == "other file" else DOCUMENT)
+    staying = tuple(user for user in a_roster().members if user.username != "user3")
+    today = saved(terminal, "today.json", dump(Roster(staying)))
+
+    def verify(roster, home):
+        options = ("--roster", roster, "--payload", payload, "--need", "2")
+        return Console(terminal.folder / home).run("receipt", "verify", path, *options)
+
+    ended = verify(today, "home")
+    assert (ended.code, "an empty folder as --home" in ended.err) == (REFUSED, not fault)
+    if not fault:
+        ended = verify(terminal.roster, "empty")
+        assert (ended.code, ended.err) == (DONE, "")

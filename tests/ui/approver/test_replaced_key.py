@@ -1,0 +1,76 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for the note that a newly registered key may have replaced the selected one."""
+
+import pytest
+
+from approver_gui.flows.approving._own_account import latest_signatures, replaced_key_note
+from approver_gui.journal import Act
+from approver_gui.keys.store import Protection
+from approver_gui.settings import LastUser
+from approver_gui.signing.messages import Secret
+from tests.flows.approving.operation import key_token, lay
+from tests.keys.stand_ins import PASSPHRASE
+from tests.ui.approver.test_own_account import dialog_for
+from tests.ui.findings import told
+
+NOTE = "a registration of the key user1-new for user1. If it replaced the key user1 on this"
+
+
+def add_key(approver):
+    approver.store.create("user1-new", Secret(PASSPHRASE), Protection.PASSPHRASE_ONLY)
+    approver.context.look_for_keys()
+    approver.settle()
+
+
+def open_token(approver, number):
+    approver.take(lay(approver.stick, key_token(hsms=number), name=f"token-{number}"))
+
+
+@pytest.mark.parametrize("action", ["ask_to_approve", "ask_to_reject"])
+def test_old_key_stays_preselected_with_a_dated_note(approver, action):
+    open_token(approver, 1)
+    approver.approve("Checked by phone")
+    add_key(approver)
+    registration = dialog_for(approver, "user1")
+    registration.role.setCurrentText("crypto-user")
+    approver.click(registration.primary)
+    open_token(approver, 2)
+    dialog = getattr(approver, action)()
+    assert dialog.signer.key.currentText() == "user1"
+    assert f"On {approver.context.clock():%Y-%m-%d}, you signed {NOTE}" in told(dialog)
+    dialog.signer.key.setCurrentText("user1-new")
+    assert "registration of the key" not in told(dialog)
+
+
+@pytest.mark.parametrize(
+    ("facts", "later", "has_note"),
+    [
+        ({}, None, True),
+        ({"username": "USER1"}, None, True),
+        ({"username": "user2"}, None, False),
+        ({"role": "admin"}, None, False),
+        ({"fingerprint": "a deleted key"}, None, False),
+        ({}, {"cluster": "a"}, False),
+        ({}, {"cluster": "b"}, True),
+        ({}, {"kind": "registration"}, False),
+    ],
+)
+def test_note_needs_a_registration_for_the_user_since_the_key_last_signed_on_the_cluster(
+    approver, facts, later, has_note
+):
+    add_key(approver)
+    key_infos = approver.context.inventory.cards
+    old, new = (approver.store.card(name).fingerprint.hex() for name in ("user1", "user1-new"))
+    journal = approver.context.journal
+
+    def sign(**more):
+        usual = {"digests": ("00" * 32,), "username": "user1", "role": "crypto-user"}
+        journal.record(Act.TOKEN_SIGNED, **{**usual, **more})
+
+    sign(fingerprint=old, cluster="a")
+    sign(**{"fingerprint": new, "kind": "registration", **facts})
+    if later:
+        sign(fingerprint=old, **later)
+    user = LastUser(old, "user1", "crypto-user", "a")
+    note = replaced_key_note(user, key_infos, latest_signatures(journal, key_infos))
+    assert (NOTE in str(note)) == has_note
