@@ -18,14 +18,17 @@ is_from_ssh() {
     [ "$question" = "$1" ] && asks '^Enter (passphrase|PIN) for |\(yes/no'
 }
 
+# Some questions mention Enter or an empty answer, and still need a code.
+needs_answer() {
+    asks "@[^ ]*'s (old |new )?password: *$" && return 0 # Its other words are names.
+    asks "(not|n't|never) (be |leave [a-z ]*)?(blank|empty)|non-?(blank|empty)" && return 0
+    asks '(enter|return|blank|empty)[^a-z]* to (submit|cancel|abort|quit)' && return 0
+    asks '(^|[.:!]) *(please )?(enter|type) .*(and|then|,) (press|hit) ' &&
+        ! asks '\<or (just |simply )?(press|hit)|blank|empty|https?://'
+}
+
 invites_empty_answer() {
-    # A password prompt contains only names. The other two demand an answer.
-    asks "@[^ ]*'s (old |new )?password: *$" && return 1
-    asks "(not|n't|never) (be |leave [a-z ]*)?(blank|empty)|non-?(blank|empty)" && return 1
-    if asks '^ *(please )?(enter|type) .*(and|then) (press|hit) ' && ! asks '\<or\>'; then
-        return 1
-    fi
-    asks '\<(press|hit) (the )?[^a-z ]?(enter|return)\>|\<(blank|empty)\>'
+    asks '\<(press|hit) (the )?[^a-z ]?(enter|return)\>|\<(blank|empty)\>' && ! needs_answer
 }
 
 # Decline, and ssh continues: it tries its next key, or the server sends a push message.
