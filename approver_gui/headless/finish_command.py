@@ -3,10 +3,12 @@
 
 from argparse import Namespace
 from datetime import datetime
+from pathlib import Path
 
 from approver_gui.errors import UsageError
 from approver_gui.flows.ceremony._certificate_dates import chain_caution
-from approver_gui.flows.ceremony.artefacts import finish_receipt, read_certificate
+from approver_gui.flows.ceremony.artefacts import finish_receipt, is_draft, read_certificate
+from approver_gui.flows.ceremony.payload import MAX_KEPT_BYTES, read_source
 from approver_gui.flows.ceremony.signatures import OutputForm, artefact_name
 from approver_gui.flows.ceremony.transactions import finish_from_receipts
 from approver_gui.flows.files import read_file, require_free, write_file
@@ -35,6 +37,11 @@ def run(terminal: Terminal, arguments: Namespace, *, now: datetime | None = None
         data = finish_receipt(receipt, arguments.payload, form, chain)
         if now and (caution := chain_caution(form, chain, now)):
             terminal.remark(f"Caution: {caution}")
+        if not form.is_finished and _is_for_draft(receipt, arguments.payload):
+            terminal.remark(
+                f"Note: --form {form.value} writes only the signature. For the certificate, CSR"
+                " or CRL itself, use --form pem."
+            )
         kind = artefact_name(data) if form.is_finished else say("Signature")
     else:
         raise UsageError(
@@ -49,3 +56,10 @@ def run(terminal: Terminal, arguments: Namespace, *, now: datetime | None = None
     if arguments.form == OutputForm.PEM.value:
         warn_of_duplicate_crls(terminal, [arguments.out])
     return ExitCode.DONE
+
+
+def _is_for_draft(receipt: receipt_file.ReceiptFile, file: Path) -> bool:
+    """Return whether a receipt's payload is a draft. A large file is not read again."""
+    payload = receipt.sheet.sheet.payload
+    is_small = payload is not None and payload.size <= MAX_KEPT_BYTES
+    return is_small and is_draft(read_source(file))

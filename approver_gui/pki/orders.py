@@ -220,9 +220,16 @@ def _hash(order: OrderTable, signer: _Key) -> Any:  # noqa: ANN401  # a private 
 
 
 def _read_key(path: Path) -> _Key:
-    keys = [item for item in read_objects(path) if not isinstance(item, Artefact)]
+    objects = read_objects(path)
+    keys = [item for item in objects if not isinstance(item, Artefact)]
     if len(keys) != 1:
-        raise ParseError(say("the file must contain exactly one public key"))
+        advice = None
+        if not keys and any(isinstance(item, x509.Certificate) for item in objects):
+            advice = say(
+                "extract the certificate's public key with 'openssl x509 -in FILE -pubkey"
+                " -noout -out NEW'"
+            )
+        raise ParseError(say("the file must contain exactly one public key"), advice)
     return _strong(cast("_Key", keys[0]))
 
 

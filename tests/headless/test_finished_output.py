@@ -206,6 +206,16 @@ def test_execute_mentions_der_only_if_no_form_was_chosen(terminal):
     assert "--form" not in remarks("chosen", "--form", "base64")
 
 
+@pytest.mark.parametrize("form", ["der", "raw"])
+def test_finish_names_pem_if_it_writes_only_the_signature_of_a_draft(terminal, form):
+    console = Console(terminal.folder / "home")
+    for name, data in (("root", certificate_draft(terminal.public())), ("notes", DOCUMENT)):
+        out = sign(terminal, name, data)
+        options = ("--payload", out.with_suffix(".der"), "--form", form)
+        ended = console.run("finish", receipt_of(out), *options, "--out", f"{out}.bare")
+        assert (ended.code, "use --form pem" in ended.err) == (DONE, name == "root")
+
+
 def test_receipt_verify_checks_both_the_content_and_the_signature_of_a_certificate(terminal):
     out = sign(terminal, "root", certificate_draft(terminal.public()), "--form", "pem")
     console = Console(terminal.folder / "home")

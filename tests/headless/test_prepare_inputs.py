@@ -16,7 +16,9 @@ from approver_gui.pki.ca_folder import read_csr
 from approver_gui.pki.drafts import check_draft, extension
 from approver_gui.pki.order_file import OrderError, read_order
 from approver_gui.signing.checks import Verdict
+from tests.keys.stand_ins import a_key
 from tests.pki.authority import LEAF, NOW, ROOT, SoftwareCa, csr
+from tests.pki.foreign_drafts import certificate_of
 
 REQUEST = ROOT | {"kind": "request", "days": None}
 SERVER = LEAF | {"purposes": ["server_auth"]}
@@ -34,6 +36,16 @@ def refusal(ca, values):
     with pytest.raises(OrderError) as caught:
         ca.draft(values)
     return str(caught.value.detail)
+
+
+@pytest.mark.parametrize("order", [ROOT, REQUEST])
+def test_certificate_as_the_public_key_gets_the_command_that_extracts_the_key(
+    ca, tmp_path, order
+):
+    certificate = tmp_path / "key.crt"
+    certificate.write_bytes(certificate_of(a_key().public.pem()))
+    with pytest.raises(OrderError, match="openssl x509 -in FILE -pubkey"):
+        ca.draft(order | {"public_key": str(certificate)})
 
 
 def encoded(ca, values):

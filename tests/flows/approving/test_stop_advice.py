@@ -13,7 +13,7 @@ from approver_gui.flows.approving.preconditions import (
 )
 from approver_gui.signing.checks import stop
 from approver_gui.text import say
-from tests.flows.approving.operation import alone
+from tests.flows.approving.operation import alone, key_token, lay
 from tests.flows.harness import USER1
 from tests.tokens.policies import a_policy_token
 
@@ -60,6 +60,14 @@ def test_other_stops_name_their_own_remedy(opened):
         assert hint.startswith(f"{stop_advice(stopped)} The manual explains {check_id}.")
         assert "token" not in hint
     assert "unchanged file" in hint_of(with_stops(opened, "S3"))
+
+
+def test_damaged_token_is_not_blamed_on_its_requester(approver):
+    token = key_token()
+    damaged = replace(token, approval_data=token.approval_data[:-1] + b"!")
+    opened = approver.flow.open(lay(approver.stick, damaged))
+    stopped = replace(opened, findings=(*opened.findings, stop("T16", say("Not decoded."))))
+    assert str(stop_advice(stopped)) == "Ask the coordinator for a new token."
 
 
 def test_policy_change_never_gets_the_advice_for_a_token(opened):
