@@ -353,7 +353,10 @@ def _download_from_snapshot(
     if not _is_downloaded(package, folder):
         raise SetUpError(
             f"Cannot download {package.file_name}: {reason}.",
-            f"Put the file with this SHA-256 into {folder}:\n\n    {package.sha256}",
+            "To build with the current packages, run:\n\n"
+            "    python3 packaging/dev.py package --live --renew\n\n"
+            "To keep the locked ones, set DEBIAN_SNAPSHOT as packaging/README.md describes, or"
+            f" put the file with this SHA-256 into {folder}:\n\n    {package.sha256}",
         )
 
 

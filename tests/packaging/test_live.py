@@ -94,6 +94,13 @@ def test_package_missing_from_mirror_is_fetched_from_snapshot_archive(tmp_path: 
     assert path.read_bytes() == b"right"
 
 
+def test_package_that_has_left_the_mirror_names_the_option_to_renew_the_lock(tmp_path: Path):
+    listed, _archive = archive_with(tmp_path, b"right")
+    with pytest.raises(SetUpError) as raised:
+        fetch(listed, tmp_path / "files")
+    assert "dev.py package --live --renew" in raised.value.remedy
+
+
 def test_package_with_wrong_hash_is_rejected(tmp_path: Path):
     listed, archive = archive_with(tmp_path, b"wrong")
     with pytest.raises(SetUpError) as raised:
