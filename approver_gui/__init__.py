@@ -3,6 +3,6 @@
 
 from approver_gui.old_names import answer_for
 
-__version__ = "0.11.2"
+__version__ = "0.11.3"
 
 answer_for()

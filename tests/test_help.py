@@ -114,8 +114,8 @@ def test_every_guide_exists_in_english_and_german():
 
 def test_every_link_points_to_existing_file_and_heading():
     folders = ("approver_gui", "packaging", "resources", "tests")
-    readmes = (ROOT / folder / "README.md" for folder in folders)
-    for page in (*ROOT.glob("*.md"), *readmes, *PAGES.glob("*.md")):
+    guides = (page for folder in folders for page in (ROOT / folder).glob("*.md"))
+    for page in (*ROOT.glob("*.md"), *guides, *PAGES.glob("*.md")):
         for link in re.findall(r"\]\(([^)]+)\)", page.read_text("utf-8")):
             name, _, anchor = link.partition("#")
             target = page.parent / name if name else page
@@ -125,6 +125,10 @@ def test_every_link_points_to_existing_file_and_heading():
 
 def test_readme_is_short():
     assert len((ROOT / "README.md").read_text("utf-8").split()) <= 1_100
+
+
+def test_security_policy_is_short():
+    assert len((ROOT / "SECURITY.md").read_text("utf-8").split()) < 400
 
 
 def test_guides_are_in_the_index_and_do_not_mention_the_source_tree():

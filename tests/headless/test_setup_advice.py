@@ -62,6 +62,7 @@ def test_command_says_that_it_uses_a_folder_called_tilde(tmp_path):
 
 
 def test_upgrade_advice_requires_a_dry_run_with_nothing_to_do():
-    steps = (Path(__file__).parents[2] / "CHANGELOG.md").read_text("utf-8").split("\n- ")
+    guide = Path(__file__).parents[2] / "resources/UPGRADING.md"
+    steps = guide.read_text("utf-8").split("\n- ")
     (advice,) = (step for step in steps if step.startswith("**Run your plan once"))
     assert ("--dry-run" in advice, "Nothing to do" in advice) == (True, True)
