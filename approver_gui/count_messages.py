@@ -79,10 +79,9 @@ SINGULAR: Mapping[str, tuple[Sentence, ...]] = {
             " file will get a number."
         ),
     ),
-    (
-        "{count} older files still have the usual names: {older}. Use the new files instead:"
-        " {new}."
-    ): (say("An older file still has the name {older}. Use the new file instead: {new}."),),
+    "{count} older files had the usual names: {older}. The new files were saved as {new}.": (
+        say("An older file had the name {older}, so the new file was saved as {new}."),
+    ),
     "{count} files have changed since you chose them: {files}.": (
         say("{files} has changed since you chose it."),
     ),

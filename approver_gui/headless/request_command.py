@@ -308,7 +308,7 @@ def withdraw(
         if stored.state is RequestState.EXECUTED:
             reviews.require_open(stored)  # explains that it is too late
         terminal.show(f"Withdrawn: {headline(stored.sheet, None)}")
-    terminal.remark("Note: Approvers are not told. Tell them not to review it.")
+    terminal.remark("Note: Approvers are not told. Ask them not to review it.")
     _send_rejections(terminal, recognition, recognition.keeper, clock, open_hsm, *requests)
     return ExitCode.DONE
 

@@ -60,9 +60,8 @@ def test_older_results_in_a_folder_get_one_warning_before_the_tokens_and_one_aft
         " b.json.receipt.json. They will not be replaced, so the new files will get a number."
     ]
     assert later == [
-        "WARNING: 2 older files still have the usual names: a.json.sig.b64,"
-        " b.json.receipt.json. Use the new files instead: a.json-2.sig.b64,"
-        " b.json-2.receipt.json."
+        "WARNING: 2 older files had the usual names: a.json.sig.b64, b.json.receipt.json. The"
+        " new files were saved as a.json-2.sig.b64, b.json-2.receipt.json."
     ]
     assert (ended.code, ended.json["warnings"]) == (DONE, [])
     assert (folders.out / "a.json.sig.b64").read_text() == "older"
@@ -80,7 +79,15 @@ def test_older_crl_and_csr_are_recognised_by_the_kind_of_draft(folders):
     ended = folders.sign_all("--form", "pem", "--certificate", chain, key="free-key")
     before, later = about_older_files(ended.err)
     assert "names: a.crl, b.csr. They" in before
-    assert later.endswith("instead: a-2.crl, b-2.csr.")
+    assert later.endswith("saved as a-2.crl, b-2.csr.")
+
+
+def test_result_of_the_same_run_is_not_called_an_older_file(folders):
+    for name in ("d.der", "d.tbs"):
+        (folders.files / name).write_bytes(csr_draft(folders.public("free-key")))
+    ended = folders.sign_all("--form", "pem", key="free-key")
+    assert sorted(path.name for path in folders.out.iterdir()) == ["d-2.csr", "d.csr"]
+    assert about_older_files(ended.err) == []
 
 
 def test_older_sheet_and_receipt_of_a_single_file_are_named(terminal):
@@ -89,8 +96,8 @@ def test_older_sheet_and_receipt_of_a_single_file_are_named(terminal):
     ended = terminal.sign(meanwhile=[both(terminal)])
     before, sheet, receipt = about_older_files(ended.err)
     assert "An older file already has the name signature.receipt.json." in before
-    assert sheet.endswith("token.sheet.json. Use the new file instead: token-2.sheet.json.")
-    assert receipt.endswith("Use the new file instead: signature-2.receipt.json.")
+    assert sheet.endswith("sheet.json, so the new file was saved as token-2.sheet.json.")
+    assert receipt.endswith("saved as signature-2.receipt.json.")
     assert NEW_NAME not in ended.err
 
 
@@ -99,7 +106,7 @@ def test_older_receipt_of_a_transaction_is_named(tmp_path):
     terminal.out.with_name("signed.2.receipt.json").write_text("older")
     before, later = about_older_files(terminal.sign(meanwhile=[terminal.approve()]).err)
     assert "the name signed.2.receipt.json." in before
-    assert later.endswith("instead: signed.2-2.receipt.json.")
+    assert later.endswith("saved as signed.2-2.receipt.json.")
 
 
 def test_summary_names_ten_files_and_counts_the_others():

@@ -14,14 +14,14 @@ from approver_gui.signing.token_file import RegistrationToken
 from approver_gui.text import Sentence, say, short_time
 from approver_gui.tokens.codec import Token
 
-_SIGNER_FACTS = ("kind", "fingerprint", "username", "role", "cluster")
+_SIGNING_ACTS = (Act.TOKEN_SIGNED, Act.REQUEST_ACCEPTED)
 
 
 def _signatures(token: Token, journal: Journal) -> Sequence[Entry]:
     if not isinstance(token, RegistrationToken):
         return ()
     try:
-        return journal.find(Act.TOKEN_SIGNED, Act.REQUEST_ACCEPTED)
+        return journal.find(*_SIGNING_ACTS)
     except JournalError:  # signing reports it
         return ()
 
@@ -45,45 +45,40 @@ def used_keys(token: Token, journal: Journal, settings: Settings) -> tuple[str, 
     return tuple(dict.fromkeys(used))
 
 
-def latest_signatures(journal: Journal, key_infos: Sequence[KeyInfo]) -> tuple[Entry, ...]:
-    """Return the latest signature of each kind, key, user and cluster, the latest first.
+def past_decisions(journal: Journal, key_infos: Sequence[KeyInfo]) -> Sequence[Entry]:
+    """Return the entries that :func:`replaced_key_note` needs, oldest first.
 
-    The result is empty unless there are several keys. It uses the records that the checks have
-    already read, because searching a long journal would pause the window.
+    They come from the records that the checks have already read, because searching a long
+    journal would pause the window. The result is empty unless there are several keys.
     """
-    if len(key_infos) <= 1:
-        return ()
     try:
-        history = records_of(journal).history()
+        return records_of(journal).history() if len(key_infos) > 1 else ()
     except JournalError:  # signing reports it
         return ()
-    acts = {Act.TOKEN_SIGNED, Act.REQUEST_ACCEPTED}
-    latest: dict[object, Entry] = {}
-    for entry in reversed(history):
-        if entry.act in acts:
-            latest.setdefault(tuple(map(entry.facts.get, _SIGNER_FACTS)), entry)
-    return tuple(latest.values())
 
 
 def replaced_key_note(
-    user: LastUser, key_infos: Sequence[KeyInfo], signatures: Sequence[Entry]
+    user: LastUser, key_infos: Sequence[KeyInfo], decisions: Sequence[Entry]
 ) -> Sentence | None:
     """Return a note if another key was registered for a user since this key last signed.
 
     A registration names no cluster and may never have been used, so only the approver knows
-    whether it replaced the key. ``signatures`` is the result of :func:`latest_signatures`.
+    whether it replaced the key.
     """
     names = {key_info.fingerprint.hex(): key_info.name for key_info in key_infos}
-    for entry in signatures:
-        if entry.text("role") != user.role:
+    for entry in reversed(decisions):
+        is_registration = entry.facts.get("kind") == "registration"
+        if not is_registration and user.cluster and entry.facts.get("cluster") != user.cluster:
             continue
+        is_this_key = entry.facts.get("fingerprint") == user.fingerprint
+        if not (is_registration or is_this_key):  # This skips most of a long journal.
+            continue
+        if entry.act not in _SIGNING_ACTS or entry.text("role") != user.role:
+            continue
+        if is_this_key:
+            return None
         fingerprint = entry.text("fingerprint")
-        is_registration = entry.text("kind") == "registration"
-        is_same_user = entry.text("username").lower() == user.username.lower()
-        if fingerprint == user.fingerprint:
-            if is_registration or user.cluster in ("", entry.text("cluster")):
-                return None
-        elif is_registration and is_same_user and fingerprint in names:
+        if fingerprint in names and entry.text("username").lower() == user.username.lower():
             return say(
                 "On {day}, you signed a registration of the key {new} for {user}. If it"
                 " replaced the key {old} on this cluster, choose {new}."

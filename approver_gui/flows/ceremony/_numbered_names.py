@@ -5,7 +5,7 @@ No file is ever replaced, so a script that takes the usual name gets the older f
 """
 
 import re
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
@@ -63,17 +63,21 @@ def if_numbered(saved: Path | None, usual_names: Collection[str]) -> Iterator[Nu
             return
 
 
-def numbered_results(files: Iterable[BatchFileStatus]) -> Iterator[NumberedName]:
-    """Yield the numbered names of a batch's results and receipts. No folder is read."""
+def numbered_results(files: Sequence[BatchFileStatus]) -> Iterator[NumberedName]:
+    """Yield the names that older files kept from a batch's results. No folder is read."""
+    own = {path for file in files for path in (file.item.saved, file.item.saved_receipt)}
     for file in files:
-        if file.item.saved and file.receipt and file.receipt.forms:
+        saved = file.item.saved
+        if saved and file.receipt and file.receipt.forms:
             name = file.item.wish.payload.name
             artefact = file.receipt.forms.artefact
             usual_names = {propose_name(name, form, artefact=artefact) for form in OutputForm}
-            yield from if_numbered(file.item.saved, usual_names)
-            yield from if_numbered(
-                file.item.saved_receipt, [receipt_name(file.item.saved.name)]
+            names = (
+                *if_numbered(saved, usual_names),
+                *if_numbered(file.item.saved_receipt, [receipt_name(saved.name)]),
             )
+            # Two drafts, such as root.der and root.tbs, can have the same usual name.
+            yield from (it for it in names if saved.with_name(it.usual) not in own)
 
 
 def in_use_words(names: Sequence[str]) -> Sentence:
@@ -82,21 +86,20 @@ def in_use_words(names: Sequence[str]) -> Sentence:
         "{count} older files already have the usual names: {names}. They will not be replaced,"
         " so the new files will get a number."
     )
-    return message.put(count=len(names), names=_listed(names))
+    return message.put(count=len(names), names=_listed(names, _MAX_NAMED))
 
 
-def numbered_words(names: Sequence[NumberedName]) -> Sentence:
-    """Return the warning for files that were saved with a number."""
+def numbered_words(names: Sequence[NumberedName], limit: int = _MAX_NAMED) -> Sentence:
+    """Return the warning for files that were saved with a number, naming up to ``limit``."""
     message = say(
-        "{count} older files still have the usual names: {older}. Use the new files instead:"
-        " {new}."
+        "{count} older files had the usual names: {older}. The new files were saved as {new}."
     )
-    older = _listed([name.usual for name in names])
-    new = _listed([name.saved for name in names])
+    older = _listed([name.usual for name in names], limit)
+    new = _listed([name.saved for name in names], limit)
     return message.put(count=len(names), older=older, new=new)
 
 
-def _listed(names: Sequence[str]) -> tuple[str | Sentence, ...]:
-    if len(names) <= _MAX_NAMED:
+def _listed(names: Sequence[str], limit: int) -> tuple[str | Sentence, ...]:
+    if len(names) <= limit:
         return tuple(names)
-    return (*names[:_MAX_NAMED], say("and {count} more").put(count=len(names) - _MAX_NAMED))
+    return (*names[:limit], say("and {count} more").put(count=len(names) - limit))

@@ -47,5 +47,6 @@ def changed_roster_note(receipt: ReceiptFile, findings: Iterable[Finding]) -> Se
     return say(
         "If approvers, keys or the policy have changed since, check the receipt with the roster"
         " of that time and an empty folder as --home. Take that roster from your own records,"
-        " never from the receipt's sender."
+        " never from the receipt's sender. Put --home first: approver-gui --home EMPTY_FOLDER"
+        " receipt verify ..."
     )

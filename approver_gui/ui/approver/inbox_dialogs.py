@@ -56,8 +56,9 @@ def _closing(row: InboxRow) -> tuple[str, str]:
         )
         if row.total and row.note is InboxNote.NO_RECEIPT and not row.reversal:
             trust = tr(
-                "The payees in this file stay trusted unless you reject it. If a payee or an"
-                " account was wrong, open the token and reject it first."
+                "The payees in this file stay trusted unless you reject it. If it was not"
+                " signed, and a payee or an account was wrong, reject its token first. That is"
+                " possible only while the token is still on the drive."
             )
             confirmation = f"{confirmation}\n\n{trust}"
         return tr("Close without receipt..."), confirmation

@@ -448,7 +448,7 @@ class ContentModel(QAbstractTableModel):
         """Return a row's findings or change, and its last payment date if it has one."""
         texts = [safe_text(self._status(row))]
         if day := self._last_paid(row):
-            texts.append(tr("last paid {day}").format(day=day))
+            texts.append(tr("last on {day}").format(day=day))
         return texts
 
     def _wrapped_lines(self, position: int, column: int) -> list[str]:
@@ -733,7 +733,7 @@ class ContentTable(QTableView):
             if "date" in kinds:
                 status = kinds.index("status")
                 prefix = self.fontMetrics().horizontalAdvance(
-                    tr("last paid {day}").format(day="")
+                    tr("last on {day}").format(day="")
                 )
                 widths[status] = max(widths[status], widths.pop(status - 1) + prefix)
             # Reduce enlarged text in the name column, so that amounts are not cut off.

@@ -3,7 +3,7 @@
 
 import pytest
 
-from approver_gui.flows.approving._own_account import latest_signatures, replaced_key_note
+from approver_gui.flows.approving._own_account import past_decisions, replaced_key_note
 from approver_gui.journal import Act
 from approver_gui.keys.store import Protection
 from approver_gui.settings import LastUser
@@ -72,5 +72,5 @@ def test_note_needs_a_registration_for_the_user_since_the_key_last_signed_on_the
     if later:
         sign(fingerprint=old, **later)
     user = LastUser(old, "user1", "crypto-user", "a")
-    note = replaced_key_note(user, key_infos, latest_signatures(journal, key_infos))
+    note = replaced_key_note(user, key_infos, past_decisions(journal, key_infos))
     assert (NOTE in str(note)) == has_note

@@ -231,7 +231,7 @@ class ResultSaver(PagePart):
     def _on_signatures_saved(self, batch: Batch) -> None:
         earlier = set(self._state.saved_paths.values())
         files = overview(batch, self._state.deeds).places
-        numbered = numbered_results(file for file in files if file.item.saved not in earlier)
+        numbered = numbered_results([file for file in files if file.item.saved not in earlier])
         self._model.numbered_names.setdefault(batch.id, []).extend(numbered)
         self._on_batch_saved(batch)
 

@@ -52,6 +52,7 @@ from approver_gui.flows.people._public_keys import public_keys_among
 from approver_gui.signing.checks import Verdict
 from approver_gui.system import IS_LINUX
 from approver_gui.text import Sentence, say
+from approver_gui.tokens.file_matching import MAX_NAMED
 from approver_gui.tokens.rejection import is_rejection
 from approver_gui.ui.controls._speech import announce
 from approver_gui.ui.controls.codes import ReadCodeDialog, not_expected
@@ -105,7 +106,7 @@ class CollectingStage(PagePart):
         sent = self._context.sent_files
         status = with_file_notes(status, self._state, facts, sent, self._model.changed_files)
         if names := self._model.numbered_names.get(self._state.chosen):
-            warning = OpenProblem(Verdict.DOUBT, numbered_words(names))
+            warning = OpenProblem(Verdict.DOUBT, numbered_words(names, MAX_NAMED))
             status = replace(status, problems=(*status.problems, warning))
         return without_sheet_notes(status) if self._context.is_first_lesson else status
 

@@ -341,7 +341,7 @@ class ReviewStage(PagePart):
         lost = tr(
             "No token can be requested for it, and the reviews received so far will be lost."
         )
-        advice = tr("Approvers are not told. Tell them not to review it.")
+        advice = tr("Approvers are not told. Ask them not to review it.")
         text = f"{lost}\n\n{advice}"
         if ask_to_discard(self._page, tr("Withdraw this request?"), text, tr("Withdraw")):
             self._context.worker.run(

@@ -66,7 +66,7 @@ def test_numbered_names_are_reported_after_saving_the_signatures(window, has_old
     window.press(window.page.batch_view.bar.save)
     window.press(window.stage.dialog(SaveBatchDialog).primary)
     assert window.page.unsaved() == 0
-    warning = "Use the new files instead: pay.csv-2.sig.b64, rent.csv-2.receipt.json."
+    warning = "The new files were saved as pay.csv-2.sig.b64, rent.csv-2.receipt.json."
     assert (warning in window.text, "older file" in window.text) == (has_older, has_older)
 
 
