@@ -189,7 +189,7 @@ class ContentModel(QAbstractTableModel):
         if flags.last_amounts is not None:
             columns.append(_ListColumn(tr("Usual"), last_time, "last", before))
             if any(last.paid_on for last in flags.last_amounts.values()):
-                columns.append(_ListColumn(tr("Last paid"), self._last_paid, "date"))
+                columns.append(_ListColumn(tr("Last date"), self._last_paid, "date"))
             columns.append(_ListColumn(tr("Change"), self._status, "status", difference))
         elif flags.warnings or flags.notes:
             columns.append(_ListColumn(tr("Finding"), self._status, "status"))
@@ -308,7 +308,7 @@ class ContentModel(QAbstractTableModel):
             (tr("Usual amount"), self.entries.amount(row, usual.before)),
             (tr("Last amount"), self.entries.amount(row, last.before)),
         ]
-        return [*fields, (tr("Last paid"), self._last_paid(row))] if last.paid_on else fields
+        return [*fields, (tr("Last date"), self._last_paid(row))] if last.paid_on else fields
 
     def _status(self, row: int) -> str:
         if marks := self.marks(row):
