@@ -22,13 +22,18 @@ is_from_ssh() {
 needs_answer() {
     asks "@[^ ]*'s (old |new )?password: *$" && return 0 # Its other words are names.
     asks "(not|n't|never) (be |leave [a-z ]*)?(blank|empty)|non-?(blank|empty)" && return 0
-    asks '(enter|return|blank|empty)[^a-z]* to (submit|cancel|abort|quit)' && return 0
-    asks '(^|[.:!]) *(please )?(enter|type) .*(and|then|,) (press|hit) ' &&
-        ! asks '\<or (just |simply )?(press|hit)|blank|empty|https?://'
+    asks '(enter|return|blank|empty)[^a-z]* to (cancel|abort|quit)' && return 0
+    asks '(enter|return)[^a-z]* to submit *($|[^a-z ])' && return 0
+    # The answer is optional, or a displayed code is to be entered on a phone or a website.
+    asks '\<or (just |simply )?(press|hit)|blank|empty' && return 1
+    asks '[0-9] (in|into|on) |[a-z]\.[a-z]+/|https?://' && return 1
+    asks '(^|[.:!]) *(please )?(enter|type) .*(and|then|,) (press|hit) '
 }
 
 invites_empty_answer() {
-    asks '\<(press|hit) (the )?[^a-z ]?(enter|return)\>|\<(blank|empty)\>' && ! needs_answer
+    needs_answer && return 1
+    asks '\<(press|hit) ((the )?[^a-z ]?(enter|return)|any key)\>' ||
+        asks '\<enter[^a-z ]? for |\<(blank|empty)\>|\(optional\)'
 }
 
 # Decline, and ssh continues: it tries its next key, or the server sends a push message.

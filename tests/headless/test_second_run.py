@@ -5,6 +5,8 @@ from dataclasses import replace
 from datetime import timedelta
 
 import pytest
+from cryptography import x509
+from cryptography.hazmat.primitives.serialization import Encoding
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony._certificate_dates import chain_caution
@@ -162,6 +164,15 @@ def test_caution_names_a_certificate_that_is_not_valid(terminal, now, form, word
     if words:
         assert words in str(caution)
         assert str(caution).endswith("Its subject is CN=Releases.")
+
+
+def test_irregular_subject_of_a_later_certificate_causes_no_python_warning(terminal):
+    leaf = certificate_of(terminal.public())
+    der = x509.load_pem_x509_certificate(leaf).public_bytes(Encoding.DER)
+    as_country = der.replace(b"\x55\x04\x03\x0c\x04Root", b"\x55\x04\x06\x0c\x04Root")
+    assert as_country != der
+    issuer = x509.load_der_x509_certificate(as_country).public_bytes(Encoding.PEM)
+    assert chain_caution(OutputForm.CMS, leaf + issuer, END) is None
 
 
 def test_unreadable_certificate_gets_no_caution():

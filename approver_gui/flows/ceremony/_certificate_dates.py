@@ -8,6 +8,7 @@ from contextlib import suppress
 from datetime import datetime, timedelta
 from functools import lru_cache
 from typing import NamedTuple
+from warnings import catch_warnings
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony.operations import SignPayload
@@ -57,7 +58,8 @@ def _validities(chain: bytes) -> tuple[_Validity, ...]:
     from approver_gui.pki.finishing import read_chain
 
     validities = []
-    with suppress(RefusedError, ValueError, TypeError):
+    # The library warns of an irregular subject, such as a country with three letters.
+    with suppress(RefusedError, ValueError, TypeError), catch_warnings(action="ignore"):
         for certificate in read_chain(chain):
             subject = certificate.subject.rfc4514_string()
             not_before = certificate.not_valid_before_utc
