@@ -239,7 +239,7 @@ def newest(root: Path, base: Path) -> Path:
     wheels = build / "wheels"
     pip = obtain(base, build)
     python = place / "bin" / "python"
-    if not python.exists():
+    if python.resolve() != base:  # missing, or created with another Python
         create_empty(base, place)
     (wheels / "tmp").mkdir(parents=True, exist_ok=True)
     upgrade = ("--upgrade", "--upgrade-strategy", "eager", "--only-binary", ":all:")

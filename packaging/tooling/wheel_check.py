@@ -7,7 +7,6 @@ script, so that it uses a pip that supports it.
 """
 
 import os
-import re
 import subprocess
 import sys
 import tempfile
@@ -56,7 +55,7 @@ def check(pythons: Sequence[str], *, newest: bool = False) -> list[str]:
         scratch = Path(name)
         wheel, _source = pack_python(pip, scratch, scratch, int(time.time()))
         for python in pythons or VERSIONS:
-            is_version = re.fullmatch(r"3(\.\d+)+", python)
+            is_version = conda_source.is_python_version(python)
             interpreter = conda_source.install_python(pip, python) if is_version else python
             command = [interpreter, "-B", __file__, str(wheel), *([_NEWEST] if newest else [])]
             try:

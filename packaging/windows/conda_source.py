@@ -161,12 +161,27 @@ def fetch(
         _run_client(client, _UNPACK, str(kept / package.file), str(folder / package.name))
 
 
+def is_python_version(text: str) -> bool:
+    """Return whether the text is a version number such as 3.15 or 3.13.5."""
+    return re.fullmatch(r"3(\.[0-9]{1,3}){1,2}", text) is not None
+
+
+def require_python_version(text: str) -> None:
+    """Raise SetUpError unless the text is a version number."""
+    if not is_python_version(text):
+        raise SetUpError(
+            f"{text!r} is not a Python version number.", "Give one such as 3.15 or 3.13.5."
+        )
+
+
 def install_python(pip: Pip, version: str) -> str:
     """Install a Python version under ``build`` and return its interpreter's path.
 
     Raises:
-        SetUpError: If conda-forge cannot be reached or does not have the version.
+        SetUpError: If ``version`` is not a version number, or if conda-forge cannot be reached
+            or does not have it.
     """
+    require_python_version(version)  # It names a folder that is deleted below.
     prefix = ROOT / "build/pythons" / version
     complete = prefix / "complete"
     if not complete.exists():
