@@ -162,6 +162,7 @@ def test_file_has_old_or_new_content_if_writer_is_killed_at_any_step(tmp_path, v
 
 
 @pytest.mark.skipif(os.name != "posix", reason="needs named pipes")
+@pytest.mark.usefixtures("fifo_timeout")
 def test_idle_pipe_is_reported_and_still_read(tmp_path):
     pipe = tmp_path / "idle"
     os.mkfifo(pipe)

@@ -78,6 +78,7 @@ def test_certificate_file_may_include_its_chain_in_any_order(tmp_path):
             fingerprint(apart)
 
 
+@pytest.mark.usefixtures("fifo_timeout")
 def test_read_folder_rejects_a_folder_with_ambiguous_or_unreadable_contents(tmp_path):
     two, many, pipe = (tmp_path / name for name in ("two", "many", "pipe"))
     for folder in (many, pipe):

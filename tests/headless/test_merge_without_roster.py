@@ -342,6 +342,7 @@ def test_descriptor_number_is_not_taken_as_user_name(custodian):
 
 
 @pytest.mark.linux_only("needs mkfifo")
+@pytest.mark.usefixtures("fifo_timeout")
 def test_pipe_found_in_folder_is_not_read(custodian):
     os.mkfifo("pipe.sig.bin")
     ended = merge(custodian, "*.sig.bin", "ann.pub", "ben.pub")

@@ -18,6 +18,7 @@ from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.requests import Activate, ListUsers
 from approver_gui.hsm.tool_host import ToolCommandLine
+from tests.fifos import read_fifo
 from tests.headless.codes import CLUSTER, DONE, UNKNOWN
 from tests.headless.console import ROOT, start
 from tests.hsm.embedded.in_file import FileCluster
@@ -66,8 +67,11 @@ class ExecuteRunner:
             word = password("admin").reveal().decode()
             process.stdin.write(f"{word}\n{word}\n")
             process.stdin.flush()
-            self.bell.read_text()
-            yield process
+            try:
+                read_fifo(self.bell)
+                yield process
+            finally:
+                process.kill()  # After a failure, it may still be waiting for cloudhsm-cli.
 
 
 @pytest.mark.long

@@ -60,6 +60,7 @@ def test_transfer_file_is_private_and_never_overwrites_an_existing_file(host):
             host.place(slot, b"x")
 
 
+@pytest.mark.usefixtures("fifo_timeout")
 def test_fetch_accepts_only_regular_file_within_size_limit(host):
     for make in (
         lambda _path: None,

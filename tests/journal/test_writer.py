@@ -226,6 +226,7 @@ def test_write_failure_is_reported_and_loses_no_entries(tmp_path, monkeypatch, c
 
 
 @pytest.mark.linux_only("Windows pipes are not in the file system")
+@pytest.mark.usefixtures("fifo_timeout")
 def test_journal_path_that_is_not_regular_file_is_reported(tmp_path):
     (tmp_path / "folder").mkdir()
     os.mkfifo(tmp_path / "pipe")

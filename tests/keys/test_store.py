@@ -373,6 +373,7 @@ def test_key_names_with_dots_do_not_collide(store, tmp_path):
 
 
 @pytest.mark.linux_only("Windows pipes are not in the file system")
+@pytest.mark.usefixtures("fifo_timeout")
 def test_inventory_reports_invalid_key_files_and_leaves_them(store, folder):
     whole = (folder / "user1.key.json").read_bytes()
     for name, data in {

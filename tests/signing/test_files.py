@@ -3,7 +3,6 @@
 
 import errno
 import os
-import signal
 import stat
 from itertools import count
 from pathlib import Path
@@ -71,21 +70,7 @@ def test_read_limited_finds_file_name_in_either_unicode_normal_form(tmp_path):
         assert read_limited(tmp_path / normalize(other, name), 9) == form.encode()
 
 
-@pytest.fixture
-def alarm_timeout():
-    """Raise an error in any system call that blocks for more than 20 seconds."""
-
-    def give_up(_signal, _frame):
-        raise TimeoutError(errno.ETIMEDOUT, "it waited")
-
-    before = signal.signal(signal.SIGALRM, give_up)
-    signal.alarm(20)
-    yield
-    signal.alarm(0)
-    signal.signal(signal.SIGALRM, before)
-
-
-@pytest.mark.usefixtures("alarm_timeout")
+@pytest.mark.usefixtures("fifo_timeout")
 @pytest.mark.linux_only("needs mkfifo")
 def test_read_limited_does_not_block_on_named_pipe(tmp_path):
     os.mkfifo(tmp_path / "pipe")

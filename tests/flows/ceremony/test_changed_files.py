@@ -49,6 +49,7 @@ def test_change_is_found_despite_the_same_size_and_date(path):
 
 
 @pytest.mark.parametrize("replace_with", [lambda _path: None, Path.mkdir, os.mkfifo])
+@pytest.mark.usefixtures("fifo_timeout")
 def test_path_without_a_regular_file_counts_as_unchanged(path, replace_with):
     origins = read_chosen(path).origins
     path.unlink()

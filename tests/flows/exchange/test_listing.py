@@ -24,6 +24,7 @@ def test_hidden_and_temporary_files_are_separated_and_macos_metadata_is_omitted(
 
 
 @pytest.mark.linux_only("creating links and pipes needs privileges on Windows")
+@pytest.mark.usefixtures("fifo_timeout")
 def test_links_are_followed_only_on_request_and_pipes_are_omitted(tmp_path):
     (tmp_path / "a.json").touch()
     (tmp_path / "b.json").symlink_to("a.json")

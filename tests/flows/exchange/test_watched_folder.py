@@ -132,6 +132,7 @@ def test_missing_or_invalid_folder_is_reported_without_error(tmp_path, folder):
     assert (after.fresh, after.folder_is_there) == ((), False)
 
 
+@pytest.mark.usefixtures("fifo_timeout")
 def test_hidden_temporary_special_and_unrelated_files_are_ignored(stick, tmp_path):
     for name in (".a.json", ".approver-gui-12.part", "a.json.part", "a.TMP", "a.json~", "~$a"):
         stick.put(name)

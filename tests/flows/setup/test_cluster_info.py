@@ -58,6 +58,7 @@ def test_storing_a_certificate_skips_identical_data_and_backs_up_a_replaced_file
     assert folder.papers() == ClusterCertificates()  # the backup is not read as a certificate
 
 
+@pytest.mark.usefixtures("fifo_timeout")
 def test_invalid_certificate_and_named_pipe_are_rejected(folder):
     folder.put(folder.place(CertificateRole.HSM), b"nothing")
     with pytest.raises(CertificateError, match=r"HsmCertificate\.crt"):

@@ -203,6 +203,7 @@ def test_missing_file_or_foreign_database_is_refused(tmp_path, content):
     assert "Invalid embedded cluster file" in refused(path)
 
 
+@pytest.mark.usefixtures("fifo_timeout")
 def test_folders_and_pipes_are_refused_without_blocking(tmp_path):
     os.mkfifo(tmp_path / "pipe")
     for path in (tmp_path, tmp_path / "pipe"):
