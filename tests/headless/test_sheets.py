@@ -36,6 +36,15 @@ def test_inspect_shows_operation_and_payload_preview(console, laid, tmp_path):
     assert "    anna \\u{7c} 5.00 | 9.50\n" in shown  # one cell cannot look like two
 
 
+def test_no_history_row_mentions_a_new_key_until_content_is_approved(keyed, laid, tmp_path):
+    new_key = "No history      no earlier content was found for this key, which may be new"
+    notes = lay_payload(tmp_path / "notes", "notes.txt", b"Release notes\n", hsms=2)
+    assert new_key in keyed.run("inspect", notes).out
+    signed = keyed.run("sign", laid, *WHO, "--out", tmp_path / "out.json", typed=(PASSPHRASE,))
+    assert new_key in signed.out
+    assert "No history      no similar payload" in keyed.run("inspect", notes).out
+
+
 def test_sign_signs_the_sheet_as_well_as_the_token(keyed, laid, tmp_path):
     assert "No history" in keyed.run("inspect", laid).out
     out = tmp_path / "out.json"
