@@ -3,11 +3,15 @@
 
 import pytest
 
+from approver_gui.text import first_words, grouped_hex
+from approver_gui.ui.coordinator.people._keys_dialog import PublicKeysDialog
 from approver_gui.ui.coordinator.people.people_dialogs import (
     PersonDialog,
     RemoveKeyDialog,
 )
+from tests.hsm.approvers import key_of, public_pem
 from tests.ui.coordinator.stage import ShownWindows
+from tests.ui.findings import told
 
 
 @pytest.fixture
@@ -38,3 +42,14 @@ def test_each_people_dialog_explains_which_input_is_missing(stage):
             assert not dialog.isVisible()
     finally:
         stage.application().removeEventFilter(shown)
+
+
+def test_keys_dialog_shows_each_fingerprint_as_words_and_hex(stage):
+    names = ("user2", "user3")
+    files = [(f"{name}.pub", public_pem(name)) for name in names]
+    PublicKeysDialog(stage.context, stage.window, files).open()
+    stage.settle()
+    text = told(stage.dialog(PublicKeysDialog))
+    for name in names:
+        fingerprint = key_of(name).public.fingerprint()
+        assert f"{first_words(fingerprint)}\n{grouped_hex(fingerprint)}" in text
