@@ -37,6 +37,9 @@ def test_closing_a_payment_file_mentions_its_payees_until_it_is_rejected(approve
     approve(approver, OLD)
     question, dialog = closing_question(approver)
     assert TRUSTED in question
+    assert "first ask someone who sees the bank account" in question
+    assert "only if it has no receipt and was not signed or paid" in question
+    assert "ends the warnings about repeated amounts for this file" in question
     approver.click(dialog.show_file)
     rejection = approver.ask_to_reject()
     rejection.reason.setText("The account is wrong")
