@@ -3,6 +3,6 @@
 
 from approver_gui.old_names import answer_for
 
-__version__ = "0.11.3"
+__version__ = "0.11.4"
 
 answer_for()
