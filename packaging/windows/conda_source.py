@@ -26,6 +26,7 @@ from tooling.environment import base_interpreter
 from tooling.machine import SetUpError, tell
 from tooling.pip_source import Pip, obtain
 from tooling.processes import ROOT
+from tooling.python_version import OLDEST
 
 LOCK = ROOT / "packaging/windows/python.lock"
 TESTS_LOCK = ROOT / "packaging/windows/tests.lock"
@@ -167,11 +168,13 @@ def is_python_version(text: str) -> bool:
 
 
 def require_python_version(text: str) -> None:
-    """Raise SetUpError unless the text is a version number."""
+    """Raise SetUpError unless the text is a version number that is not too old."""
     if not is_python_version(text):
         raise SetUpError(
             f"{text!r} is not a Python version number.", "Give one such as 3.15 or 3.13.5."
         )
+    if int(text.split(".")[1]) < OLDEST[1]:
+        raise SetUpError(f"Python {text} is not supported.", f"Use 3.{OLDEST[1]} or newer.")
 
 
 def install_python(pip: Pip, version: str) -> str:
@@ -189,7 +192,15 @@ def install_python(pip: Pip, version: str) -> str:
         shutil.rmtree(prefix, ignore_errors=True)
         with TemporaryDirectory(dir=ROOT / "build") as scratch:
             client = _client(pip, Path(scratch, "client"))
-            _run_client(client, _CHANNEL + _INSTALL, str(prefix), f"{scratch}/cache", version)
+            arguments = (str(prefix), f"{scratch}/cache", version)
+            try:
+                _run_client(client, _CHANNEL + _INSTALL, *arguments)
+            except SetUpError as error:
+                remedy = (
+                    f"Check that conda-forge has Python {version}. If it cannot be reached, set"
+                    " CONDA_CHANNEL_ALIAS to a mirror."
+                )
+                raise SetUpError(error.happened, remedy) from error
         complete.touch()
     return str(prefix / "bin/python3")
 
