@@ -118,6 +118,9 @@ def _decoded(body: str, encoding: str) -> bytes:
         return binascii.a2b_qp(data)
     if encoding != "base64":
         return data
+    content, padding, _footer = data.partition(b"=")
+    if len(re.sub(rb"[^A-Za-z0-9+/]", b"", content)) % 4:
+        data = content + padding * 2  # Python 3.15 would also decode a mailing list's footer.
     try:
         return binascii.a2b_base64(data)
     except binascii.Error as error:

@@ -2,11 +2,13 @@
 """Tests for reading a file that is attached to a saved email or quoted in it."""
 
 import json
+from base64 import b64encode
 from email.message import EmailMessage
 
 import pytest
 
 from approver_gui.errors import TokenFileError
+from approver_gui.incoming.json_text import strict_json
 from approver_gui.incoming.mail import is_mail, out_of_mail
 from approver_gui.incoming.text import ParseError
 from approver_gui.keys.pem import parse_pem
@@ -37,6 +39,14 @@ def attached(data: bytes, name: str = "a.json", mail: EmailMessage | None = None
 def test_single_attachment_of_saved_email_is_read(line_end, before):
     saved = (before + attached(a_file(TOKEN))).replace(b"\n", line_end)
     assert parse(saved) == TOKEN
+
+
+@pytest.mark.parametrize("body", [b'{"a": 100}', b'{"a": 1000}'])
+def test_footer_after_the_base64_padding_is_ignored(body):
+    message = email_message()
+    message.set_content(body.decode(), cte="base64")
+    message.set_payload(f"{b64encode(body).decode()}\n\n-- \nFinance mailing list\n")
+    assert strict_json(bytes(message)) == strict_json(body)
 
 
 def test_attachment_is_found_despite_html_signature_and_inline_image():
