@@ -20,8 +20,8 @@ MODULES = {
         *("translations", "windows_messages", "wordlist"),
     ),
     "flows": (
-        *("_combine_session", "_combining", "_input_files", "_roster_requirement"),
-        *("files", "folder_timeout", "manual"),
+        *("_combine_session", "_combining", "_input_files", "_path_checks"),
+        *("_roster_requirement", "files", "folder_timeout", "manual"),
     ),
     "flows.cluster": ("_cluster_history", "_roster_errors", "roster_keeper"),
     "flows.evidence": ("journal_terms",),

@@ -14,6 +14,7 @@ from typing import BinaryIO, TypeVar
 
 from approver_gui.errors import ApproverError, FileAccessError, KeyStoreError, RefusedError
 from approver_gui.files import open_regular, write_atomically
+from approver_gui.flows._path_checks import path_exists
 from approver_gui.flows.approving.key_management import inspect_backup
 from approver_gui.flows.backup._rotation import superseded
 from approver_gui.flows.backup.archive import (
@@ -74,7 +75,7 @@ def create_backup(
     """
     require_finished_restore(journal.path)
     require_backup_folder(places, folder)
-    if not journal.path.exists():
+    if not path_exists(journal.path):
         raise RefusedError(
             say("There are no records to back up"),
             say("{path} does not exist.").put(path=str(journal.path)),

@@ -29,6 +29,7 @@ from approver_gui.errors import (
     UnknownHsmsError,
 )
 from approver_gui.files import write_atomically
+from approver_gui.flows._path_checks import path_exists
 from approver_gui.flows.cluster import cluster_connection
 from approver_gui.flows.cluster.cluster_connection import (
     Connection,
@@ -350,7 +351,7 @@ class KnownClusters:
 
     def faces(self) -> tuple[KnownCluster, ...]:
         """Return all known clusters, most recently used first."""
-        if not self.path.exists():
+        if not path_exists(self.path):
             return ()
         data = read_file(self.path, MAX_FILE_BYTES)
         try:

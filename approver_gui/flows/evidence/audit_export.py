@@ -27,6 +27,7 @@ from approver_gui.files import (
     make_public_folder,
     sync_folder,
 )
+from approver_gui.flows._path_checks import is_regular_file
 from approver_gui.flows.ceremony._late_rejections import late_in_record, late_status
 from approver_gui.flows.ceremony.objections import override_words
 from approver_gui.flows.ceremony.receipts import ENDING
@@ -364,7 +365,9 @@ def _check_files(
 ) -> tuple[dict[str, Path], list[Sentence], list[Sentence]]:
     """Return an export's files by name, and notes on the changed ones and the unlisted ones."""
     files = {path.relative_to(folder).as_posix(): path for path in folder.rglob("*")}
-    files = {name: path for name, path in files.items() if path.is_file() and name != _SUMS}
+    files = {
+        name: path for name, path in files.items() if is_regular_file(path) and name != _SUMS
+    }
     changed = say("This file is missing or does not match SHA256SUMS.")
     damage = [
         _ABOUT.put(name=name, note=changed)

@@ -15,6 +15,7 @@ from hashlib import sha256
 from pathlib import Path
 
 from approver_gui.errors import FileAccessError
+from approver_gui.flows._path_checks import path_exists
 from approver_gui.flows.cluster.cluster_identity import KnownClusters
 from approver_gui.flows.cluster.cluster_selection import CLUSTER
 from approver_gui.flows.cluster.roster_keeper import earlier_rosters_folder
@@ -34,7 +35,7 @@ _CHANGES = (Act.ROSTER_CHANGED, Act.ROSTER_IMPORTED)
 def journal_files(current: Path) -> list[Path]:
     """Return the archived journals and the current one, oldest first."""
     archives = current.parent.glob(f"{current.stem}.set-aside-*{current.suffix}")
-    return [*sorted(archives, key=lambda path: path.stem), *filter(Path.exists, [current])]
+    return [*sorted(archives, key=lambda path: path.stem), *filter(path_exists, [current])]
 
 
 @dataclass(frozen=True, slots=True)
