@@ -11,7 +11,15 @@ from approver_gui.keys.sealed import AUTHORITY
 from approver_gui.keys.store import KeyStore, Protection
 from tests.flows.harness import pem_of
 from tests.keys import conftest
-from tests.keys.stand_ins import QUICK, Clock, MemoryBox, a_key, another_key, openssl, secret
+from tests.keys.stand_ins import (
+    FAST_ARGON2,
+    Clock,
+    MemoryKeyring,
+    a_key,
+    another_key,
+    openssl,
+    secret,
+)
 
 refused = partial(conftest.refused, error=RefusedError)
 """Asserts that actions are refused with a given message; returns the last error."""
@@ -23,9 +31,9 @@ OURS = Subject("Our authority", organisation="Example", country="DE")
 class AuthorityHarness:
     def __init__(self, home: Path) -> None:
         self.folder = home / "authorities"
-        self.box = MemoryBox()
+        self.box = MemoryKeyring()
         self.clock = Clock()
-        self.store = KeyStore(self.folder, lambda: self.box, self.clock, QUICK, AUTHORITY)
+        self.store = KeyStore(self.folder, lambda: self.box, self.clock, FAST_ARGON2, AUTHORITY)
         self.authorities = CaStore(self.folder, self.store, self.clock)
 
     def made(self, name: str = "ours", **options: int) -> CaInfo:

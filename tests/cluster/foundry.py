@@ -260,7 +260,7 @@ def hsm_name(shape: Shape = HSM2M, serial: str = SERIAL, partition: int | None =
     return name(first, {"CN": f"HSM:{serial}{number}, for FIPS mode"})
 
 
-def papers(shape: Shape = HSM2M, **changes: dict[str, Any]) -> Any:
+def hsm_certificates(shape: Shape = HSM2M, **changes: dict[str, Any]) -> Any:
     """Return a cluster's certificates, with optional changes to their fields.
 
     For example, ``hsm={"serial": 7}`` sets the serial number of the HSM certificate. The return
@@ -286,7 +286,7 @@ def papers(shape: Shape = HSM2M, **changes: dict[str, Any]) -> Any:
     return ClusterCertificates(csr(**{**own, **changes.get("csr", {})}), **pems)
 
 
-def lay_down(
+def write_certificates(
     folder: Path,
     cluster_certificates: ClusterCertificates,
     cluster_id: str = "cluster-abc",

@@ -537,4 +537,6 @@ def test_ca_refuses_to_sign_if_its_certificate_has_an_unsupported_extension(
     ca_env, odd, error, why
 ):
     ca_env.imported(certificate=custom_ca_certificate(odd))
-    refused(why, lambda: signed(ca_env, foundry.papers().csr, name="theirs"), error=error)
+    refused(
+        why, lambda: signed(ca_env, foundry.hsm_certificates().csr, name="theirs"), error=error
+    )

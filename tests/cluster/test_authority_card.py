@@ -13,7 +13,7 @@ from approver_gui.keys.store import KeyStore, Protection
 from approver_gui.signing.key_file import Secret
 from tests.cluster.authority_harness import AuthorityHarness, a_request
 from tests.keys.soft_card import PIN, needs_soft_card, soft_card
-from tests.keys.stand_ins import QUICK, Clock, no_box, secret
+from tests.keys.stand_ins import FAST_ARGON2, Clock, raise_no_keyring, secret
 
 __all__ = ["soft_card"]
 pytestmark = needs_soft_card
@@ -33,7 +33,9 @@ def kept(soft_card) -> SmartCardKey:
 @pytest.fixture
 def store(tmp_path) -> KeyStore:
     folder = tmp_path / "authorities"
-    return KeyStore(folder, no_box, Clock(), QUICK, AUTHORITY, connect_card=SmartCardClient)
+    return KeyStore(
+        folder, raise_no_keyring, Clock(), FAST_ARGON2, AUTHORITY, connect_card=SmartCardClient
+    )
 
 
 @pytest.mark.long
@@ -68,7 +70,7 @@ def test_smart_card_ca_can_be_certified_by_parent_ca(kept, store, tmp_path):
 @pytest.mark.long
 def test_approver_key_cannot_be_used_as_ca_key(kept, store, tmp_path):
     approving = KeyStore(
-        tmp_path / "keys", no_box, Clock(), QUICK, connect_card=SmartCardClient
+        tmp_path / "keys", raise_no_keyring, Clock(), FAST_ARGON2, connect_card=SmartCardClient
     )
     approving.on_cards.put_in(kept)
     store.on_cards.others = (tmp_path / "keys",)

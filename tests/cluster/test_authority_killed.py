@@ -11,7 +11,7 @@ from approver_gui.cluster.reading import read_certificate
 from approver_gui.keys.sealed import AUTHORITY
 from approver_gui.keys.store import KeyStore, Protection
 from tests.cluster.authority_harness import OURS, a_certificate, a_request, pem_of
-from tests.keys.stand_ins import QUICK, FileBox, a_key, secret
+from tests.keys.stand_ins import FAST_ARGON2, FileBox, a_key, secret
 from tests.kill_nine import killed_at_every_step
 
 pytestmark = pytest.mark.skipif(not shutil.which("openssl"), reason="needs openssl")
@@ -21,7 +21,7 @@ def authorities_in(folder):
     """Return the CA store as a newly started process would see it."""
     keyring = FileBox(folder / "box")
     clock = lambda: datetime.now(UTC)  # noqa: E731
-    keys = KeyStore(folder / "authorities", lambda: keyring, clock, QUICK, AUTHORITY)
+    keys = KeyStore(folder / "authorities", lambda: keyring, clock, FAST_ARGON2, AUTHORITY)
     return CaStore(folder / "authorities", keys, clock)
 
 

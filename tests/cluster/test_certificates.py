@@ -42,18 +42,18 @@ from tests.cluster.foundry import (
     SHAPES,
     certificate,
     der,
+    hsm_certificates,
     key,
-    lay_down,
     name,
-    papers,
     pem,
     trust_in,
+    write_certificates,
 )
 
 
 def test_read_folder_ignores_unrelated_files(tmp_path):
-    good = replace(papers(), cluster=papers().hsm)
-    lay_down(tmp_path, good)
+    good = replace(hsm_certificates(), cluster=hsm_certificates().hsm)
+    write_certificates(tmp_path, good)
     (tmp_path / "cluster-abc_CustomerHsmCertificate.crt").write_bytes(b"ours")
     (tmp_path / "customerCA.key").write_bytes(b"not looked at")
     for path in tuple(tmp_path.iterdir()):  # macOS metadata files
@@ -63,12 +63,12 @@ def test_read_folder_ignores_unrelated_files(tmp_path):
 
 
 def test_certificate_file_may_include_its_chain_in_any_order(tmp_path):
-    good = papers()
+    good = hsm_certificates()
     above = good.aws_hardware + good.aws_root
     for whole in (good.hsm + above, above + good.hsm, good.hsm + good.hsm):
         assert fingerprint(whole) == fingerprint(good.hsm)
         assert reading.clean(whole, "x") == reading.clean(good.hsm, "x")
-    lay_down(tmp_path, replace(good, hsm=good.hsm + above))
+    write_certificates(tmp_path, replace(good, hsm=good.hsm + above))
     trust = trust_in(good)
     assert check_certificates(read_folder(tmp_path), trust, NOW) == check_certificates(
         good, trust, NOW
@@ -83,8 +83,8 @@ def test_read_folder_rejects_a_folder_with_ambiguous_or_unreadable_contents(tmp_
     two, many, pipe = (tmp_path / name for name in ("two", "many", "pipe"))
     for folder in (many, pipe):
         folder.mkdir()
-    lay_down(two, papers())
-    lay_down(two, ClusterCertificates(hsm=papers().hsm), "cluster-def")
+    write_certificates(two, hsm_certificates())
+    write_certificates(two, ClusterCertificates(hsm=hsm_certificates().hsm), "cluster-def")
     for number in range(1_001):
         (many / str(number)).touch()
     os.mkfifo(pipe / f"cluster-abc_{FILE_NAMES[CertificateRole.HSM]}")  # must not block
@@ -100,11 +100,11 @@ def test_read_folder_rejects_a_folder_with_ambiguous_or_unreadable_contents(tmp_
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("fault", spoil(papers()))
+@pytest.mark.parametrize("fault", spoil(hsm_certificates()))
 def test_error_for_an_unreadable_certificate_names_the_file_and_the_cause(fault, tmp_path):
-    good = papers()
+    good = hsm_certificates()
     text, expected = spoil(good)[fault]
-    lay_down(tmp_path, replace(good, hsm=text))
+    write_certificates(tmp_path, replace(good, hsm=text))
 
     with pytest.raises(CertificateError) as caught:
         read_folder(tmp_path)
@@ -116,14 +116,14 @@ def test_error_for_an_unreadable_certificate_names_the_file_and_the_cause(fault,
 
 
 def test_legacy_pem_labels_are_accepted():
-    good = papers()
+    good = hsm_certificates()
     for text, older in ((good.csr, b"NEW CERTIFICATE"), (good.hsm, b"X509 CERTIFICATE")):
         assert describe(text.replace(b"CERTIFICATE", older)) == describe(text)
 
 
 def test_certificate_file_size_limit_is_exact(tmp_path):
     path = tmp_path / "paper"
-    good = papers().hsm
+    good = hsm_certificates().hsm
     path.write_bytes(good + b"\n" * (MAX_FILE_BYTES - len(good)))
     assert fingerprint(read_paper(path)) == fingerprint(good)
 
@@ -134,7 +134,7 @@ def test_certificate_file_size_limit_is_exact(tmp_path):
 
 @pytest.mark.parametrize("shape", SHAPES, ids=["hsm1", "hsm2m"])
 def test_parsed_certificate_agrees_with_cryptography_library(shape):
-    good = papers(shape)
+    good = hsm_certificates(shape)
     for text in (good.hsm, good.aws_hardware, good.manufacturer_hardware, good.aws_root):
         theirs = x509.load_pem_x509_certificate(text)
         ours = describe(text)
@@ -158,7 +158,7 @@ def _extensions(theirs):
 
 
 def test_csr_description_has_no_issuer_or_dates():
-    described = describe(papers(HSM1).csr)
+    described = describe(hsm_certificates(HSM1).csr)
 
     assert described.is_request
     assert (described.issuer, described.serial, described.ends) == (None, None, None)
@@ -170,7 +170,7 @@ def test_csr_description_has_no_issuer_or_dates():
 def test_serial_number_zero_is_parsed_without_warning():
     with warnings.catch_warnings(record=True) as warned:
         warnings.simplefilter("always")
-        assert describe(papers(aws_root={"serial": 0}).aws_root).serial == 0
+        assert describe(hsm_certificates(aws_root={"serial": 0}).aws_root).serial == 0
 
     assert warned == []
 
@@ -196,7 +196,7 @@ def test_root_signature_verifies_for_ecdsa_but_not_for_an_unsupported_key_type(p
 
 # --- arbitrary input ---
 
-GOOD = [papers(shape) for shape in SHAPES]
+GOOD = [hsm_certificates(shape) for shape in SHAPES]
 PLACES = [field.name for field in fields(ClusterCertificates) if getattr(GOOD[0], field.name)]
 
 
@@ -238,8 +238,8 @@ ID = "cluster-abc"
 
 def test_renamed_certificate_files_are_recognised(tmp_path):
     for number, rename in enumerate((str.upper, "Copy of {}".format, "{}.txt".format)):
-        folder = lay_down(tmp_path / str(number), papers(), rename=rename)
-        assert read_folder(folder) == papers()
+        folder = write_certificates(tmp_path / str(number), hsm_certificates(), rename=rename)
+        assert read_folder(folder) == hsm_certificates()
         assert {cluster for cluster, _part in certificate_files(folder)} == {ID}
 
 
@@ -252,15 +252,15 @@ def test_certificate_files_with_upper_case_extensions_are_read_and_verified():
 
 
 def test_cluster_id_is_still_read_from_the_name_of_a_renamed_csr_file(tmp_path):
-    good = papers()
-    lay_down(tmp_path, good)
+    good = hsm_certificates()
+    write_certificates(tmp_path, good)
     (tmp_path / "cluster-def_HsmCertificate.crt").write_bytes(good.aws_root)
 
     assert read_folder(tmp_path, tmp_path / f"{ID}_ClusterCSR.csr.txt") == good
 
 
 def test_duplicate_certificate_files_are_refused_unless_equivalent(tmp_path):
-    good = papers()
+    good = hsm_certificates()
     (tmp_path / "cluster-abc_HsmCertificate (1).crt").write_bytes(good.hsm)
     (tmp_path / "cluster-abc_HsmCertificate (2).crt").write_bytes(b"as text:\n" + good.hsm)
     assert fingerprint(read_folder(tmp_path).hsm) == fingerprint(good.hsm)
@@ -282,8 +282,8 @@ def test_duplicate_certificate_files_are_refused_unless_equivalent(tmp_path):
     ],
 )
 def test_missing_file_message_suggests_similar_file_name(tmp_path, given, place, missing):
-    good = papers()
-    lay_down(tmp_path, replace(good, **{place: None}))
+    good = hsm_certificates()
+    write_certificates(tmp_path, replace(good, **{place: None}))
     (tmp_path / given).write_bytes(getattr(good, place))
 
     stops = [
@@ -296,7 +296,7 @@ def test_missing_file_message_suggests_similar_file_name(tmp_path, given, place,
 
 
 def test_customer_certificate_is_not_mistaken_for_hsm_certificate(tmp_path):
-    (tmp_path / f"{ID}_CustomerHsmCertificate.crt").write_bytes(papers().aws_root)
+    (tmp_path / f"{ID}_CustomerHsmCertificate.crt").write_bytes(hsm_certificates().aws_root)
     (tmp_path / f"{ID}_HsmCertificate.replaced-20261217T120000Z.crt").write_bytes(b"old")
 
     loaded = read_folder(tmp_path)
@@ -339,7 +339,7 @@ def test_hint_for_an_unreadable_file_gives_a_working_openssl_command(
 ):
     if shutil.which("openssl") is None:
         pytest.skip("needs the openssl program")
-    good = papers()
+    good = hsm_certificates()
     wanted = good.hsm if kind == "x509" else good.csr
     (tmp_path / "FILE").write_bytes(
         {
@@ -357,7 +357,7 @@ def test_hint_for_an_unreadable_file_gives_a_working_openssl_command(
 
 
 def test_certificate_file_with_private_key_is_rejected_in_any_encoding():
-    text = (papers().hsm + pem(b"key", "ENCRYPTED PRIVATE KEY")).decode()
+    text = (hsm_certificates().hsm + pem(b"key", "ENCRYPTED PRIVATE KEY")).decode()
     for untrusted in (text.encode("utf-16"), f"Dear all,\n{text}".encode()):
         with pytest.raises(CertificateError, match="contains a private key"):
             reading.read(untrusted, "x")

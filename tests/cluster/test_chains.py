@@ -36,13 +36,13 @@ from tests.cluster.foundry import (
     csr,
     der,
     element,
+    hsm_certificates,
     hsm_name,
     integer,
     key,
     name,
     named,
     oid,
-    papers,
     pem,
     rewritten,
     rsa_info,
@@ -78,7 +78,7 @@ def words(findings, check_id):
 
 
 def test_unknown_root_causes_a_stop_that_asks_for_an_independent_fingerprint_check():
-    good = papers()
+    good = hsm_certificates()
     findings = check_certificates(
         good, TrustedRoots({Root.AWS: fingerprint(good.aws_root)}), NOW
     )
@@ -91,7 +91,7 @@ def test_unknown_root_causes_a_stop_that_asks_for_an_independent_fingerprint_che
 
 
 def test_trusted_fingerprint_applies_only_to_its_own_root():
-    good = papers()
+    good = hsm_certificates()
     trust = trust_in(good)
     crossed = TrustedRoots({Root.AWS: trust.own[Root.MANUFACTURER], Root.MANUFACTURER: b""})
 
@@ -110,7 +110,7 @@ def test_empty_certificate_set_causes_one_stop_for_each_missing_file():
 
 
 def test_missing_certificates_are_only_a_warning_once_the_cluster_is_initialised():
-    good = papers()
+    good = hsm_certificates()
     later = replace(
         good, csr=None, manufacturer_hardware=None, manufacturer_root=None, cluster=good.hsm
     )
@@ -122,7 +122,7 @@ def test_missing_certificates_are_only_a_warning_once_the_cluster_is_initialised
 
 def test_certificate_is_valid_until_its_last_second():
     ends = datetime(2026, 6, 1, tzinfo=UTC)
-    expiring = papers(hsm={"ends": ends, "begins": ends - timedelta(days=1)})
+    expiring = hsm_certificates(hsm={"ends": ends, "begins": ends - timedelta(days=1)})
 
     assert not_good(judged(expiring, now=ends)) == {}
     later = judged(expiring, now=ends + timedelta(seconds=1))
@@ -136,7 +136,7 @@ def test_certificate_is_valid_until_its_last_second():
 
 @pytest.mark.parametrize("shape", SHAPES, ids=["hsm1", "hsm2m"])
 def test_unmodified_certificate_sets_pass_all_checks(shape):
-    findings = judged(papers(shape))
+    findings = judged(hsm_certificates(shape))
 
     assert not_good(findings) == {}
     assert {finding.check_id for finding in findings} == {
@@ -150,7 +150,7 @@ def test_unmodified_certificate_sets_pass_all_checks(shape):
 def test_single_fault_fails_exactly_the_expected_checks(
     checks, expected, changes, verdict, shape
 ):
-    findings = judged(papers(shape, **changes))
+    findings = judged(hsm_certificates(shape, **changes))
 
     assert worst_verdict(findings) is verdict
     assert expected in words(findings, checks.split()[0])
@@ -160,7 +160,7 @@ def test_single_fault_fails_exactly_the_expected_checks(
 SWAPPED = {
     f"{fault}, {shape.organisation}": row
     for shape in SHAPES
-    for fault, row in swapped(papers(shape)).items()
+    for fault, row in swapped(hsm_certificates(shape)).items()
 }
 
 
@@ -183,7 +183,7 @@ def printable(text):
 
 def with_outer(*algorithm):
     """Return a set whose HSM certificate has a different outer signature algorithm."""
-    good = papers()
+    good = hsm_certificates()
     parts = strict.only(der(good.hsm), 0x30).inside()
     body, _algorithm, signature = parts.take(), parts.take(), parts.take()
     spoiled = element(0x30, body.whole, named(*algorithm), signature.whole)
@@ -194,7 +194,7 @@ def twin(**changes):
     """Return a set whose two roots have the same key in different encodings."""
     by_aws = {"signer": key("aws")}
     root = {"key": rewritten(key("aws"), **changes), **by_aws}
-    return papers(manufacturer_root=root, manufacturer_hardware=by_aws)
+    return hsm_certificates(manufacturer_root=root, manufacturer_hardware=by_aws)
 
 
 def deceiving() -> dict[str, tuple[Any, str]]:
@@ -202,16 +202,20 @@ def deceiving() -> dict[str, tuple[Any, str]]:
     of_hardware = {"key": rewritten(key("hardware"), parameters=b"")}
     lower = name({"C": "US"}, {"O": "A cloud"}, {"CN": "root of a cloud"})
     issuer, subject = printable(AWS_NAME), printable(hsm_name())
-    single_root = papers(manufacturer_hardware={"issuer": AWS_NAME, "signer": key("aws")})
+    single_root = hsm_certificates(
+        manufacturer_hardware={"issuer": AWS_NAME, "signer": key("aws")}
+    )
     # the root signs an intermediate, which signs the attacker's hardware
     between = {"issuer": name({"CN": "Something between"}), "signer": key("between")}
-    more = papers(aws_hardware=between)
+    more = hsm_certificates(aws_hardware=between)
     own = {"subject": between["issuer"], "key": between["signer"]}
-    middle = papers(aws_root={**own, "issuer": AWS_NAME, "signer": key("aws")}).aws_root
+    middle = hsm_certificates(
+        aws_root={**own, "issuer": AWS_NAME, "signer": key("aws")}
+    ).aws_root
     # anyone who rents an HSM has a key that genuine hardware certifies
     own = {"subject": hsm_name(partition=2), "key": key("own")}
     by_hsm = {"issuer": hsm_name(partition=1), "signer": key("partition")}
-    rented, hsm = papers(hsm={**by_hsm, **own}, csr=own), papers().hsm
+    rented, hsm = hsm_certificates(hsm={**by_hsm, **own}, csr=own), hsm_certificates().hsm
     twice = replace(rented, aws_hardware=hsm, manufacturer_hardware=hsm)
     return {
         "one root for both chains": (
@@ -220,10 +224,13 @@ def deceiving() -> dict[str, tuple[Any, str]]:
         ),
         "one key, without parameters": (twin(parameters=b""), "C3"),
         "one modulus, another exponent": (twin(exponent=3), "C3 C7"),
-        "hardware's own key": (papers(hsm=of_hardware, csr=of_hardware), "C2"),
-        "issuer in another encoding": (papers(aws_hardware={"issuer": issuer}), "C6"),
-        "issuer in small letters": (papers(aws_hardware={"issuer": lower}), "C6"),
-        "hardware in another encoding": (papers(aws_hardware={"subject": subject}), "C6 C12"),
+        "hardware's own key": (hsm_certificates(hsm=of_hardware, csr=of_hardware), "C2"),
+        "issuer in another encoding": (hsm_certificates(aws_hardware={"issuer": issuer}), "C6"),
+        "issuer in small letters": (hsm_certificates(aws_hardware={"issuer": lower}), "C6"),
+        "hardware in another encoding": (
+            hsm_certificates(aws_hardware={"subject": subject}),
+            "C6 C12",
+        ),
         "a certificate more": (more, "C6"),
         "more, for the hardware": (replace(more, aws_hardware=middle), "C6 C12"),
         "signed by a partition": (rented, "C6"),
@@ -263,7 +270,9 @@ def test_root_trusted_for_the_aws_chain_is_not_trusted_for_the_manufacturer_chai
 )
 def test_root_with_look_alike_name_is_detected_as_impostor(names):
     root = name(*names)
-    spoiled = papers(aws_root={"subject": root, "issuer": root}, aws_hardware={"issuer": root})
+    spoiled = hsm_certificates(
+        aws_root={"subject": root, "issuer": root}, aws_hardware={"issuer": root}
+    )
 
     assert stops(spoiled) == {"C5"}
     assert stops(spoiled, TrustedRoots()) == {"C4", "C5"}
@@ -272,15 +281,15 @@ def test_root_with_look_alike_name_is_detected_as_impostor(names):
 def test_forged_cluster_certificate_does_not_make_required_certificates_optional():
     # anyone can create this certificate: it only contains a public key
     owner = name({"CN": "Nobody"})
-    claimed = papers(hsm={"issuer": owner, "signer": key("own")}).hsm
-    good = replace(papers(), cluster=claimed)
+    claimed = hsm_certificates(hsm={"issuer": owner, "signer": key("own")}).hsm
+    good = replace(hsm_certificates(), cluster=claimed)
     less = replace(good, csr=None, manufacturer_hardware=None, manufacturer_root=None)
 
     assert worst_verdict(judged(less)) is Verdict.DOUBT
     assert stops(replace(less, cluster=None)) == {"C1"}
     for missing in ("hsm", "aws_hardware", "aws_root"):
         assert "C1" in stops(replace(less, **{missing: None}))
-    assert stops(replace(good, hsm=papers(hsm={"signer": key("own")}).hsm)) == {"C7"}
+    assert stops(replace(good, hsm=hsm_certificates(hsm={"signer": key("own")}).hsm)) == {"C7"}
 
 
 # --- keys --------------------------------------------------------------------------------
@@ -295,7 +304,7 @@ def test_rsa_key_with_trivial_exponent_is_rejected(exponent):
     plain = CertificateKey(rsa_info(modulus, exponent))
 
     assert (plain.is_strong, plain.rsa_bits) == (False, None)
-    read = reading.read_certificate(papers().hsm, "x")
+    read = reading.read_certificate(hsm_certificates().hsm, "x")
     block = SHA256_INFO + hashlib.sha256(read.body).digest()
     padded = b"\0\1" + b"\xff" * (256 - 3 - len(block)) + b"\0" + block
     assert not plain.verifies(replace(read, signature=padded))
@@ -321,8 +330,8 @@ def test_key_of_an_unsupported_type_counts_as_weak_and_verifies_no_signature(kin
     odd = CertificateKey(element(0x30, kind, element(0x03, b"\0\x04", b"\1" * 64)))
 
     assert not odd.is_strong
-    assert not odd.verifies(reading.read_certificate(papers().hsm, "x"))
-    spoiled = papers(hsm={"key": Disguise(odd.spki, key("partition"))})
+    assert not odd.verifies(reading.read_certificate(hsm_certificates().hsm, "x"))
+    spoiled = hsm_certificates(hsm={"key": Disguise(odd.spki, key("partition"))})
     assert {"C10", "C15"} <= stops(spoiled)
 
 
@@ -331,12 +340,12 @@ def test_key_of_an_unsupported_type_counts_as_weak_and_verifies_no_signature(kin
 
 def test_validity_that_ends_before_it_starts_is_a_stop():
     past = NOW - timedelta(days=100)
-    spoiled = papers(hsm={"begins": past, "ends": past - timedelta(seconds=1)})
+    spoiled = hsm_certificates(hsm={"begins": past, "ends": past - timedelta(seconds=1)})
     findings = judged(spoiled)
 
     assert stops(spoiled) == {"C9"}
     assert "was never valid" in " ".join(str(finding.words) for finding in findings)
-    instant = papers(hsm={"begins": past, "ends": past})
+    instant = hsm_certificates(hsm={"begins": past, "ends": past})
     assert worst_verdict(judged(instant)) is Verdict.DOUBT
 
 
@@ -380,11 +389,11 @@ def nested(depth):
 
 
 def hostile() -> dict[str, bytes]:
-    good: Any = papers()
+    good: Any = hsm_certificates()
     attributes = [element(0x31, named("550403", element(0x0C, b"a")))] * 3_500
-    many: Any = papers(hsm={"subject": element(0x30, *attributes)})
-    long: Any = papers(hsm={"subject": name({"CN": "x" * 45_000})})
-    serial: Any = papers(hsm={"serial": 2**300_000})
+    many: Any = hsm_certificates(hsm={"subject": element(0x30, *attributes)})
+    long: Any = hsm_certificates(hsm={"subject": name({"CN": "x" * 45_000})})
+    serial: Any = hsm_certificates(hsm={"serial": 2**300_000})
     big = Disguise(rsa_info((1 << 16_383) + 1, (1 << 64) - 1), key("partition"))
     beyond = Disguise(rsa_info((1 << 300_000) + 1, 65537), key("partition"))
     return {
@@ -399,18 +408,19 @@ def hostile() -> dict[str, bytes]:
         "many attributes": many.hsm,
         "long name": long.hsm,
         "huge serial number": serial.hsm,
-        "RSA-16384": papers(hsm={"key": big}).hsm or b"",
-        "RSA-300000": papers(hsm={"key": beyond}).hsm or b"",
+        "RSA-16384": hsm_certificates(hsm={"key": big}).hsm or b"",
+        "RSA-300000": hsm_certificates(hsm={"key": beyond}).hsm or b"",
     }
 
 
 @pytest.mark.long
 @cases("untrusted", hostile())
 def test_hostile_files_produce_short_messages(untrusted):
-    spoiled = replace(papers(), hsm=untrusted)
+    spoiled = replace(hsm_certificates(), hsm=untrusted)
     try:
         messages = [
-            finding.words for finding in check_certificates(spoiled, trust_in(papers()), NOW)
+            finding.words
+            for finding in check_certificates(spoiled, trust_in(hsm_certificates()), NOW)
         ]
     except CertificateError as error:
         messages = [error.detail]

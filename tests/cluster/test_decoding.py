@@ -36,6 +36,7 @@ from tests.cluster.foundry import (
     csr,
     der,
     element,
+    hsm_certificates,
     hsm_name,
     integer,
     is_ca,
@@ -43,7 +44,6 @@ from tests.cluster.foundry import (
     key_usage,
     named,
     oid,
-    papers,
     pem,
     pss,
     rsa_info,
@@ -65,7 +65,7 @@ def with_algorithm(algorithm):
 
 
 def test_any_bit_flip_in_csr_algorithm_identifier_is_detected():
-    whole = der(papers().csr)
+    whole = der(hsm_certificates().csr)
     end = len(whole) - SIGNATURE_BYTES
     start = end - len(named(SHA256_RSA, NULL))
     taken = []
@@ -106,7 +106,7 @@ IMPOSSIBLE = {
 @pytest.mark.long
 @cases("algorithm", IMPOSSIBLE)
 def test_invalid_algorithm_parameters_are_rejected(algorithm):
-    for text in (with_algorithm(algorithm), papers(hsm={"algorithm": algorithm}).hsm):
+    for text in (with_algorithm(algorithm), hsm_certificates(hsm={"algorithm": algorithm}).hsm):
         refused("damaged or not in DER", partial(reading.read, text, "x"))
 
 
@@ -136,7 +136,7 @@ def test_rsa_algorithm_parameters_may_be_null_or_absent(parameters):
 )
 def test_key_with_invalid_parameters_is_a_stop(info):
     own = {"key": Disguise(info, key("own"))}
-    spoiled = papers(hsm=own, csr=own)
+    spoiled = hsm_certificates(hsm=own, csr=own)
     findings = check_certificates(spoiled, trust_in(spoiled), NOW)
 
     assert "C10" in {
@@ -182,7 +182,7 @@ def test_ca_with_pss_signed_certificate_can_sign_cluster_csr(present):
 
 
 def test_utf16_and_json_wrapped_pem_are_read_like_plain_pem():
-    good = papers().hsm
+    good = hsm_certificates().hsm
     for saved in (good.decode().encode("utf-16"), json.dumps([good.decode()]).encode()):
         assert fingerprint(saved) == fingerprint(good)
         assert reading.clean(saved, "x") == good
@@ -196,16 +196,16 @@ def parts_of(text):
 
 def rebuilt(**changes):
     """Return an HSM certificate with fields replaced by index, without re-signing."""
-    parts, algorithm, signature = parts_of(papers().hsm)
+    parts, algorithm, signature = parts_of(hsm_certificates().hsm)
     for at, part in changes.items():
         parts[int(at[1:])] = part
     return pem(element(0x30, element(0x30, *parts), algorithm, signature))
 
 
 def written() -> dict[str, bytes]:
-    whole: bytes = der(papers().hsm)
+    whole: bytes = der(hsm_certificates().hsm)
     content = whole[4:]
-    parts, algorithm, signature = parts_of(papers().hsm)
+    parts, algorithm, signature = parts_of(hsm_certificates().hsm)
     body = element(0x30, *parts)
     not_der = {
         "no length given": b"\x30\x80" + content + b"\0\0",
@@ -238,9 +238,11 @@ def written() -> dict[str, bytes]:
         "one time": rebuilt(_4=element(0x30, element(0x17, b"240101000000Z"))),
         "empty RDN": rebuilt(_5=element(0x30, element(0x31))),
         "no name": rebuilt(_5=element(0x31)),
-        "limits twice": papers(hsm={"extensions": (is_ca(False),) * 2}).hsm,
-        "usage twice": papers(hsm={"extensions": (key_usage(4), key_usage(0))}).hsm,
-        "version 1 with more": papers(hsm={"version": 1, "extensions": (is_ca(True),)}).hsm,
+        "limits twice": hsm_certificates(hsm={"extensions": (is_ca(False),) * 2}).hsm,
+        "usage twice": hsm_certificates(hsm={"extensions": (key_usage(4), key_usage(0))}).hsm,
+        "version 1 with more": hsm_certificates(
+            hsm={"version": 1, "extensions": (is_ca(True),)}
+        ).hsm,
     }
 
 
@@ -250,7 +252,7 @@ def test_malformed_or_non_der_certificate_is_rejected(text):
 
 
 def test_zero_and_negative_serial_numbers_are_accepted():
-    parts, _algorithm, _signature = parts_of(papers().hsm)
+    parts, _algorithm, _signature = parts_of(hsm_certificates().hsm)
     assert parts[1] == integer(1)
     assert describe(rebuilt(_1=element(0x02, b"\x80"))).serial == -128
     assert describe(rebuilt(_1=element(0x02, b"\0"))).serial == 0

@@ -15,12 +15,12 @@ from tests.cluster.foundry import (
     MANUFACTURER_NAME,
     NOW,
     certificate,
+    hsm_certificates,
     hsm_name,
     is_ca,
     key,
     key_usage,
     name,
-    papers,
     pem,
     trust_in,
 )
@@ -34,7 +34,7 @@ def intermediate(**changes):
 
 
 def files_with(intermediates, issuer=NAME):
-    files = papers(aws_hardware={"issuer": issuer, "signer": key("intermediate")})
+    files = hsm_certificates(aws_hardware={"issuer": issuer, "signer": key("intermediate")})
     return replace(files, aws_hardware=files.aws_hardware + intermediates)
 
 
@@ -86,7 +86,7 @@ def test_path_length_constraint_limits_the_number_of_intermediate_cas(path_lengt
 
 def test_chains_must_not_share_an_intermediate_key():
     issued = {"issuer": NAME, "signer": key("intermediate")}
-    files = papers(aws_hardware=issued, manufacturer_hardware=issued | {"serial": 2})
+    files = hsm_certificates(aws_hardware=issued, manufacturer_hardware=issued | {"serial": 2})
     second = intermediate(issuer=MANUFACTURER_NAME, signer=key("maker"))
     files = replace(
         files,

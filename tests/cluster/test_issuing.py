@@ -32,6 +32,7 @@ from tests.cluster.foundry import (
     certificates,
     element,
     extension,
+    hsm_certificates,
     hsm_name,
     is_ca,
     issuer_key_id,
@@ -41,7 +42,6 @@ from tests.cluster.foundry import (
     name,
     of_length,
     openssl_accepts,
-    papers,
     pem,
     rewritten,
     signed_by,
@@ -119,7 +119,7 @@ WARNINGS = {"different subject", "expires soon", "not marked as a CA"}
 @pytest.mark.long
 @cases(("issued", "anchor", "check_id", "expected"), FITTING)
 def test_faulty_signed_certificate_fails_the_matching_check(issued, anchor, check_id, expected):
-    findings = not_good(papers().csr, issued, anchor)
+    findings = not_good(hsm_certificates().csr, issued, anchor)
 
     assert [*findings] == [check_id] * bool(check_id)
     for finding in findings.values():
@@ -128,7 +128,9 @@ def test_faulty_signed_certificate_fails_the_matching_check(issued, anchor, chec
 
 
 def test_modified_csr_is_a_stop():
-    (finding,) = not_good(papers(csr={"signer": OTHER}).csr, signed(), issuing()).values()
+    (finding,) = not_good(
+        hsm_certificates(csr={"signer": OTHER}).csr, signed(), issuing()
+    ).values()
     assert (finding.check_id, finding.verdict) == ("C29", Verdict.STOP)
 
 
@@ -138,11 +140,16 @@ NON_CANONICAL_TRUE = element(0x01, b"\x01")  # other parsers treat any non-zero 
 @pytest.mark.parametrize(
     ("csr", "issued", "anchor", "why"),
     [
-        (signed(), papers().csr, issuing(), "ClusterCsr\\.csr.*not a CSR"),
-        (papers().csr, papers().csr, issuing(), r"CustomerHsmCertificate\.crt.*a CSR, not"),
+        (signed(), hsm_certificates().csr, issuing(), "ClusterCsr\\.csr.*not a CSR"),
+        (
+            hsm_certificates().csr,
+            hsm_certificates().csr,
+            issuing(),
+            r"CustomerHsmCertificate\.crt.*a CSR, not",
+        ),
         *(
             (
-                papers().csr,
+                hsm_certificates().csr,
                 signed(odd_extension),
                 issuing(),
                 r"CustomerHsmCertificate\.crt.*damaged",
@@ -154,7 +161,7 @@ NON_CANONICAL_TRUE = element(0x01, b"\x01")  # other parsers treat any non-zero 
         ),
         # version 1 and 2 certificates cannot have extensions, so they cannot claim to be a CA
         *(
-            (papers().csr, signed(), issuing(version=version), r"customerCA\.crt")
+            (hsm_certificates().csr, signed(), issuing(version=version), r"customerCA\.crt")
             for version in (1, 2)
         ),
     ],
@@ -196,7 +203,7 @@ BY_CLIENTS = {
 def test_certificate_gets_a_stop_if_and_only_if_openssl_rejects_it(
     issued, anchor, expected, tmp_path
 ):
-    assert "".join(not_good(papers().csr, issued, anchor)) == expected
+    assert "".join(not_good(hsm_certificates().csr, issued, anchor)) == expected
     assert openssl_accepts(tmp_path, issued, anchor) is (expected == "")
 
 
@@ -206,8 +213,8 @@ def test_embedded_cluster_gives_reason_for_rejecting_unusual_certificates():
         *((signed(), issuing(*USUAL, X400)), (signed(), issuing(is_ca(True), is_ca(True)))),
         *((signed(digest="SHA-1"), issuing()), (signed(key=TWIN), issuing())),
     ):
-        assert rejection_reason(papers().csr, issued, anchor, NOW)
-    assert rejection_reason(papers().csr, signed(), issuing(), NOW) is None
+        assert rejection_reason(hsm_certificates().csr, issued, anchor, NOW)
+    assert rejection_reason(hsm_certificates().csr, signed(), issuing(), NOW) is None
 
 
 # --- issuing chains ---

@@ -16,7 +16,7 @@ from approver_gui.cluster.certificates import (
 from approver_gui.cluster.chains import check_certificates
 from approver_gui.signing.checks import Verdict
 from tests.cluster.doctored import known
-from tests.cluster.foundry import DAY, key, lay_down, papers, trust_in
+from tests.cluster.foundry import DAY, hsm_certificates, key, trust_in, write_certificates
 from tests.cluster.test_chains import BUNDLE, not_good, split
 
 HSM2M_ROOT = "mrvl-rsa-LS2-AR-v1.crt"
@@ -27,7 +27,7 @@ AFTER_EXPIRY = datetime(2027, 5, 1, tzinfo=UTC)
 def under_aws_name(**changes):
     """Return a cluster's certificates whose AWS root has the real name and a test key."""
     root, hardware = known("AWS CloudHSM Root G1")
-    return papers(aws_root=root | changes, aws_hardware=hardware)
+    return hsm_certificates(aws_root=root | changes, aws_hardware=hardware)
 
 
 def test_pinned_keys_are_those_of_the_real_certificates():
@@ -61,13 +61,15 @@ def test_reissued_root_needs_the_pinned_key_and_a_valid_self_signature(subject, 
 @pytest.mark.parametrize("has_hsm1_root", [False, True])
 def test_hsm2m_root_is_found_among_other_roots(tmp_path, has_hsm1_root):
     other = split().manufacturer_root if has_hsm1_root else None
-    lay_down(tmp_path, papers().with_root(Root.MANUFACTURER, other))
-    (tmp_path / HSM2M_ROOT).write_bytes(papers().manufacturer_root)
-    (tmp_path / HSM2M_ROOT.replace("rsa", "ecc")).write_bytes(papers().aws_root)
-    assert read_folder(tmp_path).manufacturer_root == papers().manufacturer_root
+    write_certificates(tmp_path, hsm_certificates().with_root(Root.MANUFACTURER, other))
+    (tmp_path / HSM2M_ROOT).write_bytes(hsm_certificates().manufacturer_root)
+    (tmp_path / HSM2M_ROOT.replace("rsa", "ecc")).write_bytes(hsm_certificates().aws_root)
+    assert read_folder(tmp_path).manufacturer_root == hsm_certificates().manufacturer_root
 
 
-@pytest.mark.parametrize("cluster", [split, papers])
+@pytest.mark.parametrize("cluster", [split, hsm_certificates])
 def test_hsm2m_root_does_not_displace_the_clusters_own_root(tmp_path, cluster):
-    (lay_down(tmp_path, cluster()) / HSM2M_ROOT).write_bytes(papers().aws_root)
+    (write_certificates(tmp_path, cluster()) / HSM2M_ROOT).write_bytes(
+        hsm_certificates().aws_root
+    )
     assert read_folder(tmp_path).manufacturer_root == cluster().manufacturer_root

@@ -21,7 +21,7 @@ from approver_gui.errors import FileAccessError
 from approver_gui.retired import read_picture
 from approver_gui.tokens.sheet import SheetCluster
 from tests.codes.photographs import HEIGHT, WIDTH, photograph
-from tests.flows.approving.operation import a_sheet, key_token, lay
+from tests.flows.approving.operation import a_sheet, key_token, write_token
 
 pytestmark = pytest.mark.long
 
@@ -33,7 +33,7 @@ CODE_PNG = png(encode_grid(SERIES.texts[0], SERIES.version))
 def test_token_and_sheet_for_three_hsms_fit_in_one_version_15_qr_code(tmp_path):
     asked = key_token(hsms=3)
     cluster = SheetCluster("Payments", "cluster-abc234", ("3.0A0101", "3.0A0102", "3.0A0103"))
-    token = lay(tmp_path, asked, a_sheet(asked, cluster=cluster))
+    token = write_token(tmp_path, asked, a_sheet(asked, cluster=cluster))
     sheet = tmp_path / "request.sheet.json"
     content = parcel.pack({path.name: path.read_bytes() for path in (token, sheet)})
     series = split(content, 15)

@@ -38,26 +38,26 @@ from approver_gui.text import say
 from tests.flows.harness import FailingJournal, Journalled
 from tests.hsm.approvers import approved, key_of, public_pem, signed
 from tests.hsm.embedded.memory import MemoryCluster, MemoryHsm
-from tests.keys.stand_ins import QUICK, Clock
+from tests.keys.stand_ins import FAST_ARGON2, Clock
 
 ADMINS = ("admin", "officer1", "officer2")
 USERS = ("user1", "user2", "user3")
 DOCUMENT = b'{"pay": 42}\n'
 
 
-def word(name: str) -> Secret:
+def password_of(name: str) -> Secret:
     return Secret(f"word of {name}")
 
 
-def lost() -> HsmSessionLostError:
+def lost_session() -> HsmSessionLostError:
     return HsmSessionLostError(say("The session has ended"), say("It is."), say("Log in."))
 
 
-def unknown() -> HsmOutcomeUnknownError:
+def unknown_outcome() -> HsmOutcomeUnknownError:
     return HsmOutcomeUnknownError(say("Nobody knows"), say("No answer came."), say("Look."))
 
 
-def refused() -> HsmRefusedError:
+def hsm_refusal() -> HsmRefusedError:
     return HsmRefusedError(
         say("The cluster refused the request"),
         say("There is no room."),
@@ -67,7 +67,7 @@ def refused() -> HsmRefusedError:
     )
 
 
-class TroubledHsm:
+class FaultyHsm:
     """Forwards requests to the cluster, unless a fault is set for the request type."""
 
     def __init__(self, hsm, coordinator) -> None:
@@ -86,10 +86,10 @@ class TroubledHsm:
     abort = close
 
 
-Trouble = Callable[[MemoryHsm, Any], object]
+InjectedFault = Callable[[MemoryHsm, Any], object]
 
 
-def before(error: BaseException) -> Trouble:
+def fail_before(error: BaseException) -> InjectedFault:
     """Return a fault that raises without sending the request."""
 
     def fault(_hsm, _request):
@@ -98,7 +98,7 @@ def before(error: BaseException) -> Trouble:
     return fault
 
 
-def after(error: BaseException) -> Trouble:
+def fail_after(error: BaseException) -> InjectedFault:
     """Return a fault that sends the request and then raises."""
 
     def fault(hsm, request):
@@ -108,7 +108,7 @@ def after(error: BaseException) -> Trouble:
     return fault
 
 
-def answering(change: Callable[[Any], object]) -> Trouble:
+def alter_response(change: Callable[[Any], object]) -> InjectedFault:
     """Return a fault that sends the request and modifies the response."""
     return lambda hsm, request: change(hsm.ask(request))
 
@@ -134,28 +134,28 @@ def a_roster() -> Roster:
 
 class CoordinatorHarness(Journalled):
     def __init__(self, folder: Path) -> None:
-        self.cluster = MemoryCluster(ClusterKeys(QUICK))
+        self.cluster = MemoryCluster(ClusterKeys(FAST_ARGON2))
         self.cluster.state = _cluster_with_people()
         self.clock = Clock()
         self.journal = FailingJournal(folder / "journal.jsonl", self.clock)
         self.keeper = MemoryKeeper(a_roster())
-        self.troubles: dict[type, Trouble] = {}
+        self.troubles: dict[type, InjectedFault] = {}
         self.asked: list[requests.Request[object]] = []
-        self.sessions: list[TroubledHsm] = []
+        self.sessions: list[FaultyHsm] = []
         self.flow = self.new_flow()
 
     def new_flow(self) -> CoordinateFlow:
         """Return a new flow for the same cluster and journal, as after a restart."""
         return CoordinateFlow(self._connect, self.journal, self.clock, self.keeper)
 
-    def _connect(self) -> TroubledHsm:
-        self.sessions.append(TroubledHsm(self.cluster.session(), self))
+    def _connect(self) -> FaultyHsm:
+        self.sessions.append(FaultyHsm(self.cluster.session(), self))
         return self.sessions[-1]
 
     def log_in(self, name: str = "user1") -> LoggedIn:
         self.flow.open_session()
         role = Role.ADMIN if name in ADMINS else Role.CRYPTO_USER
-        return self.flow.log_in(name, role, word(name))
+        return self.flow.log_in(name, role, password_of(name))
 
     def key(self, label: str) -> KeyName:
         (private_key,) = (
@@ -245,7 +245,7 @@ def forms_of(receipt: Receipt) -> SignatureEncodings:
     return receipt.forms
 
 
-def a_who(name: str = "user1") -> UserRef:
+def a_user_ref(name: str = "user1") -> UserRef:
     return UserRef(name, "admin" if name in ADMINS else "crypto-user")
 
 
@@ -268,13 +268,13 @@ def public_key_of(state: ClusterData, label: str) -> bytes:
     """Return a pair's public key as PEM, read directly from the cluster's state."""
     pair = (key for key in state.keys.values() if key.label == label)
     (public,) = (key for key in pair if key.key_class == "public-key")
-    return ClusterKeys(QUICK).public_pem(public.material)
+    return ClusterKeys(FAST_ARGON2).public_pem(public.material)
 
 
 def logged_in(cluster: MemoryCluster, name: str) -> MemoryHsm:
     hsm = cluster.session()
     role = Role.ADMIN if name in ADMINS else Role.CRYPTO_USER
-    hsm.ask(requests.LogIn(name, role, word(name)))
+    hsm.ask(requests.LogIn(name, role, password_of(name)))
     return hsm
 
 
@@ -287,13 +287,13 @@ def _make(cluster: MemoryCluster, label: str, kind: KeyKind, quorum: int = 2) ->
 
 @cache
 def _cluster_with_people() -> ClusterData:
-    cluster = MemoryCluster(ClusterKeys(QUICK))
-    cluster.session().ask(requests.Activate(word("admin")))
+    cluster = MemoryCluster(ClusterKeys(FAST_ARGON2))
+    cluster.session().ask(requests.Activate(password_of("admin")))
     admin = logged_in(cluster, "admin")
     for name in ADMINS[1:]:
-        admin.ask(requests.CreateUser(name, Role.ADMIN, word(name)))
+        admin.ask(requests.CreateUser(name, Role.ADMIN, password_of(name)))
     for name in USERS:
-        admin.ask(requests.CreateUser(name, Role.CRYPTO_USER, word(name)))
+        admin.ask(requests.CreateUser(name, Role.CRYPTO_USER, password_of(name)))
     for name in (*ADMINS, *USERS):
         hsm = logged_in(cluster, name)
         token = hsm.ask(requests.GenerateToken(Service.REGISTRATION))

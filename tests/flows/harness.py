@@ -16,7 +16,7 @@ from approver_gui.signing.key_file import Secret
 from approver_gui.text import say
 from approver_gui.tokens.codec import Token
 from tests.builders import a_file
-from tests.keys.stand_ins import QUICK, Clock, MemoryBox, a_key, another_key, secret
+from tests.keys.stand_ins import FAST_ARGON2, Clock, MemoryKeyring, a_key, another_key, secret
 
 USER1 = Decision("user1", "user1", "crypto-user")
 ACKNOWLEDGED = Decision("user1", "user1", "crypto-user", acknowledgement="I asked her")
@@ -53,8 +53,8 @@ class WatchedStore(KeyStore):
 
     is_faulty = False
 
-    def __init__(self, folder: Path, box: MemoryBox, clock: Clock) -> None:
-        super().__init__(folder, lambda: box, clock, QUICK)
+    def __init__(self, folder: Path, box: MemoryKeyring, clock: Clock) -> None:
+        super().__init__(folder, lambda: box, clock, FAST_ARGON2)
         self.handed: list[UnlockedKey] = []
         self.keys: list[WatchedKey] = []
 
@@ -85,13 +85,13 @@ KEYS = {"user1": a_key, "user2": another_key}
 @cache
 def _sealed(name: str) -> tuple[bytes, dict[str, bytes]]:
     """Return the encrypted file and keyring secrets for a key in ``KEYS``."""
-    folder, keyring = Path.home() / "sealed once", MemoryBox()
-    store = KeyStore(folder, lambda: keyring, Clock(), QUICK)
+    folder, keyring = Path.home() / "sealed once", MemoryKeyring()
+    store = KeyStore(folder, lambda: keyring, Clock(), FAST_ARGON2)
     store.import_pem(name, pem_of(KEYS[name]()), None, secret(), Protection.KEYRING)
     return (folder / f"{name}.key.json").read_bytes(), keyring.secrets
 
 
-def lay_keys(folder: Path, keyring: MemoryBox, *names: str) -> None:
+def install_keys(folder: Path, keyring: MemoryKeyring, *names: str) -> None:
     """Install the named keys from ``KEYS`` in a key folder and keyring."""
     for name in names:
         data, secrets = _sealed(name)
@@ -122,8 +122,8 @@ class Harness(Journalled):
         self.stick.mkdir()
         self.keys_folder = folder / "keys"
         self.keys_folder.mkdir(mode=0o700)
-        self.clock, self.box = Clock(), MemoryBox()
-        lay_keys(self.keys_folder, self.box, "user1")
+        self.clock, self.box = Clock(), MemoryKeyring()
+        install_keys(self.keys_folder, self.box, "user1")
         self.store = WatchedStore(self.keys_folder, self.box, self.clock)
         self.journal = FailingJournal(folder / "journal.jsonl", self.clock)
         self.flow = ApproveFlow(self.store, self.journal, self.clock)

@@ -19,10 +19,10 @@ from approver_gui.hsm.types import Role
 from approver_gui.journal import Journal
 from approver_gui.keys.store import KeyStore, Protection, UnlockedKey, no_keyring
 from approver_gui.settings import AppFolders
-from tests.flows.cluster_harness import CoordinatorHarness, word
+from tests.flows.cluster_harness import CoordinatorHarness, password_of
 from tests.flows.harness import pem_of
 from tests.hsm.approvers import key_of
-from tests.keys.stand_ins import QUICK, Clock, secret
+from tests.keys.stand_ins import FAST_ARGON2, Clock, secret
 
 Files = dict[str, bytes]
 
@@ -35,7 +35,7 @@ def write_files(files: Files, folder: Path) -> None:
 @cache
 def key_file(name: str) -> Files:
     with TemporaryDirectory() as folder:
-        store = KeyStore(Path(folder), no_keyring, Clock(), QUICK)
+        store = KeyStore(Path(folder), no_keyring, Clock(), FAST_ARGON2)
         store.import_pem(name, pem_of(key_of(name)), None, secret(), Protection.PASSPHRASE_ONLY)
         return {path.name: path.read_bytes() for path in Path(folder).glob("*.key.json")}
 
@@ -60,7 +60,9 @@ class ApproverComputer:
         self._drives.mkdir()
         self._places.keys_folder.mkdir(0o700, parents=True)
         write_files(key_file(name), self._places.keys_folder)
-        self._store = PreloadedKeyStore(self._places.keys_folder, no_keyring, clock, QUICK)
+        self._store = PreloadedKeyStore(
+            self._places.keys_folder, no_keyring, clock, FAST_ARGON2
+        )
         self.restart()
 
     def restart(self) -> None:
@@ -144,7 +146,7 @@ class CoordinatorComputer(CoordinatorHarness):
         reviews = ReviewRequests(RequestStore(self.home / "open-requests"), journal, self.clock)
         reviews.start_up()
         self.flow.open_session()
-        self.flow.log_in("user1", Role.CRYPTO_USER, word("user1"))
+        self.flow.log_in("user1", Role.CRYPTO_USER, password_of("user1"))
         watched = WatchedFolder(self.inbox, FileKinds.TOKENS)
         self.instances.append(CoordinatorInstance(self.flow, reviews, watched))
 

@@ -4,7 +4,7 @@
 import pytest
 
 from tests.builders import a_file
-from tests.flows.approving.operation import lay
+from tests.flows.approving.operation import write_token
 from tests.headless.console import Console
 
 
@@ -31,4 +31,4 @@ def token_file(tmp_path):
 def laid(tmp_path):
     """Return the path of a token that has its sheet and payload in the same folder."""
     (folder := tmp_path / "stick").mkdir()
-    return lay(folder)
+    return write_token(folder)

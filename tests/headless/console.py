@@ -21,14 +21,14 @@ from approver_gui.headless.terminal import Prompt, Terminal
 from approver_gui.keys.store import SecretStore
 from approver_gui.settings import AppFolders
 from approver_gui.text import say
-from tests.keys.stand_ins import PASSPHRASE, QUICK, Clock, MemoryBox, no_box
+from tests.keys.stand_ins import FAST_ARGON2, PASSPHRASE, Clock, MemoryKeyring, raise_no_keyring
 
 ROOT = Path(__file__).parents[2]
 SAMPLE = ROOT / "tests/data/user-service.unsigned.json"
 
 
 @dataclass(frozen=True, slots=True)
-class Ended:
+class CommandResult:
     code: int
     out: str
     err: str
@@ -49,7 +49,7 @@ class Console:
         self.clock = Clock()
         self.released_at = self.clock()
         self.is_windows = False
-        self.box: SecretStore | None = MemoryBox()
+        self.box: SecretStore | None = MemoryKeyring()
         self.asked: list[str] = []  # every prompt, in order
 
     def run(
@@ -57,7 +57,7 @@ class Console:
         *argv: object,
         typed: Sequence[str | BaseException] = (),
         out: TextIO | None = None,
-    ) -> Ended:
+    ) -> CommandResult:
         """Run one command. ``typed`` has the answers to its prompts, in order."""
         written, remarks, answers = out or io.StringIO(), io.StringIO(), iter(typed)
 
@@ -73,13 +73,13 @@ class Console:
             {},
             self.clock,
             self._open_box,
-            QUICK,
+            FAST_ARGON2,
             self.released_at,
             is_windows=self.is_windows,
         )
         code = main([self.where, str(self.home), *map(str, argv)], ports)
         output = written.getvalue() if isinstance(written, io.StringIO) else ""
-        return Ended(code, output, remarks.getvalue())
+        return CommandResult(code, output, remarks.getvalue())
 
     def make_key(self) -> None:
         """Generate the key ``mine``, protected only by PASSPHRASE."""
@@ -92,21 +92,21 @@ class Console:
         return [entry["act"] for entry in shown["entries"]]
 
     def _open_box(self) -> SecretStore:
-        return self.box or no_box()
+        return self.box or raise_no_keyring()
 
 
 def fail_on_prompt(_question):
     raise UsageError(say("Nobody is here"), say("Nobody."), say("Come."))
 
 
-def run_alone(
+def run_directly(
     run: Callable[[Terminal, Namespace], int], *argv: object, typed: Prompt = fail_on_prompt
-) -> Ended:
+) -> CommandResult:
     """Call a command's function directly, bypassing ``main``."""
     out, err = io.StringIO(), io.StringIO()
     arguments = parse_arguments([*map(str, argv)])
     code = run(Terminal(out, err, typed, typed), arguments)
-    return Ended(code, out.getvalue(), err.getvalue())
+    return CommandResult(code, out.getvalue(), err.getvalue())
 
 
 @contextmanager
@@ -139,10 +139,10 @@ def start(
     return subprocess.Popen(line, cwd=ROOT, env=variables, **{**pipes, **streams})
 
 
-def child(*argv: object, data: bytes = b"", **more: Any) -> Ended:
+def child(*argv: object, data: bytes = b"", **more: Any) -> CommandResult:
     with start(*argv, **more) as process:
         out, err = process.communicate(data)
-    return Ended(process.returncode, out.decode(), err.decode())
+    return CommandResult(process.returncode, out.decode(), err.decode())
 
 
 def bare_environment(home: Path) -> dict[str, str]:

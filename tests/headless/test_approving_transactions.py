@@ -5,7 +5,7 @@ import pytest
 
 from approver_gui.tokens.codec import parse
 from tests.coins.wallet import PAYEE, bitcoin_payment, ethereum_payment
-from tests.flows.approving.operation import lay
+from tests.flows.approving.operation import write_token
 from tests.flows.approving.transactions import Transaction
 from tests.headless.codes import DONE, FILE, REFUSED
 from tests.keys.stand_ins import PASSPHRASE
@@ -78,7 +78,7 @@ def test_inspect_uses_the_history_of_payees_and_keys(keyed, paths, out, tmp_path
     assert sign(keyed, paths[0], out).code == DONE
     (second,) = Transaction(attempt=1).write(tmp_path / "second")
     assert keyed.run("inspect", second, "--json").json["verdict"] == "good"
-    result = keyed.run("inspect", lay(out.parent), "--json").json
+    result = keyed.run("inspect", write_token(out.parent), "--json").json
     assert result["transaction"] is None
     assert [check["id"] for check in result["checks"] if check["verdict"] == "stop"] == ["X14"]
 

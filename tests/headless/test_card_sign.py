@@ -19,7 +19,7 @@ from tests.keys.soft_card import (
     soft_card,
     take_into_use,
 )
-from tests.keys.stand_ins import QUICK, no_box
+from tests.keys.stand_ins import FAST_ARGON2, raise_no_keyring
 
 __all__ = ["odd_card", "soft_card"]
 pytestmark = [needs_odd_card, pytest.mark.long]
@@ -29,7 +29,9 @@ WHO = ("--key", "mine", "--as", "user1", "--role", "crypto-user")
 @pytest.fixture
 def store(console, odd_card) -> KeyStore:
     folder = console.places.keys_folder
-    store = KeyStore(folder, no_box, console.clock, QUICK, connect_card=SmartCardClient)
+    store = KeyStore(
+        folder, raise_no_keyring, console.clock, FAST_ARGON2, connect_card=SmartCardClient
+    )
     take_into_use(store, odd_card.module)
     return store
 

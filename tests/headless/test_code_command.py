@@ -8,7 +8,7 @@ from approver_gui.codes.pictures import MAX_PICTURE_BYTES
 from approver_gui.codes.series import split
 from approver_gui.flows.approving.batches import save_all
 from tests.builders import a_file, a_login_token, a_service_token
-from tests.flows.approving.operation import AT_ANY_RATE, SALARIES, lay
+from tests.flows.approving.operation import DESPITE_FINDINGS, SALARIES, write_token
 from tests.flows.approving.test_inbox import Approver, transaction
 from tests.flows.evidence.test_receipt_rejections import a_rejection
 from tests.flows.harness import pem_of
@@ -31,7 +31,7 @@ def folders(tmp_path):
 
 def test_token_and_approval_make_round_trip_as_qr_code_images(keyed, folders, tmp_path):
     here, remote, pictures = folders
-    token = lay(here)
+    token = write_token(here)
     sheet = here / "request.sheet.json"
     files = (token, sheet, token.with_name(SALARIES))
 
@@ -72,7 +72,11 @@ def test_token_and_approval_make_round_trip_as_qr_code_images(keyed, folders, tm
     ],
 )
 def test_code_command_explains_each_refusal(console, tmp_path, dice, args, code, message):
-    paths = {"token": lay(tmp_path), "large": tmp_path / "large", "login": tmp_path / "login"}
+    paths = {
+        "token": write_token(tmp_path),
+        "large": tmp_path / "large",
+        "login": tmp_path / "login",
+    }
     paths["large"].write_bytes(dice.randbytes(100_000))
     paths["login"].write_bytes(a_file(a_login_token()))
     paths["key"] = tmp_path / "key"
@@ -96,7 +100,7 @@ def test_show_command_includes_the_payload_if_it_fits_in_the_qr_codes(
     console, folders, dice, size, options, expected, remark
 ):
     source, target, pictures = folders
-    token = lay(source, payload=dice.randbytes(size) or None)
+    token = write_token(source, payload=dice.randbytes(size) or None)
     result = console.run("code", "show", token, *options, "--out", pictures, "--json")
     assert remark in result.err
     console.run("code", "read", *result.json["files"], "--out", target)
@@ -136,7 +140,7 @@ def test_files_with_the_same_name_are_all_transferred(console, folders):
 
 def test_signed_tokens_of_one_transaction_are_one_reply(console, tmp_path):
     approver = Approver(tmp_path)
-    signed = approver.approve(transaction(approver), AT_ANY_RATE)
+    signed = approver.approve(transaction(approver), DESPITE_FINDINGS)
     save_all(approver.flow, [signed])
     paths = sorted(signed.opened.path.parent.glob("*.signed.json"))
     assert len(paths) > 1

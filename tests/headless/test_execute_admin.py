@@ -22,7 +22,7 @@ from approver_gui.tokens.statements import headline, sheet_statements
 from tests.cluster.foundry import Ca, certificates, der, of_length, pem, signed_by
 from tests.flows.cluster_harness import ADMINS
 from tests.headless.codes import DONE
-from tests.headless.test_execute_command import Counter
+from tests.headless.test_execute_command import ExecuteHarness
 
 FIRST, SECOND, THIRD = (Ca(name, "P-256") for name in ("First CA", "Second CA", "Third CA"))
 NEW_PASSWORD = "a new password"
@@ -33,7 +33,7 @@ def root_pem(ca: Ca) -> bytes:
     return certificates([ca])[0]
 
 
-class AdminTerminal(Counter):
+class AdminTerminal(ExecuteHarness):
     """A terminal connected to an hsm2m.medium cluster that needs two admin approvals."""
 
     def __init__(self, folder: Path) -> None:

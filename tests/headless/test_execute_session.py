@@ -19,7 +19,7 @@ from approver_gui.tokens.voters import Policy
 from tests.flows.cluster_harness import a_roster
 from tests.headless.codes import DONE, REFUSED, TOO_FEW
 from tests.headless.console import Console
-from tests.headless.test_execute_command import BatchTerminal, Counter, both
+from tests.headless.test_execute_command import BatchTerminal, ExecuteHarness, both
 from tests.headless.test_execute_transaction import TransactionTerminal
 from tests.headless.test_request_command import request_signature
 from tests.hsm.approvers import approved_sheet
@@ -29,7 +29,7 @@ from tests.ui.coordinator.ceremony.test_objections import rejected
 
 @pytest.fixture
 def terminal(tmp_path):
-    return Counter(tmp_path)
+    return ExecuteHarness(tmp_path)
 
 
 def block_rejections(terminal):
@@ -237,7 +237,7 @@ def test_damaged_rejection_blocks_execution_if_rejections_do(terminal):
 
 @pytest.mark.parametrize("name", ["user3", "user9"])
 def test_open_late_warning_is_repeated_until_the_report_command_closes_it(tmp_path, name):
-    terminal = Counter(tmp_path)
+    terminal = ExecuteHarness(tmp_path)
     (first := tmp_path / "first").mkdir()
     terminal.token, replies = first / "token.json", [terminal.hand_in("user1", "user2")]
     request = request_signature(terminal)

@@ -21,10 +21,18 @@ from approver_gui.tokens.operation_file import parse_operation
 from tests.coins import wallet
 from tests.flows.ceremony.test_review_requests import rejection_of
 from tests.flows.ceremony.test_transactions import on_request, zeroed
-from tests.flows.cluster_harness import USERS, _make, after, before, lost, refused, unknown
+from tests.flows.cluster_harness import (
+    USERS,
+    _make,
+    fail_after,
+    fail_before,
+    hsm_refusal,
+    lost_session,
+    unknown_outcome,
+)
 from tests.headless.codes import CLUSTER, DONE, FILE, REFUSED, TOO_FEW, UNKNOWN
 from tests.headless.console import PASSPHRASE
-from tests.headless.test_execute_command import Counter
+from tests.headless.test_execute_command import ExecuteHarness
 from tests.headless.test_request_command import (
     approver_console,
     create,
@@ -40,7 +48,7 @@ UNLIMITED = wallet.ethereum_payment(
 )
 
 
-class TransactionTerminal(Counter):
+class TransactionTerminal(ExecuteHarness):
     """A terminal whose cluster has a secp256k1 key, with a PSBT of three inputs."""
 
     def __init__(self, folder, inputs=3, quorum=2) -> None:
@@ -140,7 +148,7 @@ def test_json_output_has_the_usual_result_fields_and_an_extra_transaction_field(
     terminal.token = terminal.token.parent
     output = terminal.sign("--json", meanwhile=[terminal.approve()]).json
     (tmp_path / "other").mkdir()
-    other = Counter(tmp_path / "other")
+    other = ExecuteHarness(tmp_path / "other")
     single = other.sign("--json", meanwhile=[other.hand_in("user2", "user3")]).json
     assert output.keys() == {*single, "transaction"}
     assert (output["stage"], output["signature"]) == ("executed", str(terminal.out))
@@ -268,7 +276,7 @@ def test_no_token_file_is_written_if_the_cluster_allows_only_one_token(terminal)
 
 
 def test_error_is_raised_if_the_hsm_refuses_the_first_signature(terminal):
-    terminal.desk.troubles[Sign] = before(refused())
+    terminal.desk.troubles[Sign] = fail_before(hsm_refusal())
     with pytest.raises(HsmRefusedError):
         terminal.sign(meanwhile=[terminal.approve()])
     assert terminal.desk.asked_for(Sign) == 1
@@ -277,9 +285,9 @@ def test_error_is_raised_if_the_hsm_refuses_the_first_signature(terminal):
 @pytest.mark.parametrize(
     ("fault", "code"),
     [
-        (before(refused()), CLUSTER),
-        (before(lost()), CLUSTER),
-        (after(unknown()), UNKNOWN),
+        (fail_before(hsm_refusal()), CLUSTER),
+        (fail_before(lost_session()), CLUSTER),
+        (fail_after(unknown_outcome()), UNKNOWN),
         (zeroed, REFUSED),
     ],
 )

@@ -21,8 +21,8 @@ from approver_gui.verify import verify_receipt
 from tests.flows.ceremony.test_recipient_files import succeeds
 from tests.flows.cluster_harness import DOCUMENT, a_roster
 from tests.headless.codes import DONE, FILE, REFUSED, USAGE
-from tests.headless.console import Console, run_alone
-from tests.headless.test_execute_command import BatchTerminal, Counter, both
+from tests.headless.console import Console, run_directly
+from tests.headless.test_execute_command import BatchTerminal, ExecuteHarness, both
 from tests.headless.test_request_command import create
 from tests.hsm.approvers import approved_sheet
 from tests.pki.foreign_drafts import certificate_draft, certificate_of, crl_draft, csr_draft
@@ -30,7 +30,7 @@ from tests.pki.foreign_drafts import certificate_draft, certificate_of, crl_draf
 
 @pytest.fixture
 def terminal(tmp_path):
-    return Counter(tmp_path)
+    return ExecuteHarness(tmp_path)
 
 
 def saved(terminal, name, data):
@@ -291,7 +291,7 @@ def test_hsm_public_key_writes_a_new_pem_file(terminal):
     cluster = terminal.desk
     context = ExecuteContext(cluster._connect, cluster.journal, cluster.clock, terminal.roster)
     export = partial(
-        run_alone,
+        run_directly,
         partial(public_key_command.run, context=context),
         *("hsm", "public-key", "--connect", "embedded:x", "--as", "user2"),
         *("--role", "crypto-user", "--out", terminal.out, "--key"),

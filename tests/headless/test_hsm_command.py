@@ -24,7 +24,7 @@ from approver_gui.hsm.requests import DescribeHsms, ListQuorumValues, ListUsers
 from approver_gui.hsm.tool_host import TimeLimits
 from approver_gui.text import say
 from tests.headless.codes import CLUSTER, DONE, FILE, USAGE
-from tests.headless.console import ROOT, run_alone
+from tests.headless.console import ROOT, run_directly
 from tests.hsm.embedded.owned import owned_cluster
 
 ONE_HSM = HsmInfo("Marvell", "LS2", "5.0", "2 [FIPS mode]")
@@ -199,7 +199,7 @@ SHORT_LIMITS = TimeLimits(5.0, command_s=0.5, prompt_s=0.5, echo_s=0.5, goodbye_
 
 
 def checked(*args, limits=SHORT_LIMITS):
-    return run_alone(partial(hsm_command.run, limits=limits), "hsm", "check", *args)
+    return run_directly(partial(hsm_command.run, limits=limits), "hsm", "check", *args)
 
 
 def test_unexpected_response_fails_only_its_own_step(tmp_path):

@@ -16,7 +16,7 @@ from approver_gui.tokens.codec import parse
 from approver_gui.tokens.rejection import REJECTION_TYPE
 from approver_gui.tokens.voters import Policy
 from tests.builders import a_file, a_service_token, a_signature, an_approval
-from tests.flows.approving.operation import lay
+from tests.flows.approving.operation import write_token
 from tests.headless.codes import DONE, REFUSED, TOO_FEW, USAGE
 from tests.headless.console import Console, piped
 from tests.hsm.approvers import key_of
@@ -286,7 +286,7 @@ def test_roster_is_required_if_team_may_have_a_policy(custodian, sign):
 
 def test_roster_is_required_only_for_this_tokens_sheet(custodian, tmp_path):
     (folder := tmp_path / "sent").mkdir()
-    sent = lay(folder)
+    sent = write_token(folder)
     (sheet,) = folder.glob("*.sheet.json")
     put("token.sheet.json", sheet.read_bytes())
     files = ("ann.sig.bin", "ben.sig.bin", "ann.pub", "ben.pub")

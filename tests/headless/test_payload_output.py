@@ -9,13 +9,13 @@ from approver_gui.headless.payload_output import MAX_CHANGES, MAX_ROWS, MAX_VALU
 from approver_gui.payloads.preview import MAX_DRAWN_BYTES
 from tests.builders import a_file
 from tests.flows.approving.operation import (
+    CREATE_USER,
     PAYLOAD,
-    USER,
-    WITH_RSA,
+    RSA_ARGUMENTS,
     a_sheet,
     key_token,
-    lay,
-    lay_payload,
+    write_payload,
+    write_token,
 )
 from tests.headless.codes import DONE, FILE
 from tests.keys.stand_ins import PASSPHRASE
@@ -32,7 +32,7 @@ def inspect(console, tmp_path):
 
     def run(name: str, payload: bytes, *options: str):
         folder = tmp_path / f"request-{len([*tmp_path.iterdir()])}"
-        return console.run("inspect", lay_payload(folder, name, payload), *options)
+        return console.run("inspect", write_payload(folder, name, payload), *options)
 
     return run
 
@@ -40,7 +40,9 @@ def inspect(console, tmp_path):
 @pytest.fixture
 def token_without_payload(tmp_path) -> Path:
     (folder := tmp_path / "request").mkdir()
-    return lay(folder, sheet=a_sheet(key_token(), arguments=WITH_RSA), payload=None)
+    return write_token(
+        folder, sheet=a_sheet(key_token(), arguments=RSA_ARGUMENTS), payload=None
+    )
 
 
 def test_extra_fields_of_a_payment_are_shown_under_its_row(inspect):
@@ -122,7 +124,7 @@ def test_json_distinguishes_a_missing_payload_from_an_operation_that_has_no_payl
     (without_sheet := tmp_path / "token.json").write_bytes(a_file(key_token()))
     assert payload_of(token_without_payload)["coverage"] == "none"
     assert payload_of(without_sheet)["coverage"] == "none"
-    assert payload_of(USER.laid(tmp_path / "user", 1)) is None
+    assert payload_of(CREATE_USER.laid(tmp_path / "user", 1)) is None
 
 
 def test_local_payload_copy_is_shown_only_if_it_matches_the_sheet(
@@ -160,17 +162,17 @@ def test_payload_given_to_sign_is_recognised_as_identical_by_a_later_inspect(
     assert "Firm 2" in result.out
     (folder := tmp_path / "other").mkdir()
     token = key_token(requester="user8")
-    other = lay(folder, token, a_sheet(token, requester="user8"), payload=None)
+    other = write_token(folder, token, a_sheet(token, requester="user8"), payload=None)
     assert "identical, byte for byte" in keyed.run("inspect", other, *options[:2]).out
 
 
 @pytest.mark.long
 def test_list_of_payload_changes_is_truncated_unless_the_all_option_is_given(keyed, tmp_path):
     common = "".join(f"setting {number}\n" for number in range(200))
-    first = lay_payload(tmp_path / "first", "a.txt", common.encode())
+    first = write_payload(tmp_path / "first", "a.txt", common.encode())
     keyed.run("sign", first, *SIGNER, "--out", tmp_path / "signed.json", typed=(PASSPHRASE,))
     added = "".join(f"line-{letter * 3}\n" for letter in map(chr, range(65, 70 + MAX_CHANGES)))
-    second = lay_payload(tmp_path / "second", "a.txt", (common + added).encode(), hsms=2)
+    second = write_payload(tmp_path / "second", "a.txt", (common + added).encode(), hsms=2)
 
     def changes(*options: str) -> str:
         output = keyed.run("inspect", second, *options).out
@@ -184,7 +186,7 @@ def test_inspect_shows_that_a_ca_certificate_can_issue_certificates_for_any_name
     console, tmp_path
 ):
     data = certificate(CA, subject="Sub", key=STRANGER)
-    output = console.run("inspect", lay_payload(tmp_path / "draft", "sub.tbs", data)).out
+    output = console.run("inspect", write_payload(tmp_path / "draft", "sub.tbs", data)).out
     expected = (
         "Sub can issue certificates for any name, including CA certificates "
         "(validity: 2026-01-01"
@@ -194,8 +196,8 @@ def test_inspect_shows_that_a_ca_certificate_can_issue_certificates_for_any_name
 
 def test_inspect_names_the_approved_certificate_that_a_crl_revokes(keyed, tmp_path):
     data = certificate(subject="pay.example.com", key=STRANGER)
-    issued = lay_payload(tmp_path / "first", "pay.tbs", data)
-    revoking = lay_payload(tmp_path / "second", "crl.tbs", crl(1, [1]), hsms=2)
+    issued = write_payload(tmp_path / "first", "pay.tbs", data)
+    revoking = write_payload(tmp_path / "second", "crl.tbs", crl(1, [1]), hsms=2)
     assert "pay.example.com" not in keyed.run("inspect", revoking).out
     out = tmp_path / "signed.json"
     assert keyed.run("sign", issued, *SIGNER, "--out", out, typed=(PASSPHRASE,)).code == DONE

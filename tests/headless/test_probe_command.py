@@ -44,7 +44,7 @@ from tests.hsm.embedded.in_file import FIRST, FileCluster
 from tests.hsm.embedded.memory import SERIALS, START, MemoryCluster
 from tests.hsm.harness import activated, as_user, password
 from tests.hsm.ssh_server import SshServer, why_no_ssh
-from tests.keys.stand_ins import QUICK
+from tests.keys.stand_ins import FAST_ARGON2
 
 PASSWORD = password("admin").reveal().decode()
 IN_PROCESS = (
@@ -65,7 +65,7 @@ class Site:
     """An in-memory cluster, and a computer that probes it. ``before`` sees each request."""
 
     def __init__(self, folder, serials=SERIALS, *, is_activated=True):
-        self.cluster = MemoryCluster(ClusterKeys(QUICK), serials)
+        self.cluster = MemoryCluster(ClusterKeys(FAST_ARGON2), serials)
         if is_activated:
             activated(self.cluster)
         self.folder, self.places = folder, AppFolders.under(folder / "home")

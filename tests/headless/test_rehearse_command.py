@@ -12,7 +12,7 @@ from approver_gui.errors import UsageError
 from approver_gui.flows.rehearsal.rehearsal_cluster import RehearsalStep
 from approver_gui.headless import rehearse_command
 from tests.headless.codes import BUG, DONE
-from tests.headless.console import Ended, run_alone
+from tests.headless.console import CommandResult, run_directly
 
 STEP = RehearsalStep(1, "make a cluster", "as it should be", holds=True)
 
@@ -34,8 +34,8 @@ class FakeRehearsal:
         return self._steps
 
 
-def run(rehearsal: FakeRehearsal, *argv: object) -> Ended:
-    return run_alone(partial(rehearse_command.run, perform=rehearsal), "rehearse", *argv)
+def run(rehearsal: FakeRehearsal, *argv: object) -> CommandResult:
+    return run_directly(partial(rehearse_command.run, perform=rehearsal), "rehearse", *argv)
 
 
 def test_rehearse_shows_every_step_and_removes_work_folder():

@@ -27,9 +27,9 @@ from approver_gui.tokens.voters import Policy
 from tests.flows.ceremony.test_review_requests import rejection_of, reply
 from tests.flows.cluster_harness import ADMINS, USERS, a_roster
 from tests.headless.codes import DONE, REFUSED, TOO_FEW
-from tests.headless.console import PASSPHRASE, Console, run_alone
+from tests.headless.console import PASSPHRASE, Console, run_directly
 from tests.headless.test_execute_admin import FIRST, AdminTerminal, root_pem
-from tests.headless.test_execute_command import Counter
+from tests.headless.test_execute_command import ExecuteHarness
 from tests.hsm.approvers import approved, key_of
 from tests.payloads.real_life import SUPPLIERS, payments
 from tests.ui.coordinator.ceremony.test_objections import rejected
@@ -37,10 +37,10 @@ from tests.ui.coordinator.ceremony.test_objections import rejected
 pytestmark = pytest.mark.long
 
 
-def create(terminal: Counter, *options: object, who: str = "user1") -> Path:
+def create(terminal: ExecuteHarness, *options: object, who: str = "user1") -> Path:
     cluster, role = terminal.desk, "admin" if who in ADMINS else "crypto-user"
     context = ExecuteContext(cluster._connect, cluster.journal, cluster.clock, terminal.roster)
-    ended = run_alone(
+    ended = run_directly(
         partial(request_command.create, context=context),
         *("request", "create", "--connect", "embedded:x", "--as", who, "--role", role),
         *(*options, "--out", terminal.stick, "--json"),
@@ -49,12 +49,12 @@ def create(terminal: Counter, *options: object, who: str = "user1") -> Path:
     return Path(ended.json["requests"][0]["file"])
 
 
-def request_signature(terminal: Counter) -> Path:
+def request_signature(terminal: ExecuteHarness) -> Path:
     return create(terminal, "--sign", terminal.folder / "payment.json", "--key", "release-key")
 
 
 def test_request_stays_open_after_too_few_approvals_and_is_closed_once_executed(tmp_path):
-    terminal = Counter(tmp_path)
+    terminal = ExecuteHarness(tmp_path)
     options = ("--request", request_signature(terminal), "--out", terminal.out)
     terminal.desk.pass_time(24 * 60 * 60)
     assert terminal.run(*options, meanwhile=[terminal.hand_in("user2")]).code == TOO_FEW
@@ -70,7 +70,7 @@ def test_request_stays_open_after_too_few_approvals_and_is_closed_once_executed(
 def test_no_token_is_requested_for_a_wrong_payload_wrong_requester_or_expired_request(
     tmp_path, fault
 ):
-    terminal = Counter(tmp_path)
+    terminal = ExecuteHarness(tmp_path)
     request, payload = request_signature(terminal), terminal.stick / "payment.json"
     if fault == "changed":
         payload.write_bytes(payload.read_bytes()[::-1])
@@ -87,11 +87,11 @@ def test_no_token_is_requested_for_a_wrong_payload_wrong_requester_or_expired_re
 @pytest.mark.parametrize("option", [("--key", "release-key"), ("--new-role", "crypto-user")])
 def test_operation_options_are_refused_with_a_request(tmp_path, option):
     with pytest.raises(UsageError, match=option[0]):
-        Counter(tmp_path).run("--request", "r.json", *option)
+        ExecuteHarness(tmp_path).run("--request", "r.json", *option)
 
 
 def test_execute_refuses_a_request_whose_record_is_missing(tmp_path):
-    terminal = Counter(tmp_path)
+    terminal = ExecuteHarness(tmp_path)
     request = request_signature(terminal)
     shutil.rmtree(tmp_path / "open-requests")
     with pytest.raises(RefusedError, match="Unknown request"):
@@ -112,7 +112,7 @@ def save_replies(path: Path, *names: str, make=reply) -> list[Path]:
 def test_payload_is_not_saved_with_the_token_by_default_if_all_approvers_accepted_it(
     tmp_path, options, is_folder
 ):
-    terminal, tokens = Counter(tmp_path), tmp_path / "tokens"
+    terminal, tokens = ExecuteHarness(tmp_path), tmp_path / "tokens"
     tokens.mkdir()
     request = request_signature(terminal)
     save_replies(request, *USERS)
@@ -124,7 +124,7 @@ def test_payload_is_not_saved_with_the_token_by_default_if_all_approvers_accepte
 
 
 def test_execute_reports_a_rejection_of_the_request(tmp_path):
-    terminal = Counter(tmp_path)
+    terminal = ExecuteHarness(tmp_path)
     request = request_signature(terminal)
     save_replies(request, "user3", make=rejection_of)
     options = ("--request", request, "--out", terminal.out)
@@ -148,7 +148,7 @@ def test_execute_reports_a_rejection_of_the_request(tmp_path):
 def test_status_applies_the_policy_to_a_request_that_is_not_stored_on_this_computer(
     tmp_path, policy, names, code
 ):
-    terminal, console = Counter(tmp_path), Console(tmp_path / "home")
+    terminal, console = ExecuteHarness(tmp_path), Console(tmp_path / "home")
     request = request_signature(terminal)
     save_replies(request, *names)
     terminal.roster.write_bytes(dump_roster(replace(a_roster(), policy=policy)))
@@ -163,7 +163,7 @@ def test_status_applies_the_policy_to_a_request_that_is_not_stored_on_this_compu
 
 @pytest.mark.parametrize("command", ["merge", "tally"])
 def test_merge_and_tally_never_count_a_signature_on_a_request(tmp_path, command):
-    terminal, console = Counter(tmp_path), Console(tmp_path / "home")
+    terminal, console = ExecuteHarness(tmp_path), Console(tmp_path / "home")
     path = request_signature(terminal)
     terminal.run("--request", path, "--out", terminal.out, "--wait", 1)
     request, token = parse_request(path.read_bytes()), terminal.asked()
@@ -206,7 +206,7 @@ def test_admin_operation_is_executed_from_a_request(tmp_path, option):
 
 
 def test_batch_with_a_large_file_is_signed_from_its_requests(tmp_path):
-    terminal, files = Counter(tmp_path), tmp_path / "files"
+    terminal, files = ExecuteHarness(tmp_path), tmp_path / "files"
     for folder in (files, terminal.token, terminal.out):
         folder.mkdir()
     (files / "small.txt").write_text("small")
@@ -227,7 +227,7 @@ def test_batch_with_a_large_file_is_signed_from_its_requests(tmp_path):
 
 
 def test_damaged_record_does_not_hide_other_requests(tmp_path):
-    request_signature(Counter(tmp_path))
+    request_signature(ExecuteHarness(tmp_path))
     store = RequestStore(tmp_path / "open-requests")
     (store.folder / "unidentified" / "damaged.json").write_text("{")
     listing = store.open_requests(None)
@@ -235,12 +235,12 @@ def test_damaged_record_does_not_hide_other_requests(tmp_path):
 
 
 def test_status_refuses_a_request_from_another_computer(tmp_path):
-    request = request_signature(Counter(tmp_path))
+    request = request_signature(ExecuteHarness(tmp_path))
     ended = Console(tmp_path / "home").run("request", "status", request)
     assert (ended.code, "Unknown request" in ended.err) == (3, True)
 
 
-def approver_console(terminal: Counter, name: str) -> Console:
+def approver_console(terminal: ExecuteHarness, name: str) -> Console:
     console, path = Console(terminal.folder / name), terminal.folder / f"{name}.pem"
     console.clock = terminal.desk.clock
     key = serialization.load_der_private_key(key_of(name).der(), None)
@@ -269,13 +269,13 @@ def run_in_session(terminal, coordinator, run, command, *options):
     )
     login = ("--connect", "embedded:x", "--as", "user1", "--role", "crypto-user")
     argv = (*command, *login, *options, "--roster", terminal.roster, "--json")
-    return run_alone(
+    return run_directly(
         lambda *given: run(*given, context), *argv, typed=lambda _: "word of user1"
     )
 
 
 def test_reviewed_request_is_signed_after_its_token_is_reissued(tmp_path):
-    terminal, coordinator = Counter(tmp_path), Console(tmp_path / "coordinator")
+    terminal, coordinator = ExecuteHarness(tmp_path), Console(tmp_path / "coordinator")
     cluster, drive = terminal.desk, terminal.stick
     coordinator.clock = cluster.clock
     approvers = {name: approver_console(terminal, name) for name in ("user1", "user2", "user3")}
@@ -350,7 +350,7 @@ def test_reviewed_request_is_signed_after_its_token_is_reissued(tmp_path):
 
 
 def test_status_reports_stored_rejections_and_withdrawal(tmp_path):
-    terminal, coordinator = Counter(tmp_path), Console(tmp_path / "coordinator")
+    terminal, coordinator = ExecuteHarness(tmp_path), Console(tmp_path / "coordinator")
     options = ("--unshare", "user3", "--key", "release-key", "--out", terminal.stick)
     created = run_in_session(
         terminal, coordinator, request_command.create, ("request", "create"), *options
@@ -370,7 +370,7 @@ def test_status_reports_stored_rejections_and_withdrawal(tmp_path):
 
 
 def test_status_names_a_missing_roster_and_checks_the_rejection_again(tmp_path):
-    terminal, coordinator = Counter(tmp_path), Console(tmp_path / "coordinator")
+    terminal, coordinator = ExecuteHarness(tmp_path), Console(tmp_path / "coordinator")
     options = ("--unshare", "user3", "--key", "release-key", "--out", terminal.stick)
     request = run_in_session(
         terminal, coordinator, request_command.create, ("request", "create"), *options
@@ -386,7 +386,7 @@ def test_status_names_a_missing_roster_and_checks_the_rejection_again(tmp_path):
 
 @pytest.mark.parametrize("is_stored", [True, False])
 def test_status_reads_the_operation_folder_in_the_watched_drive(tmp_path, is_stored):
-    terminal, coordinator = Counter(tmp_path), Console(tmp_path / "coordinator")
+    terminal, coordinator = ExecuteHarness(tmp_path), Console(tmp_path / "coordinator")
     options = ("--unshare", "user3", "--key", "release-key", "--out", terminal.stick)
     created = run_in_session(
         terminal, coordinator, request_command.create, ("request", "create"), *options
@@ -406,7 +406,7 @@ def test_status_reads_the_operation_folder_in_the_watched_drive(tmp_path, is_sto
 
 
 def test_execute_reports_a_late_rejection_in_the_folder_of_a_recent_operation(tmp_path):
-    terminal = Counter(tmp_path)
+    terminal = ExecuteHarness(tmp_path)
     (first := tmp_path / "first").mkdir()
     terminal.token = first / "token.json"
     options = ("--request", request_signature(terminal), "--out", terminal.out)
@@ -419,7 +419,7 @@ def test_execute_reports_a_late_rejection_in_the_folder_of_a_recent_operation(tm
 
 
 def test_execute_reports_a_rejection_in_the_folder_of_an_earlier_token(tmp_path):
-    terminal = Counter(tmp_path)
+    terminal = ExecuteHarness(tmp_path)
     for name in ("first", "second"):
         (tmp_path / name).mkdir()
         terminal.token = tmp_path / name / "token.json"
@@ -432,7 +432,7 @@ def test_execute_reports_a_rejection_in_the_folder_of_an_earlier_token(tmp_path)
 
 
 def test_execute_names_an_absent_folder_and_continues(tmp_path):
-    terminal = Counter(tmp_path)
+    terminal = ExecuteHarness(tmp_path)
     request = request_signature(terminal).rename(tmp_path / "r.request.json")
     terminal.stick = terminal.stick.rename(tmp_path / "other")
     options = ("--request", request, "--out", terminal.out)

@@ -16,10 +16,10 @@ from approver_gui.flows.receipts import receipt_file
 from approver_gui.hsm.requests import Sign
 from approver_gui.keys.roster import Roster, dump
 from approver_gui.tokens.operation_file import new
-from tests.flows.cluster_harness import DOCUMENT, a_roster, after, unknown
+from tests.flows.cluster_harness import DOCUMENT, a_roster, fail_after, unknown_outcome
 from tests.headless.codes import DONE, REFUSED, TOO_FEW, UNKNOWN
 from tests.headless.console import Console
-from tests.headless.test_execute_command import BatchTerminal, Counter, both
+from tests.headless.test_execute_command import BatchTerminal, ExecuteHarness, both
 from tests.headless.test_execute_transaction import TransactionTerminal
 from tests.headless.test_finished_output import receipt_of, saved, sign
 from tests.headless.test_request_command import create
@@ -31,7 +31,7 @@ EXPIRED = "Caution: A certificate for the CMS signature expired at 2035-12-30"
 
 @pytest.fixture
 def terminal(tmp_path):
-    return Counter(tmp_path)
+    return ExecuteHarness(tmp_path)
 
 
 @pytest.fixture
@@ -140,7 +140,7 @@ def test_folder_of_tokens_needs_no_new_name(folders):
 
 
 def test_another_attempt_is_not_mentioned_after_an_unknown_outcome(terminal):
-    terminal.desk.troubles[Sign] = after(unknown())
+    terminal.desk.troubles[Sign] = fail_after(unknown_outcome())
     ended = terminal.sign(meanwhile=[both(terminal)])
     assert (ended.code, NEW_NAME in ended.err) == (UNKNOWN, False)
 
@@ -185,7 +185,7 @@ def cms_options(terminal):
 
 
 @pytest.mark.parametrize("is_reviewed", [False, True])
-@pytest.mark.parametrize("kind", [Counter, BatchTerminal])
+@pytest.mark.parametrize("kind", [ExecuteHarness, BatchTerminal])
 def test_expired_certificate_gets_one_caution_before_the_token(tmp_path, kind, is_reviewed):
     terminal = kind(tmp_path)
     terminal.desk.clock.now = END - timedelta(hours=1)

@@ -8,7 +8,7 @@ import pytest
 from approver_gui.cluster.aws_answers import no_credentials
 from approver_gui.hsm.embedded.cluster import Cluster
 from tests.flows.setup.runs import CLUSTER, SUBNETS
-from tests.headless.setup_site import NearSite
+from tests.headless.setup_site import InProcessSite
 from tests.journeys.test_every_hsm import at_aws, disconnect
 
 pytestmark = pytest.mark.linux_only("coordinators need Linux")
@@ -51,7 +51,7 @@ def test_finished_plan_announces_the_hsm_that_it_adds_to_an_empty_cluster(run):
 
 
 def test_command_says_that_it_uses_a_folder_called_tilde(tmp_path):
-    site = NearSite(tmp_path)
+    site = InProcessSite(tmp_path)
     site.write_plan()
     site.edit_plan(('folder = "registrations"', 'folder = "~/tokens"'))
     assert "home folder" not in site.run("--dry-run").err

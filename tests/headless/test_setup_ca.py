@@ -15,10 +15,10 @@ from approver_gui.flows.setup.plan import parse_plan
 from approver_gui.headless import authority_command
 from approver_gui.journal import Journal
 from approver_gui.keys.store import Protection
-from tests.cluster.foundry import papers
+from tests.cluster.foundry import hsm_certificates
 from tests.flows.setup.runs import CLUSTER, SUBNETS, Run, move_to_aws
-from tests.headless.console import piped, run_alone
-from tests.headless.setup_site import NearSite, now
+from tests.headless.console import piped, run_directly
+from tests.headless.setup_site import InProcessSite, now
 from tests.hsm.embedded import owned
 from tests.keys.stand_ins import PASSPHRASE, secret
 
@@ -26,7 +26,7 @@ pytestmark = [pytest.mark.linux_only, pytest.mark.long]
 
 
 def test_cluster_initialised_elsewhere_uses_the_plans_certificate_if_it_matches(tmp_path):
-    site, file = NearSite(tmp_path), tmp_path / "ca.crt"
+    site, file = InProcessSite(tmp_path), tmp_path / "ca.crt"
     site.write_plan(without='common_name = "Rehearsal issuing CA"')
     site.edit_plan(('name = "issuing"', 'certificate = "ca.crt"\nsigned = "none.crt"'))
     plane, signed = EmbeddedPlane(site.state, now), owned.signed(site.ownership().csr)
@@ -39,7 +39,7 @@ def test_cluster_initialised_elsewhere_uses_the_plans_certificate_if_it_matches(
 
 
 def test_unknown_root_names_the_setting_that_confirms_it(tmp_path):
-    site = NearSite(tmp_path)
+    site = InProcessSite(tmp_path)
     site.write_plan(has_roots=False)
     assert "fingerprint to a [[roots]] table" in site.run().err
 
@@ -76,30 +76,30 @@ def test_command_names_the_issuing_certificate_to_configure_cli(tmp_path):
 REHEARSED = "The CA issuing was created for a rehearsal"
 
 
-def rehearse(site: NearSite) -> NearSite:
+def rehearse(site: InProcessSite) -> InProcessSite:
     """Set up another, embedded cluster in the site's home, as far as its activation."""
     (folder := site.folder / "rehearsal").mkdir()
-    rehearsal = NearSite(folder)
+    rehearsal = InProcessSite(folder)
     rehearsal.places = site.places
     rehearsal.write_plan()
     assert REHEARSED not in run_script(rehearsal).err
     return rehearsal
 
 
-def run_script(site: NearSite, name: str = "issuing"):
+def run_script(site: InProcessSite, name: str = "issuing"):
     with piped(f'[passphrases]\n{name} = "{PASSPHRASE}"') as descriptor:
         return site.run_bare("--secrets-fd", descriptor)
 
 
 @pytest.fixture
-def real(tmp_path) -> NearSite:
-    site = NearSite(tmp_path)
+def real(tmp_path) -> InProcessSite:
+    site = InProcessSite(tmp_path)
     site.write_plan(more="[host]\nskip = true\n")
     move_to_aws(site, f'id = "{CLUSTER}"\n').zones = ["zone-a", "zone-b"]
     return site
 
 
-def is_initialised(site: NearSite) -> bool:
+def is_initialised(site: InProcessSite) -> bool:
     return EmbeddedPlane(site.state, now).clusters()[0].is_initialised
 
 
@@ -161,10 +161,10 @@ def test_sign_csr_asks_a_person_and_warns_a_script_about_a_rehearsal_ca(real):
     rehearsal = rehearse(real)
     manager = authority_manager(real.context().ports)
     assert not manager.rehearsal_warnings(rehearsal.ownership().csr)
-    (file := real.folder / "real.csr").write_bytes(papers().csr)
+    (file := real.folder / "real.csr").write_bytes(hsm_certificates().csr)
     key = inspect_csr(file.read_bytes()).key_fingerprint.hex()
     argv = ("cluster", "sign-csr", file, "--authority", "issuing", "--key-words", key)
-    run = partial(run_alone, partial(authority_command.run, care=manager), *argv)
+    run = partial(run_directly, partial(authority_command.run, care=manager), *argv)
     with pytest.raises(RefusedError, match="rehearsal"):
         run(typed=lambda _prompt: "")
     with piped(PASSPHRASE) as descriptor:

@@ -32,14 +32,14 @@ from approver_gui.settings import AppFolders
 from approver_gui.signing.key_file import Secret
 from approver_gui.text import say, to_pgp_words
 from approver_gui.tokens.codec import digests, parse
-from tests.cluster.foundry import DAY, certificates, lay_down, of_length, signed_by
-from tests.flows.cluster_harness import after, before, unknown
+from tests.cluster.foundry import DAY, certificates, of_length, signed_by, write_certificates
+from tests.flows.cluster_harness import fail_after, fail_before, unknown_outcome
 from tests.flows.setup.runs import SlowPlane, move_to_aws
 from tests.headless.codes import CLUSTER, DONE, LOCKED, REFUSED, TOO_FEW, UNKNOWN, USAGE
 from tests.headless.console import Console, everything_below
-from tests.headless.setup_site import DECLINED, USERS, WORD, NearSite, Site, now
+from tests.headless.setup_site import DECLINED, PASSWORD, USERS, InProcessSite, Site, now
 from tests.hsm.approvers import public_pem, signed
-from tests.hsm.embedded.owned import quick_foundry
+from tests.hsm.embedded.owned import fast_certificates
 from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE
 from tests.pki.foreign_drafts import certificate_of
 
@@ -53,7 +53,7 @@ COMPANY_CA = 'certificate = "company.pem"\nsigned = "signed.crt"\n'
 @pytest.fixture(scope="module")
 def completed_run(tmp_path_factory):
     """Run the whole plan, and return the ``Site`` and the result of the run."""
-    site = NearSite(tmp_path_factory.mktemp("site"))
+    site = InProcessSite(tmp_path_factory.mktemp("site"))
     site.give_keys(*USERS)
     site.write_plan()
     return site, site.run()
@@ -62,7 +62,7 @@ def completed_run(tmp_path_factory):
 @pytest.fixture
 def site(tmp_path):
     """Return a ``Site`` whose plan has no local signing keys."""
-    site = NearSite(tmp_path)
+    site = InProcessSite(tmp_path)
     site.write_plan()
     return site
 
@@ -99,7 +99,7 @@ def test_single_run_takes_new_cluster_to_first_signature(completed_run):
     assert (key.label, key.use_quorum, key.shared_with) == ("release-key", 2, USERS[1:])
     assert "execution_done" in site.acts()
     kept = b"".join(data for data in everything_below(site.folder).values() if data)
-    for secret in (WORD, PASSPHRASE):
+    for secret in (PASSWORD, PASSPHRASE):
         assert secret not in ended.out + ended.err
         assert secret.encode() not in kept
 
@@ -166,7 +166,9 @@ def test_setup_pauses_for_registrations_and_accepts_signed_files_with_any_name(s
 
 
 def test_setup_collects_admin_approvals_to_raise_the_user_quorum_value(tmp_path):
-    site = NearSite(tmp_path, admins=("admin", "officer1", "officer2"), quorum="admins = 2\n")
+    site = InProcessSite(
+        tmp_path, admins=("admin", "officer1", "officer2"), quorum="admins = 2\n"
+    )
     site.give_keys(*site.everybody)
     site.write_plan(without="rehearse = true\n")
     ended = site.run()
@@ -184,7 +186,7 @@ def test_setup_collects_admin_approvals_to_raise_the_user_quorum_value(tmp_path)
 
 
 def test_setup_shows_the_words_and_token_start_that_approvers_see(tmp_path):
-    site, seen = NearSite(tmp_path), []
+    site, seen = InProcessSite(tmp_path), []
     site.give_keys(*site.everybody)
     site.write_plan(without="rehearse = true\n")
     assert site.run().code == DONE
@@ -206,7 +208,7 @@ def test_setup_shows_the_words_and_token_start_that_approvers_see(tmp_path):
 
 
 def test_manual_setup_shows_the_aws_command_and_resumes_once_given_the_certificate(site):
-    certificates_folder = lay_down(site.folder / "papers", site.papers(), NAME)
+    certificates_folder = write_certificates(site.folder / "papers", site.papers(), NAME)
     by_hand = f'plane = "by-hand"\nid = "{NAME}"\npapers = "papers"\nregion = "eu-central-1"\n'
     site.edit_plan(
         ('plane = "embedded"\n', by_hand), ("embedded:bare.cluster", "local:tool=/nowhere/cli")
@@ -242,7 +244,7 @@ def test_setup_stops_before_initialisation_if_a_root_fingerprint_is_wrong_or_mis
 
 
 def test_step_with_unknown_outcome_is_checked_and_not_repeated(site):
-    site.troubles[Activate] = after(unknown())
+    site.troubles[Activate] = fail_after(unknown_outcome())
     ended = site.run("--wait", 0)
     assert ended.code == UNKNOWN
     assert "FAILED Activate the cluster" in ended.out
@@ -304,7 +306,7 @@ def test_setup_needs_valid_passwords_from_the_secrets_fd_or_from_prompts(site):
 
     def typed(question: str) -> str:
         asked.append(question)
-        return WORD
+        return PASSWORD
 
     assert site.run_bare("--wait", 0, typed=typed).code == TOO_FEW
     assert asked[:2] == ["New password for admin: ", "New password for admin, again: "]
@@ -355,7 +357,7 @@ def test_certificate_in_place_of_a_public_key_is_named_once(site):
 
 
 def test_no_token_is_requested_if_the_signing_key_cannot_be_unlocked(tmp_path):
-    site = NearSite(tmp_path)
+    site = InProcessSite(tmp_path)
     site.give_keys(*USERS)
     site.keys["user3"] = "mistyped"
     site.write_plan()
@@ -370,12 +372,12 @@ def test_no_token_is_requested_if_the_signing_key_cannot_be_unlocked(tmp_path):
     assert "registration_asked" not in site.acts()
     assert not site.registrations.exists()
 
-    site.troubles[RegisterQuorumKey] = before(refusal("InvalidQuorumSignature"))
+    site.troubles[RegisterQuorumKey] = fail_before(refusal("InvalidQuorumSignature"))
     ended = site.run()
     assert ended.code == CLUSTER, ended.err
     assert names(site) == []  # no token, signed file or public key
     assert ended.err.count("Removed; its token is no longer valid") == 3
-    site.troubles[RegisterQuorumKey] = before(unknown())
+    site.troubles[RegisterQuorumKey] = fail_before(unknown_outcome())
     removed = site.acts().count("dead_file_removed")
     assert site.run().code == UNKNOWN  # files are kept if the outcome is unknown
     assert (len(names(site)), site.acts().count("dead_file_removed")) == (3, removed)
@@ -501,8 +503,8 @@ def test_setup_resumes_after_company_ca_signs_csr(site):
 @pytest.fixture
 def empty_site(tmp_path):
     """Return a ``Site`` whose cluster has no HSM."""
-    Cluster.create(tmp_path / "bare.cluster", hsms=0, foundry=quick_foundry)
-    site = NearSite(tmp_path)
+    Cluster.create(tmp_path / "bare.cluster", hsms=0, foundry=fast_certificates)
+    site = InProcessSite(tmp_path)
     site.write_plan(has_roots=False, more="[host]\nskip = true\n")
     site.pauses = lambda _seconds: None
     return site
@@ -578,9 +580,12 @@ def test_missing_embedded_cluster_is_created_only_if_the_plan_states_its_hsms(si
 
 
 def test_json_result_contains_the_error_after_a_failure(site):
-    site.troubles[Activate] = after(unknown())
+    site.troubles[Activate] = fail_after(unknown_outcome())
     report = site.run("--json").json
-    assert (report["exit_code"], report["error"]["title"]) == (UNKNOWN, str(unknown().title))
+    assert (report["exit_code"], report["error"]["title"]) == (
+        UNKNOWN,
+        str(unknown_outcome().title),
+    )
     assert set(report["error"]) == {"title", "detail", "hint"}
     assert "error" not in site.run("--json", "--wait", 0).json
 
@@ -594,7 +599,7 @@ def test_json_result_contains_the_error_of_a_stopped_step(site):
 def test_prompts_ask_one_person_at_a_time_and_repeat_a_wrong_password(site):
     site.give_keys(*USERS)
     site.write_plan()
-    site.troubles[CreateUser] = before(refusal("InvalidQuorumSignature"))
+    site.troubles[CreateUser] = fail_before(refusal("InvalidQuorumSignature"))
     assert site.run().code == CLUSTER
     site.troubles.clear()
     asked: list[tuple[str, int]] = []
@@ -603,7 +608,7 @@ def test_prompts_ask_one_person_at_a_time_and_repeat_a_wrong_password(site):
         if "assphrase" in question:
             return PASSPHRASE
         asked.append((question, site.acts().count("registration_done")))
-        return WORD if len(asked) > 1 else "a wrong password"
+        return PASSWORD if len(asked) > 1 else "a wrong password"
 
     ended = site.run_bare(typed=typed)
     assert ended.code == DONE, ended.out + ended.err
@@ -619,7 +624,7 @@ def test_prompts_ask_one_person_at_a_time_and_repeat_a_wrong_password(site):
 def move_to_new_aws_cluster(site, folder):
     """Plan another cluster at AWS, while cloudhsm-cli still reaches the site's cluster."""
     (folder / "etc").mkdir(parents=True)
-    Cluster.create(folder / "new.cluster", hsms=0, foundry=quick_foundry)
+    Cluster.create(folder / "new.cluster", hsms=0, foundry=fast_certificates)
     site.write_plan(has_roots=False, more="[host]\nskip = true\n")
     move_to_aws(site, f'id = "{NAME}"\nhsms = 1\n')
     site.edit_plan(("/nowhere", f"{folder}/bin"))
@@ -633,7 +638,7 @@ def move_to_new_aws_cluster(site, folder):
 
 
 def test_no_user_is_created_if_the_host_still_reaches_an_earlier_cluster(site, tmp_path):
-    site.troubles[CreateUser] = before(refusal("InvalidQuorumSignature"))
+    site.troubles[CreateUser] = fail_before(refusal("InvalidQuorumSignature"))
     assert site.run().code == CLUSTER
     site.troubles.clear()
     site.asked.clear()
@@ -709,7 +714,7 @@ def test_cluster_is_not_initialised_with_a_ca_that_the_plan_no_longer_names(
 
 
 def test_finished_plan_reports_a_key_type_and_a_rule_that_it_cannot_apply(tmp_path):
-    site = NearSite(tmp_path)
+    site = InProcessSite(tmp_path)
     site.give_keys(*USERS)
     site.write_plan(without="rehearse = true\n", more="[rules]\nrejection_blocks = false\n")
     assert "WARNING" not in site.run().out
@@ -727,7 +732,7 @@ def test_finished_plan_reports_a_key_type_and_a_rule_that_it_cannot_apply(tmp_pa
 
 
 def test_finished_plan_warns_if_the_cluster_has_too_few_hsms(tmp_path):
-    site = NearSite(tmp_path)
+    site = InProcessSite(tmp_path)
     site.give_keys(*USERS)
     site.write_plan(has_roots=False, without="rehearse = true\n")
     site.state.unlink()
@@ -747,7 +752,7 @@ def test_plan_confirms_its_roots_again_if_the_journal_is_lost(site):
 
 
 def test_no_test_token_is_requested_if_the_approvers_keys_are_unknown(tmp_path):
-    site = NearSite(tmp_path)
+    site = InProcessSite(tmp_path)
     site.give_keys(*USERS)
     site.write_plan(without="rehearse = true\n")
     assert site.run().code == DONE

@@ -19,7 +19,7 @@ import pytest
 from approver_gui.hsm.embedded.cluster import Cluster
 from tests.headless.codes import DONE
 from tests.headless.console import everything_below
-from tests.headless.setup_site import NearSite
+from tests.headless.setup_site import InProcessSite
 from tests.killed_orders import die, kill_on_command, serve
 
 PAIR = ("user1", "user2")
@@ -65,7 +65,7 @@ class KillPoint:
 
 
 def site_in(folder):
-    site = NearSite(folder)
+    site = InProcessSite(folder)
     site.everybody = dict.fromkeys(PAIR, "crypto-user")
     site.signers = set(PAIR)
     return site

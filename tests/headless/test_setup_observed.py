@@ -20,7 +20,7 @@ from approver_gui.hsm.types import KeyClass, KeyFilter, Role
 from approver_gui.settings import AppFolders
 from approver_gui.signing.messages import Secret
 from tests.flows.setup.test_people_logins import enable_mfa
-from tests.headless.setup_site import WORD, now
+from tests.headless.setup_site import PASSWORD, now
 from tests.headless.test_setup_people import add, changes, finished, state
 
 pytestmark = pytest.mark.linux_only("coordinators need Linux")
@@ -42,7 +42,7 @@ def move_to_another_computer(site):
 
 def list_keys_later(site):
     site.clock = lambda: now() + timedelta(seconds=5)
-    flow_of(site).at_tool.find_key(Login("user1", Role.CRYPTO_USER, Secret(WORD)), "any")
+    flow_of(site).at_tool.find_key(Login("user1", Role.CRYPTO_USER, Secret(PASSWORD)), "any")
 
 
 def key_step(ended):
@@ -161,7 +161,7 @@ def test_a_plan_reports_replaced_hsms_and_continues_once_they_are_confirmed(tmp_
 def session_of(site, name):
     session = flow_of(site).at_tool.ceremonies()
     session.open_session()
-    session.log_in(name, Role.CRYPTO_USER, Secret(WORD))
+    session.log_in(name, Role.CRYPTO_USER, Secret(PASSWORD))
     return session
 
 
@@ -203,8 +203,8 @@ def test_a_typed_password_is_never_taken_as_the_successors_name(tmp_path):
     (owner,) = (it for it in flow_of(site).facts.roster.members if it.username == "user1")
     site.edit_plan(('key = "user1"', f'lost_key = "{owner.key.fingerprint().hex()}"'))
     state(site, 'leaving = ["user1"]')
-    assert "Who takes over user1?" in site.run_bare(typed=lambda _prompt: WORD).err
-    assert WORD not in site.places.journal_file.read_text()
+    assert "Who takes over user1?" in site.run_bare(typed=lambda _prompt: PASSWORD).err
+    assert PASSWORD not in site.places.journal_file.read_text()
 
 
 @pytest.mark.long

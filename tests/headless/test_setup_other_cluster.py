@@ -9,8 +9,8 @@ from approver_gui.cluster.aws_answers import no_cluster, no_credentials
 from approver_gui.flows.cluster.cluster_identity import KnownClusters
 from approver_gui.flows.cluster.embedded_cluster import EmbeddedPlane
 from approver_gui.hsm.requests import CreateUser, DescribeHsms
-from tests.flows.cluster_harness import answering
-from tests.headless.setup_site import NearSite, now
+from tests.flows.cluster_harness import alter_response
+from tests.headless.setup_site import InProcessSite, now
 from tests.hsm.embedded.owned import owned_cluster
 
 pytestmark = pytest.mark.linux_only("coordinators need Linux")
@@ -33,7 +33,7 @@ connect = "local: tool=/bin/true"
 """
 
 
-class TwoClusters(NearSite):
+class TwoClusters(InProcessSite):
     """A host that reaches either cluster. It is also their control plane."""
 
     def __init__(self, folder, first_id: str = TEST) -> None:
@@ -57,7 +57,7 @@ class TwoClusters(NearSite):
 
     def reach(self, cluster_id: str, serials: str) -> None:
         self.state = self.folder / cluster_id
-        self.troubles[DescribeHsms] = answering(
+        self.troubles[DescribeHsms] = alter_response(
             lambda hsms: tuple(replace(hsms[0], serial_number=it) for it in serials)
         )
 

@@ -15,14 +15,14 @@ from approver_gui.journal import Act
 from approver_gui.signing.messages import Secret
 from approver_gui.signing.token_file import with_signatures
 from approver_gui.tokens.codec import digests, dump, parse
-from tests.headless.setup_site import DECLINED, USERS, WORD, NearSite
+from tests.headless.setup_site import DECLINED, PASSWORD, USERS, InProcessSite
 from tests.keys.stand_ins import PASSPHRASE
 
 pytestmark = pytest.mark.linux_only("coordinators need Linux")
 
 
 def finished(folder, admins=(), more=""):
-    site = NearSite(folder, admins, "admins = 2\n" if admins else DECLINED)
+    site = InProcessSite(folder, admins, "admins = 2\n" if admins else DECLINED)
     site.give_keys(*admins, *USERS)
     site.write_plan(more=more)
     site.edit_plan(("rehearse = true\n", ""), ("use = 2\n", 'use = 2\nkind = "ec-secp256r1"\n'))
@@ -176,7 +176,7 @@ def test_a_plan_names_mfa_first_and_finishes_with_the_signed_challenge(tmp_path)
     plan = open_plan(site.plan)
     session = open_setup(plan.target, site.context().ports).at_tool.ceremonies()
     session.open_session()
-    session.log_in("admin", Role.ADMIN, Secret(WORD))
+    session.log_in("admin", Role.ADMIN, Secret(PASSWORD))
     site.give_keys("admin")
     store = site.store(site.places.keys_folder)
     with closing(session), closing(store.unlock("admin", Secret(PASSPHRASE))) as key:

@@ -3,7 +3,7 @@
 
 import pytest
 
-from tests.cluster.foundry import DAY, lay_down, papers, trust_in
+from tests.cluster.foundry import DAY, hsm_certificates, trust_in, write_certificates
 from tests.cluster.test_roots import AFTER_EXPIRY, HSM2M_ROOT, under_aws_name
 from tests.headless.setup_site import Site
 
@@ -15,8 +15,11 @@ CLUSTER_ID = "cluster-abcdefghijk"
 @pytest.mark.parametrize(
     ("certificates", "expected"),
     [
-        (papers, "initialize-cluster"),
-        (lambda: papers(aws_root={"ends": AFTER_EXPIRY - 5 * DAY}), "expired on 2027-04-26"),
+        (hsm_certificates, "initialize-cluster"),
+        (
+            lambda: hsm_certificates(aws_root={"ends": AFTER_EXPIRY - 5 * DAY}),
+            "expired on 2027-04-26",
+        ),
         (under_aws_name, "is forged or has been replaced"),
     ],
 )
@@ -25,7 +28,7 @@ def test_setup_asks_for_the_hsm2m_root_and_judges_the_aws_root(
 ):
     site, files = Site(tmp_path), certificates()
     site.clock = lambda: AFTER_EXPIRY
-    folder = lay_down(tmp_path / "papers", files, CLUSTER_ID)
+    folder = write_certificates(tmp_path / "papers", files, CLUSTER_ID)
     (folder / "liquid_security_certificate.crt").unlink()
     roots = "".join(
         f'[[roots]]\nroot = "{root.value}"\nfingerprint = "{digest.hex()}"\n'

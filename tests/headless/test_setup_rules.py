@@ -10,14 +10,14 @@ from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy
 from approver_gui.flows.setup.plan import parse_plan
 from approver_gui.tokens.voters import Policy
-from tests.headless.setup_site import DECLINED, USERS, NearSite, now
+from tests.headless.setup_site import DECLINED, USERS, InProcessSite, now
 
 RULES = "[rules]\nrequires_sheet = true\n"
 
 
 @pytest.fixture
-def site(tmp_path) -> NearSite:
-    site = NearSite(tmp_path, admins=("admin", "officer"))
+def site(tmp_path) -> InProcessSite:
+    site = InProcessSite(tmp_path, admins=("admin", "officer"))
     site.give_keys(*USERS)
     return site
 

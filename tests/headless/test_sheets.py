@@ -11,7 +11,7 @@ from approver_gui.text import utc
 from approver_gui.tokens.codec import dump
 from approver_gui.tokens.operation_file import parse_operation
 from approver_gui.tokens.policy import parse as parse_change
-from tests.flows.approving.operation import SALARIES, lay_payload
+from tests.flows.approving.operation import SALARIES, write_payload
 from tests.headless.codes import DONE, FILE, REFUSED
 from tests.headless.console import ROOT, SAMPLE
 from tests.keys.stand_ins import PASSPHRASE
@@ -30,7 +30,7 @@ def test_inspect_shows_operation_and_payload_preview(console, laid, tmp_path):
     assert (report["file"], report["sheet"]["operation"]) == (str(laid), "sign")
     assert report["sheet"]["payload"]["file"] == str(laid.with_name(SALARIES))
     assert {check["id"] for check in report["checks"]} >= {"S1", "S2", "S3", "S4", "S5"}
-    path = lay_payload(tmp_path / "a", "b.csv", b"who,sum\nanna | 5.00,9.50\n")
+    path = write_payload(tmp_path / "a", "b.csv", b"who,sum\nanna | 5.00,9.50\n")
     shown = console.run("inspect", path).out
     assert "WHAT WILL BE SIGNED - read from the payload" in shown
     assert "    anna \\u{7c} 5.00 | 9.50\n" in shown  # one cell cannot look like two
@@ -38,7 +38,7 @@ def test_inspect_shows_operation_and_payload_preview(console, laid, tmp_path):
 
 def test_no_history_row_mentions_a_new_key_until_content_is_approved(keyed, laid, tmp_path):
     new_key = "No history      no earlier content was found for this key, which may be new"
-    notes = lay_payload(tmp_path / "notes", "notes.txt", b"Release notes\n", hsms=2)
+    notes = write_payload(tmp_path / "notes", "notes.txt", b"Release notes\n", hsms=2)
     assert new_key in keyed.run("inspect", notes).out
     signed = keyed.run("sign", laid, *WHO, "--out", tmp_path / "out.json", typed=(PASSPHRASE,))
     assert new_key in signed.out
@@ -54,7 +54,7 @@ def test_sign_signs_the_sheet_as_well_as_the_token(keyed, laid, tmp_path):
     assert len(parse_operation((tmp_path / "out.sheet.json").read_bytes()).signatures) == 1
     assert "no other operation for this key" in keyed.run("inspect", laid).out
     data = laid.with_name(SALARIES).read_bytes().replace(b"204.50", b"904.50")
-    path = lay_payload(tmp_path / "next", "april.csv", data)
+    path = write_payload(tmp_path / "next", "april.csv", data)
     assert "1,204.50 -> 1,904.50" in keyed.run("inspect", path).out
     compared = keyed.run("inspect", "--json", path).json["sheet"]["compared"]
     assert compared["last"]["name"] == SALARIES
@@ -69,7 +69,7 @@ def test_tally_counts_sheet_approvals_even_if_the_token_folder_contains_the_wron
     keyed.run("sign", laid, *WHO, "--out", signed, typed=(PASSPHRASE,))
     keyed.run("keys", "export-public", "mine", "--out", public)
     (roster := tmp_path / "roster.json").write_text('{"user1": "user1.pem"}')
-    (foreign,) = lay_payload(tmp_path / "next", "b.csv", b"a,b\n1,2\n").parent.glob(
+    (foreign,) = write_payload(tmp_path / "next", "b.csv", b"a,b\n1,2\n").parent.glob(
         "*.sheet.json"
     )
     (adjacent,) = laid.parent.glob("*.sheet.json")

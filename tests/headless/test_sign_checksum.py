@@ -6,7 +6,7 @@ from contextlib import chdir
 import pytest
 
 from approver_gui.journal import Act
-from tests.flows.approving.operation import lay_payload
+from tests.flows.approving.operation import write_payload
 from tests.flows.approving.test_checksums import ARCHIVE, NAME, RIGHT, WRONG
 from tests.headless.codes import DONE, REFUSED
 from tests.headless.test_operation_record import WHO
@@ -16,7 +16,7 @@ from tests.keys.stand_ins import PASSPHRASE
 @pytest.fixture
 def sign(keyed, tmp_path):
     """Return a function that signs a token whose archive was not sent."""
-    path = lay_payload(tmp_path / "drive", NAME, ARCHIVE)
+    path = write_payload(tmp_path / "drive", NAME, ARCHIVE)
     path.with_name("payload").unlink()
 
     def signing(*options, typed=()):

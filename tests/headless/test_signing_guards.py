@@ -12,7 +12,7 @@ import pytest
 
 from approver_gui.errors import JournalError
 from approver_gui.journal import Act
-from tests.flows.approving.operation import a_sheet, key_token, lay
+from tests.flows.approving.operation import a_sheet, key_token, write_token
 from tests.flows.harness import Harness
 from tests.headless.codes import DONE, FILE, REFUSED, USAGE
 from tests.keys.stand_ins import PASSPHRASE, secret
@@ -34,9 +34,9 @@ def sign(console, token, *options):
 
 
 def test_expect_option_refuses_a_swapped_sheet_or_token(keyed, tmp_path):
-    token = lay(tmp_path)
+    token = write_token(tmp_path)
     shown = re.search(r"Sheet SHA-256(.+\n.+)", keyed.run("inspect", token).out)[1]
-    lay(tmp_path, sheet=a_sheet(key_token(), reason="swapped"))
+    write_token(tmp_path, sheet=a_sheet(key_token(), reason="swapped"))
     keyed.asked.clear()
     refused = sign(keyed, token, "--expect", shown)
     assert refused.code == REFUSED
@@ -44,13 +44,13 @@ def test_expect_option_refuses_a_swapped_sheet_or_token(keyed, tmp_path):
     assert sign(keyed, token, "--expect", "00" * 32).code == REFUSED
     assert sign(keyed, token, "--expect", "").code == USAGE
     assert keyed.asked == []
-    assert sign(keyed, lay(tmp_path), "--expect", shown).code == DONE
+    assert sign(keyed, write_token(tmp_path), "--expect", shown).code == DONE
 
 
 def test_expect_option_warns_if_given_the_digest_of_the_token_instead_of_the_sheet(
     keyed, tmp_path
 ):
-    ended = sign(keyed, lay(tmp_path), "--expect", key_token().digest.hex())
+    ended = sign(keyed, write_token(tmp_path), "--expect", key_token().digest.hex())
     assert ended.code == DONE
     assert "--expect covers only the token" in ended.err
 

@@ -35,8 +35,8 @@ from tests.headless.codes import DONE, FILE, USAGE
 from tests.headless.console import (
     ROOT,
     SAMPLE,
+    CommandResult,
     Console,
-    Ended,
     bare_environment,
     child,
     everything_below,
@@ -256,7 +256,7 @@ SIGN = (
 )
 
 
-def watched(home: Path, *argv: object) -> tuple[Ended, bytes]:
+def watched(home: Path, *argv: object) -> tuple[CommandResult, bytes]:
     """Run the program and capture its command line and environment from /proc."""
     reading, writing = os.pipe()
     process = start(*argv, "--passphrase-fd", reading, home=home, pass_fds=[reading])
@@ -271,7 +271,7 @@ def watched(home: Path, *argv: object) -> tuple[Ended, bytes]:
             process.wait(timeout=0.05)
     os.close(writing)
     out, err = process.communicate()
-    return Ended(process.returncode, out.decode(), err.decode()), visible
+    return CommandResult(process.returncode, out.decode(), err.decode()), visible
 
 
 @pytest.mark.long

@@ -19,7 +19,16 @@ from approver_gui.cluster.port import CertificateRole
 from approver_gui.journal import examine
 from approver_gui.text import grouped_hex, to_pgp_words
 from tests.cluster.authority_harness import AuthorityHarness
-from tests.cluster.foundry import HSM1, NOW, hsm_name, key, lay_down, papers, pem, request
+from tests.cluster.foundry import (
+    HSM1,
+    NOW,
+    hsm_certificates,
+    hsm_name,
+    key,
+    pem,
+    request,
+    write_certificates,
+)
 from tests.headless.codes import DONE, FILE, REFUSED
 from tests.headless.console import everything_below
 from tests.keys.stand_ins import PASSPHRASE, secret
@@ -41,7 +50,7 @@ def verify(console):
 
 @pytest.fixture
 def folder(tmp_path):
-    return lay_down(tmp_path / "papers", papers())
+    return write_certificates(tmp_path / "papers", hsm_certificates())
 
 
 def verdicts(ended):
@@ -54,13 +63,13 @@ def test_verify_passes_genuine_certificates_with_given_roots(verify, folder):
     report = ended.json
     assert (ended.code, report["verdict"], verdicts(ended)["C1"]) == (DONE, "good", "good")
     assert report["judged_at"] == "2026-06-01T12:00:00Z"
-    assert report["roots"]["aws"] == fingerprint(papers().aws_root).hex()
+    assert report["roots"]["aws"] == fingerprint(hsm_certificates().aws_root).hex()
     shown = verify(folder, *roots_in(folder))
     assert (shown.code, shown.err) == (DONE, "")
     assert shown.out.endswith("Verdict: good\n")
     assert "CHECKS as of 2026-06-01T12:00:00Z" in shown.out
     digits = "".join(shown.out.split())
-    assert all(fingerprint(papers().root(root)).hex() in digits for root in Root)
+    assert all(fingerprint(hsm_certificates().root(root)).hex() in digits for root in Root)
     assert max(map(len, shown.out.splitlines())) <= 80 + len(str(folder))
     assert everything_below(folder) == before
 
@@ -105,7 +114,7 @@ def test_unreadable_file_is_reported_in_text_and_json(verify, folder, tmp_path):
 def test_verify_also_checks_issuing_and_cluster_certificates(verify, tmp_path, folder):
     approver = AuthorityHarness(tmp_path)
     (folder / ISSUER_FILE_NAME).write_bytes(approver.made().certificate)
-    signed = approver.authorities.sign_csr("ours", secret(), papers().csr)
+    signed = approver.authorities.sign_csr("ours", secret(), hsm_certificates().csr)
     (folder / f"cluster-abc_{FILE_NAMES[CertificateRole.CLUSTER]}").write_bytes(signed)
     request_in(folder).unlink()  # AWS returns no CSR after initialisation
     ended = verify(folder, *roots_in(folder), "--json")
@@ -122,7 +131,7 @@ def test_verify_also_checks_issuing_and_cluster_certificates(verify, tmp_path, f
 
 
 ASKED = "Passphrase for CA ours: "
-KEY = inspect_csr(papers().csr).key_fingerprint
+KEY = inspect_csr(hsm_certificates().csr).key_fingerprint
 WORDS = to_pgp_words(KEY)
 SPOKEN = " ".join(WORDS[:12])
 SWAPPED = pem(
@@ -143,7 +152,9 @@ def ca_console(console):
 
 @pytest.fixture
 def lone_csr(tmp_path):
-    return request_in(lay_down(tmp_path / "alone", ClusterCertificates(csr=papers().csr)))
+    return request_in(
+        write_certificates(tmp_path / "alone", ClusterCertificates(csr=hsm_certificates().csr))
+    )
 
 
 def request_in(folder):
@@ -167,7 +178,11 @@ def test_sign_csr_verifies_the_csr_key_using_certificates_from_its_own_or_a_give
     assert sign(ca_console, csr, "--papers", folder, *roots_in(folder)).code == DONE
     ca_console.asked.clear()
     # If a folder has several clusters, the CSR's own certificates are used.
-    lay_down(folder, replace(papers(HSM1), aws_root=None, manufacturer_root=None), "cluster-b")
+    write_certificates(
+        folder,
+        replace(hsm_certificates(HSM1), aws_root=None, manufacturer_root=None),
+        "cluster-b",
+    )
     ended = sign(ca_console, request_in(folder), *roots_in(folder))
     assert ended.code == DONE, ended.err
     assert ca_console.asked == [ASKED]
@@ -194,8 +209,8 @@ def test_sign_csr_refuses_incomplete_certificates_even_if_cluster_certificate_ex
     ca_console, tmp_path
 ):
     for gone in ("hsm", "aws_root"):
-        less = replace(papers(), cluster=papers().hsm, **{gone: None})
-        folder = lay_down(tmp_path / gone, less)
+        less = replace(hsm_certificates(), cluster=hsm_certificates().hsm, **{gone: None})
+        folder = write_certificates(tmp_path / gone, less)
         named = () if gone == "aws_root" else roots_in(folder)
         ended = sign(ca_console, request_in(folder), *named, typed=())
         assert (ended.code, "is missing" in ended.err, proofs(ca_console)) == (
@@ -289,7 +304,7 @@ def test_csr_of_a_local_embedded_cluster_is_signed_without_key_verification(
     signed, anchor = tmp_path / "signed.crt", tmp_path / "customerCA.crt"
     ended = sign(ca_console, csr, "--out", signed, "--issuer-out", anchor)
     assert (ended.code, proofs(ca_console)) == (DONE, ["rehearsal"]), ended.err
-    other = lay_down(tmp_path / "other", papers())
+    other = write_certificates(tmp_path / "other", hsm_certificates())
     assert sign(ca_console, request_in(other), typed=()).code == REFUSED
     own = ("cluster", "initialise", *state, "--signed", signed, "--anchor", anchor)
     assert ca_console.run(*own).code == DONE

@@ -10,7 +10,7 @@ import pytest
 from tests.hsm.embedded.in_file import FileCluster, with_quorum_key
 from tests.hsm.embedded.stage import Stage
 from tests.hsm.harness import activated
-from tests.hsm.hostile import a_rig
+from tests.hsm.hostile import a_stub_session
 from tests.hsm.ssh_server import SshServer, why_no_ssh
 
 
@@ -43,7 +43,7 @@ def rig(tmp_path):
     def make(**how):
         folder = tmp_path / f"tool-{len(rigs)}"
         folder.mkdir()
-        rigs.append(a_rig(folder, **how))
+        rigs.append(a_stub_session(folder, **how))
         return rigs[-1]
 
     yield make

@@ -13,7 +13,7 @@ from pathlib import Path
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.console import PROMPT, Console, LineTerminal
 from approver_gui.keys.cluster_keys import ClusterKeys
-from tests.keys.stand_ins import QUICK
+from tests.keys.stand_ins import FAST_ARGON2
 
 NEWEST = "newest"
 """Rejects removed commands, ends prompts with a newline and prints log lines."""
@@ -48,7 +48,7 @@ def main() -> None:
     parser.add_argument("--state", type=Path, required=True)
     parser.add_argument("mode", choices=["interactive"])
     given = parser.parse_args()
-    with Cluster.open(given.state, safe=ClusterKeys(QUICK)) as cluster:
+    with Cluster.open(given.state, safe=ClusterKeys(FAST_ARGON2)) as cluster:
         terminal = DressedTerminal(given.look, given.bell)
         Console(cluster, terminal, is_newest=given.look == NEWEST).converse()
 

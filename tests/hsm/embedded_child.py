@@ -9,7 +9,7 @@ from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.tool_host import ToolCommandLine
 from tests.hsm.embedded.owned import owned_cluster
-from tests.hsm.hostile import PATIENT
+from tests.hsm.hostile import LONG_TIMEOUTS
 
 ROOT = Path(__file__).parents[2]
 
@@ -34,7 +34,7 @@ class ChildCluster:
         self._sessions: list[CloudhsmCli] = []
 
     def session(self, transcript=None) -> CloudhsmCli:
-        self._sessions.append(CloudhsmCli(self.tool, PATIENT, transcript))
+        self._sessions.append(CloudhsmCli(self.tool, LONG_TIMEOUTS, transcript))
         return self._sessions[-1]
 
     def pass_time(self, seconds: float) -> None:

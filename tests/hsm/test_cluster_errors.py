@@ -16,7 +16,7 @@ from approver_gui.hsm.tool_host import ToolCommandLine
 from approver_gui.hsm.types import Role, Service
 from tests.hsm.embedded_child import ChildCluster
 from tests.hsm.harness import activated, as_admin, password
-from tests.hsm.hostile import PATIENT, a_program
+from tests.hsm.hostile import LONG_TIMEOUTS, a_program
 
 pytestmark = pytest.mark.long
 
@@ -76,7 +76,7 @@ JSON = """printf '{\\n  "error_code": 1,\\n  "data": "%s"\\n}\\n' "$text\""""
 def test_connection_failure_is_recognised_in_any_form(tmp_path, script, text, cause):
     program = a_program(tmp_path, f"text='{text}'; {script}", "cloudhsm-cli")
     with pytest.raises(HsmUnreachableError) as caught:
-        CloudhsmCli(ToolCommandLine((program,)), PATIENT).ask(ListUsers())
+        CloudhsmCli(ToolCommandLine((program,)), LONG_TIMEOUTS).ask(ListUsers())
     assert text in str(caught.value.detail)
     assert cause in str(caught.value.detail)
     assert "configure-cli" in str(caught.value.hint)

@@ -25,7 +25,7 @@ from approver_gui.hsm.tool_host import (
     remove_leftovers,
 )
 from approver_gui.hsm.types import MAX_FILE_BYTES
-from tests.hsm.hostile import PATIENT
+from tests.hsm.hostile import LONG_TIMEOUTS
 
 ALL_BYTES = bytes(range(256)) * 3
 
@@ -39,7 +39,7 @@ def host(request):
         assert host.reach(("tool", "interactive")) == ("sudo", "-n", "tool", "interactive")
     else:
         prefix = request.getfixturevalue("ssh_server").prefix()
-        host = SshToolHost(prefix, InterruptibleWait(), PATIENT.file_s)
+        host = SshToolHost(prefix, InterruptibleWait(), LONG_TIMEOUTS.file_s)
         host.reach(("true",))
     yield host
     host.close()

@@ -26,7 +26,7 @@ from tests.cluster.aws_stand_in import plane_at
 from tests.flows.harness import pem_of
 from tests.flows.setup.harness import ToolSession
 from tests.hsm.approvers import key_of
-from tests.keys.stand_ins import QUICK, Clock, MemoryBox, secret
+from tests.keys.stand_ins import FAST_ARGON2, Clock, MemoryKeyring, secret
 from tests.ui.onlooker import BaseDriver
 from tests.ui.stage import Stage
 
@@ -40,7 +40,7 @@ class CoordinatorComputer(BaseDriver):
     def __init__(self, bot: QtBot, folder: Path, clock: Clock) -> None:
         self.bot, self.folder, self.clock = bot, folder, clock
         self.places = AppFolders.under(folder / "home")
-        self.keyring = MemoryBox()
+        self.keyring = MemoryKeyring()
         self.drives: list[Path] = []  # the connected USB drives
         self.aws = None  # a SimulatedAws, if the plan uses AWS
         self.is_open = False
@@ -107,7 +107,7 @@ class CoordinatorComputer(BaseDriver):
         return examination.entries
 
     def _store(self, folder: Path) -> KeyStore:
-        return KeyStore(folder, lambda: self.keyring, self.clock, QUICK, AUTHORITY)
+        return KeyStore(folder, lambda: self.keyring, self.clock, FAST_ARGON2, AUTHORITY)
 
     def _plane(self, _choice: AwsChoice) -> ControlPlane:
         return plane_at(self.aws.server.url)
@@ -116,7 +116,9 @@ class CoordinatorComputer(BaseDriver):
         file = (
             connection.state_file if isinstance(connection, Embedded) else self.aws.state_file
         )
-        self._clusters.append(Cluster.open(file, clock=self.clock, safe=ClusterKeys(QUICK)))
+        self._clusters.append(
+            Cluster.open(file, clock=self.clock, safe=ClusterKeys(FAST_ARGON2))
+        )
         self._session = ToolSession(self._clusters[-1])
         return self._session
 

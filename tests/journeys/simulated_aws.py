@@ -17,7 +17,7 @@ from approver_gui.cluster.certificates import ROOT_FILE_NAMES, Root
 from approver_gui.cluster.port import Description, HsmOfCluster, NewCluster
 from approver_gui.flows.cluster.embedded_cluster import EmbeddedPlane
 from tests.cluster.aws_stand_in import CHANGES, CLUSTER, REGION, StandIn, answer
-from tests.hsm.embedded.owned import quick_foundry
+from tests.hsm.embedded.owned import fast_certificates
 
 SUBNETS = {f"{REGION}a": "subnet-0123456789abcdef0", f"{REGION}b": "subnet-0123456789abcdef1"}
 
@@ -32,8 +32,10 @@ class SimulatedAws:
         self.server, self.state_file = server, folder / "aws.cluster"
         self.tool = folder / "cloudhsm/bin/cloudhsm-cli"
         self._folder = folder
-        self._plane = EmbeddedPlane(self.state_file, clock, quick_foundry)
-        self._roots = quick_foundry("any", clock())  # its keys are the same for every cluster
+        self._plane = EmbeddedPlane(self.state_file, clock, fast_certificates)
+        self._roots = fast_certificates(
+            "any", clock()
+        )  # its keys are the same for every cluster
         self._zones: dict[str, str] = {}  # by HSM ID
         self._active: set[str] = set()
         self.is_joining = False  # whether an HSM that cloudhsm-cli cannot see is being added

@@ -23,7 +23,7 @@ from approver_gui.ui.controls.page_stack import TITLE_BAR
 from approver_gui.ui.controls.theme import install_translations
 from tests.journeys.test_accessibility import missed_by_tab
 from tests.ui.backup.steps import every_backup_scene
-from tests.ui.dressing import letters
+from tests.ui.dressing import scaled_font
 from tests.ui.layout_checks import layout_problems
 from tests.ui.scenes import Scene, every_payment_scene, every_practice_scene, every_scene
 
@@ -43,7 +43,7 @@ def size(qapp) -> Iterator[tuple[int, int]]:
     """Apply the language and text size, and provide the size of a maximised window."""
     install_translations(qapp, os.environ["SCENE_LANGUAGE"])
     screen = qapp.primaryScreen().size()
-    with letters(qapp, int(os.environ["SCENE_PERCENT"]) / 100):
+    with scaled_font(qapp, int(os.environ["SCENE_PERCENT"]) / 100):
         yield screen.width(), screen.height() - TITLE_BAR
 
 

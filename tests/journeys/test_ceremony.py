@@ -21,7 +21,7 @@ from approver_gui.tokens.codec import parse
 from approver_gui.ui.approver.key_dialogs import NewKeyDialog, NewKeyStepsDialog
 from tests.builders import NOW, a_registration_token, a_service_token, an_approval
 from tests.keys.stand_ins import PASSPHRASE
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 from tests.ui.onlooker import type_twice
 from tests.ui.stage import Stage
 
@@ -33,7 +33,7 @@ def _make_key(bare: Stage) -> None:
     type_twice(asked.passphrase)
     bare.click(asked.primary)
     steps_dialog = bare.dialog(NewKeyStepsDialog)
-    assert "Write down its fingerprint" in told(steps_dialog)
+    assert "Write down its fingerprint" in visible_text(steps_dialog)
     steps_dialog.cancel.click()
 
 
@@ -47,12 +47,12 @@ def test_new_approver_generates_key_and_signs_first_token(bare):
     assert key_info.protection is Protection.KEYRING
 
     bare.turn_to(0)
-    assert "Your keys: officer1" in told(bare.page.blank)
+    assert "Your keys: officer1" in visible_text(bare.page.blank)
     bare.window.open_files([path])
     bare.settle()
     review = bare.page.review
     assert review.headline.text() == "Allow one use of private key 0x220d?"
-    assert "user9" in told(review.decoded)
+    assert "user9" in visible_text(review.decoded)
     assert review.card.checks.text() == "Checks passed: 8"
     assert bare.page._clock.isActive()
     before = path.read_bytes()
@@ -65,7 +65,7 @@ def test_new_approver_generates_key_and_signs_first_token(bare):
         f"{saved.path}",
         saved.file_digest.hex()[:4],
     ):
-        assert shown in told(done)
+        assert shown in visible_text(done)
     assert (path.read_bytes(), done.countdown.isVisible()) == (before, True)
     remembered = bare.saved_settings().user_of(key_info.fingerprint.hex())
     assert (remembered.username, remembered.role) == ("officer1", "crypto-user")
@@ -82,7 +82,7 @@ def test_new_approver_generates_key_and_signs_first_token(bare):
 
     assert bare.window.key.accessibleName() == "Key officer1: locked"
     bare.turn_to(2)
-    assert "Journal verified: 7 entries." in told(bare.controller.journal)
+    assert "Journal verified: 7 entries." in visible_text(bare.controller.journal)
     assert PASSPHRASE.encode() not in bare.places.journal_file.read_bytes()
 
 
@@ -91,7 +91,7 @@ def test_registration_shows_the_path_of_the_public_key_file_saved_next_to_the_to
     saved = approver.approve()
     assert saved.public_key_path == approver.stick / "request.user1.public.pem"
     approver.page.done.details.set_open(True)
-    assert str(saved.public_key_path) in told(approver.page.done)
+    assert str(saved.public_key_path) in visible_text(approver.page.done)
 
 
 # --- Key locking between tokens ---
@@ -233,9 +233,9 @@ def _signed_but_not_saved(approver: Stage) -> Path:
 
 def test_signature_is_kept_after_failed_save_and_can_be_saved_again(approver):
     target = _signed_but_not_saved(approver)
-    assert "Cannot write the file" in told(approver.page.trouble)
+    assert "Cannot write the file" in visible_text(approver.page.trouble)
     assert approver.window.focusWidget() is approver.page.trouble
-    assert "Signed, but not saved yet" in told(approver.page.done)
+    assert "Signed, but not saved yet" in visible_text(approver.page.done)
     assert approver.page.done.next.text() == "Save later"
     approver.choose()
     approver.click(approver.page.done.save)

@@ -21,8 +21,8 @@ from approver_gui.journal import Act
 from approver_gui.tokens.content import rejection_scope
 from approver_gui.ui.coordinator.setup._id_question import IdQuestionPanel
 from tests.flows.approving.operation import a_sheet, key_token
-from tests.flows.cluster_harness import answering
-from tests.headless.setup_site import NearSite, now
+from tests.flows.cluster_harness import alter_response
+from tests.headless.setup_site import InProcessSite, now
 from tests.hsm.approvers import public_pem, signed
 from tests.hsm.embedded.owned import owned_cluster
 from tests.ui.coordinator.setup.stage import SetupStage
@@ -48,7 +48,7 @@ connect = "local: tool=/bin/true"
 both_causes = pytest.mark.parametrize("serials", ["AB", "CD"], ids=["corrected", "restored"])
 
 
-class ChangingSite(NearSite):
+class ChangingSite(InProcessSite):
     """A cluster whose ID in the plan and whose serial numbers can be changed."""
 
     def change(self, cluster_id: str, serials: str) -> None:
@@ -56,7 +56,7 @@ class ChangingSite(NearSite):
         self.replace_hsms(serials)
 
     def replace_hsms(self, serials: str) -> None:
-        self.troubles[DescribeHsms] = answering(
+        self.troubles[DescribeHsms] = alter_response(
             lambda hsms: tuple(replace(hsms[0], serial_number=it) for it in serials)
         )
 

@@ -22,11 +22,11 @@ from approver_gui.signing.messages import Secret
 from approver_gui.ui.coordinator.people.people_form import PeopleAction
 from tests.cluster.conftest import isolate_aws_environment
 from tests.flows.setup.runs import CLUSTER, SUBNETS, Run
-from tests.headless.console import run_alone
+from tests.headless.console import run_directly
 from tests.hsm.approvers import approved
 from tests.journeys.setup_driver import journey, simulated_aws
 from tests.ui.coordinator.setup.people_stage import PeopleStage
-from tests.ui.findings import rows, told
+from tests.ui.findings import rows, visible_text
 
 __all__ = ["isolate_aws_environment", "journey", "simulated_aws"]
 pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]
@@ -65,7 +65,7 @@ def execute(run, *operation, pause=None):
         meeting=meeting,
         describe=partial(describe_at_aws, ports),
     )
-    return run_alone(
+    return run_directly(
         partial(execute_command.run, office=context),
         *("execute", "--connect", "local:", "--as", "admin", "--role", "admin"),
         *(
@@ -225,12 +225,12 @@ def test_people_tab_stops_at_a_missed_deletion(qtbot, tmp_path, still_missing):
             stage.answer_stop()
         disconnect(file := tmp_path / "the.cluster", 1)
         stage.answer_stop()
-        assert MISSED in told(stage.page)
+        assert MISSED in visible_text(stage.page)
         disconnect(file, still_missing)
         stage.press()
         while not isinstance(stage.stop, stops.FinishedStop):
             stage.answer_stop()
-        assert (MISSED in told(stage.view)) == bool(still_missing)
+        assert (MISSED in visible_text(stage.view)) == bool(still_missing)
         disconnect(file, 0)
         assert exists(file) == bool(still_missing)
 
@@ -243,4 +243,4 @@ def test_people_tab_only_warns_if_the_cluster_had_a_third_hsm(qtbot, tmp_path):
         while not isinstance(stage.stop, stops.FinishedStop | stops.FailureStop):
             stage.answer_stop()
         assert isinstance(stage.stop, stops.FinishedStop)
-        assert MISSED in told(stage.view)
+        assert MISSED in visible_text(stage.view)

@@ -23,7 +23,7 @@ from tests.journeys.window_user import Effort, WindowUser
 from tests.payloads.real_life import SUPPLIERS, payments
 from tests.ui.coordinator.certificates.test_certificates_page import Operator, choose_key
 from tests.ui.coordinator.executor_stage import ExecutorStage
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 from tests.ui.onlooker import drop_on
 
 __all__ = ["approver", "executor", "make_executor"]
@@ -101,7 +101,7 @@ def test_executor_accepts_bare_signatures_once_their_sheet_is_signed(coordinator
     names = [person.name for person in coordinator.people]
     coordinator.page.take_files([(n, key_of(n).sign(ceremony.token.digest)) for n in names])
     coordinator.settle()
-    assert "signed sheet is missing" in told(coordinator.view)
+    assert "signed sheet is missing" in visible_text(coordinator.view)
     coordinator.page.take_files([("a.sheet.json", approved_sheet(ceremony.sheet, *names))])
     coordinator.settle()
     coordinator.press(coordinator.view.act)
@@ -123,14 +123,14 @@ def test_rejection_is_recorded_by_the_executor_and_ends_the_token(coordinator):
     assert (
         outcome.headline.text() == "An approver rejected this operation. Nothing was executed."
     )
-    assert "user1 rejected this operation: The supplier has changed" in told(outcome)
-    assert "ask the person who rejected the operation to approve it" in told(outcome)
+    assert "user1 rejected this operation: The supplier has changed" in visible_text(outcome)
+    assert "ask the person who rejected the operation to approve it" in visible_text(outcome)
     shown = [label.text() for label in outcome.findChildren(QLabel) if label.isVisible()]
     assert sum("user1" in text for text in shown) == 1
     assert coordinator.stage.executor_facts(Act.TOKEN_VOID, "reason") == ["rejected"]
 
     coordinator.press(outcome.again)
-    assert "this token needs approval from user1" in told(coordinator.view)
+    assert "this token needs approval from user1" in visible_text(coordinator.view)
     assert not coordinator.view.act.isEnabled()
 
 
@@ -149,5 +149,5 @@ def test_root_certificate_and_crl_are_signed(coordinator):
     coordinator.press(coordinator.certificates().publish)
     coordinator.submit(stage.dialog(PublishCrlDialog))
     coordinator.approve_and_execute()
-    assert "CRL 1 is current" in told(coordinator.certificates().crl)
+    assert "CRL 1 is current" in visible_text(coordinator.certificates().crl)
     assert len(stage.executor_facts(Act.EXECUTION_DONE, "receipt")) == 2

@@ -31,11 +31,11 @@ from approver_gui.verify import verify_receipt
 from tests.coins import wallet
 from tests.flows.executor.harness import LABEL, OWNER, ExecutorHost, now, secrets_of
 from tests.headless.codes import CLUSTER, DONE, REFUSED, USAGE
-from tests.headless.console import Ended, fail_on_prompt, piped
+from tests.headless.console import CommandResult, fail_on_prompt, piped
 from tests.headless.test_request_command import save_replies
 from tests.hsm.approvers import approved, approved_sheet, key_of
 from tests.hsm.ssh_server import SshServer, why_no_ssh
-from tests.keys.stand_ins import QUICK, no_box
+from tests.keys.stand_ins import FAST_ARGON2, raise_no_keyring
 
 pytestmark = pytest.mark.long
 
@@ -67,19 +67,25 @@ class Coordinator:
         self.payload.write_bytes(PAYMENT)
         self._runs = 0
 
-    def run(self, *argv, meanwhile=lambda: None, when_blocked=lambda: None) -> Ended:
+    def run(self, *argv, meanwhile=lambda: None, when_blocked=lambda: None) -> CommandResult:
         out, err = io.StringIO(), WatchedStream(meanwhile, when_blocked)
         ports = Ports(
-            Terminal(out, err, fail_on_prompt, fail_on_prompt), {}, now, no_box, QUICK
+            Terminal(out, err, fail_on_prompt, fail_on_prompt),
+            {},
+            now,
+            raise_no_keyring,
+            FAST_ARGON2,
         )
         code = main(["--home", str(self.folder / "home"), *map(str, argv)], ports)
-        return Ended(code, out.getvalue(), err.getvalue())
+        return CommandResult(code, out.getvalue(), err.getvalue())
 
     @property
     def login(self):
         return "--connect", self.connect, "--as", OWNER
 
-    def execute(self, *argv, by=("user1", "user2"), rejected_by=(), is_batch=False) -> Ended:
+    def execute(
+        self, *argv, by=("user1", "user2"), rejected_by=(), is_batch=False
+    ) -> CommandResult:
         """Run ``execute`` in a new folder, and answer all its tokens."""
         self._runs += 1
         self.drive, results = (self.folder / f"{n}{self._runs}" for n in ("drive", "results"))
@@ -94,7 +100,7 @@ class Coordinator:
             meanwhile=lambda: self.answer(by, rejected_by),
         )
 
-    def sign(self, *argv, **more) -> Ended:
+    def sign(self, *argv, **more) -> CommandResult:
         return self.execute("--sign", self.payload, "--key", LABEL, *argv, **more)
 
     def public_key(self) -> Path:

@@ -10,7 +10,7 @@ from contextlib import contextmanager
 import pytest
 from PySide6.QtWidgets import QAbstractButton, QFileDialog
 
-from tests.flows.cluster_harness import USERS, word
+from tests.flows.cluster_harness import USERS, password_of
 from tests.journeys.coordinator.conftest import approver
 from tests.journeys.setup_driver import words_in
 from tests.journeys.window_user import Effort, WindowUser
@@ -45,7 +45,7 @@ class PaymentJourney:
     def log_in(self) -> None:
         self.stage.open_window(self.stage.a_connection())
         self.user.select("User", REQUESTER)
-        self.user.type("Password", word(REQUESTER).reveal().decode(), enter=True)
+        self.user.type("Password", password_of(REQUESTER).reveal().decode(), enter=True)
 
     def send_request(self, name: str, payload: bytes) -> None:
         (path := self.stage.folder / name).write_bytes(payload)

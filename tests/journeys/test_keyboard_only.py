@@ -16,7 +16,7 @@ from approver_gui.flows.approving.flow import NoToken, TokenOpened, TokenSaved
 from approver_gui.ui.approver.approve_dialogs import ApproveDialog
 from approver_gui.ui.controls.page_stack import TITLE_BAR
 from tests.keys.stand_ins import PASSPHRASE
-from tests.ui.dressing import letters
+from tests.ui.dressing import scaled_font
 from tests.ui.stage import Stage
 
 CTRL = Qt.KeyboardModifier.ControlModifier
@@ -125,14 +125,14 @@ def _read(window: QWidget, last: QWidget, *decisions: QWidget) -> None:
     ids=["old laptop", "doubled letters", "smallest"],
 )
 def test_keyboard_only_approval_works_in_small_window(stage: Stage, qapp, size, scale):
-    with letters(qapp, scale):
+    with scaled_font(qapp, scale):
         _approve_by_keyboard(stage.open_window(size=size))
         assert stage.window.size().toTuple() == size
 
 
 @pytest.mark.skipif(SCALED not in os.environ, reason="runs in the process of the test below")
 def test_keyboard_only_approval_works_at_default_window_size(stage: Stage, qapp):
-    with letters(qapp, 1):
+    with scaled_font(qapp, 1):
         _approve_by_keyboard(stage.open_window(size=None))
         free, taken = stage.window.screen().availableSize(), stage.window.size()
         assert free.toTuple() == (911, 512)

@@ -18,7 +18,7 @@ from approver_gui.settings import AppFolders
 from approver_gui.tokens.voters import Policy
 from tests.flows.cluster_harness import ADMINS, CoordinatorHarness, a_roster
 from tests.headless.codes import DONE, REFUSED
-from tests.headless.console import Ended, run_alone
+from tests.headless.console import CommandResult, run_directly
 from tests.hsm.approvers import approved
 
 ABANDON = ("--abandon-key", "release-key", "--abandon-key", "seal-key")
@@ -40,7 +40,7 @@ class Computer:
         recognition.approach(Embedded(self.folder / "c.cluster"))
         return recognition
 
-    def run(self, command, *argv, who="admin") -> Ended:
+    def run(self, command, *argv, who="admin") -> CommandResult:
         recognition = self.recognition()
         context = ExecuteContext(
             connect=self.harness._connect,
@@ -56,9 +56,9 @@ class Computer:
         def run(terminal, arguments):
             return command(terminal, arguments, context)
 
-        return run_alone(run, *argv, *login, *role, typed=lambda _question: f"word of {who}")
+        return run_directly(run, *argv, *login, *role, typed=lambda _question: f"word of {who}")
 
-    def execute(self, *argv, who="admin") -> Ended:
+    def execute(self, *argv, who="admin") -> CommandResult:
         files = ("--out-token", self.folder / "token.json", "--watch", self.drive)
         return self.run(execute_command.run, "execute", *argv, *files, who=who)
 
@@ -108,6 +108,6 @@ def test_policy_that_a_key_cannot_meet_is_a_warning(computer):
     run = partial(
         roster_command.run, meeting=computer.recognition(), clock=computer.harness.clock
     )
-    ended = run_alone(run, "roster", "policy", "change", "--person", "Person officer1")
+    ended = run_directly(run, "roster", "policy", "change", "--person", "Person officer1")
     assert ended.code == DONE
     assert "Key release-key: the policy could not be met" in ended.err

@@ -39,9 +39,9 @@ from approver_gui.signing.messages import Secret
 from approver_gui.text import say
 from approver_gui.ui.coordinator.cluster._missed_hsms import HsmGoneDialog, MissedHsmsPanel
 from approver_gui.ui.coordinator.controller import CLUSTER
-from tests.flows.cluster_harness import after
-from tests.headless.console import run_alone
-from tests.headless.setup_site import WORD
+from tests.flows.cluster_harness import fail_after
+from tests.headless.console import run_directly
+from tests.headless.setup_site import PASSWORD
 from tests.headless.test_setup_people import changes, finished, with_lost_key
 from tests.journeys.test_every_hsm import MISSED, at_aws, disconnect, execute
 from tests.ui.coordinator.setup.people_stage import PeopleStage
@@ -70,7 +70,7 @@ def flow_of(site):
 def doubts_after(site, *operations):
     with closing(flow_of(site).at_tool.ceremonies()) as session:
         session.open_session()
-        session.log_in("admin", Role.ADMIN, Secret(WORD))
+        session.log_in("admin", Role.ADMIN, Secret(PASSWORD))
         for operation in operations:
             session.run(operation)
         return len(session.missed_hsms.warnings())
@@ -110,7 +110,9 @@ def test_password_is_in_doubt_until_execute_repeats_it_on_all_hsms(tmp_path):
 def test_only_the_user_list_of_all_hsms_confirms_a_deletion(tmp_path):
     site = finished(tmp_path)
     hide_an_hsm(site)
-    assert doubts_after(site, CreateUserOperation("temp", Role.CRYPTO_USER, Secret(WORD))) == 1
+    assert (
+        doubts_after(site, CreateUserOperation("temp", Role.CRYPTO_USER, Secret(PASSWORD))) == 1
+    )
     assert doubts_after(site, DeleteUserOperation("temp", Role.CRYPTO_USER)) == 1
     assert doubts_after(site) == 1
     disconnect(site.state, 0)
@@ -124,7 +126,7 @@ def test_hsm_gone_ends_the_doubt_and_lowers_the_expected_count(tmp_path):
     hide_an_hsm(site)
     assert doubts_after(site, password("user3")) == 1
     command = partial(record_gone, places=site.places, clock=site.clock)
-    gone = partial(run_alone, command, "hsm", "gone", "--reason")
+    gone = partial(run_directly, command, "hsm", "gone", "--reason")
     with pytest.raises(RefusedError):
         gone(" ")
     assert "user3" in gone("deleted at AWS").out
@@ -164,7 +166,7 @@ def test_past_operation_shows_the_doubt_until_it_ends(tmp_path, is_unknown):
     hide_an_hsm(site)
     if is_unknown:
         lost = HsmOutcomeUnknownError(say("Lost"), say("No response."), say("Check."))
-        site.troubles[ChangePassword] = after(lost)
+        site.troubles[ChangePassword] = fail_after(lost)
     assert doubts_after(site, password("user3")) == 1
     assert str(last_operation(site).words()).count("change the password again") == 1
     flow_of(site).missed_hsms.record_gone("deleted at AWS")
@@ -193,9 +195,9 @@ def test_doubt_about_a_replaced_key_survives_a_kill_of_the_plan(tmp_path):
     assert "the old key could still approve" in str(warning)
 
 
-def create_in_setup(site, admin_password=WORD):
+def create_in_setup(site, admin_password=PASSWORD):
     admin = Login("admin", Role.ADMIN, Secret(admin_password))
-    flow_of(site).create_user(admin, UserConfig("Temp", Role.CRYPTO_USER), Secret(WORD))
+    flow_of(site).create_user(admin, UserConfig("Temp", Role.CRYPTO_USER), Secret(PASSWORD))
 
 
 def test_setup_records_the_doubt_before_it_creates_a_user(tmp_path):
@@ -223,7 +225,7 @@ def test_unsent_change_in_the_setup_neither_adds_nor_ends_a_doubt(tmp_path):
 def test_setup_keeps_the_doubt_if_it_is_interrupted_after_sending(tmp_path):
     site = finished(tmp_path)
     hide_an_hsm(site)
-    site.troubles[CreateUser] = after(KeyboardInterrupt())
+    site.troubles[CreateUser] = fail_after(KeyboardInterrupt())
     with pytest.raises(KeyboardInterrupt):
         create_in_setup(site)
     assert len(flow_of(site).missed_hsms.warnings()) == 1
@@ -249,7 +251,7 @@ def test_setup_withdraws_the_doubt_if_it_is_interrupted_before_sending(tmp_path)
     site = finished(tmp_path)
     hide_an_hsm(site)
     flow = flow_of(site)
-    site.troubles[LogIn] = after(KeyboardInterrupt())
+    site.troubles[LogIn] = fail_after(KeyboardInterrupt())
     with pytest.raises(KeyboardInterrupt):
         create_in_setup(site)
     assert b'"act":"hsm_missed"' in site.places.journal_file.read_bytes()
@@ -302,7 +304,7 @@ def test_repeating_a_change_on_an_added_hsm_keeps_the_doubt(tmp_path):
     hide_an_hsm(site)
     with closing(flow_of(site).at_tool.ceremonies()) as session:
         session.open_session()
-        session.log_in("admin", Role.ADMIN, Secret(WORD))
+        session.log_in("admin", Role.ADMIN, Secret(PASSWORD))
         session.run(password("user3"))
         add_an_hsm(site)
         for _ in range(2):

@@ -10,7 +10,7 @@ import pytest
 from approver_gui.flows.approving.flow import TokenOpened
 from approver_gui.signing.checks import Verdict
 from approver_gui.system import IS_WINDOWS
-from tests.flows.approving.operation import lay
+from tests.flows.approving.operation import write_token
 from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE, secret
 from tests.ui.backup.steps import back_up, greet, restore, user_of, with_backups
 from tests.ui.stage import Stage
@@ -26,7 +26,7 @@ if not IS_WINDOWS:
 def open_token(stage: Stage, folder: Path) -> dict[str, Verdict]:
     """Open a fresh copy of the same token, with no reply next to it."""
     folder.mkdir(parents=True)
-    stage.take(lay(folder))
+    stage.take(write_token(folder))
     assert isinstance(stage.page.state, TokenOpened)
     return {finding.check_id: finding.verdict for finding in stage.page.state.findings}
 

@@ -10,7 +10,7 @@ from approver_gui.flows.setup import stops
 from tests.journeys.restored_site import RestoredSite
 from tests.ui.coordinator.setup.scenes import every_setup
 from tests.ui.coordinator.setup.stage import SetupStage
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]
 
@@ -49,5 +49,5 @@ def test_rehearsal_in_the_window_says_it_neutrally(qtbot, tmp_path):
         scenes = every_setup(stage, (1024, 600))
         window = next(it for name, it in scenes if name == "set-up: finished")
         assert isinstance(stage.stop, stops.FinishedStop)
-        assert "On a real cluster, " in told(window)
-        assert "were entered on this computer" not in told(window)
+        assert "On a real cluster, " in visible_text(window)
+        assert "were entered on this computer" not in visible_text(window)

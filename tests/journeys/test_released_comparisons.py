@@ -18,7 +18,7 @@ from approver_gui.flows.setup.flow import authority_manager
 from approver_gui.journal import Act
 from tests.headless.codes import DONE
 from tests.headless.console import Console
-from tests.headless.setup_site import NearSite
+from tests.headless.setup_site import InProcessSite
 from tests.journeys.test_released_coordinator import moved
 from tests.keys.stand_ins import PASSPHRASE
 
@@ -76,11 +76,13 @@ def test_recorded_comparison_is_shown_when_the_key_signs(team, console, folder, 
 
 
 def test_finished_plan_still_reports_the_missed_hsm(team):
-    ended = NearSite(team).run("--json")
+    ended = InProcessSite(team).run("--json")
     assert ended.code == DONE, ended.err
     assert "password of user3 may have missed an HSM" in str(ended.json["warnings"])
 
 
 def test_ca_is_recognised_as_a_rehearsals(team):
-    (warning,) = authority_manager(NearSite(team).context().ports).rehearsal_warnings().values()
+    (warning,) = (
+        authority_manager(InProcessSite(team).context().ports).rehearsal_warnings().values()
+    )
     assert "The CA issuing was created for a rehearsal" in str(warning)

@@ -27,14 +27,14 @@ from approver_gui.signing.token_file import Approval
 from approver_gui.tokens import codec, operation_file
 from tests.flows.executor.harness import now
 from tests.headless.codes import CLUSTER, DONE, REFUSED, TOO_FEW
-from tests.headless.console import Console, Ended, fail_on_prompt, piped
+from tests.headless.console import CommandResult, Console, fail_on_prompt, piped
 from tests.hsm.harness import password
 from tests.journeys.setup_computers import CoordinatorComputer
 from tests.journeys.setup_driver import journey
 from tests.journeys.test_executor_commands import WatchedStream
 from tests.journeys.test_released_approver import NEXT_DAY, RELEASED, next_day, unpack
 from tests.journeys.window_user import Effort, WindowUser
-from tests.keys.stand_ins import QUICK, no_box
+from tests.keys.stand_ins import FAST_ARGON2, raise_no_keyring
 
 __all__ = ["journey"]
 pytestmark = [pytest.mark.linux_only("the coordinator runs only on Linux"), pytest.mark.long]
@@ -68,14 +68,14 @@ class Site:
         self.folder, self.home = folder, folder / "coordinator/home"
         self.exchange = folder / "exchange"
 
-    def run(self, *argv, home: Path | None = None, meanwhile=lambda: None) -> Ended:
+    def run(self, *argv, home: Path | None = None, meanwhile=lambda: None) -> CommandResult:
         out, err = io.StringIO(), WatchedStream(meanwhile)
         terminal = Terminal(out, err, fail_on_prompt, fail_on_prompt)
-        ports = Ports(terminal, {}, now, no_box, QUICK, released_at=now())
+        ports = Ports(terminal, {}, now, raise_no_keyring, FAST_ARGON2, released_at=now())
         code = main(["--home", str(home or self.home), *map(str, argv)], ports)
-        return Ended(code, out.getvalue(), err.getvalue())
+        return CommandResult(code, out.getvalue(), err.getvalue())
 
-    def execute(self, *argv, by: Sequence[str]) -> Ended:
+    def execute(self, *argv, by: Sequence[str]) -> CommandResult:
         self.exchange.mkdir()
         return self.run(
             *("execute", "--as", "owner", *argv, "--watch", self.exchange, "--json"),
@@ -115,7 +115,7 @@ def console(team) -> Console:
     return coordinator
 
 
-def execute_again(team: Site, name: str) -> Ended:
+def execute_again(team: Site, name: str) -> CommandResult:
     """Request a new token for one of the files, which everyone but user2 approves."""
     (file,) = team.folder.glob(f"files/{name}.*")
     operation = ("--sign", file, "--key", "payment-key")
@@ -267,7 +267,7 @@ def executor(tmp_path) -> Site:
     return Site(moved("executor", tmp_path / "executor"))
 
 
-def sign_through(executor: Site, amount: str, *approvers: str) -> Ended:
+def sign_through(executor: Site, amount: str, *approvers: str) -> CommandResult:
     payload = executor.folder / "payment.json"
     payload.write_text(json.dumps({"pay": amount, "to": "supplier"}))
     return executor.execute(

@@ -19,7 +19,7 @@ from approver_gui.flows.setup.plan_writer import open_plan
 from approver_gui.journal import Act
 from tests.headless.codes import DONE, REFUSED
 from tests.headless.console import Console
-from tests.headless.setup_site import NearSite
+from tests.headless.setup_site import InProcessSite
 from tests.journeys.test_released_coordinator import moved
 from tests.keys.stand_ins import PASSPHRASE
 
@@ -87,7 +87,7 @@ def test_key_signs_the_mismatched_token_only_if_overruled(team, console):
 
 
 def test_finished_plan_raises_no_settled_doubt_again(team):
-    site = NearSite(team, ("admin", "admin2"))
+    site = InProcessSite(team, ("admin", "admin2"))
     assert open_plan(site.plan).staying == ("admin2",)
     site.edit_plan(('staying = ["admin2"]\n', ""))  # The journal has it too.
     ended = site.run("--json")

@@ -18,7 +18,7 @@ from approver_gui.signing.messages import Secret
 from approver_gui.ui.journal.words import entry_words, fact_words
 from tests.headless.codes import DONE
 from tests.headless.console import Console
-from tests.headless.setup_site import WORD
+from tests.headless.setup_site import PASSWORD
 from tests.journeys.test_changed_cluster_id import NEW, OLD, ChangingSite
 from tests.journeys.test_released_coordinator import moved
 
@@ -67,5 +67,5 @@ def test_restore_is_derived_from_the_journal(site):
     assert site.recorded(NEW).known_keys.load().listings == ()
 
     flow = open_setup(open_plan(site.plan).target, site.context().ports)
-    flow.at_tool.find_key(Login("user1", Role.CRYPTO_USER, Secret(WORD)), "k")
+    flow.at_tool.find_key(Login("user1", Role.CRYPTO_USER, Secret(PASSWORD)), "k")
     assert "Not checked" not in site.run().out

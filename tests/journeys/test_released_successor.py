@@ -24,7 +24,7 @@ from approver_gui.keys.roster import parse as parse_roster
 from approver_gui.tokens.operation_file import parse_operation
 from tests.headless.codes import DONE
 from tests.headless.console import Console
-from tests.headless.setup_site import NearSite
+from tests.headless.setup_site import InProcessSite
 from tests.headless.test_setup_observed import flow_of
 from tests.journeys.test_released_backups import console_at
 from tests.journeys.test_released_coordinator import moved
@@ -110,7 +110,7 @@ def test_export_verifies_and_reports_the_damaged_reply(team, tmp_path):
 
 @pytest.mark.long
 def test_paused_change_finishes_with_the_successor_in_the_journal(team):
-    site = NearSite(team, ADMINS)
+    site = InProcessSite(team, ADMINS)
     assert open_plan(site.plan).successors == {"user1": "Erin"}
     site.signers = set(site.everybody)
     site.give_keys("successor")

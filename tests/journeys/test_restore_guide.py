@@ -18,9 +18,9 @@ from approver_gui.settings import Settings, save
 from approver_gui.text import say
 from approver_gui.ui.coordinator.controller import CEREMONY, CLUSTER, PEOPLE, SETUP
 from approver_gui.ui.help.window import HelpWindow
-from tests.flows.cluster_harness import before
+from tests.flows.cluster_harness import fail_before
 from tests.headless.codes import DONE
-from tests.headless.setup_site import WORD
+from tests.headless.setup_site import PASSWORD
 from tests.journeys.restored_site import NEW, OLD, TEAM, RestoredSite
 from tests.journeys.test_restored_cluster_window import RestoredStage
 from tests.journeys.test_restored_executor import EXECUTOR
@@ -51,7 +51,7 @@ class Coordinator(WindowUser):
 
     def log_in(self, user: str = "user1") -> None:
         self.select("User", f"{user},")
-        self.type("Password", WORD)
+        self.type("Password", PASSWORD)
         self.click("Log in$")
 
     def enter_id(self, cluster_id: str = NEW) -> None:
@@ -364,7 +364,7 @@ def test_typo_in_a_plan_that_never_ran_is_corrected_without_a_question(open_wind
     site.write()
     store_plan(site)
     unreachable = HsmUnreachableError(say("No connection"), say("Timeout."), say("Try again."))
-    site.troubles[DescribeHsms] = before(unreachable)
+    site.troubles[DescribeHsms] = fail_before(unreachable)
     user = open_window(site)
     user.turn_to(SETUP)
     user.click("Change cluster ID")

@@ -21,7 +21,7 @@ from approver_gui.hsm.types import Role
 from approver_gui.journal import Act
 from approver_gui.signing.messages import Secret
 from tests.headless.codes import DONE, REFUSED, TOO_FEW
-from tests.headless.setup_site import WORD, now
+from tests.headless.setup_site import PASSWORD, now
 from tests.hsm.embedded.owned import owned_cluster
 from tests.journeys.restored_site import NEW, OLD, TEAM, RestoredSite, is_quiet, warnings
 
@@ -371,7 +371,7 @@ def test_removal_stops_after_another_computer_changed_the_shares(site, lister, c
     record.write_bytes(remembered)  # This computer has not seen these two changes.
     site.write("user1", "user2", top=LEAVING)
 
-    ended = site.run_as_admin(**{lister: WORD})
+    ended = site.run_as_admin(**{lister: PASSWORD})
 
     assert cause in ended.err
     assert site.accepts(user1="user1", user4="user4")
@@ -399,7 +399,7 @@ def test_enter_skips_the_listing_at_a_prompt(site):
 
     def typed(prompt):
         prompts.append(prompt.split()[-1])
-        return WORD if "admin" in prompt else ""
+        return PASSWORD if "admin" in prompt else ""
 
     assert site.run_bare(typed=typed).code == DONE
     assert prompts == ["user1:", "user4:", "admin:"]
@@ -410,7 +410,7 @@ def test_wrong_passwords_at_the_optional_prompt_neither_lock_nor_skip(site):
     before = len(logins(site))
 
     def as_admin(prompt):
-        return WORD if "admin" in prompt else "the admin's password"
+        return PASSWORD if "admin" in prompt else "the admin's password"
 
     for _run in range(3):
         ended = site.run_bare(typed=as_admin)
@@ -420,12 +420,12 @@ def test_wrong_passwords_at_the_optional_prompt_neither_lock_nor_skip(site):
     assert "user4" in site.user_names()
 
     shutil.copytree(site.folder, saved := site.folder.with_name("saved"))
-    assert site.run_bare(typed=lambda prompt: WORD * ("admin" in prompt)).code == DONE
+    assert site.run_bare(typed=lambda prompt: PASSWORD * ("admin" in prompt)).code == DONE
 
     shutil.rmtree(site.folder)
     saved.rename(site.folder)
     assert site.log_in().code == DONE
-    assert site.run_bare(typed=lambda _prompt: WORD).code == DONE
+    assert site.run_bare(typed=lambda _prompt: PASSWORD).code == DONE
 
 
 def test_repeated_runs_with_a_wrong_password_do_not_lock_the_owner(tmp_path):
@@ -528,7 +528,7 @@ def test_reviewed_deletion_keeps_the_reason_that_was_given_with_its_request(tmp_
     deletion = DeleteUserOperation("user4", Role.CRYPTO_USER)
     with closing(flow):
         flow.open_session()
-        flow.log_in("admin", Role.ADMIN, Secret(WORD))
+        flow.log_in("admin", Role.ADMIN, Secret(PASSWORD))
         (plain,) = reviews.create(flow, [deletion], "Leaves")
         with pytest.raises(RefusedError, match="Cannot check this deletion"):
             reviews.issue(flow, plain)

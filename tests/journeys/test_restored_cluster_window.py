@@ -15,10 +15,10 @@ from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.coordinator.ceremony.operation_page import OperationPage
 from approver_gui.ui.coordinator.controller import PEOPLE, SETUP
 from approver_gui.ui.coordinator.people.people_form import PeopleAction, PeopleChangeDialog
-from tests.headless.setup_site import WORD
+from tests.headless.setup_site import PASSWORD
 from tests.journeys.restored_site import OLD, TEAM, RestoredSite, is_quiet
 from tests.ui.coordinator.setup.people_stage import PeopleStage
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]
 
@@ -38,7 +38,7 @@ class RestoredStage(PeopleStage):
 
     @property
     def text(self) -> str:
-        return told(self._window)
+        return visible_text(self._window)
 
     def push(self, label: str) -> None:
         buttons = self._window.findChildren(QPushButton)
@@ -54,7 +54,7 @@ class RestoredStage(PeopleStage):
         self.controller.connecting.connect_to(open_plan(self.site.plan).target.connection)
         self.settle()
         if user:
-            self.context.do(lambda flow: flow.log_in(user, role, Secret(WORD)))
+            self.context.do(lambda flow: flow.log_in(user, role, Secret(PASSWORD)))
         self.turn_to(PEOPLE)
 
     def answer_stop(self) -> None:
@@ -62,7 +62,7 @@ class RestoredStage(PeopleStage):
             case stops.FailureStop(error=error):
                 raise error
             case stops.PasswordStop() | stops.VisitStop():
-                self.type_password(WORD)
+                self.type_password(PASSWORD)
                 self.press()
             case stops.RegistrationStop(key_fingerprint=None) | stops.ApprovalsStop():
                 self.site.answer(stop.token.saved.path.parent)

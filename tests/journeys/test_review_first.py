@@ -32,7 +32,7 @@ from tests.journeys.coordinator.conftest import approver
 from tests.keys.stand_ins import PASSPHRASE
 from tests.payloads.real_life import SUPPLIERS, payments
 from tests.ui.coordinator.stage import CoordinatorStage
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 from tests.ui.onlooker import drop_on
 from tests.ui.stage import Stage
 
@@ -196,7 +196,7 @@ class Approver(QObject):
     def confirm(self, *words: Words, is_repeat: bool = False) -> None:
         """Approve with the passphrase and one click, and a tick if ``is_repeat`` is set."""
         view = self.page.confirmation
-        assert view.isVisible(), told(self.page)
+        assert view.isVisible(), visible_text(self.page)
         assert sorted(entry.words.words for entry in view.entries) == sorted(words)
         assert view.repeat.isVisible() == is_repeat
         QTest.keyClicks(self.stage.window.focusWidget(), PASSPHRASE)
@@ -277,11 +277,11 @@ def test_request_is_reviewed_once_despite_a_restart_and_an_expired_token(
     transfer.send(coordinator, early)
     early.confirm(first_words)
     transfer.reply(early, coordinator)
-    assert "1 of 2" in told(coordinator.view)
+    assert "1 of 2" in visible_text(coordinator.view)
     assert not coordinator.view.act.isEnabled()
 
     coordinator.pass_time(TOKEN_LIFE_S + 60)
-    assert "The reviews are kept" in told(coordinator.page.outcome)
+    assert "The reviews are kept" in visible_text(coordinator.page.outcome)
     coordinator.press(coordinator.page.outcome.again)
     words = coordinator.view.phrase.words
     assert len({request_words, first_words, words}) == 3
@@ -289,7 +289,7 @@ def test_request_is_reviewed_once_despite_a_restart_and_an_expired_token(
         transfer.send(coordinator, person)
         person.confirm(words, is_repeat=person is early)
         transfer.reply(person, coordinator)
-    assert not coordinator.view.problems.isVisible(), told(coordinator.view.problems)
+    assert not coordinator.view.problems.isVisible(), visible_text(coordinator.view.problems)
     coordinator.press(coordinator.view.act)
 
     assert coordinator.page.outcome.headline.text() == "Signed and verified"
@@ -328,7 +328,7 @@ def test_approver_enters_the_passphrase_once_to_accept_a_batch_and_once_to_confi
         transfer.send(coordinator, person)
         person.confirm(*words)
         transfer.reply(person, coordinator)
-    assert not view.problems.isVisible(), told(view.problems)
+    assert not view.problems.isVisible(), visible_text(view.problems)
     coordinator.press(view.bar.act)
 
     assert [row.deed.stage.receipt.forms is not None for row in view.rows.rows] == [True] * 2
@@ -344,7 +344,7 @@ def scan_rejection(person: Approver, coordinator: Coordinator) -> None:
 
 def assert_rejected(coordinator: Coordinator) -> None:
     assert coordinator.view.seats.cards[0].accessibleName() == "user2: Rejected. Wrong account"
-    assert not coordinator.view.problems.isVisible(), told(coordinator.view.problems)
+    assert not coordinator.view.problems.isVisible(), visible_text(coordinator.view.problems)
 
 
 @pytest.mark.long
@@ -372,13 +372,13 @@ def test_rejection_that_cannot_be_saved_still_reaches_the_coordinator(coordinato
     other = person.stage.stick.rename(person.stage.folder / "other drive")
     person.reject("Wrong account")
     bar = person.page.trouble
-    assert "Rejection signed, but not saved" in told(bar)
+    assert "Rejection signed, but not saved" in visible_text(bar)
     if way == "qr code":
         scan_rejection(person, coordinator)
     else:
         person.stage.choose(other / "rejected.json")
         person.press(offered(bar, "Save the signed file..."))
-        assert "Return your signed reason to the coordinator" in told(bar)
+        assert "Return your signed reason to the coordinator" in visible_text(bar)
         drop_on(coordinator.page, other)
         coordinator.settle()
     assert_rejected(coordinator)
@@ -402,7 +402,7 @@ def test_scanning_a_qr_code_keeps_the_current_review_open_with_its_rows_still_ti
     else:
         drop_on(page, image)
     person.stage.bot.waitUntil(
-        lambda: "Your current review stays open" in told(page), timeout=20_000
+        lambda: "Your current review stays open" in visible_text(page), timeout=20_000
     )
     person.stage.bot.waitUntil(lambda: not person.stage.context.worker.is_busy)
     QCoreApplication.sendPostedEvents()

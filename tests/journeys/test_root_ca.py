@@ -29,11 +29,11 @@ from approver_gui.keys.algorithms import KeyKind
 from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.keys.roster import dump as dump_roster
 from tests.headless.codes import DONE, REFUSED
-from tests.headless.console import ROOT, Console, Ended
+from tests.headless.console import ROOT, CommandResult, Console
 from tests.hsm.approvers import key_of
 from tests.hsm.embedded.in_file import FileCluster
 from tests.hsm.harness import activated, password, with_approvers
-from tests.keys.stand_ins import PASSPHRASE, QUICK, no_box, openssl
+from tests.keys.stand_ins import FAST_ARGON2, PASSPHRASE, openssl, raise_no_keyring
 
 pytestmark = pytest.mark.linux_only("the coordinator runs only on Linux")
 needs_openssl = pytest.mark.skipif(shutil.which("openssl") is None, reason="needs openssl")
@@ -133,15 +133,17 @@ class GuideReader:
             assert done.returncode == 0, (line, done.stderr)
             self.output = done.stdout
 
-    def run(self, *words: str) -> Ended:
+    def run(self, *words: str) -> CommandResult:
         def answer(_prompt: str) -> str:
             return password(REQUESTER).reveal().decode()
 
         out = io.StringIO()
         err = WatchedRemarks(lambda: self._sign(Path(option(words, "--out-token"))))
-        ports = Ports(Terminal(out, err, answer, answer), {}, now, no_box, QUICK)
+        ports = Ports(
+            Terminal(out, err, answer, answer), {}, now, raise_no_keyring, FAST_ARGON2
+        )
         code = main(["--home", str(self.home), *words], ports)
-        return Ended(code, out.getvalue(), err.getvalue())
+        return CommandResult(code, out.getvalue(), err.getvalue())
 
     def _review(self, folder: Path, payload: str) -> None:
         (request,) = folder.glob("*.request.json")

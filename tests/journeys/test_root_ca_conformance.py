@@ -18,7 +18,7 @@ from approver_gui.hsm.requests import GenerateToken
 from approver_gui.keys.algorithms import KeyKind
 from tests.headless.codes import DONE
 from tests.headless.console import Console
-from tests.headless.test_execute_command import Counter
+from tests.headless.test_execute_command import ExecuteHarness
 
 pytestmark = pytest.mark.linux_only("the tools are installed only on Linux")
 TOOLS = os.environ.get(TOOLS_VARIABLE, "")
@@ -60,7 +60,7 @@ class Authority:
     """Prepares orders in one folder and signs them with the keys of an in-memory cluster."""
 
     def __init__(self, folder: Path, **key_kinds: KeyKind) -> None:
-        self.terminal, self.console = Counter(folder), Console(folder / "home")
+        self.terminal, self.console = ExecuteHarness(folder), Console(folder / "home")
         self.console.clock.now = datetime.now(UTC)  # OpenSSL uses the real time
         self.record = folder / "record"
         self.record.mkdir()

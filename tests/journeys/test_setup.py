@@ -17,7 +17,7 @@ from approver_gui.signing.messages import Secret
 from approver_gui.tokens.voters import Policy
 from tests.cluster.aws_stand_in import CLUSTER
 from tests.cluster.conftest import isolate_aws_environment
-from tests.flows.cluster_harness import word
+from tests.flows.cluster_harness import password_of
 from tests.flows.setup.harness import SetupHarness
 from tests.journeys.setup_computers import CoordinatorComputer
 from tests.journeys.setup_driver import CA, SetupJourney, journey, simulated_aws
@@ -137,7 +137,9 @@ def test_existing_cluster_keeps_its_users_and_gets_a_key(journey):
     existing.with_users()
     existing.close()
     journey.users = ["user1", "user2", "user3"]
-    journey.known_passwords = {name: word(name).reveal().decode() for name in journey.users}
+    journey.known_passwords = {
+        name: password_of(name).reveal().decode() for name in journey.users
+    }
 
     journey.open()
     journey.user.click("Existing cluster")

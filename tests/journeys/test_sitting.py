@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QAbstractButton
 
 from approver_gui.flows.approving.flow import NoToken
 from tests.builders import a_service_token
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 from tests.ui.onlooker import acts_of
 from tests.ui.stage import Stage
 
@@ -60,7 +60,7 @@ def test_next_queued_file_opens_after_each_decision(queued):
     queued.settle()
     assert queued.page.state is opened  # it is not opened again
     assert _shown(queued) == ["Allow one change to the HSM users: Needs your review"] * 3
-    assert "3 of 3 to review" in told(queued.page.queue)
+    assert "3 of 3 to review" in visible_text(queued.page.queue)
     queued.approve()
     assert "Review the next file (2 waiting)" in queued.page.done.next.text()
     queued.click(queued.page.done.next)
@@ -110,7 +110,7 @@ def test_unreadable_file_is_marked_and_other_files_continue(approver):
     approver.settle()
     assert isinstance(approver.page.state, NoToken)
     assert _shown(approver)[0] == "a.json: Unreadable"
-    assert "a.json: " in told(approver.page.trouble)
+    assert "a.json: " in visible_text(approver.page.trouble)
     approver.page.queue.chosen.emit(1)
     approver.settle()
     assert _current_file(approver) == "b.json"

@@ -16,7 +16,7 @@ from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import padding, utils
 
 from tests.flows.backup.homes import ODD_NAMES, records_in
-from tests.headless.console import ROOT, SAMPLE, Ended, child
+from tests.headless.console import ROOT, SAMPLE, CommandResult, child
 from tests.journeys.test_released_approver import unpack
 from tests.keys.stand_ins import PASSPHRASE
 
@@ -41,7 +41,7 @@ def on_windows(home, *argv, typed=()):
     done = subprocess.run(
         windows_argv(home, argv), input=data, capture_output=True, check=False, cwd=ROOT
     )
-    return Ended(done.returncode, done.stdout.decode(), done.stderr.decode())
+    return CommandResult(done.returncode, done.stdout.decode(), done.stderr.decode())
 
 
 def on_linux(home, *argv, typed=()):

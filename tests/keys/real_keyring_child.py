@@ -24,7 +24,7 @@ from secretstorage.util import format_secret, open_session
 from approver_gui.errors import KeyStoreError
 from approver_gui.keys.keyring_store import open_keyring_store
 from approver_gui.keys.store import KeyStore, Protection, UnlockedKey
-from tests.keys.stand_ins import DIGEST, QUICK, check_box, secret
+from tests.keys.stand_ins import DIGEST, FAST_ARGON2, check_box, secret
 
 _KEYRING_PASSWORD = b"pw"
 _ANSWER_LIMIT_S = 3.0
@@ -84,7 +84,10 @@ def kill_daemon() -> None:
 
 def main(folder: Path) -> None:
     store = KeyStore(
-        folder, lambda: open_keyring_store(_ANSWER_LIMIT_S), lambda: datetime.now(UTC), QUICK
+        folder,
+        lambda: open_keyring_store(_ANSWER_LIMIT_S),
+        lambda: datetime.now(UTC),
+        FAST_ARGON2,
     )
     report: dict[str, object] = {}
 

@@ -14,7 +14,7 @@ from approver_gui.signing import rsa_key
 from approver_gui.signing.key_file import Argon2Parameters, Secret
 from approver_gui.text import say
 
-QUICK = Argon2Parameters(memory_kib=8, iterations=1, lanes=1)
+FAST_ARGON2 = Argon2Parameters(memory_kib=8, iterations=1, lanes=1)
 PASSPHRASE = "lamp orbit cactus"
 OTHER_PASSPHRASE = "vowel prism harbour"
 DIGEST = bytes(range(32))
@@ -33,7 +33,7 @@ class Clock:
         self.now += timedelta(**step)
 
 
-class MemoryBox:
+class MemoryKeyring:
     """An in-memory secret store that can be made to fail."""
 
     name = "a box in memory"
@@ -79,7 +79,7 @@ class FileBox:
         (self._folder / account).unlink(missing_ok=True)
 
 
-def no_box() -> SecretStore:
+def raise_no_keyring() -> SecretStore:
     """Raise the error for a computer without a keyring."""
     raise KeyStoreError(
         say("No usable keyring"), say("No keyring is running here."), say("Start one.")
@@ -95,8 +95,8 @@ def a_store(
     folder: Path, keyring: SecretStore | None = None, clock: Clock | None = None
 ) -> KeyStore:
     """Return a key store with fast key derivation."""
-    kept = MemoryBox() if keyring is None else keyring
-    return KeyStore(folder / "keys", lambda: kept, clock or Clock(), QUICK)
+    kept = MemoryKeyring() if keyring is None else keyring
+    return KeyStore(folder / "keys", lambda: kept, clock or Clock(), FAST_ARGON2)
 
 
 def secret(text: str | bytes = PASSPHRASE) -> Secret:

@@ -11,9 +11,9 @@ from approver_gui.hsm.types import Curve, Mechanism
 from approver_gui.keys.cluster_keys import MAX_OPEN_KEYS, REHEARSAL_COST, ClusterKeys
 from approver_gui.keys.signature_algorithms import DIGEST_INFO
 from approver_gui.signing.key_file import Secret
-from tests.keys.stand_ins import DIGEST, QUICK, a_key, another_key
+from tests.keys.stand_ins import DIGEST, FAST_ARGON2, a_key, another_key
 
-SAFE = ClusterKeys(QUICK)
+SAFE = ClusterKeys(FAST_ARGON2)
 MASTER = SAFE.new_master()
 PASSWORD = Secret("lamp orbit cactus")
 DATA = b"release 1.4.2\n"
@@ -83,7 +83,7 @@ def test_private_key_decrypts_only_if_intact_and_with_its_master_key():
 
 
 def test_cache_of_decrypted_keys_is_bounded():
-    safe = ClusterKeys(QUICK)
+    safe = ClusterKeys(FAST_ARGON2)
     pairs = [safe.make_ec(Curve.P256, MASTER)[1] for _ in range(MAX_OPEN_KEYS + 3)]
     for sealed in (*pairs, *reversed(pairs)):
         safe.sign(sealed, MASTER, Mechanism.ECDSA, "sha256", DATA, **PLAIN)

@@ -13,7 +13,7 @@ from approver_gui.keys import hardware
 from approver_gui.keys.certifying import is_same_certificate
 from approver_gui.keys.hardware import HsmCertificates
 from approver_gui.signing.checks import Verdict
-from tests.hsm.embedded.owned import issuer, quick_foundry
+from tests.hsm.embedded.owned import fast_certificates, issuer
 from tests.keys.stand_ins import openssl
 
 NOW = datetime(2026, 3, 14, 12, 0, tzinfo=UTC)
@@ -22,7 +22,7 @@ SERIAL = "EMBEDDED-0001"
 
 @pytest.fixture
 def made():
-    return quick_foundry(SERIAL, NOW)
+    return fast_certificates(SERIAL, NOW)
 
 
 def certificate(pem):

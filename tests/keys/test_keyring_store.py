@@ -19,7 +19,7 @@ from secretstorage.exceptions import LockedException, SecretServiceNotAvailableE
 
 from approver_gui.keys.keyring_store import SERVICE, KeyringStore, open_keyring_store
 from tests.keys.conftest import refused
-from tests.keys.stand_ins import SECRET, FileBox, MemoryBox, check_box
+from tests.keys.stand_ins import SECRET, FileBox, MemoryKeyring, check_box
 
 pytestmark = pytest.mark.linux_only("the keyrings are those of its desktops")
 
@@ -87,7 +87,7 @@ def test_secret_is_stored_under_the_application_service_name_on_this_computer_on
 
 def test_every_secret_store_implements_contract(tmp_path):
     keyrings = (KeyringStore(Backend()), KeyringStore(Chain(Backend())))
-    for store in (MemoryBox(), FileBox(tmp_path), *keyrings):
+    for store in (MemoryKeyring(), FileBox(tmp_path), *keyrings):
         check_box(store)
     assert keyrings[0].name.endswith("Backend")
 

@@ -18,11 +18,11 @@ from approver_gui.keys.cluster_keys import ClusterKeys
 from approver_gui.keys.signatures import diagnose, digest_info, forms, verifies
 from approver_gui.text import to_pgp_words
 from approver_gui.tokens.voters import MistakeKind
-from tests.keys.stand_ins import DIGEST, QUICK, a_key, another_key, openssl
+from tests.keys.stand_ins import DIGEST, FAST_ARGON2, a_key, another_key, openssl
 
 DATA = b"release 1.4.2\n"
 HASHES = ("sha256", "sha384", "sha512")
-SAFE = ClusterKeys(QUICK)
+SAFE = ClusterKeys(FAST_ARGON2)
 MASTER = SAFE.new_master()
 MECHANISMS = ("rsa-pkcs", "rsa-pkcs-pss", "ecdsa")
 PLAIN = {"is_digest": False, "salt_bytes": None}

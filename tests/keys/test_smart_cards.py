@@ -32,7 +32,7 @@ from tests.keys.soft_card import (
     soft_card,
     take_into_use,
 )
-from tests.keys.stand_ins import DIGEST, QUICK, Clock, MemoryBox, a_key
+from tests.keys.stand_ins import DIGEST, FAST_ARGON2, Clock, MemoryKeyring, a_key
 
 pytestmark = pytest.mark.long
 
@@ -40,7 +40,7 @@ __all__ = ["keyed_card", "odd_card", "soft_card"]
 
 
 def a_store(folder, connect=SmartCardClient) -> KeyStore:
-    return KeyStore(folder / "keys", MemoryBox, Clock(), QUICK, connect_card=connect)
+    return KeyStore(folder / "keys", MemoryKeyring, Clock(), FAST_ARGON2, connect_card=connect)
 
 
 def put_in(store: KeyStore, card: Card, key: CardKey, name: str = "mine") -> None:

@@ -26,12 +26,12 @@ from tests.flows.harness import pem_of
 from tests.keys.conftest import refused
 from tests.keys.stand_ins import (
     DIGEST,
+    FAST_ARGON2,
     OTHER_PASSPHRASE,
     PASSPHRASE,
-    QUICK,
     Clock,
     FileBox,
-    MemoryBox,
+    MemoryKeyring,
     a_key,
     a_store,
     full,
@@ -51,12 +51,12 @@ def legacy_key_file(passphrase: str, guard: key_file.UnlockFactors, factor: byte
     The passphrase does not have to meet the current requirements.
     """
     header = key_file.KeyFileHeader("user1", Clock()(), a_key().public, guard, new_key_id())
-    return key_file.encrypt_key(a_key(), header, secret(passphrase), factor, QUICK)
+    return key_file.encrypt_key(a_key(), header, secret(passphrase), factor, FAST_ARGON2)
 
 
 @pytest.fixture
 def keyring():
-    return MemoryBox()
+    return MemoryKeyring()
 
 
 @pytest.fixture
@@ -183,11 +183,11 @@ def test_only_new_passphrase_unlocks_after_change(store, keyring, protection, tm
 
 
 def test_keyring_that_fails_to_delete_or_store_secret_is_reported(tmp_path):
-    class UndeletableKeyring(MemoryBox):
+    class UndeletableKeyring(MemoryKeyring):
         def remove(self, account):
             raise KeyStoreError(say("Not forgotten"), say("It clings."), say("Try again."))
 
-    class DiscardingKeyring(MemoryBox):
+    class DiscardingKeyring(MemoryKeyring):
         def put(self, account, secret):
             del account, secret
 
@@ -283,7 +283,7 @@ def test_is_passphrase_is_rate_limited(store, clock, folder):
 def test_restore_needs_both_passphrase_and_recovery_code(store, keyring, clock, tmp_path):
     first, second = store.backup("user1", secret()), store.backup("user1", secret())
     clock.move(days=9)
-    elsewhere = a_store(tmp_path / "elsewhere", MemoryBox(), clock)
+    elsewhere = a_store(tmp_path / "elsewhere", MemoryKeyring(), clock)
     restored = elsewhere.restore(first.data, secret(), first.code, None, PASSPHRASE_ONLY)
     assert restored == replace(store.card("user1"), protection=PASSPHRASE_ONLY)
     elsewhere.unlock("user1", secret()).close()
@@ -447,13 +447,13 @@ def test_failed_passphrase_change_keeps_old_passphrase(store, folder, monkeypatc
 
 
 def test_keyring_failure_does_not_count_as_a_failed_unlock_attempt(tmp_path):
-    keyring, opened = MemoryBox(), []
+    keyring, opened = MemoryKeyring(), []
 
     def open_keyring():
         opened.append(keyring)
         return keyring
 
-    store = KeyStore(tmp_path / "keys", open_keyring, Clock(), QUICK)
+    store = KeyStore(tmp_path / "keys", open_keyring, Clock(), FAST_ARGON2)
     store.create("user1", secret(), KEYRING)
     open_key = store.unlock("user1", secret())
     keyring.is_broken = True
@@ -473,7 +473,7 @@ def test_keyring_failure_does_not_count_as_a_failed_unlock_attempt(tmp_path):
     assert store.cards() == ()
 
 
-class RacingKeyring(MemoryBox):
+class RacingKeyring(MemoryKeyring):
     """A keyring that simulates a concurrent change by another window.
 
     It calls ``meanwhile`` once, while a secret is being read or stored.
@@ -567,7 +567,7 @@ def test_errors_never_contain_passphrase(store):
 
 
 def store_in(folder) -> KeyStore:
-    return KeyStore(folder / "keys", lambda: FileBox(folder / "box"), Clock(), QUICK)
+    return KeyStore(folder / "keys", lambda: FileBox(folder / "box"), Clock(), FAST_ARGON2)
 
 
 def import_another(folder, _acknowledge):

@@ -33,13 +33,13 @@ from tests.builders import NOW
 from tests.flows.harness import pem_of
 from tests.keys.stand_ins import (
     DIGEST,
+    FAST_ARGON2,
     OTHER_PASSPHRASE,
     PASSPHRASE,
-    QUICK,
-    MemoryBox,
+    MemoryKeyring,
     a_key,
     another_key,
-    no_box,
+    raise_no_keyring,
     secret,
 )
 
@@ -68,7 +68,7 @@ def assert_error(expected, action, *arguments, kind=KeyStoreError):
 
 def a_file(name="ann", guard=UnlockFactors.PASSPHRASE_ONLY, factor=b"", key=None):
     header = key_file.KeyFileHeader(name, NOW, a_key().public, guard, KEY_ID)
-    return key_file.encrypt_key(key or a_key(), header, secret(), factor, QUICK)
+    return key_file.encrypt_key(key or a_key(), header, secret(), factor, FAST_ARGON2)
 
 
 def info_of(protection, *purpose, name="ann"):
@@ -83,12 +83,12 @@ def folder(tmp_path):
 
 @pytest.fixture
 def keyring():
-    return MemoryBox()
+    return MemoryKeyring()
 
 
 @pytest.fixture
 def store(tmp_path, keyring, clock):
-    return KeyStore(tmp_path, lambda: keyring, clock, QUICK)
+    return KeyStore(tmp_path, lambda: keyring, clock, FAST_ARGON2)
 
 
 @pytest.fixture
@@ -227,7 +227,7 @@ def test_key_signs_only_for_its_own_purpose():
 # --- Keyrings ---
 
 
-class DiscardingKeyring(MemoryBox):
+class DiscardingKeyring(MemoryKeyring):
     def put(self, account, secret):
         del account, secret
 
@@ -257,7 +257,7 @@ DISCARDED = (
         (no_keyring_portable, False, PORTABLE),
         (DiscardingKeyring, True, DISCARDED),
         (
-            no_box,
+            raise_no_keyring,
             True,
             ("No usable keyring", "No keyring is running here.", OR_PASSPHRASE_ONLY),
         ),
@@ -266,7 +266,7 @@ DISCARDED = (
 def test_no_key_is_created_without_its_keyring(
     tmp_path, clock, open_keyring, may_use, expected
 ):
-    store = KeyStore(tmp_path, open_keyring, clock, QUICK)
+    store = KeyStore(tmp_path, open_keyring, clock, FAST_ARGON2)
     kind = KeyStoreError if may_use else KeyringUnusedError
     assert_error(expected, store.create, "ann", secret(), KEYRING, kind=kind)
     assert (store.may_use_keyring, store.cards()) == (may_use, ())
@@ -299,13 +299,13 @@ def test_delete_warns_if_the_keyring_secret_remains(store, keyring):
 
 
 def test_failed_write_is_reported_even_if_the_keyring_then_fails_too(tmp_path, folder, clock):
-    class FailingKeyring(MemoryBox):
+    class FailingKeyring(MemoryKeyring):
         def get(self, account):
             folder.put_in(a_file())  # as another window would
             self.is_broken = True
             return self.secrets[account]
 
-    store = KeyStore(tmp_path, FailingKeyring, clock, QUICK)
+    store = KeyStore(tmp_path, FailingKeyring, clock, FAST_ARGON2)
     assert_error(TAKEN, store.create, "ann", secret(), KEYRING)
 
 
@@ -317,7 +317,7 @@ def test_passphrase_only_key_has_no_second_factor_and_whole_seconds(store, folde
     with store.create_open("ann", secret(), PASSPHRASE_ONLY) as key:
         assert key.public.verify(DIGEST, key.sign(DIGEST))
     assert key.card == store.card("ann")
-    assert (key.card.made_at, folder.read("ann").cost) == (NOW, QUICK)
+    assert (key.card.made_at, folder.read("ann").cost) == (NOW, FAST_ARGON2)
     decrypted = key_file.decrypt_key(folder.read("ann"), secret(), b"", trusted=True)
     assert decrypted.public == key.public
 
@@ -330,7 +330,7 @@ def test_key_size_must_suit_the_purpose(store):
 
 
 def test_ca_store_keeps_its_purpose_in_every_operation(tmp_path, store, keyring, clock):
-    ca_store = KeyStore(tmp_path, lambda: keyring, clock, QUICK, AUTHORITY)
+    ca_store = KeyStore(tmp_path, lambda: keyring, clock, FAST_ARGON2, AUTHORITY)
     key_info = ca_store.create("ann", secret(), KEYRING)
     assert (key_info.public.bits, key_info.purpose) == (3072, AUTHORITY)
     assert (ca_store.cards(), store.cards()) == ((key_info,), ())
@@ -443,7 +443,9 @@ class FakeCard:
 def card_store(tmp_path, clock):
     """Return a store with the smart card key ``ann``, and the smart card."""
     card = FakeCard()
-    store = KeyStore(tmp_path, no_keyring, clock, QUICK, connect_card=lambda _module: card)
+    store = KeyStore(
+        tmp_path, no_keyring, clock, FAST_ARGON2, connect_card=lambda _module: card
+    )
     store.on_cards.put_in(
         SmartCardKey("ann", NOW, "card.so", "S1", "Card", "01", a_key().public)
     )

@@ -28,10 +28,10 @@ from approver_gui.ui.approver.key_dialogs import NewKeyDialog, NewKeyStepsDialog
 from approver_gui.ui.backup.dialogs import RecordsBackupDialog
 from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.controls.recovery_code import RecoveryCodeField
-from tests.flows.approving.operation import a_sheet, key_token, lay
-from tests.keys.stand_ins import QUICK
+from tests.flows.approving.operation import a_sheet, key_token, write_token
+from tests.keys.stand_ins import FAST_ARGON2
 from tests.ui.conftest import _apply_theme, bare
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 from tests.ui.stage import Stage
 
 pytestmark = pytest.mark.long
@@ -90,7 +90,7 @@ class OffscreenMachine:
         stage.settle()
         is_shown: Callable[[], object] = {
             "keys": lambda: not stage.dialogs(TaskDialog),
-            "key-in-memory": lambda: "No backup yet" in told(stage.window),
+            "key-in-memory": lambda: "No backup yet" in visible_text(stage.window),
             "stick-noticed": lambda: page.finder.drives,
             "token": page.review.isVisible,
             "saved": lambda: isinstance(page.state, TokenSaved),
@@ -99,7 +99,7 @@ class OffscreenMachine:
 
         def check() -> None:
             focus = self._window().focusWidget()
-            assert is_shown(), f"{screen} is not shown; the focus is on {told(focus)!r}"
+            assert is_shown(), f"{screen} is not shown; the focus is on {visible_text(focus)!r}"
 
         stage.bot.waitUntil(check)
         stage.settle()
@@ -115,7 +115,7 @@ class OffscreenMachine:
 def boot(bare, monkeypatch) -> Iterator[Callable[..., OffscreenMachine]]:
     """Return a function that opens the window as the live system does."""
     monkeypatch.setenv("APPROVER_LIVE", str(bare.folder / "run"))
-    bare.store = KeyStore(bare.places.keys_folder, no_keyring_portable, bare.clock, QUICK)
+    bare.store = KeyStore(bare.places.keys_folder, no_keyring_portable, bare.clock, FAST_ARGON2)
 
     def open_window(size=(1280, 800), **options) -> OffscreenMachine:
         bare.context = ApproverContext(
@@ -141,7 +141,9 @@ def lay_token(drive: Path) -> None:
     (folder := drive / key_steps.OPERATION_FOLDER).mkdir()
     token = key_token()
     payload = SheetPayload(PAYLOAD_NAME, len(PAYLOAD), sha256(PAYLOAD).digest())
-    lay(folder, token, replace(a_sheet(token), payload=payload), payload=None, name="token")
+    write_token(
+        folder, token, replace(a_sheet(token), payload=payload), payload=None, name="token"
+    )
     (folder / "token.token.json").rename(folder / "token.json")
     (folder / PAYLOAD_NAME).write_bytes(PAYLOAD)
 

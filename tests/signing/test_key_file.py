@@ -25,7 +25,7 @@ from approver_gui.signing.key_file import (
 )
 from approver_gui.signing.messages import KeyStoreError, WrongPassphraseError
 from tests.builders import sample
-from tests.keys.stand_ins import DIGEST, PASSPHRASE, QUICK, a_key, another_key, secret
+from tests.keys.stand_ins import DIGEST, FAST_ARGON2, PASSPHRASE, a_key, another_key, secret
 
 FACTOR = bytes(range(32))
 KEY_ID = "0123456789abcdef" * 2
@@ -39,7 +39,7 @@ HEADER = KeyFileHeader(
 
 
 def a_sealed_key(header: KeyFileHeader = HEADER) -> EncryptedKey:
-    return encrypt_key(a_key(), header, secret(), FACTOR, QUICK)
+    return encrypt_key(a_key(), header, secret(), FACTOR, FAST_ARGON2)
 
 
 def test_encrypted_key_decrypts_with_passphrase_and_keyring_secret():
@@ -101,7 +101,7 @@ def test_decryption_fails_if_header_or_kdf_cost_was_edited():
 
 
 def test_private_key_that_does_not_match_public_key_is_rejected():
-    file = encrypt_key(another_key(), HEADER, secret(), FACTOR, QUICK)
+    file = encrypt_key(another_key(), HEADER, secret(), FACTOR, FAST_ARGON2)
     with pytest.raises(KeyStoreError, match="does not match the public key") as caught:
         decrypt_key(file, secret(), FACTOR, trusted=True)
     assert not isinstance(caught.value, WrongPassphraseError)
@@ -140,7 +140,7 @@ def test_key_file_round_trips_for_any_header_and_passphrase(
 ):
     moment = made_at.replace(microsecond=0, tzinfo=UTC)
     header = KeyFileHeader(name, moment, a_key().public, guard, KEY_ID)
-    file = encrypt_key(a_key(), header, secret(passphrase), factor, QUICK)
+    file = encrypt_key(a_key(), header, secret(passphrase), factor, FAST_ARGON2)
     assert parse_key(dump(file)) == file
     assert decrypt_key(file, secret(passphrase), factor, trusted=True).public == a_key().public
 
@@ -167,7 +167,7 @@ def test_key_file_cannot_be_decrypted_if_any_field_is_changed(data):
         file = parse_key(json.dumps(fields, indent=2).encode())
     except KeyStoreError:
         return
-    if file == original or file.cost != QUICK:  # Another cost could take seconds to fail.
+    if file == original or file.cost != FAST_ARGON2:  # Another cost could take seconds to fail.
         return
     with pytest.raises(KeyStoreError):
         decrypt_key(file, secret(), FACTOR, trusted=True)
@@ -254,7 +254,7 @@ def test_backup_from_released_version_decrypts_and_signs():
 
 
 def test_passphrase_is_normalised_and_validated_before_decryption():
-    file = encrypt_key(a_key(), HEADER, secret("Sch\u00fcssel"), FACTOR, QUICK)
+    file = encrypt_key(a_key(), HEADER, secret("Sch\u00fcssel"), FACTOR, FAST_ARGON2)
     assert decrypt_key(file, secret("Schu\u0308ssel"), FACTOR, trusted=True)
     for typed in (b"\xff", "x" * 1025):  # Neither can be a passphrase.
         with pytest.raises(WrongPassphraseError, match="No attempt was made"):

@@ -18,7 +18,7 @@ from approver_gui.signing.approval import Decision
 from approver_gui.signing.key_file import KeyFileHeader, UnlockFactors, dump, encrypt_key
 from approver_gui.signing.token_file import parse
 from tests.builders import a_file, a_service_token
-from tests.keys.stand_ins import PASSPHRASE, QUICK, a_key, secret
+from tests.keys.stand_ins import FAST_ARGON2, PASSPHRASE, a_key, secret
 
 pytestmark = pytest.mark.linux_only("needs a pseudo-terminal")
 
@@ -72,7 +72,7 @@ def approver(tmp_path):
     for guard, factor in FACTORS.items():
         made_at = datetime(2026, 3, 14, tzinfo=UTC)
         header = KeyFileHeader("mine", made_at, a_key().public, guard, "0" * 32)
-        sealed = encrypt_key(a_key(), header, secret(), factor, QUICK)
+        sealed = encrypt_key(a_key(), header, secret(), factor, FAST_ARGON2)
         (tmp_path / f"{guard.name}.json").write_bytes(dump(sealed))
     return Harness(tmp_path)
 

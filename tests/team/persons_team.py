@@ -16,7 +16,7 @@ from io import StringIO
 from pathlib import Path
 
 from approver_gui.errors import ApproverError
-from tests.headless.console import Ended
+from tests.headless.console import CommandResult
 from tests.keys.stand_ins import Clock
 from tests.team.computers.coordinator import COIN_KEY, FILE_KEY, TeamCluster
 from tests.team.computers.front_ends import Home
@@ -207,7 +207,7 @@ class PersonsTeam:
         created = self._judge_policies(computer, set(), "")
         self.require(not created, PersonsInvariant.CHANGE_MEETS_POLICY, created)
 
-    def _draft(self, computer: str, demands: Demands, path: Path, *more: str) -> Ended:
+    def _draft(self, computer: str, demands: Demands, path: Path, *more: str) -> CommandResult:
         count = "--count", "persons" if demands.counts_persons else "users"
         return self.computers[computer].draft_policy(
             demands.needed, demands.person, "admin", path, *count, *_FIXED_RULES, *more

@@ -14,7 +14,7 @@ POINTS = 10.5
 
 
 @contextmanager
-def letters(app: QApplication, scale: float) -> Iterator[None]:
+def scaled_font(app: QApplication, scale: float) -> Iterator[None]:
     """Temporarily scale the default desktop font size by a factor."""
     before = app.font()
     font = QFont(before)

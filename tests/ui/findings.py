@@ -27,7 +27,7 @@ def opened(
     )
 
 
-def told(widget: QWidget) -> str:
+def visible_text(widget: QWidget) -> str:
     """Return a widget's visible text, one label per line, without zero-width spaces."""
     labels = widget.findChildren(Label)
     shown = [label.text() for label in labels if label.isVisibleTo(widget)]

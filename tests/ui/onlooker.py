@@ -144,7 +144,7 @@ class BaseDriver:
         return self.when_modal(QMessageBox, lambda box: box.button(button).click())
 
 
-def use(control: QAbstractButton | QAction) -> None:
+def activate(control: QAbstractButton | QAction) -> None:
     """Click a button, or choose a menu item."""
     if isinstance(control, QAction):
         control.trigger()

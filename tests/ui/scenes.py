@@ -33,7 +33,7 @@ from approver_gui.ui.practice.app import PracticeWindows
 from approver_gui.ui.practice.guide import PracticeEndDialog
 from approver_gui.ui.shell.settings_dialog import SettingsDialog
 from tests.builders import a_login_token, a_registration_token, a_service_token, an_approval
-from tests.flows.approving.operation import SALARIES, lay, lay_payload
+from tests.flows.approving.operation import SALARIES, write_payload, write_token
 from tests.flows.approving.receipts import a_receipt, write_request
 from tests.flows.evidence.test_receipt_rejections import a_rejection
 from tests.hsm.approvers import key_of, public_pem
@@ -97,7 +97,9 @@ def every_payment_scene(stage: Stage, size: tuple[int, int]) -> Iterator[Scene]:
     rows = [(name.format(n), iban(n), f"{n}2500.00", "EUR", "Invoice") for n in range(1, 9)]
     earlier = stage.lay(payments(rows), "suppliers-of-the-north-east-2026-11.xml")
     rows[3] = (rows[3][0], OTHER_IBAN, "9425000.00", "EUR", "Invoice")  # two findings
-    stage.take(lay_payload(stage.stick / "suppliers", "suppliers-2026-12.xml", payments(rows)))
+    stage.take(
+        write_payload(stage.stick / "suppliers", "suppliers-2026-12.xml", payments(rows))
+    )
     review = stage.page.review
     yield "payments: no history", stage.window
     yield from dialogs_opened_by(stage, review.content.raw.click, review.card.profile.click)
@@ -114,7 +116,7 @@ def every_payment_scene(stage: Stage, size: tuple[int, int]) -> Iterator[Scene]:
     stage.click(review.card.details)
     yield "payments: technical details", stage.window
     for month, text in enumerate((b"limit = 5000", b"limit = 9000"), 1):
-        stage.take(lay_payload(stage.stick / f"limits-{month}", "limits.txt", text))
+        stage.take(write_payload(stage.stick / f"limits-{month}", "limits.txt", text))
         if month == 1:
             stage.approve("Confirmed by phone")
     review.content._chips.buttons()[2].click()
@@ -153,7 +155,7 @@ def _checksum_scenes(stage: Stage) -> Iterator[Scene]:
     yield "text: checksum", stage.window
     for version in (1, 2):
         image = bytes(range(256)) * version
-        stage.take(lay_payload(stage.stick / f"image-{version}", f"{LONG_NAME}.bin", image))
+        stage.take(write_payload(stage.stick / f"image-{version}", f"{LONG_NAME}.bin", image))
         if version == 1:
             stage.approve("Confirmed by phone")
     yield "binary: not compared", stage.window
@@ -285,7 +287,7 @@ def _care(stage: Stage) -> Iterator[Scene]:
 
 
 def _operation(stage: Stage) -> Iterator[Scene]:
-    stage.take(lay(stage.stick))
+    stage.take(write_token(stage.stick))
     stage.activate()
     yield "review: operation", stage.window
     rejecting = _open(stage, RejectDialog, stage.page.review.reject.click)

@@ -20,7 +20,7 @@ from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.window import ApproverController, MainWindow
 from approver_gui.ui.rehearsal.window_driver import WindowDriver
 from approver_gui.ui.shell.app import run
-from tests.keys.stand_ins import QUICK, Clock, no_box
+from tests.keys.stand_ins import FAST_ARGON2, Clock, raise_no_keyring
 
 PLACES = AppFolders.under(Path(sys.argv[1]))
 SETTINGS = Settings(appearance="light", language="en")
@@ -30,7 +30,7 @@ def make() -> MainWindow:
     if sys.argv[2] == "fail":
         raise RuntimeError("the window cannot be made")
     window, clock = MainWindow(), Clock()
-    store = KeyStore(PLACES.keys_folder, no_box, clock, QUICK)
+    store = KeyStore(PLACES.keys_folder, raise_no_keyring, clock, FAST_ARGON2)
     journal = Journal(PLACES.journal_file, clock)
     context = ApproverContext(
         places=PLACES, settings=SETTINGS, store=store, journal=journal, clock=clock

@@ -14,7 +14,13 @@ from approver_gui.flows.receipts.receipt_file import ReceiptFile
 from approver_gui.signing.token_file import ServiceToken
 from approver_gui.tokens.sheet import SheetKey, SignedOperationRequest
 from tests.builders import NOW
-from tests.flows.approving.operation import PAYLOAD, WAY, a_sheet, key_token, lay
+from tests.flows.approving.operation import (
+    ECDSA_ARGUMENTS,
+    PAYLOAD,
+    a_sheet,
+    key_token,
+    write_token,
+)
 
 HSM_KEY = ec.derive_private_key(41, ec.SECP256R1())
 HSM_PEM = HSM_KEY.public_key().public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo)
@@ -27,8 +33,8 @@ def write_request(folder: Path, *, hsms: int = 3, hash_name: str = "sha256") -> 
     """
     folder.mkdir()
     token, key = key_token(hsms=hsms), SheetKey("0x220d", "release", key_fingerprint(HSM_PEM))
-    arguments = tuple({**dict(WAY), "hash": hash_name}.items())
-    return lay(folder, token, a_sheet(token, key=key, arguments=arguments))
+    arguments = tuple({**dict(ECDSA_ARGUMENTS), "hash": hash_name}.items())
+    return write_token(folder, token, a_sheet(token, key=key, arguments=arguments))
 
 
 def a_receipt(

@@ -15,7 +15,13 @@ from approver_gui.journal import Act
 from approver_gui.payloads.formats import Purpose
 from approver_gui.payloads.preview import MAX_DRAWN_BYTES, Coverage
 from approver_gui.tokens.sheet import SheetKey, SheetPayload
-from tests.flows.approving.operation import WAY, a_sheet, alone, key_token, lay
+from tests.flows.approving.operation import (
+    ECDSA_ARGUMENTS,
+    a_sheet,
+    key_token,
+    without_sheet,
+    write_token,
+)
 from tests.flows.approving.test_claimed_payloads import open_request
 from tests.flows.approving.test_profiles import set_profile
 from tests.flows.approving.test_reviews import described, marks, new_folder, warnings
@@ -43,12 +49,19 @@ def receive(approver, data=ARCHIVE, name=NAME, *, is_sent=True, folder=None, **c
     token = key_token(issued_at=approver.clock())
     changes = {"payload": payload_of(data, name), **changes}
     sheet = described(approver, token, data, timedelta(minutes=10), changes)
-    path = lay(folder or new_folder(approver), token, sheet, data if is_sent else None, name)
+    path = write_token(
+        folder or new_folder(approver), token, sheet, data if is_sent else None, name
+    )
     return approver.restart().open(path)
 
 
 def as_digest(function="sha256", mechanism="rsa-pkcs"):
-    return (("mechanism", mechanism), ("hash", function), ("sent_as", "digest"), WAY[3])
+    return (
+        ("mechanism", mechanism),
+        ("hash", function),
+        ("sent_as", "digest"),
+        ECDSA_ARGUMENTS[3],
+    )
 
 
 def compare(approver, opened, source, origin=None):
@@ -379,7 +392,7 @@ def test_mismatch_also_stops_the_token_without_its_sheet(approver):
 
 def test_bare_token_cannot_be_compared(approver):
     with pytest.raises(RefusedError, match="no sheet"):
-        compare(approver, alone().opened(approver), RIGHT)
+        compare(approver, without_sheet().opened(approver), RIGHT)
 
 
 def test_list_on_the_operations_drive_matches_but_ends_no_mismatch(approver):

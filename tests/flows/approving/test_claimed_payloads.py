@@ -12,7 +12,7 @@ from approver_gui.payloads.formats import Purpose
 from approver_gui.payloads.preview import MAX_DRAWN_BYTES
 from approver_gui.tokens.mechanisms import AS_DATA, LARGE_AS_DIGEST, Hash, Mechanism
 from approver_gui.tokens.sheet import SheetPayload
-from tests.flows.approving.operation import WAY, a_sheet, key_token, open_next
+from tests.flows.approving.operation import ECDSA_ARGUMENTS, a_sheet, key_token, open_next
 from tests.flows.approving.test_profiles import set_profile
 from tests.flows.approving.test_reviews import accept, marks, open_token, send_request, warnings
 from tests.flows.approving.transactions import Transaction
@@ -25,7 +25,7 @@ LARGE = bytes(MAX_DRAWN_BYTES + 1)
 
 
 def claims(size=20_480_000, sent_as=LARGE_AS_DIGEST, mechanism="ecdsa"):
-    arguments = {**dict(WAY), "mechanism": mechanism, "sent_as": sent_as}
+    arguments = {**dict(ECDSA_ARGUMENTS), "mechanism": mechanism, "sent_as": sent_as}
     payload = SheetPayload("audit.pdf", size, PAYMENT)
     return {"payload": payload, "arguments": tuple(arguments.items())}
 

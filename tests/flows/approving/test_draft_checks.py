@@ -21,7 +21,13 @@ from approver_gui.payloads.tree import MAX_ELEMENTS
 from approver_gui.pki.drafts import children
 from approver_gui.signing.checks import Verdict
 from approver_gui.tokens.sheet import SheetCluster, SheetKey
-from tests.flows.approving.operation import AT_ANY_RATE, Request, a_sheet, key_token, open_next
+from tests.flows.approving.operation import (
+    DESPITE_FINDINGS,
+    Request,
+    a_sheet,
+    key_token,
+    open_next,
+)
 from tests.flows.approving.test_earlier_payloads import DATA, older_history_file
 from tests.flows.approving.test_reviews import send_request
 from tests.pki.test_drafts import CA, FINGERPRINT, STRANGER, certificate, crl, csr
@@ -39,7 +45,7 @@ def open_draft(approver, data, **sheet):
 
 
 def approve(approver, data):
-    assert approver.approve(open_draft(approver, data), AT_ANY_RATE)
+    assert approver.approve(open_draft(approver, data), DESPITE_FINDINGS)
     approver.clock.move(seconds=1)
 
 

@@ -45,7 +45,7 @@ from tests.builders import (
     fields_of,
     sample,
 )
-from tests.flows.approving.operation import AT_ANY_RATE, key_token
+from tests.flows.approving.operation import DESPITE_FINDINGS, key_token
 from tests.flows.harness import ACKNOWLEDGED, ASKED, OVERRULED, USER1
 from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE, a_key, another_key, secret
 from tests.systems import has_mode
@@ -516,7 +516,7 @@ def test_save_raises_if_journal_write_fails_but_keeps_file(approver):
     "token", [a_service_token(), a_policy_token()], ids=["token", "policy"]
 )
 def test_signature_that_does_not_verify_is_not_saved(approver, token):
-    signed = approver.sign(token, AT_ANY_RATE)
+    signed = approver.sign(token, DESPITE_FINDINGS)
     key_info = replace(signed.card, public=another_key().public)
     with pytest.raises(BadSignatureError):
         approver.flow.save(replace(signed, card=key_info), approver.stick / SIGNED)

@@ -15,7 +15,13 @@ from approver_gui.journal import Act
 from approver_gui.tokens import operation_file
 from approver_gui.tokens.rejection import parse_rejection
 from tests.builders import a_login_token, a_service_token
-from tests.flows.approving.operation import AT_ANY_RATE, a_sheet, key_token, lay, open_next
+from tests.flows.approving.operation import (
+    DESPITE_FINDINGS,
+    a_sheet,
+    key_token,
+    open_next,
+    write_token,
+)
 from tests.flows.approving.receipts import a_receipt
 from tests.flows.approving.test_reviews import accept, open_token, send_request
 from tests.flows.harness import USER1, pem_of
@@ -48,19 +54,19 @@ def test_warning_that_was_not_shown_is_refused(approver):
     approver.clock.move(minutes=9)
     (age,) = (it for it in approver.flow.refresh(opened).findings if it.check_id == "T6")
     expected = "There is a new warning", str(age.words), REVIEW_AGAIN
-    assert refusal(approver.flow.require, opened, AT_ANY_RATE) == expected
+    assert refusal(approver.flow.require, opened, DESPITE_FINDINGS) == expected
 
 
 def test_unseen_content_needs_consent_in_a_batch_too(approver):
-    opened = approver.flow.open(lay(approver.stick, payload=None))
-    assert refusal(approver.flow.require, opened, AT_ANY_RATE, UnseenConsent.WITHHELD) == (
+    opened = approver.flow.open(write_token(approver.stick, payload=None))
+    assert refusal(approver.flow.require, opened, DESPITE_FINDINGS, UnseenConsent.WITHHELD) == (
         "The content was not shown",
         "The payload is missing or cannot be displayed.",
         "Compare its SHA-256 with that of the original file, then confirm that you are signing"
         " without seeing the content.",
     )
     consents = UnseenConsent.WITHHELD, UnseenConsent.GIVEN
-    items = [PendingSignature(opened, AT_ANY_RATE, consent) for consent in consents]
+    items = [PendingSignature(opened, DESPITE_FINDINGS, consent) for consent in consents]
     refused, signed = approver.flow.approve_all(items, secret(), keep_unlocked=False)
     assert (str(refused.title), signed.is_stored) == ("The content was not shown", True)
     facts = approver.journal.find(Act.APPROVAL_DECIDED)[0].facts
@@ -95,7 +101,7 @@ def test_tokens_are_confirmed_together_unless_a_payment_or_the_reviewer_differs(
         [(*SUPPLIERS[1][:2], *first[2:])],
     ]
     for run in runs:
-        accept(approver, payments(run), AT_ANY_RATE)
+        accept(approver, payments(run), DESPITE_FINDINGS)
     # The findings are dropped, as if each request had been reviewed before the others existed.
     tokens = [replace(open_token(approver, payments(run)), findings=()) for run in runs]
     assert confirmable_together([*tokens, tokens[0]]) == (tokens[0], *tokens[2:])
@@ -112,7 +118,7 @@ def test_signature_is_journalled_with_the_network_and_only_a_reply_is_stored(
 ):
     flow = ApproveFlow(approver.store, approver.journal, approver.clock, lambda: "offline")
     opened = flow.open(approver.lay(a_login_token() if is_login else None))
-    signed = flow.approve(opened, AT_ANY_RATE, secret(), keep_unlocked=False)
+    signed = flow.approve(opened, DESPITE_FINDINGS, secret(), keep_unlocked=False)
     facts = approver.journal.find(Act.TOKEN_SIGNED)[0].facts
     assert (facts["network"], facts.get("has_reply")) == ("offline", None if is_login else True)
     assert (signed.is_stored, signed.history_error, signed.parts) == (
@@ -198,7 +204,7 @@ def test_accepting_a_corrected_request_withdraws_the_one_that_it_replaces(approv
     old = accept(approver).token
     corrected = payments([*SUPPLIERS[:-1], (*SUPPLIERS[-1][:2], "1.00", *SUPPLIERS[-1][3:])])
     opened = approver.flow.open(send_request(approver, corrected)).replacing()
-    approver.approve(approver.flow.refresh(opened), AT_ANY_RATE)
+    approver.approve(approver.flow.refresh(opened), DESPITE_FINDINGS)
     (entry,), new = approver.journal.find(Act.ACCEPTANCE_WITHDRAWN), opened.token.digest.hex()
     assert (entry.texts("digests"), entry.text("replaced_by")) == ((old.digest.hex(),), new)
     assert [review.request for review in approver.flow.awaiting_token()] == [new]

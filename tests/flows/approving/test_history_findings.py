@@ -20,16 +20,16 @@ from approver_gui.flows.approving.sheet import question, recorded_question
 from approver_gui.payloads.preview import MAX_DRAWN_BYTES, MOST_COMPARED
 from approver_gui.tokens.sheet import PayloadFacts, SheetCluster, SheetKey
 from tests.flows.approving.operation import (
-    AT_ANY_RATE,
+    DESPITE_FINDINGS,
+    ECDSA_ARGUMENTS,
     FEBRUARY,
     MARCH,
     PAYLOAD,
-    WAY,
     Request,
     key_token,
-    lay,
     march,
     open_next,
+    write_token,
 )
 from tests.keys.stand_ins import a_key
 from tests.payloads.real_life import PDF, SUPPLIERS, payments, rpm_header, to_be_signed
@@ -125,7 +125,7 @@ def test_too_many_lines_to_compare_are_reported(approver):
 
 
 def test_sheet_over_the_size_limit_is_a_stop(approver):
-    path = lay(approver.stick)
+    path = write_token(approver.stick)
     with (approver.stick / "request.sheet.json").open("ab") as sheet:
         sheet.write(b"\n" * 1024 * 1024)
     assert "cannot be read" in texts(approver.flow.open(path), "S1", "stop")
@@ -133,7 +133,7 @@ def test_sheet_over_the_size_limit_is_a_stop(approver):
 
 @pytest.mark.parametrize("limit", [MOST_READ, MOST_FILES])
 def test_note_is_shown_if_the_request_folder_has_too_many_files(approver, limit):
-    path = lay(approver.stick)
+    path = write_token(approver.stick)
     for number in range(limit):
         (approver.stick / f"{number}.txt").touch()
     assert str(limit) in texts(approver.flow.open(path), "S14", "note")
@@ -154,7 +154,7 @@ def test_double_hashing_is_a_warning(approver, size, changes, warns):
     request = Request(
         bytes(size),
         "data.bin",
-        sheet={"arguments": tuple((dict(WAY) | changes).items())},
+        sheet={"arguments": tuple((dict(ECDSA_ARGUMENTS) | changes).items())},
     )
     assert bool(texts(request.opened(approver), "X14", "doubt")) is warns
 
@@ -170,7 +170,7 @@ def attach(related, path):
 
 def test_local_payload_copy_is_previewed_but_not_counted_as_a_request_file(approver, tmp_path):
     related, copy = (
-        collect_related_files(lay(approver.stick, payload=None)),
+        collect_related_files(write_token(approver.stick, payload=None)),
         tmp_path / "mine.csv",
     )
     for other in (PAYLOAD + b"\n", PAYLOAD.replace(b"1", b"2")):
@@ -202,7 +202,9 @@ def test_payload_is_compared_with_history_written_by_an_older_version(
     approver, released_history, is_upgraded
 ):
     if is_upgraded:
-        approver.approve(open_next(approver, Request(b"Some text", "note.txt")), AT_ANY_RATE)
+        approver.approve(
+            open_next(approver, Request(b"Some text", "note.txt")), DESPITE_FINDINGS
+        )
     for expected, payload in {
         "has changed since the last file": SWAPPED,
         "new payee": payments([("Zed", "LT1", "1.00", "EUR", "")]),
@@ -240,5 +242,5 @@ def test_payload_is_reported_as_not_compared_if_an_older_history_lacks_the_detai
 
 
 def test_history_of_an_older_version_is_never_written(approver, released_history):
-    approver.approve(open_next(approver, Request(SWAPPED)), AT_ANY_RATE)
+    approver.approve(open_next(approver, Request(SWAPPED)), DESPITE_FINDINGS)
     assert released_history.read_bytes() == RELEASED.read_bytes()

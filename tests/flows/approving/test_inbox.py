@@ -25,14 +25,14 @@ from approver_gui.tokens.sheet import SheetCluster, SheetKey
 from tests.builders import a_file, a_login_token, a_registration_token
 from tests.coins.wallet import bitcoin_payment
 from tests.flows.approving.operation import (
-    AT_ANY_RATE,
+    DESPITE_FINDINGS,
+    ECDSA_ARGUMENTS,
     MARCH,
     PAYLOAD,
     SALARIES,
-    WAY,
     a_sheet,
     key_token,
-    lay,
+    write_token,
 )
 from tests.flows.approving.receipts import HSM_PEM, a_receipt
 from tests.flows.approving.transactions import Transaction, problems
@@ -72,7 +72,7 @@ class Approver(Harness):
         token = key_token(hsms=number, requester=changes.get("requester", "user9"))
         sheet = a_sheet(token, **{"key": KEY, **changes})
         return self.flow.open(
-            lay(self.operation, token, sheet, name=f"0123abcd-token-{number}")
+            write_token(self.operation, token, sheet, name=f"0123abcd-token-{number}")
         )
 
     def receipt(self, opened, payload=PAYLOAD):
@@ -80,7 +80,7 @@ class Approver(Harness):
         (self.operation / "0123abcd.receipt.json").write_bytes(dump(receipt))
 
     def decide(self, opened):
-        return save_all(self.flow, [self.approve(opened, AT_ANY_RATE)])
+        return save_all(self.flow, [self.approve(opened, DESPITE_FINDINGS)])
 
     def reject(self, opened, reason="The account is forged"):
         return self.flow.record_rejection(
@@ -150,7 +150,7 @@ def test_reply_is_stored_until_its_drive_returns_at_any_mount_point(
 
 
 def test_stored_approval_of_a_transaction_gives_its_original_qr_code(approver):
-    signed = approver.approve(transaction(approver), AT_ANY_RATE)
+    signed = approver.approve(transaction(approver), DESPITE_FINDINGS)
     replies = approver.flow.replies
     replies.note_shown(signed.opened.related.all_digests, approver.clock())
     (row,) = approver.inbox().rows
@@ -183,7 +183,9 @@ def test_stored_reply_is_not_saved_on_another_drive_at_the_same_mount_point(appr
     approver.reject(opened)
     approver.operation.mkdir(parents=True)
     other = key_token(hsms=2)
-    lay(approver.operation, other, a_sheet(other, b"other"), b"other", "0123abcd-token-1")
+    write_token(
+        approver.operation, other, a_sheet(other, b"other"), b"other", "0123abcd-token-1"
+    )
     assert ("REPLY", "UNSENT") in approver.notes(approver.stick)
     assert not list(approver.operation.glob("*rejected*"))
 
@@ -220,7 +222,9 @@ def test_stored_approval_is_never_saved_after_it_has_ended(approver, end):
 
 def test_reply_for_another_folder_is_not_saved_next_to_its_token(approver):
     out = approver.folder / "missing" / "signed.json"
-    approver.flow.approve(approver.token(), AT_ANY_RATE, secret(), keep_unlocked=False, out=out)
+    approver.flow.approve(
+        approver.token(), DESPITE_FINDINGS, secret(), keep_unlocked=False, out=out
+    )
     assert approver.notes(approver.stick) == [("REPLY", "UNSENT")]
 
 
@@ -234,7 +238,7 @@ def test_reply_to_a_scanned_request_is_due_until_its_qr_code_is_shown(approver):
 
 
 def test_signed_login_is_neither_stored_nor_listed(approver):
-    approver.sign(a_login_token(), AT_ANY_RATE)
+    approver.sign(a_login_token(), DESPITE_FINDINGS)
     assert (approver.notes(), approver.stored()) == ([], [])
 
 
@@ -255,13 +259,13 @@ def test_token_of_a_rejected_request_is_listed_with_that_rejection(approver):
 def test_every_failure_after_signing_is_reported(approver):
     for name in ("replies", "reviewed", "history"):
         approver.journal.path.with_name(name).write_text("not a folder")
-    message = str(approver.approve(approver.request(), AT_ANY_RATE).history_error)
+    message = str(approver.approve(approver.request(), DESPITE_FINDINGS).history_error)
     for part in ("copy of your reply", "added to the history", "payload could not be kept"):
         assert part in message
 
 
 def test_every_file_that_cannot_be_saved_is_reported(approver):
-    signed = [approver.approve(approver.token(number), AT_ANY_RATE) for number in (1, 2)]
+    signed = [approver.approve(approver.token(number), DESPITE_FINDINGS) for number in (1, 2)]
     approver.unplug()
     detail = str(save_all(approver.flow, signed)[1].detail)
     assert ("token-1" in detail, "token-2" in detail) == (True, True)
@@ -362,7 +366,7 @@ def test_new_token_adds_a_row_and_leaves_the_state_of_the_approved_one(approver)
     [
         {"cluster": SheetCluster("Renamed")},
         {"requester": "user8"},
-        {"arguments": tuple({**dict(WAY), "hash": "sha384"}.items())},
+        {"arguments": tuple({**dict(ECDSA_ARGUMENTS), "hash": "sha384"}.items())},
         {"key": replace(KEY, fingerprint=bytes(32))},
     ],
 )
@@ -399,7 +403,9 @@ def test_rejection_by_another_approver_is_shown_as_a_claim_even_after_its_token_
         assert str(claim.words).startswith("Unverified")
         assert "Acme has another account" in str(claim.words)
     token = key_token(hsms=3)
-    unrelated = lay(approver.operation, token, a_sheet(token, b"x"), b"x", "4567cdef-token-1")
+    unrelated = write_token(
+        approver.operation, token, a_sheet(token, b"x"), b"x", "4567cdef-token-1"
+    )
     assert approver.flow.open(unrelated).related.rejections == ()
 
 

@@ -23,34 +23,34 @@ from tests.builders import (
     approval_data,
 )
 from tests.flows.approving.operation import (
-    AT_ANY_RATE,
+    DESPITE_FINDINGS,
+    FAULTY_REQUESTS,
     FEBRUARY,
-    HONEST,
-    LIES,
     NO_FILE,
+    RSA_ARGUMENTS,
     SALARIES,
-    WITH_RSA,
+    VALID_REQUESTS,
     Request,
-    alone,
     february,
-    lay,
     march,
     open_next,
+    without_sheet,
+    write_token,
 )
 from tests.flows.harness import USER1
 from tests.payloads.real_life import EVERY
 
 
-@pytest.mark.parametrize("lie", LIES)
+@pytest.mark.parametrize("lie", FAULTY_REQUESTS)
 def test_falsified_request_fails_only_the_expected_check(approver, lie):
-    opened = LIES[lie].opened(approver)
+    opened = FAULTY_REQUESTS[lie].opened(approver)
     # After payment files, a missing payload is also unreadable content.
     expected = ["S10", "S13"] if lie == "S13 no payload any more" else [lie.split()[0]]
     assert [*against(opened)] == expected
     assert opened.verdict is (Verdict.STOP if " stop: " in lie else Verdict.DOUBT)
 
 
-@pytest.mark.parametrize("request_", HONEST.values(), ids=HONEST)
+@pytest.mark.parametrize("request_", VALID_REQUESTS.values(), ids=VALID_REQUESTS)
 def test_honest_request_has_no_warnings_or_stops(approver, request_: Request):
     assert against(request_.opened(approver, USER1)) == {}
 
@@ -72,19 +72,19 @@ def against(opened: TokenOpened) -> dict[str, str]:
 def test_approval_question_shows_the_key_label_only_after_an_earlier_approval(approver):
     first = open_next(approver)
     assert str(first.question).endswith("with key 0x220d?")
-    approver.approve(first, AT_ANY_RATE)
+    approver.approve(first, DESPITE_FINDINGS)
     assert str(open_next(approver).question).endswith("with key 0x220d (release-key)?")
 
 
 def test_changed_key_label_is_a_warning_until_approved(approver):
-    approver.approve(open_next(approver), AT_ANY_RATE)
+    approver.approve(open_next(approver), DESPITE_FINDINGS)
     renamed = february(key=SheetKey("0x220d", "test-key"))
     opened = open_next(approver, renamed)
     assert "test-key instead of release-key" in against(opened)["S12"]
     assert str(opened.question).endswith("with key 0x220d?")
     with pytest.raises(RefusedError):
         approver.approve(opened)
-    approver.approve(opened, AT_ANY_RATE)
+    approver.approve(opened, DESPITE_FINDINGS)
     assert [*against(open_next(approver, renamed))] == ["V3"]
 
 
@@ -92,18 +92,18 @@ def test_changed_key_label_is_a_warning_until_approved(approver):
 def test_cluster_is_matched_by_name_until_its_id_is_known(approver, has_id):
     by_name, by_id = march(cluster=SheetCluster("Payments")), march()
     first, then = (by_id, by_name) if has_id else (by_name, by_id)
-    approver.approve(open_next(approver, february(**first.sheet)), AT_ANY_RATE)
+    approver.approve(open_next(approver, february(**first.sheet)), DESPITE_FINDINGS)
     assert list(against(open_next(approver, then))) == ["S12"] * has_id
 
 
 def test_key_history_is_kept_when_the_journal_is_archived(approver):
-    approver.approve(open_next(approver, FEBRUARY), AT_ANY_RATE)
+    approver.approve(open_next(approver, FEBRUARY), DESPITE_FINDINGS)
     approver.journal.set_aside()
     assert str(open_next(approver).question).endswith("with key 0x220d (release-key)?")
     assert list(against(open_next(approver, march(key=SheetKey("0x220d", "test-key"))))) == [
         "S12"
     ]
-    for missing in (replace(march(arguments=WITH_RSA), tampered=NO_FILE), alone()):
+    for missing in (replace(march(arguments=RSA_ARGUMENTS), tampered=NO_FILE), without_sheet()):
         opened = open_next(approver, missing)
         assert list(against(opened)) == (["S10", "S13"] if missing.has_sheet else ["S13"])
         assert "S3" not in [
@@ -112,7 +112,7 @@ def test_key_history_is_kept_when_the_journal_is_archived(approver):
 
 
 def test_unrelated_files_in_request_folder_are_listed(approver):
-    path = lay(approver.stick)
+    path = write_token(approver.stick)
     (approver.stick / "salaries (new).csv").write_bytes(b"name;amount\nMallory;9999.00\n")
     (approver.stick / ".hidden").write_bytes(b"x")
     (approver.stick / "user1.public.pem").write_bytes(b"x")
@@ -132,7 +132,7 @@ def test_refresh_reuses_the_loaded_sheet_and_payload(approver):
 
 def test_journal_records_same_operation_text_for_repeated_request(approver):
     for _ in range(2):
-        approver.approve(open_next(approver), AT_ANY_RATE)
+        approver.approve(open_next(approver), DESPITE_FINDINGS)
     operations = {entry.facts["operation"] for entry in approver.journal.find("token_signed")}
     assert operations == {
         str(question(open_next(approver).enclosed)).replace(" (release-key)", "")

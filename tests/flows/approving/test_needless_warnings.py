@@ -18,7 +18,7 @@ from approver_gui.tokens import policy
 from approver_gui.tokens.sheet import SheetKey
 from approver_gui.tokens.statements import sheet_statements
 from tests.builders import ISSUED_AT, a_file, a_service_token, approval_data
-from tests.flows.approving.operation import AT_ANY_RATE, a_sheet, key_token, lay
+from tests.flows.approving.operation import DESPITE_FINDINGS, a_sheet, key_token, write_token
 from tests.flows.approving.test_inbox import Approver
 from tests.flows.approving.test_record import KEY
 from tests.flows.approving.test_reviews import (
@@ -50,7 +50,9 @@ def management_token(code=6, key=0x220D, service="key-management"):
 def open_sharing(approver, token=None, **changes):
     token = token or management_token()
     sheet = a_sheet(token, **changes)
-    return approver.flow.open(lay(new_folder(approver), token, replace(sheet, **SHARING)))
+    return approver.flow.open(
+        write_token(new_folder(approver), token, replace(sheet, **SHARING))
+    )
 
 
 def open_bare(approver, token):
@@ -138,7 +140,7 @@ def test_another_payload_is_compared_until_the_request_is_finished(approver, end
     accept(approver, key=KEY)
     assert check() == ["doubt"]
     for _attempt in range(2):  # The first token never gets a receipt.
-        signed = approver.approve(open_token(approver, key=KEY), AT_ANY_RATE)
+        signed = approver.approve(open_token(approver, key=KEY), DESPITE_FINDINGS)
         receipt = receipt_for(approver, signed)
         approver.clock.move(minutes=12)
         assert check() == ["doubt"]
@@ -164,7 +166,7 @@ def test_token_that_a_colleague_rejected_is_only_confirmed_alone(approver):
 
 def test_public_key_is_compared_with_the_last_fingerprint_after_a_sharing(approver):
     old, new = (SheetKey("0x220d", "release-key", bytes([it]) * 32) for it in (1, 2))
-    signed = approver.approve(open_token(approver, key=old), AT_ANY_RATE)
+    signed = approver.approve(open_token(approver, key=old), DESPITE_FINDINGS)
     approver.clock.move(seconds=30)
     approver.approve(open_sharing(approver))
     assert marks(open_token(approver, key=old), "S12") == ["good"]

@@ -11,7 +11,7 @@ from approver_gui.flows.approving.key_management import KeyManager
 from approver_gui.journal import Act
 from approver_gui.tokens import rejection
 from tests.coins.wallet import bitcoin_payment
-from tests.flows.approving.operation import AT_ANY_RATE, a_sheet, key_token, lay
+from tests.flows.approving.operation import DESPITE_FINDINGS, a_sheet, key_token, write_token
 from tests.flows.approving.test_inbox import KEY, Approver, sign_with_another_key, transaction
 from tests.flows.approving.transactions import Transaction, problems
 from tests.flows.harness import FailingJournal
@@ -34,7 +34,9 @@ def lose_records(approver):
 def in_new_folder(root, **changes):
     (folder := root / "key-usage-salaries-4567cdef").mkdir()
     token = key_token(hsms=2)
-    return lay(folder, token, a_sheet(token, key=KEY, **changes), name="4567cdef-token-1")
+    return write_token(
+        folder, token, a_sheet(token, key=KEY, **changes), name="4567cdef-token-1"
+    )
 
 
 def said(opened, check_id):
@@ -151,14 +153,14 @@ def test_token_is_not_signed_if_its_rejection_could_not_be_recorded_when_it_was_
     assert opened.unnoted
     approver.journal.fails_at = ()
     with pytest.raises(RefusedError, match="new warning"):
-        approver.approve(opened, AT_ANY_RATE)
+        approver.approve(opened, DESPITE_FINDINGS)
 
 
 def test_inspect_recognises_a_rejection_without_writing_and_sign_refuses(tmp_path):
     (keyed := Console(tmp_path / "home")).make_key()
     (folder := tmp_path / "key-usage-salaries-0123abcd").mkdir()
     who = ("--key", "mine", "--as", "user1")
-    keyed.run("reject", lay(folder), *who, "--reason", "Fraud", typed=[PASSPHRASE])
+    keyed.run("reject", write_token(folder), *who, "--reason", "Fraud", typed=[PASSPHRASE])
     shutil.rmtree(keyed.places.state)
     path = in_new_folder(tmp_path)
     assert "You rejected this payload" in keyed.run("inspect", path).out

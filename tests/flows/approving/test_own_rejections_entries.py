@@ -25,7 +25,14 @@ from approver_gui.tokens import request_file
 from approver_gui.tokens.content import content_digest
 from approver_gui.tokens.rejection import parse_rejection
 from tests.builders import NOW
-from tests.flows.approving.operation import AT_ANY_RATE, MARCH, USER, a_sheet, key_token, lay
+from tests.flows.approving.operation import (
+    CREATE_USER,
+    DESPITE_FINDINGS,
+    MARCH,
+    a_sheet,
+    key_token,
+    write_token,
+)
 from tests.keys.stand_ins import Clock, a_key, another_key
 
 TOKEN = key_token()
@@ -146,7 +153,11 @@ def test_entry_has_the_scope_of_the_file_next_to_the_rejection_or_the_opened_fil
     (folder := tmp_path / NAME).mkdir()
     request = request_file.new(SHEET)
     token, digest = (request, request.digest.hex()) if is_request else (TOKEN, DIGEST)
-    file = write(folder / "a.json", request_file.dump(request)) if is_request else lay(folder)
+    file = (
+        write(folder / "a.json", request_file.dump(request))
+        if is_request
+        else write_token(folder)
+    )
     path, opened = folder / "rejected.json", tmp_path / "other.json"
     if is_opened:
         path, opened = tmp_path / "0123abcd.rejected.json", file
@@ -163,7 +174,7 @@ def test_entry_has_the_scope_of_the_file_next_to_the_rejection_or_the_opened_fil
 
 
 def test_entry_has_no_payload_name_if_the_operation_has_no_payload(tmp_path, journal):
-    lay(tmp_path, TOKEN, replace(SHEET, **USER.sheet, payload=None))
+    write_token(tmp_path, TOKEN, replace(SHEET, **CREATE_USER.sheet, payload=None))
     recognise_rejections([(tmp_path / "a.json", rejection_of())], journal, own_keys)
     assert [facts["payload_name"] for facts in recognised(journal)] == [""]
 
@@ -171,14 +182,14 @@ def test_entry_has_no_payload_name_if_the_operation_has_no_payload(tmp_path, jou
 def test_rejection_is_recorded_again_when_its_scope_becomes_known(tmp_path, journal):
     found = [(tmp_path / "rejected.json", rejection_of())]
     recognise_rejections(found, journal, own_keys)
-    lay(tmp_path)
+    write_token(tmp_path)
     recognise_rejections(found, journal, own_keys)
     assert [it.get("content") for it in recognised(journal)] == [None, content_digest(SHEET)]
 
 
 def test_scope_is_not_taken_from_the_opened_file_if_only_its_id_matches(tmp_path, journal):
     (folder := tmp_path / NAME).mkdir()
-    other, opened = key_token(hsms=1), lay(folder, key_token(hsms=2))
+    other, opened = key_token(hsms=1), write_token(folder, key_token(hsms=2))
     path = tmp_path / "rejected.json"
     found = [(path, rejection_of()), (path, rejection_of()), (path, rejection_of(other))]
     recognise_rejections(found, journal, own_keys, opened)
@@ -190,7 +201,7 @@ def test_scope_is_not_taken_from_the_opened_file_if_only_its_id_matches(tmp_path
 
 @pytest.mark.parametrize(("kind", "is_trusted"), [(Journal, False), (ReadOnlyJournal, True)])
 def test_recognised_rejection_ends_the_trust_in_an_approved_payload(approver, kind, is_trusted):
-    approver.approve(opened := MARCH.opened(approver), AT_ANY_RATE)
+    approver.approve(opened := MARCH.opened(approver), DESPITE_FINDINGS)
     history = EarlierPayloads.beside(approver.journal.path)
     (payload,) = history.approved_for(SHEET.key.reference)
     trusted = history.approved_histories(payload.key, NOW)

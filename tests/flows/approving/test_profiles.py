@@ -24,15 +24,15 @@ from tests.builders import (
 )
 from tests.coins.wallet import ethereum_payment
 from tests.flows.approving.operation import (
-    AT_ANY_RATE,
+    CREATE_USER,
+    DESPITE_FINDINGS,
     FEBRUARY,
     MARCH,
-    USER,
     Request,
-    alone,
     march,
     open_next,
     paying,
+    without_sheet,
 )
 from tests.flows.approving.transactions import Transaction
 from tests.payloads.real_life import SUPPLIERS, a_web_token, payments, to_be_signed
@@ -50,7 +50,7 @@ def set_profile(approver, **settings):
 
 
 def approve(approver, request):
-    approver.approve(open_next(approver, request), AT_ANY_RATE)
+    approver.approve(open_next(approver, request), DESPITE_FINDINGS)
 
 
 def learn(approver, *contents):
@@ -121,7 +121,7 @@ def test_first_decision_creates_a_profile_that_later_ones_do_not_change(approver
     assert open_next(approver).profile.purpose is Purpose.PAYMENTS
 
 
-@pytest.mark.parametrize("sent", [MARCH, alone()])
+@pytest.mark.parametrize("sent", [MARCH, without_sheet()])
 @pytest.mark.parametrize(("requester", "mark"), [("user9", "good"), ("user8", "stop")])
 def test_requester_must_be_the_one_in_the_profile(approver, sent, requester, mark):
     set_profile(approver, requester=requester)
@@ -143,19 +143,19 @@ def token_of(service, code, key_handle, requester="user9"):
 @pytest.mark.parametrize(
     ("sent", "expected"),
     [
-        (alone(token_of("key-management", 6, 0x220D)), ["stop"]),
-        (alone(token_of("key-management", 6, 0x220D, "Owner")), ["good"]),
+        (without_sheet(token_of("key-management", 6, 0x220D)), ["stop"]),
+        (without_sheet(token_of("key-management", 6, 0x220D, "Owner")), ["good"]),
         (march(key=OTHER_KEY), ["stop"]),
-        (replace(USER, token=token_of("key-usage", 5, 0x220D)), ["stop"]),
+        (replace(CREATE_USER, token=token_of("key-usage", 5, 0x220D)), ["stop"]),
         (march(key=replace(OTHER_KEY, reference="0x220d")), ["stop"]),
         (march(cluster=OTHER_CLUSTER), ["stop"]),
         (march(cluster=OTHER_CLUSTER, key=replace(OTHER_KEY, reference="0x220d")), ["doubt"]),
-        (alone(token_of("key-usage", 5, 0x998)), []),
+        (without_sheet(token_of("key-usage", 5, 0x998)), []),
         (replace(march(key=OTHER_KEY), token=token_of("key-usage", 5, 0x999)), ["good"]),
-        (USER, []),
-        (alone(token_of("cluster", 7, 0, "admin")), []),
-        (alone(a_login_token()), []),
-        (alone(a_registration_token()), []),
+        (CREATE_USER, []),
+        (without_sheet(token_of("cluster", 7, 0, "admin")), []),
+        (without_sheet(a_login_token()), []),
+        (without_sheet(a_registration_token()), []),
     ],
 )
 def test_requester_check_follows_the_key_in_the_signed_data(approver, sent, expected):
@@ -175,7 +175,7 @@ def test_requester_check_follows_the_key_in_the_signed_data(approver, sent, expe
 )
 def test_unknown_requester_gets_a_warning_if_references_change(approver, token, expected):
     approver.flow.profiles.set(OWN_KEY, ProfileChange(requester="owner"))
-    assert marks(open_next(approver, alone(token)), "T16") == expected
+    assert marks(open_next(approver, without_sheet(token)), "T16") == expected
 
 
 def test_keys_with_one_reference_in_two_clusters_can_have_different_requesters(approver):
@@ -191,12 +191,12 @@ def test_keys_with_one_reference_in_two_clusters_can_have_different_requesters(a
     ("sent", "offered"),
     [
         (MARCH, "user9"),
-        (alone(), "user9"),
-        (USER, ""),
+        (without_sheet(), "user9"),
+        (CREATE_USER, ""),
         (replace(MARCH, token=UNDECODABLE), ""),
         (march(key=OTHER_KEY), ""),
         (march(requester="user8"), ""),
-        (alone(token_of("key-usage", 5, 0x220D, "not a name")), ""),
+        (without_sheet(token_of("key-usage", 5, 0x220D, "not a name")), ""),
     ],
 )
 def test_requester_is_offered_only_from_the_signed_data_of_a_key_token(approver, sent, offered):
@@ -206,10 +206,10 @@ def test_requester_is_offered_only_from_the_signed_data_of_a_key_token(approver,
 @pytest.mark.parametrize(
     "token",
     [
-        alone(UNDECODABLE),
+        without_sheet(UNDECODABLE),
         replace(MARCH, token=UNDECODABLE),
         replace(march(key=OTHER_KEY), token=UNDECODABLE),
-        replace(USER, token=UNDECODABLE),
+        replace(CREATE_USER, token=UNDECODABLE),
     ],
 )
 def test_undecodable_token_is_a_stop_only_if_a_requester_is_set(approver, token):

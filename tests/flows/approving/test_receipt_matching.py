@@ -11,7 +11,7 @@ from approver_gui.flows.receipts.receipt_file import ReceiptFile, dump
 from approver_gui.journal import summarise
 from approver_gui.tokens.operation_file import new
 from tests.builders import NOW, a_login_token, a_registration_token
-from tests.flows.approving.operation import AT_ANY_RATE, PAYLOAD, USER, key_token
+from tests.flows.approving.operation import CREATE_USER, DESPITE_FINDINGS, PAYLOAD, key_token
 from tests.flows.approving.receipts import a_receipt, write_request
 from tests.flows.harness import Harness
 
@@ -25,7 +25,7 @@ def approver(tmp_path):
 
 def approve(approver, name="request", **options):
     opened = approver.flow.open(write_request(approver.stick / name, **options))
-    signed = approver.approve(opened, AT_ANY_RATE)
+    signed = approver.approve(opened, DESPITE_FINDINGS)
     return a_receipt(signed.token, signed.sheet)
 
 
@@ -100,7 +100,7 @@ def test_sha384_receipt_is_matched_only_if_the_payload_is_supplied(approver):
 
 
 def test_receipt_without_hsm_signature_is_recorded_as_unproven(approver):
-    signed = approver.approve(USER.opened(approver), AT_ANY_RATE)
+    signed = approver.approve(CREATE_USER.opened(approver), DESPITE_FINDINGS)
     match = receive(approver, ReceiptFile(signed.sheet, signed.token, NOW, "Created."))
     assert "cannot prove the result" in str(match.headline)
     (entry,) = approver.journal.find("receipt_matched")
@@ -112,6 +112,6 @@ def test_approval_without_a_sheet_stays_pending_after_its_receipt_is_received(ap
     receipt = a_receipt(key_token(hsms=3), attached.file)
     assert problems(receive(approver, receipt)) == {"J1": "doubt"}
     for token in (receipt.token, a_registration_token(), a_login_token()):
-        approver.sign(token, AT_ANY_RATE)
+        approver.sign(token, DESPITE_FINDINGS)
     assert problems(receive(approver, receipt)) == {"J2": "doubt"}
     assert [item.operation for item in pending(approver)] == [None]

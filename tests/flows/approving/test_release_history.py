@@ -18,10 +18,10 @@ from approver_gui.payloads.preview import MAX_DRAWN_BYTES
 from approver_gui.signing.checks import Verdict
 from tests.builders import NOW
 from tests.flows.approving.operation import (
-    AT_ANY_RATE,
+    DESPITE_FINDINGS,
     KEY,
     MARCH,
-    WITH_RSA,
+    RSA_ARGUMENTS,
     Request,
     open_next,
     paying,
@@ -30,7 +30,7 @@ from tests.payloads.real_life import EVERY, SUPPLIERS
 
 
 def archive(name="app-1.0.tar.gz", content=b"first"):
-    return Request(gzip.compress(content, mtime=0), name, sheet={"arguments": WITH_RSA})
+    return Request(gzip.compress(content, mtime=0), name, sheet={"arguments": RSA_ARGUMENTS})
 
 
 def absent(request):
@@ -44,7 +44,7 @@ def checksums(request, name="hashes.txt"):
 
 def approve(approver, *requests):
     for request in requests:
-        approver.approve(open_next(approver, request), AT_ANY_RATE)
+        approver.approve(open_next(approver, request), DESPITE_FINDINGS)
 
 
 def history_findings(approver, request, mark="doubt"):
@@ -203,7 +203,7 @@ def test_version_is_found_next_to_a_platform(name):
 )
 def test_setup_test_is_recognised_by_both_kind_and_name(approver, approved, has_purpose):
     opened = open_next(approver, approved)
-    approver.approve(opened, AT_ANY_RATE)
+    approver.approve(opened, DESPITE_FINDINGS)
     sheet = opened.enclosed.file.sheet
     earlier = EarlierPayloads.beside(approver.journal.path)
     assert bool(earlier.purposes(ClusterKey.of(sheet, sheet.key))) is has_purpose

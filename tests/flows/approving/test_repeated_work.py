@@ -9,7 +9,7 @@ import pytest
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.approving.earlier_payloads import EarlierPayloads
-from tests.flows.approving.operation import AT_ANY_RATE, Request, open_next
+from tests.flows.approving.operation import DESPITE_FINDINGS, Request, open_next
 from tests.flows.harness import Harness
 from tests.keys.stand_ins import secret
 from tests.payloads.real_life import SUPPLIERS, payments
@@ -24,7 +24,7 @@ def open_payments(approver: Harness, count: int):
 @pytest.fixture
 def history_file(approver) -> Path:
     """Approve one payment file, and return the path of the history."""
-    approver.approve(open_payments(approver, 1), AT_ANY_RATE)
+    approver.approve(open_payments(approver, 1), DESPITE_FINDINGS)
     (path,) = (approver.folder / "history").glob("*.jsonl")
     return path
 
@@ -42,7 +42,7 @@ def test_signing_is_refused_if_history_changed_after_opening(approver, history_f
     with history_file.open("ab") as file:
         file.write(b"damaged\n")
     with pytest.raises(RefusedError, match="new warning") as refusal:
-        approver.approve(opened, AT_ANY_RATE)
+        approver.approve(opened, DESPITE_FINDINGS)
     assert str(history_file) in str(refusal.value.detail)
     assert len(approver.store.signed) == signatures
 
@@ -89,7 +89,7 @@ def test_each_entry_is_synced_before_the_next_step_of_an_approval(approver, monk
     monkeypatch.setattr(os, "fsync", fsync)
     opened = flow.open(Request(payments(SUPPLIERS)).laid(approver.stick / "1", 1))
     assert synced == [("token_opened", 0)]
-    signed = flow.sign(opened, AT_ANY_RATE)
+    signed = flow.sign(opened, DESPITE_FINDINGS)
     assert synced[1:] == [("approval_decided", 0), ("token_signed", 1)]
     flow.save(signed, approver.stick / "signed.json")
     assert synced[3:] == [("signed_file_saved", 1)]

@@ -19,7 +19,13 @@ from approver_gui.tokens import operation_file, request_file
 from approver_gui.tokens.codec import parse
 from approver_gui.tokens.rejection import parse_rejection
 from approver_gui.tokens.sheet import SheetCluster, SheetKey, SheetPayload
-from tests.flows.approving.operation import USER, WAY, a_sheet, key_token, lay
+from tests.flows.approving.operation import (
+    CREATE_USER,
+    ECDSA_ARGUMENTS,
+    a_sheet,
+    key_token,
+    write_token,
+)
 from tests.flows.harness import ACKNOWLEDGED, OVERRULED, USER1, pem_of
 from tests.keys.stand_ins import PASSPHRASE, a_key, another_key, secret
 from tests.payloads.real_life import SUPPLIERS, payments
@@ -66,7 +72,9 @@ def open_token(approver, data=HONEST, **changes):
         service=changes.get("service", "key-usage"),
     )
     sheet = described(approver, token, data, timedelta(minutes=10), changes)
-    return approver.restart().open(lay(new_folder(approver), token, sheet, payload=None))
+    return approver.restart().open(
+        write_token(new_folder(approver), token, sheet, payload=None)
+    )
 
 
 def marks(opened, check_id):
@@ -165,7 +173,7 @@ def test_token_is_confirmed_a_day_after_its_review_without_payload_or_acknowledg
 
 
 def test_operation_without_a_payload_is_confirmed(approver):
-    fields = {**USER.sheet, "payload": None}
+    fields = {**CREATE_USER.sheet, "payload": None}
     accept(approver, **fields)
     assert open_token(approver, **fields).is_confirmation
     other = {**fields, "arguments": (("username", "user7"), ("role", "admin"))}
@@ -184,7 +192,9 @@ CHANGES = {
         {"key": SheetKey("0x220d", "release-key", bytes(32))},
     ],
     "Operation": [{"service": "key-management"}],
-    "Arguments": [{"arguments": (WAY[0], ("hash", "sha384"), *WAY[2:])}],
+    "Arguments": [
+        {"arguments": (ECDSA_ARGUMENTS[0], ("hash", "sha384"), *ECDSA_ARGUMENTS[2:])}
+    ],
     "Requester": [{"requester": "user8"}, {"requester_role": "admin"}],
     "Payload": [{"payload": SheetPayload(NAME, len(HONEST), bytes(32))}],
 }
@@ -248,7 +258,7 @@ def test_failure_to_keep_the_payload_is_reported(approver):
 
 
 def test_stop_that_was_overruled_in_the_review_needs_a_reason_again(approver):
-    arguments = (*WAY[:2], ("sent_as", "unknown"), WAY[3])
+    arguments = (*ECDSA_ARGUMENTS[:2], ("sent_as", "unknown"), ECDSA_ARGUMENTS[3])
     accept(approver, decision=OVERRULED, arguments=arguments)
     opened = open_token(approver, arguments=arguments)
     assert (opened.verdict, opened.is_confirmation) == (Verdict.STOP, False)
@@ -274,7 +284,7 @@ def test_token_needs_a_full_review_if_its_payments_were_approved_since_the_revie
     accept(approver)
     other = payments(SUPPLIERS[:1])
     token = key_token(hsms=2)
-    direct = lay(new_folder(approver), token, a_sheet(token, other), other)
+    direct = write_token(new_folder(approver), token, a_sheet(token, other), other)
     approver.approve(approver.flow.open(direct), ACKNOWLEDGED)
     opened = open_token(approver)
     assert opened.review

@@ -13,14 +13,14 @@ from approver_gui.flows.approving.preconditions import (
 )
 from approver_gui.signing.checks import stop
 from approver_gui.text import say
-from tests.flows.approving.operation import alone, key_token, lay
+from tests.flows.approving.operation import key_token, without_sheet, write_token
 from tests.flows.harness import USER1
 from tests.tokens.policies import a_policy_token
 
 
 @pytest.fixture
 def opened(approver):
-    return alone().opened(approver)
+    return without_sheet().opened(approver)
 
 
 def with_stops(opened, *check_ids):
@@ -65,7 +65,7 @@ def test_other_stops_name_their_own_remedy(opened):
 def test_damaged_token_is_not_blamed_on_its_requester(approver):
     token = key_token()
     damaged = replace(token, approval_data=token.approval_data[:-1] + b"!")
-    opened = approver.flow.open(lay(approver.stick, damaged))
+    opened = approver.flow.open(write_token(approver.stick, damaged))
     stopped = replace(opened, findings=(*opened.findings, stop("T16", say("Not decoded."))))
     assert str(stop_advice(stopped)) == "Ask the coordinator for a new token."
 

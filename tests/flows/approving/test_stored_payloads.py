@@ -12,7 +12,7 @@ from approver_gui.flows.approving.receipt_matching import match_receipt, record_
 from approver_gui.flows.approving.record import records_of
 from approver_gui.flows.approving.stored_payloads import delete_scanned, unrecorded_files
 from approver_gui.flows.receipts.receipt_file import dump
-from tests.flows.approving.operation import WAY
+from tests.flows.approving.operation import ECDSA_ARGUMENTS
 from tests.flows.approving.receipts import a_receipt
 from tests.flows.approving.test_record import INVOICE, KEY, withdraw
 from tests.flows.approving.test_reviews import (
@@ -104,7 +104,7 @@ def test_every_copy_is_deleted_when_its_operation_ends(approver, received, endin
 
 def approve_with_sha384(approver, received, *, is_scanned):
     """Approve a token whose receipt needs the payload, of which one copy is stored."""
-    arguments = tuple({**dict(WAY), "hash": "sha384"}.items())
+    arguments = tuple({**dict(ECDSA_ARGUMENTS), "hash": "sha384"}.items())
     if is_scanned:
         scan_request(approver, received, arguments=arguments)
     else:

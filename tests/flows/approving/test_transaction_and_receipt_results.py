@@ -23,7 +23,7 @@ from approver_gui.tokens.operation_file import new
 from tests.builders import NOW
 from tests.coins.batches import transfer
 from tests.coins.wallet import COSIGNER, PAYEE, SAFE, bitcoin_payment
-from tests.flows.approving.operation import AT_ANY_RATE, USER, key_token
+from tests.flows.approving.operation import CREATE_USER, DESPITE_FINDINGS, key_token
 from tests.flows.approving.test_receipt_matching import approve, receive, with_other_sheet
 from tests.flows.approving.test_transaction_checks import LOOK_ALIKE, ether, open_new
 from tests.flows.approving.test_transaction_receipts import receipts
@@ -71,7 +71,7 @@ def token_sets(approver):
 
 def payees(approver):
     first = open_new(approver, ether())
-    approver.approve(first, AT_ANY_RATE)
+    approver.approve(first, DESPITE_FINDINGS)
     later = (open_new(approver, it) for it in (ether(nonce=8), ether(LOOK_ALIKE)))
     return [list(check_payees(opened.enclosed)) for opened in (first, *later)]
 
@@ -157,7 +157,7 @@ def changed_receipts(approver):
 
 
 def receipt_without_a_signature(approver):
-    signed = approver.approve(USER.opened(approver), AT_ANY_RATE)
+    signed = approver.approve(CREATE_USER.opened(approver), DESPITE_FINDINGS)
     return shown(receive(approver, ReceiptFile(signed.sheet, signed.token, NOW, "Created.")))
 
 

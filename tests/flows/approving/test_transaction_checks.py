@@ -23,7 +23,7 @@ from tests.coins.wallet import (
     ethereum_payment,
     psbt,
 )
-from tests.flows.approving.operation import AT_ANY_RATE, a_sheet, key_token, lay
+from tests.flows.approving.operation import DESPITE_FINDINGS, a_sheet, key_token, write_token
 from tests.flows.approving.transactions import Transaction, problems
 from tests.flows.harness import ACKNOWLEDGED
 
@@ -192,7 +192,7 @@ def test_second_sheet_for_any_token_is_a_stop(approver, part):
 )
 def test_payee_is_compared_with_the_stored_history(approver, earlier, transaction, expected):
     if earlier:
-        approver.approve(open_new(approver, earlier), AT_ANY_RATE)
+        approver.approve(open_new(approver, earlier), DESPITE_FINDINGS)
     assert problems(open_new(approver, transaction)) == expected
 
 
@@ -205,7 +205,7 @@ def test_payees_of_a_batch_are_stored_in_and_compared_with_the_history(approver)
 
     opened = paying(other, PAYEE)
     assert problems(opened) == NEW_PAYEE
-    approver.approve(opened, AT_ANY_RATE)
+    approver.approve(opened, DESPITE_FINDINGS)
     assert problems(paying(PAYEE, other)) == problems(open_new(approver, ether())) == {}
     assert problems(paying(other, LOOK_ALIKE)) == {"X13": "stop"}
 
@@ -213,19 +213,19 @@ def test_payees_of_a_batch_are_stored_in_and_compared_with_the_history(approver)
 def test_bitcoin_output_without_value_does_not_make_a_payee_known(approver):
     own, other = key_scripts(KEY.point).p2wpkh, key_scripts(COSIGNER.point).p2wpkh
     unpaid = psbt([(COIN, own)], [(0, PAYEE_SCRIPT), (COIN - 3000, other)])
-    approver.approve(open_new(approver, Transaction(unpaid)), AT_ANY_RATE)
+    approver.approve(open_new(approver, Transaction(unpaid)), DESPITE_FINDINGS)
     assert problems(open_new(approver, Transaction())) == NEW_PAYEE
 
 
 def test_history_stores_address_hashes_only_after_a_transaction_is_approved(approver):
     token = key_token()
-    ordinary = lay(approver.stick, token, a_sheet(token, key=TREASURY))
-    approver.approve(approver.flow.open(ordinary), AT_ANY_RATE)
+    ordinary = write_token(approver.stick, token, a_sheet(token, key=TREASURY))
+    approver.approve(approver.flow.open(ordinary), DESPITE_FINDINGS)
     (file,) = approver.folder.glob("history/*.jsonl")
     assert "addresses" not in file.read_text()
     opened = open_new(approver, ether())
     assert (opened.enclosed.compared.has_history, problems(opened)["X13"]) == (True, "doubt")
-    approver.approve(opened, AT_ANY_RATE)
+    approver.approve(opened, DESPITE_FINDINGS)
     stored = file.read_text().lower()
     assert "addresses" in stored
     assert PAYEE[2:] not in stored
@@ -260,7 +260,7 @@ def test_signing_an_ordinary_payload_with_a_key_used_for_transactions_is_a_stop(
     token = key_token()
     path = approver.lay(token)
     if changes:
-        path = lay(approver.stick, token, a_sheet(token, **changes))
+        path = write_token(approver.stick, token, a_sheet(token, **changes))
     assert problems(approver.restart().open(path)).get("X14") == expected
 
 
@@ -273,7 +273,7 @@ def test_transaction_key_still_requires_a_sheet_after_many_approvals_for_other_k
         (folder := approver.stick / f"key {number}").mkdir()
         data = approval_data(service_code=5, key_handle=number, requester="user9")
         token = key_token(data=data, key_reference=f"0x{number:x}")
-        path = lay(folder, token, a_sheet(token, key=SheetKey(f"0x{number:x}")))
+        path = write_token(folder, token, a_sheet(token, key=SheetKey(f"0x{number:x}")))
         opened = approver.flow.open(path)
         assert problems(opened) == {}
         approver.approve(opened)

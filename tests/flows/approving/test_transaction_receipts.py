@@ -19,7 +19,7 @@ from tests.coins.wallet import (
     ethereum_payment,
     safe_transaction,
 )
-from tests.flows.approving.operation import AT_ANY_RATE
+from tests.flows.approving.operation import DESPITE_FINDINGS
 from tests.flows.approving.transactions import Transaction, problems
 
 THREE = Transaction(bitcoin_payment(inputs=3))
@@ -35,7 +35,7 @@ def receipts(approver, transaction=THREE, sheet=None):
     """Approve a transaction, optionally with a false first sheet, and return its receipts."""
     paths = transaction.write(approver.stick)
     transaction.write_part(approver.stick, 1, sheet)
-    signed = approver.approve(approver.flow.open(paths[0]), AT_ANY_RATE)
+    signed = approver.approve(approver.flow.open(paths[0]), DESPITE_FINDINGS)
     return [transaction.receipt(part.token, part.sheet) for part in signed.parts]
 
 

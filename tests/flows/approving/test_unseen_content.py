@@ -6,7 +6,7 @@ import pytest
 from approver_gui.errors import RefusedError
 from approver_gui.flows.approving.preconditions import UnseenConsent, is_content_unseen
 from approver_gui.journal import Act
-from tests.flows.approving.operation import PAYLOAD, lay, lay_payload
+from tests.flows.approving.operation import PAYLOAD, write_payload, write_token
 from tests.flows.harness import ACKNOWLEDGED
 from tests.keys.stand_ins import secret
 
@@ -21,7 +21,7 @@ def approve(approver, opened, unseen: UnseenConsent) -> dict[str, object]:
 
 def test_unseen_content_is_not_signed_if_consent_is_withheld(approver):
     opened = approver.flow.open(
-        lay_payload(approver.stick / "1", "firmware.bin", bytes(range(256)))
+        write_payload(approver.stick / "1", "firmware.bin", bytes(range(256)))
     )
     with pytest.raises(RefusedError, match="content was not shown"):
         approve(approver, opened, UnseenConsent.WITHHELD)
@@ -30,7 +30,9 @@ def test_unseen_content_is_not_signed_if_consent_is_withheld(approver):
 
 @pytest.mark.parametrize("unseen", [UnseenConsent.GIVEN, UnseenConsent.NOT_ASKED])
 def test_journal_records_that_content_was_unseen(approver, unseen):
-    facts = approve(approver, approver.flow.open(lay(approver.stick, payload=None)), unseen)
+    facts = approve(
+        approver, approver.flow.open(write_token(approver.stick, payload=None)), unseen
+    )
     assert facts["content_shown"] is False
     assert facts["unseen_confirmed"] is (unseen is UnseenConsent.GIVEN)
 
@@ -38,12 +40,12 @@ def test_journal_records_that_content_was_unseen(approver, unseen):
 def test_local_payload_copy_is_still_compared_with_the_history_after_a_refresh(approver):
     approver.approve(
         approver.flow.open(
-            lay_payload(approver.stick / "1", "a.csv", PAYLOAD + b"Firm 3;1.00\n", hsms=2)
+            write_payload(approver.stick / "1", "a.csv", PAYLOAD + b"Firm 3;1.00\n", hsms=2)
         )
     )
     (folder := approver.stick / "2").mkdir()
     (copy := approver.folder / "copy.csv").write_bytes(PAYLOAD)
-    missing = approver.flow.open(lay(folder, payload=None))
+    missing = approver.flow.open(write_token(folder, payload=None))
     assert is_content_unseen(missing)
     opened = approver.flow.refresh(approver.flow.locate_payload(missing, copy))
     assert not is_content_unseen(opened)

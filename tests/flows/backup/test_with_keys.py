@@ -22,7 +22,7 @@ from approver_gui.flows.backup.key_coverage import KeyCoverage
 from approver_gui.journal import Act, Task, TaskOutcome, act_of
 from approver_gui.keys.store import KeyStore, Protection, no_keyring
 from tests.flows.backup.homes import CODE, OTHER_CODE, RecordsHome, error_of, files_in
-from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE, QUICK, secret
+from tests.keys.stand_ins import FAST_ARGON2, OTHER_PASSPHRASE, PASSPHRASE, secret
 
 pytestmark = pytest.mark.long
 
@@ -30,7 +30,7 @@ PASSPHRASES = {"ann": PASSPHRASE, "bob": OTHER_PASSPHRASE}
 
 
 def store_of(home: RecordsHome) -> KeyStore:
-    return KeyStore(home.places.keys_folder, no_keyring, lambda: home.now, QUICK)
+    return KeyStore(home.places.keys_folder, no_keyring, lambda: home.now, FAST_ARGON2)
 
 
 @pytest.fixture

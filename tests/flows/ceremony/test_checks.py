@@ -30,12 +30,12 @@ from approver_gui.flows.cluster.cluster_state import ClusterState, Drill, roster
 from approver_gui.hsm.answers import User
 from approver_gui.hsm.types import Role, Service
 from approver_gui.signing.checks import Verdict
-from tests.flows.cluster_harness import a_key, a_roster, a_who, ecdsa, word
+from tests.flows.cluster_harness import a_key, a_roster, a_user_ref, ecdsa, password_of
 from tests.keys.stand_ins import Clock
 
 KEY, OTHER = KeyName("0x220d", "release-key"), KeyName("0x9", "lost-key")
 SIGN = SignPayload(KEY, ecdsa())
-ADMIN, CUSTODIAN = a_who("admin"), a_who("user1")
+ADMIN, CUSTODIAN = a_user_ref("admin"), a_user_ref("user1")
 CRYPTO_USER = Role.CRYPTO_USER
 
 
@@ -69,11 +69,11 @@ def delete(name: str, role: Role = Role.ADMIN) -> DeleteUserOperation:
 
 
 def new_password(name: str, role: Role = CRYPTO_USER) -> ChangePasswordOperation:
-    return ChangePasswordOperation(name, role, word("new"))
+    return ChangePasswordOperation(name, role, password_of("new"))
 
 
 def create(name: str) -> CreateUserOperation:
-    return CreateUserOperation(name, CRYPTO_USER, word(name))
+    return CreateUserOperation(name, CRYPTO_USER, password_of(name))
 
 
 @pytest.mark.parametrize(
@@ -384,7 +384,7 @@ SHARE = ShareKeyWith(KEY, "user4")
 )
 def test_warning_if_the_key_list_rules_the_operation_out(operation, name, key, expected):
     state = a_cluster_state(keys=(a_key(**key),), more=(a_user("user4"),))
-    require_allowed(operation, state, a_who(name))
-    text = " ".join(map(str, cautions(operation, state, who=a_who(name))))
+    require_allowed(operation, state, a_user_ref(name))
+    text = " ".join(map(str, cautions(operation, state, who=a_user_ref(name))))
     assert expected in text
     assert ("expect the cluster to refuse" in text) == bool(expected)

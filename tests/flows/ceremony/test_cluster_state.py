@@ -42,7 +42,7 @@ from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.signing.checks import known_service
 from approver_gui.signing.messages import Secret
 from approver_gui.text import say
-from tests.flows.cluster_harness import a_key, a_who, before, lost
+from tests.flows.cluster_harness import a_key, a_user_ref, fail_before, lost_session
 from tests.keys.stand_ins import Clock
 
 NOW = Clock()()
@@ -73,24 +73,24 @@ def keys(*numbers: int):
     ids=["two pages", "a page that names itself"],
 )
 def test_cluster_state_reads_all_pages_of_keys(pages, numbers):
-    cluster_state = ask_cluster_state(Cluster(pages.get).ask, a_who(), NOW)
+    cluster_state = ask_cluster_state(Cluster(pages.get).ask, a_user_ref(), NOW)
     assert [number_of(key) for key in cluster_state.keys] == numbers
 
 
 def test_endless_key_listing_stops_at_page_limit():
     cluster = Cluster(lambda start: KeyPage((), 9, f"{start}+"))
-    assert ask_cluster_state(cluster.ask, a_who(), NOW).keys == ()
+    assert ask_cluster_state(cluster.ask, a_user_ref(), NOW).keys == ()
     assert len(cluster.asked) < MAX_PAGES + 10
 
 
 def test_cluster_state_records_which_listings_the_cluster_refused(coordinator):
     for kind in (requests.ListTokens, requests.ListKeys):
-        coordinator.troubles[kind] = before(refusal("Not supported"))
+        coordinator.troubles[kind] = fail_before(refusal("Not supported"))
     cluster_state = coordinator.log_in().survey
     assert (cluster_state.timeouts, cluster_state.keys, cluster_state.tokens) == (None, (), ())
     gaps = [str(gap).partition(":")[0] for gap in cluster_state.unanswered]
     assert gaps == [f"The cluster did not list its {what}" for what in ("keys", "tokens")]
-    coordinator.troubles[requests.ListUsers] = before(lost())
+    coordinator.troubles[requests.ListUsers] = fail_before(lost_session())
     with pytest.raises(HsmSessionLostError):  # a lost session is not a gap
         coordinator.flow.survey()
 
@@ -330,7 +330,7 @@ def test_admin_drill_voids_its_token_even_if_the_cluster_refuses_to_delete_it(ad
     ceremony = begin_drill(admin, Drill())
     assert known_service(ceremony.token.service) == "user"
     admin.approve(ceremony, "admin", "officer1")
-    admin.troubles[requests.DeleteTokens] = before(refusal("Not now"))
+    admin.troubles[requests.DeleteTokens] = fail_before(refusal("Not now"))
     with pytest.raises(HsmRefusedError):
         admin.flow.finish_drill(ceremony.id)
     assert admin.stage_of(ceremony).reason is VoidReason.DRILLED

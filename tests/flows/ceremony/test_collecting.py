@@ -29,11 +29,11 @@ from tests.builders import (
     a_service_token,
     fields_of,
 )
-from tests.flows.cluster_harness import a_who, ecdsa
+from tests.flows.cluster_harness import a_user_ref, ecdsa
 
 SIGN = SignPayload(KeyName(KEY_REFERENCE), ecdsa())
 DELETE = DeleteUserOperation("user3", Role.CRYPTO_USER)
-USER1, ADMIN = a_who("user1"), a_who("admin")
+USER1, ADMIN = a_user_ref("user1"), a_user_ref("admin")
 
 
 def usage(**changed):

@@ -41,7 +41,14 @@ from tests.flows.ceremony.test_checks import (
     new_password,
     with_one_key,
 )
-from tests.flows.cluster_harness import ADMINS, a_key, a_roster, after, unknown, word
+from tests.flows.cluster_harness import (
+    ADMINS,
+    a_key,
+    a_roster,
+    fail_after,
+    password_of,
+    unknown_outcome,
+)
 from tests.hsm.approvers import approved
 
 CRYPTO_USER = Role.CRYPTO_USER
@@ -166,7 +173,7 @@ def log_in(coordinator, tmp_path):
         means = recognition.journal, coordinator.clock, coordinator.keeper, recognition
         flow = coordinator.flow = CoordinateFlow(coordinator._connect, *means)
         flow.open_session()
-        flow.log_in(name, Role.ADMIN if name in ADMINS else CRYPTO_USER, word(name))
+        flow.log_in(name, Role.ADMIN if name in ADMINS else CRYPTO_USER, password_of(name))
         return flow
 
     return new_flow
@@ -211,7 +218,7 @@ def test_waiting_deletion_is_refused_after_an_unshare(coordinator, log_in, is_an
     waiting = coordinator.ready(USER2)
     log_in("user1")
     if not is_answered:
-        coordinator.troubles[requests.UnshareKey] = after(unknown())
+        coordinator.troubles[requests.UnshareKey] = fail_after(unknown_outcome())
     coordinator.execute(coordinator.ready(UnshareKeyFrom(coordinator.key("seal-key"), "user3")))
     with pytest.raises(KeyLossError, match="seal-key"):
         admin.execute(waiting.id)

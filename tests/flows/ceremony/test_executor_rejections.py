@@ -29,7 +29,7 @@ from approver_gui.tokens.content import RejectionScope, rejection_scope
 from approver_gui.tokens.operation_file import in_envelope
 from approver_gui.tokens.sheet import SheetCluster
 from tests.builders import NOW
-from tests.flows.approving.operation import USER, a_sheet, key_token
+from tests.flows.approving.operation import CREATE_USER, a_sheet, key_token
 from tests.flows.evidence.test_receipt_forgeries import key
 from tests.flows.evidence.test_receipt_rejections import a_rejection
 from tests.keys.stand_ins import Clock
@@ -129,7 +129,7 @@ def test_delivered_rejection_is_sent_again_in_the_next_session(coordinator, tmp_
 
 def test_only_stored_rejections_of_this_clusters_signatures_are_sent(coordinator):
     unknown = SheetCluster("Without an ID")
-    coordinator.add(**USER.sheet, payload=None)
+    coordinator.add(**CREATE_USER.sheet, payload=None)
     file = coordinator.add(cluster=unknown)
     coordinator.store.record(a_rejection(bytes(32)), SCOPE)
     assert coordinator.send() == []

@@ -18,7 +18,7 @@ from approver_gui.flows.ceremony.operations import (
 from approver_gui.hsm.requests import GenerateKeyPair, GenerateToken
 from approver_gui.hsm.types import Service
 from approver_gui.tokens.statements import requester_statements
-from tests.flows.cluster_harness import CoordinatorHarness, answering, logged_in
+from tests.flows.cluster_harness import CoordinatorHarness, alter_response, logged_in
 
 CONFIG = NewKeyConfig("user1", "old", KeyKind.P256, ("user2", "user3"))
 
@@ -68,7 +68,7 @@ def test_hsm1_key_must_be_replaced_and_no_token_is_requested(tmp_path):
 def test_generated_key_with_another_label_is_reported(tmp_path):
     env = CoordinatorHarness(tmp_path)
     env.log_in()
-    env.troubles[GenerateKeyPair] = answering(
+    env.troubles[GenerateKeyPair] = alter_response(
         lambda pair: replace(pair, public=replace(pair.public, label="'old'"))
     )
     stage = env.flow.run(MakeKey(CONFIG)).runs[-1].stage

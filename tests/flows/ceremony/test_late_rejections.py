@@ -45,7 +45,7 @@ from approver_gui.tokens.approval_count import SheetCount
 from approver_gui.tokens.content import RejectionScope, rejection_scope
 from approver_gui.tokens.rejection import parse_rejection
 from tests.flows.ceremony.test_review_requests import ReviewHarness, rejection_of
-from tests.flows.cluster_harness import a_roster, after, unknown
+from tests.flows.cluster_harness import a_roster, fail_after, unknown_outcome
 from tests.flows.evidence.test_rejections import execute, rejected_request
 from tests.flows.test_combining import refusal
 from tests.hsm.approvers import approved_sheet, key_of
@@ -138,7 +138,7 @@ def test_rejection_of_another_requesters_request_for_the_payload_is_late(coordin
 def test_rejection_after_an_unknown_outcome_is_late(coordinator, tmp_path, was_done, statuses):
     stored, journal = coordinator.create(), coordinator.journal
     ceremony = coordinator.approve(coordinator.issue(stored), "user1", "user2")
-    coordinator.troubles[Sign] = after(unknown())
+    coordinator.troubles[Sign] = fail_after(unknown_outcome())
     coordinator.execute(ceremony)
     if was_done is not None:
         journal.record(Act.OUTCOME_SETTLED, ceremony=ceremony.id, was_done=was_done, reason="x")

@@ -18,7 +18,7 @@ from approver_gui.hsm import requests
 from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.types import Role, Service
 from approver_gui.signing.checks import Verdict, check_without_clock
-from tests.flows.cluster_harness import before, lost, public_key_of, word
+from tests.flows.cluster_harness import fail_before, lost_session, password_of, public_key_of
 from tests.hsm.approvers import public_pem
 
 
@@ -32,7 +32,7 @@ def result_of(coordinator, operation) -> str:
 
 
 def new_password():
-    return ChangePasswordOperation("user2", Role.CRYPTO_USER, word("another"))
+    return ChangePasswordOperation("user2", Role.CRYPTO_USER, password_of("another"))
 
 
 @pytest.mark.parametrize("is_new", [True, False])
@@ -40,7 +40,7 @@ def test_user_change_warns_if_it_missed_an_hsm(coordinator, is_new):
     coordinator.log_in("admin")
     assert "inconsistent" not in result_of(coordinator, new_password())
     coordinator.cluster.set_fault(Fault(FaultKind.HSM_MISSING, 1))
-    creation = CreateUserOperation("joiner", Role.CRYPTO_USER, word("another"))
+    creation = CreateUserOperation("joiner", Role.CRYPTO_USER, password_of("another"))
     operation = creation if is_new else new_password()
     assert f"lists {operation.username} as inconsistent" in result_of(coordinator, operation)
     assert status_of(coordinator.state.runs[-1].stage).verdict is Verdict.DOUBT
@@ -57,7 +57,7 @@ def test_password_change_reports_a_removed_quorum_key_once(coordinator):
 
 def test_password_change_asks_for_a_check_if_the_session_ends_afterwards(coordinator):
     def change(hsm, request):
-        coordinator.troubles[requests.ListUsers] = before(lost())
+        coordinator.troubles[requests.ListUsers] = fail_before(lost_session())
         return hsm.ask(request)
 
     coordinator.log_in("admin")
@@ -77,7 +77,7 @@ def test_mfa_is_removed_if_the_cluster_needs_change_quorum(coordinator):
     cluster.state = replace(cluster.state, accounts={**cluster.state.accounts, where: account})
     cluster.set_fault(Fault(FaultKind.MFA_NEEDS_CHANGE_QUORUM))
     coordinator.log_in("admin")
-    operation = RemoveMfaOperation("user2", Role.CRYPTO_USER, word("another"))
+    operation = RemoveMfaOperation("user2", Role.CRYPTO_USER, password_of("another"))
     assert "removed the quorum key of user2" in result_of(coordinator, operation)
     assert cluster.state.accounts[where].mfa_key is None
 

@@ -19,7 +19,7 @@ from approver_gui.hsm.requests import Sign
 from approver_gui.hsm.types import Role
 from approver_gui.tokens.voters import Policy
 from tests.flows.ceremony.test_review_requests import ReviewHarness, rejection_of, reply
-from tests.flows.cluster_harness import ecdsa, word
+from tests.flows.cluster_harness import ecdsa, password_of
 from tests.hsm.approvers import approved, approved_sheet, key_of
 from tests.ui.coordinator.ceremony.test_objections import rejected
 
@@ -121,7 +121,7 @@ def test_late_rejection_from_another_instance_stops_the_execution(custodian):
     custodian.flow.forget(first.id)
     second, other = custodian.ready(), custodian.new_flow()
     other.open_session()
-    other.log_in("user1", Role.CRYPTO_USER, word("user1"))
+    other.log_in("user1", Role.CRYPTO_USER, password_of("user1"))
     add_returned(other, [ReturnedFile(*rejected(first.token, "user3"))])
     with pytest.raises(RefusedError, match="user3 rejected"):
         custodian.execute(second)

@@ -49,16 +49,16 @@ from tests.flows.cluster_harness import (
     USERS,
     CoordinatorHarness,
     a_roster,
-    after,
-    before,
     ecdsa,
-    lost,
-    refused,
-    unknown,
+    fail_after,
+    fail_before,
+    hsm_refusal,
+    lost_session,
+    unknown_outcome,
 )
 from tests.flows.harness import pem_of
 from tests.hsm.approvers import approved, key_of
-from tests.keys.stand_ins import QUICK, MemoryBox, secret
+from tests.keys.stand_ins import FAST_ARGON2, MemoryKeyring, secret
 
 pytestmark = pytest.mark.long
 
@@ -109,8 +109,8 @@ class ReviewHarness(CoordinatorHarness):
         return review_status(self.store.find(stored.request), self.keeper.roster)
 
     def approver(self, name):
-        folder, box = self.new_folder(name), MemoryBox()
-        store = KeyStore(folder / "keys", lambda: box, self.clock, QUICK)
+        folder, box = self.new_folder(name), MemoryKeyring()
+        store = KeyStore(folder / "keys", lambda: box, self.clock, FAST_ARGON2)
         store.import_pem(name, pem_of(key_of(name)), None, secret(), Protection.KEYRING)
         return ApproveFlow(store, Journal(folder / "journal.jsonl", self.clock), self.clock)
 
@@ -415,7 +415,7 @@ def test_withdrawn_request_cannot_be_issued_or_executed(custodian, stored):
 
 def test_request_is_closed_if_the_outcome_is_unknown(custodian, stored):
     ceremony = custodian.approve(custodian.issue(stored), "user1", "user2")
-    custodian.troubles[requests.Sign] = after(unknown())
+    custodian.troubles[requests.Sign] = fail_after(unknown_outcome())
     assert isinstance(custodian.execute(ceremony), OutcomeUnknown)
     custodian.flow = custodian.new_flow()
     custodian.log_in()
@@ -424,10 +424,10 @@ def test_request_is_closed_if_the_outcome_is_unknown(custodian, stored):
         custodian.issue(stored)
 
 
-@pytest.mark.parametrize("error", [refused, lost])
+@pytest.mark.parametrize("error", [hsm_refusal, lost_session])
 def test_request_stays_open_if_nothing_was_executed(custodian, stored, error):
     ceremony = custodian.approve(custodian.issue(stored), "user1", "user2")
-    custodian.troubles[requests.Sign] = before(error())
+    custodian.troubles[requests.Sign] = fail_before(error())
     with pytest.raises((HsmRefusedError, HsmSessionLostError)):
         custodian.execute(ceremony)
     assert custodian.store.payload(custodian.reviews.require_open(stored)).data == DOCUMENT

@@ -13,13 +13,13 @@ from approver_gui.hsm.types import Role
 from approver_gui.text import say
 from tests.flows.cluster_harness import (
     CoordinatorHarness,
-    after,
-    answering,
-    before,
+    alter_response,
+    fail_after,
+    fail_before,
+    hsm_refusal,
     logged_in,
-    lost,
-    refused,
-    unknown,
+    lost_session,
+    unknown_outcome,
 )
 
 pytestmark = pytest.mark.linux_only("coordinators need Linux")
@@ -45,7 +45,11 @@ def delete(coordinator, name):
 
 @pytest.mark.parametrize(
     ("fault", "event"),
-    [(None, "done"), (before(refused()), "refused"), (after(unknown()), "unknown")],
+    [
+        (None, "done"),
+        (fail_before(hsm_refusal()), "refused"),
+        (fail_after(unknown_outcome()), "unknown"),
+    ],
 )
 def test_each_entry_of_an_execution_has_the_operation_id(coordinator, fault, event):
     ceremony = coordinator.ready()
@@ -77,21 +81,21 @@ def test_refusal_names_the_deleted_approver_and_a_new_token_succeeds(coordinator
 def test_deleted_approver_is_named_if_the_refusal_used_up_the_token(coordinator):
     ceremony = coordinator.ready()
     delete(coordinator, "user2")
-    coordinator.troubles[ListTokens] = answering(lambda _tokens: ())
+    coordinator.troubles[ListTokens] = alter_response(lambda _tokens: ())
     assert str(coordinator.execute(ceremony).words).startswith(DELETED)
 
 
 def test_deleted_approver_is_named_if_an_executor_refuses_first(coordinator):
     ceremony = coordinator.ready()
     delete(coordinator, "user2")
-    coordinator.troubles[Sign] = before(executor_refusal("E5", say("Too few approvals.")))
+    coordinator.troubles[Sign] = fail_before(executor_refusal("E5", say("Too few approvals.")))
     with pytest.raises(HsmRefusedError, match=DELETED):
         coordinator.execute(ceremony)
 
 
 def test_refusal_is_unchanged_if_the_users_cannot_be_listed(coordinator):
     def sign_and_fail_later(hsm, request):
-        coordinator.troubles[ListUsers] = before(lost())
+        coordinator.troubles[ListUsers] = fail_before(lost_session())
         return hsm.ask(request)
 
     ceremony = coordinator.ready()

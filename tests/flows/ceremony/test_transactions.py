@@ -24,12 +24,18 @@ from approver_gui.keys.algorithms import KeyKind, kind_of
 from tests.coins import wallet
 from tests.flows import cluster_harness
 from tests.flows.ceremony.test_batch import BatchHarness
-from tests.flows.cluster_harness import CoordinatorHarness, answering, before, lost, refused
+from tests.flows.cluster_harness import (
+    CoordinatorHarness,
+    alter_response,
+    fail_before,
+    hsm_refusal,
+    lost_session,
+)
 from tests.ui.coordinator.ceremony.test_objections import rejected
 
 pytestmark = pytest.mark.long
 
-zeroed = answering(lambda answer: replace(answer, signature=bytes(64)))
+zeroed = alter_response(lambda answer: replace(answer, signature=bytes(64)))
 
 
 def on_request(number, fault):
@@ -151,8 +157,8 @@ def test_first_token_is_voided_if_the_cluster_refuses_a_second(harness):
 @pytest.mark.parametrize(
     ("fault", "error", "live"),
     [
-        (before(refused()), HsmRefusedError, 2),
-        (before(lost()), HsmSessionLostError, 0),
+        (fail_before(hsm_refusal()), HsmRefusedError, 2),
+        (fail_before(lost_session()), HsmSessionLostError, 0),
         (zeroed, RefusedError, 0),
     ],
 )

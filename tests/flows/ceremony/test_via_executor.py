@@ -20,7 +20,13 @@ from approver_gui.hsm.types import Hash, Mechanism
 from approver_gui.text import say
 from approver_gui.tokens.operation_file import dump
 from approver_gui.tokens.rejection import parse_rejection
-from tests.flows.cluster_harness import DOCUMENT, CoordinatorHarness, a_who, refused, unknown
+from tests.flows.cluster_harness import (
+    DOCUMENT,
+    CoordinatorHarness,
+    a_user_ref,
+    hsm_refusal,
+    unknown_outcome,
+)
 from tests.flows.executor.served import Proposal
 
 EXECUTOR, KEY = ExecutorUser("user1", "crypto-user"), KeyName("0x220d")
@@ -50,7 +56,7 @@ def test_payload_over_16_mib_is_offered_only_with_sha256(
 ):
     payload = replace(of_data("image.iso", DOCUMENT, mechanism, hash_function), size=size)
     operation = SignPayload(KEY, payload)
-    via_executor.require_offered(a_who(), operation)
+    via_executor.require_offered(a_user_ref(), operation)
     if is_offered:
         via_executor.require_offered(EXECUTOR, operation)
         return
@@ -65,7 +71,7 @@ def test_payload_cannot_be_omitted_for_ml_dsa_whatever_hash_is_claimed():
 
 def test_other_operation_is_offered_only_by_direct_connection():
     operation = ShareKeyWith(KEY, "user2")
-    via_executor.require_offered(a_who(), operation)
+    via_executor.require_offered(a_user_ref(), operation)
     with pytest.raises(HsmRefusedError) as caught:
         via_executor.require_offered(EXECUTOR, operation)
     assert (caught.value.code, caught.value.sentence) == ("E1", f"{ONLY_SIGNS} (E1)")
@@ -75,7 +81,7 @@ def test_evidence_is_added_only_to_signing_request_for_an_executor(ceremony):
     signing, sharing = ceremony.operation, ShareKeyWith(KEY, "user2")
     rejections = (ceremony.verified_rejections[0].data,)
     evidence = requests.SignEvidence(dump(ceremony.sheet), DOCUMENT, rejections)
-    plain, direct = signing.request(b"token"), replace(ceremony, who=a_who())
+    plain, direct = signing.request(b"token"), replace(ceremony, who=a_user_ref())
     assert via_executor.request_for(ceremony, signing, b"token") == replace(
         plain, evidence=evidence
     )
@@ -126,13 +132,13 @@ def test_refusal_is_reduced_to_its_advice_if_all_rejections_are_known(
 
 
 def test_rejections_are_not_delivered_through_direct_connection(ceremony):
-    direct = replace(ceremony, who=a_who())
-    assert deliver(direct, refused()) == ([], str(blocked_words(direct)))
+    direct = replace(ceremony, who=a_user_ref())
+    assert deliver(direct, hsm_refusal()) == ([], str(blocked_words(direct)))
 
 
 def test_unconfirmed_delivery_is_a_lost_session_and_not_a_possible_signature(ceremony):
     with pytest.raises(HsmSessionLostError, match="confirmed the rejection") as caught:
-        deliver(ceremony, unknown())
+        deliver(ceremony, unknown_outcome())
     assert (caught.value.title, caught.value.hint) == (SESSION_OVER, NEW_SESSION)
 
 
@@ -141,7 +147,7 @@ def test_unconfirmed_delivery_is_a_lost_session_and_not_a_possible_signature(cer
     [
         (executor_refusal("E3", say("Why.")), VoidReason.REFUSED, "Why. (E3) Request a new"),
         (executor_refusal("E4", say("Why.")), VoidReason.REJECTED, "(E4) An executor has no"),
-        (refused(), VoidReason.REFUSED, "permanently refused the token: There is no room."),
+        (hsm_refusal(), VoidReason.REFUSED, "permanently refused the token: There is no room."),
     ],
 )
 def test_token_end_names_the_refusal(error, reason, text):

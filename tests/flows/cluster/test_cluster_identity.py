@@ -38,7 +38,7 @@ from approver_gui.keys.roster import Roster, RosterUser, dump, terms_of
 from approver_gui.retired import ceremonies_in_journal
 from approver_gui.settings import AppFolders
 from approver_gui.tokens.voters import Policy
-from tests.flows.cluster_harness import CoordinatorHarness, a_roster, answering
+from tests.flows.cluster_harness import CoordinatorHarness, a_roster, alter_response
 from tests.flows.people.test_forged_policy import FREE, extended
 from tests.keys.stand_ins import a_key, another_key
 
@@ -46,7 +46,7 @@ PRODUCTION, TEST = Local(cluster_id="cluster-a"), Local(cluster_id="cluster-b")
 
 
 def as_cluster(letter: str):
-    return answering(
+    return alter_response(
         lambda hsms: tuple(
             replace(hsm_info, serial_number=f"3.0{letter}{at}")
             for at, hsm_info in enumerate(hsms)
@@ -150,7 +150,7 @@ def test_changed_public_key_is_refused_until_trusted_again(coordinator):
     operation = ceremony.operation
     other = coordinator.a_signing(label="free-key")
     other_pem = public_key(coordinator.flow.ask, other, coordinator.state.survey)
-    coordinator.troubles[ExportPublicKey] = answering(lambda _pem: other_pem)
+    coordinator.troubles[ExportPublicKey] = alter_response(lambda _pem: other_pem)
     with pytest.raises(ChangedKeyError, match="public key has changed"):
         coordinator.flow.request(operation)
     coordinator.meeting.trust_anew(operation.key.short)

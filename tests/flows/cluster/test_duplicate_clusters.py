@@ -20,7 +20,7 @@ from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.journal import Act, examine
 from approver_gui.keys.roster import Roster, RosterUser, dump
 from approver_gui.settings import AppFolders
-from tests.flows.setup.harness import quick_foundry
+from tests.hsm.embedded.owned import fast_certificates
 from tests.keys.stand_ins import a_key, another_key
 
 NOW = datetime(2026, 3, 1, 14, tzinfo=UTC)
@@ -38,7 +38,7 @@ def recognition(tmp_path) -> ClusterRecognition:
 
 def create_cluster(path: Path, letters: str = "abcdefgh", at: datetime = NOW) -> Embedded:
     path.parent.mkdir(exist_ok=True)
-    Cluster.create(path, clock=lambda: at, foundry=quick_foundry, letters=letters)
+    Cluster.create(path, clock=lambda: at, foundry=fast_certificates, letters=letters)
     return Embedded(path)
 
 

@@ -17,7 +17,7 @@ from approver_gui.hsm.types import Role
 from approver_gui.journal import Act
 from approver_gui.tokens.voters import Policy
 from tests.flows.cluster.test_cluster_identity import Harness
-from tests.flows.cluster_harness import answering, public_key_of, word
+from tests.flows.cluster_harness import alter_response, password_of, public_key_of
 
 pytestmark = pytest.mark.long
 
@@ -42,7 +42,7 @@ class Team(Harness):
         self.meeting.approach(way)
         if are_new:
             self.meeting.expect_new_hsms()
-        self.troubles[DescribeHsms] = answering(
+        self.troubles[DescribeHsms] = alter_response(
             lambda hsms: tuple(replace(hsms[0], serial_number=it) for it in serials)
         )
         return self.log_in(name)
@@ -50,7 +50,7 @@ class Team(Harness):
     def become_twin(self) -> None:
         """Give the cluster another public key, but the same users, labels and references."""
         other = public_key_of(self.cluster.state, "free-key").replace(b"\n", b"\r\n")
-        self.troubles[ExportPublicKey] = answering(lambda _pem: other)
+        self.troubles[ExportPublicKey] = alter_response(lambda _pem: other)
 
     def drop_user(self, name: str) -> None:
         accounts = dict(self.cluster.state.accounts)
@@ -87,7 +87,7 @@ def test_remembered_key_outweighs_users_that_another_computer_changed(team):
 
 def test_user_that_was_created_here_is_remembered(team):
     team.reach("AB", "admin")
-    team.flow.run(CreateUserOperation("user9", Role.CRYPTO_USER, word("user9")))
+    team.flow.run(CreateUserOperation("user9", Role.CRYPTO_USER, password_of("user9")))
     assert team.is_same(team.reach("AC", "admin"))
 
 

@@ -58,11 +58,17 @@ from approver_gui.journal.entry import NO_SEAL, Entry, Fact, with_hash
 from approver_gui.keys.cluster_keys import ClusterKeys
 from approver_gui.signing.key_file import Secret
 from tests.cases import cases
-from tests.flows.cluster_harness import CoordinatorHarness, after, before, unknown, word
+from tests.flows.cluster_harness import (
+    CoordinatorHarness,
+    fail_after,
+    fail_before,
+    password_of,
+    unknown_outcome,
+)
 from tests.flows.setup.tool_harness import KEY_CONFIG, FoundingHarness, login, role_of
 from tests.hsm.embedded.owned import owned_cluster
 from tests.hsm.log_text import a_page, an_event
-from tests.keys.stand_ins import QUICK, Clock
+from tests.keys.stand_ins import FAST_ARGON2, Clock
 
 START = Clock().now
 
@@ -374,7 +380,7 @@ def test_timeline_reads_its_entries_from_the_journal_file_on_demand(archive):
 def test_embedded_cluster_log_is_read_from_its_file(archive):
     path = archive.folder / "cluster"
     owned_cluster(path, clock=archive.clock)
-    with Cluster.open(path, clock=archive.clock, safe=ClusterKeys(QUICK)) as cluster:
+    with Cluster.open(path, clock=archive.clock, safe=ClusterKeys(FAST_ARGON2)) as cluster:
         cluster.ask(Session("one"), Activate(Secret("word of admin")))
     result = compare_embedded_log(
         path, archive.journal.path, archive.progress.append, lambda: False
@@ -471,10 +477,16 @@ def test_token_request_does_not_account_for_other_events(opcodes):
 
 
 OPERATIONS: dict[str, Callable[[LoggedCoordinator], object]] = {
-    "CN_CREATE_USER": lambda _: CreateUserOperation("user9", Role.CRYPTO_USER, word("user9")),
-    "CN_CREATE_CO": lambda _: CreateUserOperation("officer9", Role.ADMIN, word("officer9")),
+    "CN_CREATE_USER": lambda _: CreateUserOperation(
+        "user9", Role.CRYPTO_USER, password_of("user9")
+    ),
+    "CN_CREATE_CO": lambda _: CreateUserOperation(
+        "officer9", Role.ADMIN, password_of("officer9")
+    ),
     "CN_DELETE_USER": lambda _: DeleteUserOperation("user3", Role.CRYPTO_USER),
-    "CN_CHANGE_PSWD": lambda _: ChangePasswordOperation("user2", Role.CRYPTO_USER, word("new")),
+    "CN_CHANGE_PSWD": lambda _: ChangePasswordOperation(
+        "user2", Role.CRYPTO_USER, password_of("new")
+    ),
     "CN_SET_M_VALUE": lambda _: SetQuorum(Service.QUORUM, 2),
     "CN_SHARE_OBJECT": lambda harness: UnshareKeyFrom(harness.key("free-key"), "user3"),
     "CN_MODIFY_OBJECT": lambda harness: ChangeKeyAttribute(
@@ -508,15 +520,15 @@ def test_token_deletion_is_matched_in_audit_log(logged_coordinator):
 @pytest.mark.parametrize(
     ("fault", "row"),
     [
-        (after(unknown()), ("MATCHED", "CN_CREATE_USER", "execution_unknown")),
-        (before(unknown()), ("ONLY_HERE", "", "execution_unknown")),
-        (before(refusal("some sentence of the cluster")), None),  # need not be logged
+        (fail_after(unknown_outcome()), ("MATCHED", "CN_CREATE_USER", "execution_unknown")),
+        (fail_before(unknown_outcome()), ("ONLY_HERE", "", "execution_unknown")),
+        (fail_before(refusal("some sentence of the cluster")), None),  # need not be logged
     ],
 )
 def test_unsuccessful_execution_is_looked_up_in_audit_log(logged_coordinator, fault, row):
     logged_coordinator.perform(lambda: logged_coordinator.log_in("admin"))
     logged_coordinator.troubles[CreateUserRequest] = fault
-    operation = CreateUserOperation("user9", Role.CRYPTO_USER, word("user9"))
+    operation = CreateUserOperation("user9", Role.CRYPTO_USER, password_of("user9"))
     with suppress(HsmRefusedError):
         logged_coordinator.perform(lambda: logged_coordinator.flow.run(operation))
     if row:  # the session ended
@@ -625,11 +637,11 @@ def login_around(*inside: tuple[str, str]) -> list[tuple[str, str, str]]:
 
 def test_setup_steps_are_matched_in_audit_log(setup_harness):
     founding, admin = setup_harness.founding, login("admin")
-    activated = setup_harness.perform(lambda: founding.activate(word("admin")))
+    activated = setup_harness.perform(lambda: founding.activate(password_of("admin")))
     assert activated == [("MATCHED", "CN_CHANGE_PSWD", "activation_done")]
 
     def create(name):
-        return lambda: founding.create_user(admin, name, role_of(name), word(name))
+        return lambda: founding.create_user(admin, name, role_of(name), password_of(name))
 
     created = ("CN_CREATE_USER", "user_creation_done")
     assert setup_harness.perform(create("user1")) == login_around(created)

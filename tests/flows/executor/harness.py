@@ -32,8 +32,8 @@ from approver_gui.settings import AppFolders
 from approver_gui.signing.messages import Secret
 from approver_gui.tokens.sheet import SheetCluster
 from approver_gui.tokens.voters import Policy
-from tests.flows.cluster_harness import TroubledHsm
-from tests.headless.console import Ended, fail_on_prompt, piped, run_alone
+from tests.flows.cluster_harness import FaultyHsm
+from tests.headless.console import CommandResult, fail_on_prompt, piped, run_directly
 from tests.hsm.approvers import approved, key_of
 from tests.hsm.embedded.in_file import FileHsm
 from tests.hsm.embedded.owned import owned_cluster
@@ -46,7 +46,7 @@ from tests.hsm.harness import (
     with_approvers,
     with_user,
 )
-from tests.keys.stand_ins import QUICK
+from tests.keys.stand_ins import FAST_ARGON2
 
 ADMINS = ("admin", "officer")
 OWNER, APPROVERS = "owner", ("user1", "user2", "user3")
@@ -88,7 +88,7 @@ class ExecutorHost:
         self.asked: list[requests.AnyRequest] = []
         hsm_type, mode = min(kind.places)
         owned_cluster(self.state_file, hsm_type=hsm_type, mode=mode, letters="executor")
-        self.cluster = Cluster.open(self.state_file, safe=ClusterKeys(QUICK))
+        self.cluster = Cluster.open(self.state_file, safe=ClusterKeys(FAST_ARGON2))
         self._create_users()
         self.reference = self.make_key(LABEL, kind)  # of the private key
         status = self.cluster.status()
@@ -143,7 +143,7 @@ class ExecutorHost:
             *("--coordinator", COORDINATOR, "--ssh-key", self.ssh_key),
         ]
 
-    def init(self, *argv: object, secrets: str | None = None) -> Ended:
+    def init(self, *argv: object, secrets: str | None = None) -> CommandResult:
         """Run ``executor init``. Later options replace the usual ones."""
         return self.run(*self.init_arguments(), *argv, secrets=secrets or secrets_of(*USERS))
 
@@ -153,7 +153,7 @@ class ExecutorHost:
         secrets: str | None = None,
         typed: Callable[[str], str] = fail_on_prompt,
         environ: Mapping[str, str] | None = None,
-    ) -> Ended:
+    ) -> CommandResult:
         """Run ``executor init`` or ``executor update``."""
         context = executor_command.InstallationContext(
             self.places,
@@ -161,7 +161,7 @@ class ExecutorHost:
             now,
             environ or {},
             dependencies.connection,
-            lambda _connection: TroubledHsm(self.session(), self),
+            lambda _connection: FaultyHsm(self.session(), self),
         )
 
         def command(terminal, arguments):
@@ -170,7 +170,7 @@ class ExecutorHost:
             except ApproverError as error:
                 return fail(terminal, error, None)
 
-        run = partial(run_alone, command, "executor", *argv, typed=typed)
+        run = partial(run_directly, command, "executor", *argv, typed=typed)
         if secrets is None:
             return run()
         with piped(secrets) as descriptor:

@@ -39,12 +39,12 @@ from approver_gui.signing.token_file import ServiceToken
 from approver_gui.tokens import codec, operation_file, rejection
 from approver_gui.tokens.sheet import SheetCluster, SignedOperationRequest
 from approver_gui.tokens.voters import Policy
-from tests.flows.cluster_harness import TroubledHsm, public_key_of
+from tests.flows.cluster_harness import FaultyHsm, public_key_of
 from tests.flows.harness import FailingJournal, Journalled
 from tests.hsm.approvers import approved, approved_sheet, key_of
 from tests.hsm.embedded.memory import SERIALS, START, MemoryCluster
 from tests.hsm.harness import activated, as_user, password, with_approvers
-from tests.keys.stand_ins import QUICK, Clock
+from tests.keys.stand_ins import FAST_ARGON2, Clock
 
 OWNER, APPROVERS = "owner", ("user1", "user2", "user3", "carol", "carol2")
 USERS, QUORUM = (OWNER, *APPROVERS), APPROVERS[:2]
@@ -67,7 +67,7 @@ def _generate(cluster: MemoryCluster, label: str, kind: KeyKind, quorum: int = 2
 
 @cache
 def _initial_state() -> ClusterData:
-    cluster = MemoryCluster(ClusterKeys(QUICK))
+    cluster = MemoryCluster(ClusterKeys(FAST_ARGON2))
     activated(cluster)
     with_approvers(cluster, *USERS, "outsider")
     values = {**cluster.state.quorum_values, Service.USER: 2, Service.CLUSTER: 1}
@@ -105,7 +105,7 @@ class ServedExecutor(Journalled):
     """The executor's folder and cluster. Its locked users keep their passwords."""
 
     def __init__(self, home: Path) -> None:
-        self.cluster = MemoryCluster(ClusterKeys(QUICK))
+        self.cluster = MemoryCluster(ClusterKeys(FAST_ARGON2))
         self.cluster.state = _initial_state()
         self.places, self.clock = AppFolders.under(home), Clock()
         self.journal = FailingJournal(self.places.journal_file, self.clock)
@@ -114,7 +114,7 @@ class ServedExecutor(Journalled):
         self.folder.write(PASSWORD, password(OWNER).reveal())
         self.troubles: dict[type, Callable[..., object]] = {}  # see TroubledHsm
         self.asked: list[requests.AnyRequest] = []
-        self.connections: list[TroubledHsm] = []
+        self.connections: list[FaultyHsm] = []
         self.sessions: list[ServedSession] = []
         self.identity = CLUSTER  # in the policies that are pinned
         self.pin()
@@ -175,7 +175,7 @@ class ServedExecutor(Journalled):
         """Start a session which, like a new process, shares only files with earlier ones."""
 
         def open_hsm(_connection: object) -> Any:
-            self.connections.append(TroubledHsm(self.cluster.session(), self))
+            self.connections.append(FaultyHsm(self.cluster.session(), self))
             return self.connections[-1]
 
         journal = FailingJournal(self.journal.path, self.clock)

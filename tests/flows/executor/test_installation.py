@@ -18,7 +18,7 @@ from approver_gui.signing.messages import Secret
 from approver_gui.text import first_words
 from approver_gui.tokens.sheet import SheetCluster
 from approver_gui.tokens.voters import Policy
-from tests.flows.cluster_harness import answering
+from tests.flows.cluster_harness import alter_response
 from tests.flows.executor.harness import (
     APPROVERS,
     CLUSTER_NAME,
@@ -105,7 +105,7 @@ def test_dry_run_at_terminal_asks_only_for_the_owners_password(host):
 
 
 def test_all_failed_conditions_are_reported_together(host):
-    host.troubles[requests.ListQuorumValues] = answering(lambda _: (("user", 1),))
+    host.troubles[requests.ListQuorumValues] = alter_response(lambda _: (("user", 1),))
     roster = host.write_roster("other.json", USERS[:2], Policy(needed=2), OTHER_CLUSTER)
     host.ssh_key.write_text(f"no-pty {SSH_KEY}\n")
     secrets = secrets_of(OWNER, "user1", user2="not the password")
@@ -148,7 +148,7 @@ def test_extractable_key_is_named_and_does_not_count(host):
     def extractable(page):
         return replace(page, keys=tuple(replace(k, is_extractable=True) for k in page.keys))
 
-    host.troubles[requests.ListKeys] = answering(extractable)
+    host.troubles[requests.ListKeys] = alter_response(extractable)
     ended = host.init()
     assert_refused(host, ended, "owner owns no key")
     assert all(text in warnings(ended)[0] for text in ("release-key", "exported", "(E2)"))

@@ -35,7 +35,7 @@ from approver_gui.tokens.voters import Policy
 from tests.builders import NOW
 from tests.flows.people.test_forged_policy import FREE, extended
 from tests.hsm.approvers import key_of
-from tests.hsm.embedded.owned import quick_foundry
+from tests.hsm.embedded.owned import fast_certificates
 
 pytestmark = pytest.mark.linux_only("the executor requires Linux")
 
@@ -424,7 +424,7 @@ def test_number_of_hsms_is_stored_and_is_checked_only_for_locking_or_on_request(
 
 
 def test_embedded_cluster_supplies_its_number_of_hsms(stub, tmp_path):
-    Cluster.create(tmp_path / "a.cluster", 3, foundry=quick_foundry)
+    Cluster.create(tmp_path / "a.cluster", 3, foundry=fast_certificates)
     config = replace(NEW, connect=f"embedded:{tmp_path / 'a.cluster'}")
     assert_findings(stub.init(config=config, hsms=None, is_dry_run=True), [missing_hsms(2, 3)])
     assert_findings(stub.init(config=config, hsms=2, is_dry_run=True))

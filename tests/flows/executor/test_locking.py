@@ -17,7 +17,7 @@ from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.types import Role
 from approver_gui.signing.messages import Secret
 from approver_gui.tokens.sheet import SheetCluster
-from tests.flows.cluster_harness import after, before, refused, unknown
+from tests.flows.cluster_harness import fail_after, fail_before, hsm_refusal, unknown_outcome
 from tests.flows.executor.harness import APPROVERS, CLUSTER_NAME, OWNER, USERS, secrets_of
 from tests.headless.codes import DONE, REFUSED, UNKNOWN
 from tests.headless.console import Console, everything_below, piped
@@ -130,7 +130,11 @@ def test_update_is_resumed_after_an_interruption_of_any_write(executor, monkeypa
 @pytest.mark.parametrize("name", [OWNER, "user2"])
 @pytest.mark.parametrize(
     ("fault", "failures"),
-    [(before(unknown()), 1), (after(unknown()), 0), (before(refused()), 0)],
+    [
+        (fail_before(unknown_outcome()), 1),
+        (fail_after(unknown_outcome()), 0),
+        (fail_before(hsm_refusal()), 0),
+    ],
 )
 def test_resumed_run_sends_a_new_password_and_needs_none_for_locked_users(
     host, name, fault, failures
@@ -150,7 +154,7 @@ def test_resumed_run_sends_a_new_password_and_needs_none_for_locked_users(
 
 
 def test_repeated_runs_without_the_old_password_do_not_lock_the_account(host):
-    on_change_of(host, "user1", before(unknown()))
+    on_change_of(host, "user1", fail_before(unknown_outcome()))
     host.init()
     files = everything_below(host.home)
     for _ in range(6):
@@ -165,17 +169,17 @@ def test_repeated_runs_without_the_old_password_do_not_lock_the_account(host):
 def test_old_password_is_tried_after_a_refusal_with_unknown_wording(host):
     def reworded(hsm, request):
         if not host.can_log_in(request.username, request.password):
-            raise refused()
+            raise hsm_refusal()
         return hsm.ask(request)
 
-    on_change_of(host, OWNER, before(unknown()))
+    on_change_of(host, OWNER, fail_before(unknown_outcome()))
     host.init()
     host.troubles[requests.LogIn] = reworded
     assert host.init().code == DONE
 
 
 def test_change_that_takes_effect_late_is_still_recovered(host):
-    on_change_of(host, OWNER, before(unknown()))
+    on_change_of(host, OWNER, fail_before(unknown_outcome()))
     host.init()
     assert host.init(secrets=secrets_of("user1")).code == REFUSED  # the pending one is refused
     sent = next(r for r in host.asked if isinstance(r, requests.ChangePassword))
@@ -191,7 +195,7 @@ def test_owners_password_survives_an_interruption_of_any_write_of_a_resumed_run(
     set_faults(executor, FaultKind.SAME_PASSWORD_REFUSED)
     rotate = partial(executor.run, "update", "--lock", OWNER, secrets=secrets_of())
     for number in itertools.count():
-        on_change_of(executor, OWNER, after(unknown()))
+        on_change_of(executor, OWNER, fail_after(unknown_outcome()))
         assert rotate().code == UNKNOWN
         with failing_sync(monkeypatch, number, KeyboardInterrupt()) as failures:
             rotate()
@@ -204,7 +208,12 @@ def test_owners_password_survives_an_interruption_of_any_write_of_a_resumed_run(
 
 
 def test_password_that_works_is_tried_after_several_changes_that_were_not_sent(host):
-    for fault in (after(unknown()), before(unknown()), before(refused()), before(unknown())):
+    for fault in (
+        fail_after(unknown_outcome()),
+        fail_before(unknown_outcome()),
+        fail_before(hsm_refusal()),
+        fail_before(unknown_outcome()),
+    ):
         on_change_of(host, OWNER, fault)
         assert host.init().code != DONE
     assert host.init(secrets=secrets_of(*APPROVERS)).code == DONE
@@ -301,7 +310,7 @@ def test_password_is_restored_if_its_change_removes_the_quorum_key(host, first):
 
 def test_new_password_is_kept_if_the_earlier_one_cannot_be_restored(host):
     def change_once(hsm, request):
-        host.troubles[requests.ChangePassword] = before(refused())
+        host.troubles[requests.ChangePassword] = fail_before(hsm_refusal())
         return hsm.ask(request)
 
     set_faults(host, FaultKind.PASSWORD_DROPS_KEY)
@@ -317,7 +326,7 @@ def test_lost_quorum_key_stops_every_run_until_it_is_registered(host, name, is_r
     def deregister(hsm, request):
         answer = hsm.ask(replace(request, deregister_quorum=True))
         if is_response_lost:
-            raise unknown()
+            raise unknown_outcome()
         return answer
 
     on_change_of(host, name, deregister)
@@ -345,7 +354,7 @@ def test_driver_resumes_if_errors_are_unknown_and_changes_end_the_session(host):
 def test_update_for_another_user_first_completes_the_interrupted_change(executor):
     executor.add_user("user4")
     executor.reset_password(OWNER)
-    on_change_of(executor, OWNER, after(unknown()))
+    on_change_of(executor, OWNER, fail_after(unknown_outcome()))
     assert executor.run("update", "--lock", OWNER, secrets=secrets_of(OWNER)).code == UNKNOWN
     ended = executor.run("update", "--roster", executor.roster, secrets=secrets_of())
     assert (ended.code, "unfinished for owner" in ended.err) == (DONE, True)
@@ -355,7 +364,7 @@ def test_update_for_another_user_first_completes_the_interrupted_change(executor
 
 @pytest.mark.parametrize("name", ["locking.json", "executor.json"])
 def test_pending_password_is_kept_if_another_file_is_missing(host, name):
-    on_change_of(host, OWNER, after(unknown()))
+    on_change_of(host, OWNER, fail_after(unknown_outcome()))
     host.init()
     (host.folder.path / name).unlink()
     files = everything_below(host.folder.path)

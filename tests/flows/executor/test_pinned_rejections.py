@@ -15,7 +15,7 @@ from approver_gui.journal import Act, Journal
 from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.tokens import operation_file, request_file
 from approver_gui.tokens.content import RejectionScope, json_digest, rejection_scope
-from tests.flows.approving.operation import USER, a_sheet, key_token
+from tests.flows.approving.operation import CREATE_USER, a_sheet, key_token
 from tests.flows.evidence.test_receipt_forgeries import key
 from tests.flows.evidence.test_receipt_rejections import a_rejection
 from tests.keys.stand_ins import Clock
@@ -140,7 +140,7 @@ def test_recorded_rejection_is_still_answered_after_its_users_key_was_replaced(j
 
 def test_invalid_delivery_is_refused_and_not_recorded(journal):
     rejections, file = pinned(journal), a_rejection(SHEET.token)
-    no_signature = {**USER.sheet, "key": SHEET.key}
+    no_signature = {**CREATE_USER.sheet, "key": SHEET.key}
     no_sheet = "E1", "There is no readable sheet."
     not_one = "E1", "The request must contain one rejection of a signature."
     for request, expected in (

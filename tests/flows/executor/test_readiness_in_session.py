@@ -8,7 +8,7 @@ import pytest
 
 from approver_gui.hsm import requests
 from approver_gui.journal import Act
-from tests.flows.cluster_harness import answering
+from tests.flows.cluster_harness import alter_response
 from tests.flows.executor.served import MEMBERS, QUORUM, USERS, ServedExecutor
 from tests.hsm.approvers import key_of
 
@@ -77,7 +77,7 @@ def test_user_whose_login_shows_in_the_user_list_stays_unlocked(host, change):
     configure(host, registered=dict.fromkeys(USERS, True))
     session = host.connect()
     request = session.propose().approved()
-    host.troubles[requests.ListUsers] = answering(
+    host.troubles[requests.ListUsers] = alter_response(
         lambda users: tuple(replace(u, **change) if u.username == "user3" else u for u in users)
     )
     assert "user3 has changed" in session.refusal("E2", request)

@@ -13,7 +13,7 @@ from approver_gui.hsm import requests
 from approver_gui.hsm.answers import Signature
 from approver_gui.hsm.executor_protocol import FailureKind, UnrecordedSignature
 from approver_gui.journal import Act
-from tests.flows.cluster_harness import after, before, refused, unknown
+from tests.flows.cluster_harness import fail_after, fail_before, hsm_refusal, unknown_outcome
 from tests.flows.executor.served import APPROVERS, ServedExecutor
 
 pytestmark = [pytest.mark.linux_only("the executor requires Linux"), pytest.mark.long]
@@ -79,7 +79,7 @@ def test_nothing_is_signed_without_space_and_the_token_stays_usable(host, sessio
     session.sign(request)
 
 
-@pytest.mark.parametrize("trouble", [before(refused()), after(unknown())])
+@pytest.mark.parametrize("trouble", [fail_before(hsm_refusal()), fail_after(unknown_outcome())])
 def test_space_is_freed_if_the_cluster_returns_no_signature(host, session, trouble):
     host.troubles[requests.Sign] = trouble
     assert not isinstance(session.ask(session.propose().approved()), Signature)

@@ -16,7 +16,7 @@ from approver_gui.journal import Act
 from approver_gui.keys.roster import Roster, RosterUser, dump
 from approver_gui.tokens.sheet import SheetCluster
 from approver_gui.tokens.voters import Policy
-from tests.flows.cluster_harness import a_roster, word
+from tests.flows.cluster_harness import a_roster, password_of
 from tests.flows.people.test_roster import USER3, RosterEnv
 from tests.hsm.approvers import key_of
 
@@ -85,7 +85,7 @@ def test_deleted_users_key_is_refused_for_a_new_user_of_the_same_name(env):
     env.desk.log_in("admin")
     assert error_for(env, USER3) is None
     env.flow.run(DeleteUserOperation("user3", Role.CRYPTO_USER), abandon=("release-key",))
-    env.flow.run(CreateUserOperation("user3", Role.CRYPTO_USER, word("user3")))
+    env.flow.run(CreateUserOperation("user3", Role.CRYPTO_USER, password_of("user3")))
     assert env.keeper.load().members == a_roster().members
     assert USER3 in str(error_for(env, USER3))
 

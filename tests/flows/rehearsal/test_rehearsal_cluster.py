@@ -11,10 +11,10 @@ from approver_gui.hsm import requests
 from approver_gui.hsm.refusals import Refusal
 from approver_gui.hsm.types import KeyFilter, Role, Service
 from approver_gui.keys.cluster_keys import ClusterKeys
-from tests.flows.cluster_harness import word
+from tests.flows.cluster_harness import password_of
 from tests.hsm.approvers import approved, key_of, public_pem
 from tests.hsm.embedded.memory import MemoryCluster
-from tests.keys.stand_ins import QUICK
+from tests.keys.stand_ins import FAST_ARGON2
 
 OWNER = rehearsal_cluster.USERS[0]
 PAYLOAD = b"what is signed"
@@ -22,18 +22,18 @@ PAYLOAD = b"what is signed"
 
 @pytest.fixture
 def cluster():
-    return MemoryCluster(ClusterKeys(QUICK))
+    return MemoryCluster(ClusterKeys(FAST_ARGON2))
 
 
 @pytest.fixture
 def ready(cluster):
     """Return a cluster with users, registered keys and a key pair, and its private key."""
-    rehearsal_cluster.activate(cluster.session, word("admin"))
-    passwords = {name: word(name) for name in rehearsal_cluster.USERS}
-    rehearsal_cluster.create_users(cluster.session, word("admin"), passwords)
+    rehearsal_cluster.activate(cluster.session, password_of("admin"))
+    passwords = {name: password_of(name) for name in rehearsal_cluster.USERS}
+    rehearsal_cluster.create_users(cluster.session, password_of("admin"), passwords)
     for name in rehearsal_cluster.USERS:
-        rehearsal_cluster.register(cluster.session, name, word(name), signer(name))
-    return cluster, rehearsal_cluster.make_key(cluster.session, word(OWNER)).private
+        rehearsal_cluster.register(cluster.session, name, password_of(name), signer(name))
+    return cluster, rehearsal_cluster.make_key(cluster.session, password_of(OWNER)).private
 
 
 def signer(name: str) -> rehearsal_cluster.Signed:
@@ -42,13 +42,13 @@ def signer(name: str) -> rehearsal_cluster.Signed:
 
 def log_in(cluster: MemoryCluster, name: str = OWNER):
     hsm = cluster.session()
-    hsm.ask(requests.LogIn(name, Role.CRYPTO_USER, word(name)))
+    hsm.ask(requests.LogIn(name, Role.CRYPTO_USER, password_of(name)))
     return hsm
 
 
 def sign_alone(cluster: MemoryCluster, reference: str) -> str:
     return rehearsal_cluster.sign_without_approvals(
-        cluster.session, word(OWNER), reference, PAYLOAD
+        cluster.session, password_of(OWNER), reference, PAYLOAD
     )
 
 
@@ -87,12 +87,12 @@ def test_generated_rehearsal_secrets_are_unique_and_ascii():
 
 
 def test_verification_fails_with_root_of_another_cluster(tmp_path):
-    ground = RehearsalCluster(tmp_path, cost=QUICK)
+    ground = RehearsalCluster(tmp_path, cost=FAST_ARGON2)
     ground.read_papers()
     other = tmp_path / "other"
     other.mkdir()
     root = ground.setup.folder / ROOT_FILE_NAMES[Root.AWS]
-    strange = RehearsalCluster(other, cost=QUICK)
+    strange = RehearsalCluster(other, cost=FAST_ARGON2)
     strange.read_papers()
     ground.setup.take_root(Root.AWS, strange.setup.folder / root.name)
     with pytest.raises(RefusedError):

@@ -11,12 +11,12 @@ from approver_gui.errors import RefusedError
 from approver_gui.flows.rehearsal.rehearsal_cluster import USERS, RehearsalCluster
 from approver_gui.flows.rehearsal.rehearsal_executor import RehearsalExecutor
 from tests.flows.rehearsal.test_rehearsal_cluster import signer
-from tests.keys.stand_ins import QUICK
+from tests.keys.stand_ins import FAST_ARGON2
 
 
 @pytest.mark.long
 def test_executor_steps_fail_without_an_admin_quorum_and_locked_users(tmp_path):
-    with closing(RehearsalCluster(tmp_path, cost=QUICK)) as cluster:
+    with closing(RehearsalCluster(tmp_path, cost=FAST_ARGON2)) as cluster:
         for step in (cluster.own, cluster.activate, cluster.create_users):
             step()
         for name in USERS:

@@ -39,12 +39,12 @@ from approver_gui.keys.cluster_keys import ClusterKeys
 from approver_gui.keys.sealed import AUTHORITY
 from approver_gui.keys.store import KeyStore, Protection
 from approver_gui.settings import AppFolders
-from tests.flows.cluster_harness import Trouble, TroubledHsm, lost, word
+from tests.flows.cluster_harness import FaultyHsm, InjectedFault, lost_session, password_of
 from tests.hsm.approvers import approved, public_pem, signed
 from tests.hsm.embedded import owned
 from tests.hsm.embedded.in_file import FileHsm
-from tests.hsm.embedded.owned import quick_foundry
-from tests.keys.stand_ins import QUICK, Clock, MemoryBox, secret
+from tests.hsm.embedded.owned import fast_certificates
+from tests.keys.stand_ins import FAST_ARGON2, Clock, MemoryKeyring, secret
 
 A = TypeVar("A")
 USERS = ("user1", "user2", "user3")
@@ -71,7 +71,7 @@ class ToolSession(FileHsm):
     def ask(self, request: Request[A]) -> A:
         with self._lock:
             if self._is_closed:
-                raise lost()
+                raise lost_session()
             obstacle = self.cluster.obstacle()
             if obstacle is not None:
                 raise refusal(obstacle)
@@ -89,7 +89,7 @@ class FaultyPlane(EmbeddedPlane):
     """An embedded control plane with injectable faults."""
 
     def __init__(self, state_file: Path, clock: Clock) -> None:
-        super().__init__(state_file, clock, quick_foundry)
+        super().__init__(state_file, clock, fast_certificates)
         self.asked: list[str] = []  # requested changes
         self.before: dict[str, BaseException] = {}  # raised before the change is made
         self.after: dict[str, BaseException] = {}  # raised after the change is made
@@ -190,13 +190,13 @@ class SetupHarness:
         self.folder, self.hsms = folder, hsms
         self.places = AppFolders.under(folder / "home")
         self.state_file = folder / "the.cluster"
-        self.clock, self.box = Clock(), MemoryBox()
-        self.troubles: dict[type, Trouble] = {}  # faults to inject, by request type
+        self.clock, self.box = Clock(), MemoryKeyring()
+        self.troubles: dict[type, InjectedFault] = {}  # faults to inject, by request type
         self.asked: list[Request[object]] = []  # every request sent to cloudhsm-cli
         self.dies_at: tuple[str, ...] = ()  # crash before recording these events
         self._opened_clusters: list[Cluster] = []
         if hsms is not None:
-            Cluster.create(self.state_file, hsms, clock=self.clock, foundry=quick_foundry)
+            Cluster.create(self.state_file, hsms, clock=self.clock, foundry=fast_certificates)
         self.plane = FaultyPlane(self.state_file, self.clock)
         self.target = SetupTarget(EmbeddedChoice(), Embedded(self.state_file))
 
@@ -234,12 +234,12 @@ class SetupHarness:
 
     def _store(self) -> KeyStore:
         folder = self.places.authorities_folder
-        return KeyStore(folder, lambda: self.box, self.clock, QUICK, AUTHORITY)
+        return KeyStore(folder, lambda: self.box, self.clock, FAST_ARGON2, AUTHORITY)
 
-    def connect(self) -> TroubledHsm:
-        cluster = Cluster.open(self.state_file, clock=self.clock, safe=ClusterKeys(QUICK))
+    def connect(self) -> FaultyHsm:
+        cluster = Cluster.open(self.state_file, clock=self.clock, safe=ClusterKeys(FAST_ARGON2))
         self._opened_clusters.append(cluster)
-        return TroubledHsm(ToolSession(cluster), self)
+        return FaultyHsm(ToolSession(cluster), self)
 
     def close(self) -> None:
         """Close the cluster file of every session that a test left open."""
@@ -293,9 +293,11 @@ class SetupHarness:
     def with_users(self, config: ClusterConfig = CLUSTER_CONFIG) -> Facts:
         self.placed()
         self.refreshed_flow().save_wishes(config)
-        facts = self.refreshed_flow().activate(word("admin"))
+        facts = self.refreshed_flow().activate(password_of("admin"))
         for user in facts.lacking():
-            facts = self.refreshed_flow().create_user(login("admin"), user, word(user.username))
+            facts = self.refreshed_flow().create_user(
+                login("admin"), user, password_of(user.username)
+            )
         return facts
 
     def register(self, name: str) -> Facts:
@@ -346,7 +348,7 @@ class SetupHarness:
 
 def login(name: str) -> Login:
     role = Role.CRYPTO_USER if name.startswith("user") else Role.ADMIN
-    return Login(name, role, word(name))
+    return Login(name, role, password_of(name))
 
 
 def standing(approver: SetupHarness, step: SetupStep) -> StepStatus:

@@ -15,7 +15,7 @@ from approver_gui.cluster.port import (
 )
 from approver_gui.errors import ApproverError, HsmRefusedError, HsmUnreachableError
 from approver_gui.text import say
-from tests.flows.cluster_harness import unknown
+from tests.flows.cluster_harness import unknown_outcome
 
 CLUSTER = "cluster-abc2345defg"
 CREATED = datetime(2026, 3, 14, 8, 0, tzinfo=UTC)
@@ -98,7 +98,7 @@ class MemoryPlane:
     def _end(self, what: str) -> None:
         if self.loses_answer_of == what:
             self.loses_answer_of = ""
-            raise unknown()
+            raise unknown_outcome()
 
     def _after_steps(self, done: Callable[[], None]) -> None:
         self._going_on += [lambda: None] * self.steps + [done]

@@ -26,7 +26,7 @@ from approver_gui.keys.sealed import AUTHORITY
 from approver_gui.keys.store import KeyStore
 from approver_gui.settings import AppFolders
 from tests.flows.setup.harness import SetupHarness
-from tests.keys.stand_ins import QUICK
+from tests.keys.stand_ins import FAST_ARGON2
 
 NOW = datetime(2026, 3, 14, 12, tzinfo=UTC)
 _PIECES = (
@@ -51,7 +51,7 @@ def an_aws_draft(folder: Path, **values: object) -> PlanDraft:
 
 def ports_of(harness: SetupHarness, aws=None) -> SetupPorts:
     def store(folder):
-        return KeyStore(folder, lambda: harness.box, harness.clock, QUICK, AUTHORITY)
+        return KeyStore(folder, lambda: harness.box, harness.clock, FAST_ARGON2, AUTHORITY)
 
     return SetupPorts(harness.places, harness.clock, lambda _: harness.connect(), store, aws)
 

@@ -25,10 +25,10 @@ from approver_gui.flows.setup.stops import Progress, Stop
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.host import Host, Layout
 from approver_gui.signing.messages import Secret
-from tests.flows.cluster_harness import unknown
-from tests.headless.setup_site import DECLINED, NearSite, now
+from tests.flows.cluster_harness import unknown_outcome
+from tests.headless.setup_site import DECLINED, InProcessSite, now
 from tests.hsm.approvers import approved, public_pem, signed
-from tests.hsm.embedded.owned import quick_foundry
+from tests.hsm.embedded.owned import fast_certificates
 from tests.keys.stand_ins import PASSPHRASE
 
 CLUSTER = "cluster-abc234"
@@ -46,7 +46,7 @@ class SlowPlane:
     """A control plane like AWS's for an embedded cluster, which lists new HSMs late."""
 
     def __init__(self, state: Path) -> None:
-        self._embedded = EmbeddedPlane(state, now, quick_foundry)
+        self._embedded = EmbeddedPlane(state, now, fast_certificates)
         self._own_id = self._embedded.clusters()[0].cluster_id
         self.created: list[NewCluster] = []
         self.zones: list[str] = []  # one for each HSM
@@ -103,10 +103,10 @@ class SlowPlane:
     def _answer(self, request: str) -> None:
         if self.loses_answer_of == request:
             self.loses_answer_of = ""
-            raise unknown()
+            raise unknown_outcome()
 
 
-def move_to_aws(site: NearSite, settings: str = SUBNETS) -> SlowPlane:
+def move_to_aws(site: InProcessSite, settings: str = SUBNETS) -> SlowPlane:
     """Change a site's plan so that it reaches the embedded cluster as if it were at AWS."""
     plane = SlowPlane(site.state)
     site.aws = lambda _choice: plane
@@ -139,8 +139,8 @@ class Run:
     def __init__(self, folder: Path, admins: tuple[str, ...] = (), *, at_aws=False) -> None:
         self.skipped = timedelta()
         self.layout: Layout | None = None  # replaces the embedded cluster's host
-        Cluster.create(folder / "bare.cluster", hsms=0, foundry=quick_foundry)
-        self.site = site = NearSite(folder, admins, "admins = 2\n" if admins else DECLINED)
+        Cluster.create(folder / "bare.cluster", hsms=0, foundry=fast_certificates)
+        self.site = site = InProcessSite(folder, admins, "admins = 2\n" if admins else DECLINED)
         site.clock = self.clock
         site.write_plan(has_roots=False)
         site.edit_plan(("use = 2\n", 'use = 2\nkind = "ec-secp256r1"\n'))

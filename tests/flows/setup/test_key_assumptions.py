@@ -16,7 +16,7 @@ from approver_gui.hsm.requests import GenerateKeyPair
 from approver_gui.signing.checks import Verdict
 from approver_gui.tokens.operation_file import parse_operation
 from approver_gui.tokens.sheet import PayloadFacts, check_operation
-from tests.flows.cluster_harness import a_key, answering
+from tests.flows.cluster_harness import a_key, alter_response
 from tests.flows.setup.harness import SetupHarness, login
 from tests.flows.setup.runs import Run
 
@@ -67,7 +67,7 @@ def test_report_states_only_the_attribute_if_the_cluster_ignores_destroyable(tmp
 @pytest.mark.long
 def test_generated_key_with_another_label_stops_the_setup_also_after_a_restart(env):
     env.registered()
-    env.troubles[GenerateKeyPair] = answering(
+    env.troubles[GenerateKeyPair] = alter_response(
         lambda pair: replace(pair, private=replace(pair.private, label="'other'"))
     )
     with pytest.raises(RefusedError, match="label 'other' instead of release-key"):

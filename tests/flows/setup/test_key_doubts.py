@@ -15,8 +15,8 @@ from approver_gui.tokens.voters import Policy
 from tests.flows.setup.runs import Run
 from tests.flows.setup.test_people_runner import Team, user
 from tests.headless.codes import DONE, REFUSED, USAGE
-from tests.headless.console import run_alone
-from tests.headless.setup_site import USERS, NearSite
+from tests.headless.console import run_directly
+from tests.headless.setup_site import USERS, InProcessSite
 from tests.hsm.approvers import approved, key_of, public_pem, signed
 
 pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]
@@ -106,7 +106,7 @@ def execute(run, label, *approvers):
         approve,
         meeting=recognition,
     )
-    ended = run_alone(
+    ended = run_directly(
         partial(execute_command.run, office=context),
         *("execute", "--connect", "embedded:x", "--as", "user1", "--role", "crypto-user"),
         *("--sign", payload, "--key", "release-key", "--out", folder / "signature"),
@@ -167,7 +167,7 @@ def test_newcomer_registers_again_but_a_key_in_the_policy_needs_its_own_change(t
 
 
 def test_command_stops_for_two_keys_and_lets_a_user_register_again(tmp_path):
-    site = NearSite(tmp_path)
+    site = InProcessSite(tmp_path)
     site.write_plan(without="rehearse = true\n")
     signers = {"user1": ["user1", "user2"]}
 

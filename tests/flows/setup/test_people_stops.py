@@ -31,11 +31,11 @@ from approver_gui.journal import Act
 from approver_gui.signing.messages import Secret
 from approver_gui.tokens.policy import CHANGE_LIFE
 from approver_gui.tokens.voters import Policy
-from tests.flows.cluster_harness import before, refused
+from tests.flows.cluster_harness import fail_before, hsm_refusal
 from tests.flows.setup.runs import CLUSTER, NOT_NOW, refusing, texts
 from tests.flows.setup.test_people_logins import LEAVING, is_at
 from tests.flows.setup.test_people_runner import Team, user
-from tests.headless.setup_site import NearSite
+from tests.headless.setup_site import InProcessSite
 
 pytestmark = pytest.mark.linux_only("coordinators need Linux")
 CRYPTO_USERS = tuple(map(user, ("user1", "user2", "user3")))
@@ -55,7 +55,7 @@ def outcomes(team: Team) -> list[str]:
 
 
 def test_runner_refuses_an_executor_and_keeps_the_id_of_a_direct_connection(tmp_path):
-    ports = NearSite(tmp_path).context().ports
+    ports = InProcessSite(tmp_path).context().ports
     with refusing(
         NOT_NOW,
         "An executor only signs, so it cannot change users.",
@@ -120,8 +120,8 @@ def test_stops_of_an_addition_name_each_person_their_position_and_the_operation(
 @pytest.mark.long
 def test_change_stops_after_three_attempts_without_a_result_and_can_be_abandoned(tmp_path):
     team = Team(tmp_path)
-    site, error = team.setup.site, refused()
-    site.troubles[requests.ListUsers] = before(error)
+    site, error = team.setup.site, hsm_refusal()
+    site.troubles[requests.ListUsers] = fail_before(error)
     progress = team.open(LEAVING).run()
     assert (progress.stop, progress.changes) == (stops.FailureStop(SetupStep.USERS, error), ())
     site.troubles.clear()

@@ -32,7 +32,7 @@ from approver_gui.settings import AppFolders, load
 from approver_gui.signing.rsa_key import from_der
 from approver_gui.signing.token_file import Approval
 from approver_gui.tokens import codec, operation_file
-from tests.flows.cluster_harness import word
+from tests.flows.cluster_harness import password_of
 from tests.flows.setup.harness import CLUSTER_CONFIG, USERS, SetupHarness, login
 from tests.flows.setup.plans import a_draft, an_aws_draft, ports_of
 from tests.flows.setup.runs import Run
@@ -271,9 +271,9 @@ class PlannedRun(Run):
 
     def answer(self, stop):
         if isinstance(stop, stops.PasswordStop):
-            self.runner.give_password(word(stop.user.username))
+            self.runner.give_password(password_of(stop.user.username))
         elif isinstance(stop, stops.VisitStop) and stop.needs_password:
-            self.runner.begin_visit(word(stop.user.username))
+            self.runner.begin_visit(password_of(stop.user.username))
         else:
             super().answer(stop)
 

@@ -52,12 +52,12 @@ from tests.builders import (
 from tests.flows.cluster_harness import (
     ADMINS,
     CoordinatorHarness,
-    after,
-    answering,
-    before,
-    lost,
-    unknown,
-    word,
+    alter_response,
+    fail_after,
+    fail_before,
+    lost_session,
+    password_of,
+    unknown_outcome,
 )
 from tests.flows.harness import pem_of
 from tests.flows.setup.tool_harness import FoundingHarness, login
@@ -287,7 +287,7 @@ def test_registered_key_is_confirmed_and_its_proof_of_possession_is_stored(
 
 def test_registration_deadline_has_a_fallback_if_tokens_cannot_be_listed(env):
     env.cluster.set_fault(Fault(FaultKind.SEVERAL_ENTRIES))
-    env.troubles[requests.ListTokens] = before(a_refusal())
+    env.troubles[requests.ListTokens] = fail_before(a_refusal())
     begun = env.founding.begin_registration(login("user1"))
     assert len(set(begun.digests)) == 2
     covered = hashlib.sha256(b"".join(begun.digests)).digest()
@@ -339,12 +339,12 @@ def test_leavers_key_is_refused_under_any_user_name(env, newcomer):
     assert_held(env, newcomer, "user1", "crypto-user/user1")
 
 
-@pytest.mark.parametrize("error", [a_refusal(), unknown()])
+@pytest.mark.parametrize("error", [a_refusal(), unknown_outcome()])
 @pytest.mark.parametrize("is_replacement", [False, True])
 def test_failed_registration_can_be_repeated_with_the_same_key(env, error, is_replacement):
     if is_replacement:
         again(env, key="another")
-    env.troubles[requests.RegisterQuorumKey] = before(error)
+    env.troubles[requests.RegisterQuorumKey] = fail_before(error)
     with pytest.raises(type(error)):
         again(env)
     env.troubles.clear()
@@ -386,9 +386,9 @@ def test_cancelled_or_expired_registration_is_not_sent(env, begun):
 # --- Cluster errors ---
 
 
-@pytest.mark.parametrize("error", [a_refusal(), lost()])
+@pytest.mark.parametrize("error", [a_refusal(), lost_session()])
 def test_refused_registration_leaves_roster_unchanged(env, error):
-    faults = {requests.RegisterQuorumKey: before(error)}
+    faults = {requests.RegisterQuorumKey: fail_before(error)}
     env.troubles |= faults
     with pytest.raises(type(error)):
         again(env)
@@ -404,11 +404,13 @@ def test_refused_registration_leaves_roster_unchanged(env, error):
 
 
 def test_registration_with_unknown_outcome_keeps_key_in_roster(env):
-    env.troubles[requests.LogOut] = before(lost())  # a failed logout undoes nothing
+    env.troubles[requests.LogOut] = fail_before(
+        lost_session()
+    )  # a failed logout undoes nothing
     again(env, "officer1")
     assert env.users()["officer1"].quorum
     env.asked.clear()
-    env.troubles[requests.RegisterQuorumKey] = after(unknown())
+    env.troubles[requests.RegisterQuorumKey] = fail_after(unknown_outcome())
     with pytest.raises(HsmOutcomeUnknownError):
         again(env)
     assert env.acts()[-1] == "registration_unknown"
@@ -418,7 +420,7 @@ def test_registration_with_unknown_outcome_keeps_key_in_roster(env):
     assert env.asked_for(requests.RegisterQuorumKey) == 1
 
     # the user list cannot show whether an existing key was replaced
-    env.troubles[requests.RegisterQuorumKey] = before(unknown())
+    env.troubles[requests.RegisterQuorumKey] = fail_before(unknown_outcome())
     with pytest.raises(HsmOutcomeUnknownError):
         again(env, key="another")
     assert env.users()["user1"].quorum
@@ -433,7 +435,7 @@ def test_registration_with_unknown_outcome_keeps_key_in_roster(env):
     "change", [{"quorum": ()}, {"coverage": "inconsistent"}, {"username": "else"}]
 )
 def test_registration_fails_if_user_list_does_not_confirm_it(env, change):
-    env.troubles[requests.ListUsers] = answering(
+    env.troubles[requests.ListUsers] = alter_response(
         lambda users: tuple(
             replace(user, **change) if user.username == "user1" else user for user in users
         )
@@ -459,7 +461,7 @@ HIDDEN = an_entry(approval_data(service_code=5, key_handle=KEY_HANDLE, requester
     ],
 )
 def test_registration_refuses_unexpected_token_from_cluster(env, answer, message):
-    env.troubles[requests.GenerateToken] = answering(lambda _file: answer)
+    env.troubles[requests.GenerateToken] = alter_response(lambda _file: answer)
     with pytest.raises(RefusedError, match=message):
         env.founding.begin_registration(login("user1"))
 
@@ -564,7 +566,7 @@ def test_user_quorum_change_fails_if_the_value_is_too_high_or_the_session_is_los
     for value, message in ((4, "lock out all admins"), (3, "user service is too high")):
         with pytest.raises(RefusedError, match=message):
             quorum_env.founding.begin_user_value(login("admin"), value)
-    quorum_env.troubles[requests.GenerateToken] = before(lost())
+    quorum_env.troubles[requests.GenerateToken] = fail_before(lost_session())
     for begin in (
         lambda: quorum_env.founding.begin_user_value(login("admin"), 2),
         lambda: quorum_env.founding.begin_registration(login("admin")),
@@ -604,7 +606,7 @@ def begin_signature(coordinator, tmp_path, label="release-key", kind=KeyKind.P25
     coordinator.journal.record("rehearsal_written", sha256=sha256(_TEXT).hexdigest())
     return begin_first_signature(
         coordinator.new_flow(),
-        Login("user1", Role.CRYPTO_USER, word("user1")),
+        Login("user1", Role.CRYPTO_USER, password_of("user1")),
         KnownKey(key.label, key.reference, "user1"),
         kind=kind,
         file=file,
@@ -635,7 +637,9 @@ def test_first_signature_is_made_immediately_if_the_key_needs_no_approvals(
 ):
     result = begin_signature(coordinator, tmp_path, "free-key", KeyKind.P384)
     assert isinstance(result, Sentence)
-    coordinator.troubles[requests.Sign] = after(HsmSessionLostError(*[unknown().title] * 3))
+    coordinator.troubles[requests.Sign] = fail_after(
+        HsmSessionLostError(*[unknown_outcome().title] * 3)
+    )
     with pytest.raises(HsmSessionLostError):
         begin_signature(coordinator, tmp_path, "free-key", KeyKind.P384)
 
@@ -643,7 +647,7 @@ def test_first_signature_is_made_immediately_if_the_key_needs_no_approvals(
 def test_first_signature_raises_an_error_without_retrying_if_the_outcome_is_unknown(
     coordinator, tmp_path
 ):
-    coordinator.troubles[requests.Sign] = after(unknown())
+    coordinator.troubles[requests.Sign] = fail_after(unknown_outcome())
     begun = begin_signature(coordinator, tmp_path)
     begun.add([("both.json", approved(begun.ceremony.original, "user1", "user2"))])
     with pytest.raises(HsmOutcomeUnknownError):

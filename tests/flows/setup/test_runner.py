@@ -31,8 +31,8 @@ from approver_gui.hsm.types import Role
 from approver_gui.keys.algorithms import KeyKind
 from approver_gui.signing.messages import Secret
 from approver_gui.tokens import codec
-from tests.cluster.foundry import DAY, certificates, lay_down, of_length, signed_by
-from tests.flows.cluster_harness import after, unknown
+from tests.cluster.foundry import DAY, certificates, of_length, signed_by, write_certificates
+from tests.flows.cluster_harness import fail_after, unknown_outcome
 from tests.flows.setup.runs import CLUSTER, Run, password_of
 from tests.headless.console import everything_below
 from tests.headless.setup_site import now
@@ -207,7 +207,7 @@ def test_plan_without_the_assigned_id_creates_another_cluster_only_on_request(aw
 
 def test_no_hsm_is_added_until_the_plan_has_been_saved_with_the_id(aws_run):
     def refuse(_plan):
-        raise unknown()
+        raise unknown_outcome()
 
     aws_run.save_plan = refuse
     aws_run.restart()
@@ -329,7 +329,9 @@ def test_manual_run_shows_commands_and_accepts_files(aws_run):
     run.restart(target=target, papers=run.site.folder / "none")
     stop = run.runner.run().stop
     assert (len(stop.missing), len(stop.instruction.lines)) == (6, 4)
-    run.runner.take_files([lay_down(run.site.folder / "papers", run.site.papers(), CLUSTER)])
+    run.runner.take_files(
+        [write_certificates(run.site.folder / "papers", run.site.papers(), CLUSTER)]
+    )
     stop = run.until(stops.ManualStop).stop
     assert "initialize-cluster" in stop.instructions[0].lines[0]
     files = run.runner.flow.files
@@ -540,8 +542,8 @@ def test_pause_cancels_the_token_and_removes_its_file(run):
 
 
 def test_unknown_outcome_stops_the_run_and_is_checked_but_not_repeated(run):
-    run.site.troubles[CreateUser] = after(unknown())
-    run.site.troubles[GenerateKeyPair] = after(unknown())
+    run.site.troubles[CreateUser] = fail_after(unknown_outcome())
+    run.site.troubles[GenerateKeyPair] = fail_after(unknown_outcome())
     with pytest.raises(HsmOutcomeUnknownError):
         run.until(stops.RegistrationStop)
     with pytest.raises(RefusedError, match="no longer waiting"):

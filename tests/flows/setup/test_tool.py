@@ -45,13 +45,13 @@ from tests.flows.cluster_harness import (
     ADMINS,
     USERS,
     a_key,
-    after,
-    answering,
-    before,
+    alter_response,
+    fail_after,
+    fail_before,
     logged_in,
-    lost,
-    unknown,
-    word,
+    lost_session,
+    password_of,
+    unknown_outcome,
 )
 from tests.flows.setup.tool_harness import EVERYBODY, KEY_CONFIG, FoundingHarness, login
 from tests.hsm.approvers import key_of
@@ -77,10 +77,10 @@ def test_cluster_check_distinguishes_known_states_and_raises_other_errors(env):
         (error_messages.NO_ISSUER, ToolState.ISSUER_MISSING),
         (error_messages.OTHER_ISSUER, ToolState.OTHER_ISSUER),
     ):
-        env.troubles[requests.ListUsers] = before(refusal(message))
+        env.troubles[requests.ListUsers] = fail_before(refusal(message))
         look = env.founding.look()
         assert (look.stand, look.survey, look.trouble.sentence) == (state, None, message)
-    env.troubles[requests.ListUsers] = before(refusal("The moon is full"))
+    env.troubles[requests.ListUsers] = fail_before(refusal("The moon is full"))
     with pytest.raises(HsmRefusedError, match="moon"):
         env.founding.look()
     env.cluster.set_fault(Fault(FaultKind.HSM_MISSING, 2))
@@ -93,28 +93,30 @@ def test_cluster_check_distinguishes_known_states_and_raises_other_errors(env):
 
 
 def create(it: ToolSetup, name="user9", role=Role.CRYPTO_USER, by=ADMIN):
-    return it.create_user(by, name, role, word(name))
+    return it.create_user(by, name, role, password_of(name))
 
 
 def test_activation_and_user_creation_are_idempotent(env):
-    password = word("admin")
+    password = password_of("admin")
     env.founding.activate(password)
-    assert password == word("admin")  # the caller's secret is not wiped
+    assert password == password_of("admin")  # the caller's secret is not wiped
     with pytest.raises(HsmRefusedError):
-        create(env.founding, "user1", by=replace(ADMIN, password=word("nobody")))
+        create(env.founding, "user1", by=replace(ADMIN, password=password_of("nobody")))
     create(env.founding, "user1")
 
-    again, user = env.founding.activate(word("another")), create(env.founding, "USER1")
+    again, user = env.founding.activate(password_of("another")), create(env.founding, "USER1")
 
     assert (again.was_there, user.was_there) == (True, True)
     assert "already activated" in str(again.words)
     assert "not changed" in str(user.words)
     assert (env.asked_for(requests.Activate), env.asked_for(requests.CreateUser)) == (1, 1)
-    env.troubles[requests.LogOut] = before(lost())  # a failed logout undoes nothing
+    env.troubles[requests.LogOut] = fail_before(
+        lost_session()
+    )  # a failed logout undoes nothing
     other = create(env.founding, "user1", Role.ADMIN)
     assert not other.was_there  # the same name with another role is a different user
     written = env.journal.path.read_bytes()
-    assert not any(word(name).reveal() in written for name in ("admin", "user1"))
+    assert not any(password_of(name).reveal() in written for name in ("admin", "user1"))
 
 
 def test_inconsistent_user_is_created_again(env):
@@ -172,7 +174,7 @@ def test_only_the_first_change_of_the_quorum_value_needs_no_approvals(env):
         ((("user", 2),), "now requires approvals"),
         ((), "Unknown quorum value"),
     ):
-        env.troubles[requests.ListQuorumValues] = answering(
+        env.troubles[requests.ListQuorumValues] = alter_response(
             lambda _response, listed=values: listed
         )
         with pytest.raises(RefusedError, match=message):
@@ -184,7 +186,7 @@ def test_only_the_first_change_of_the_quorum_value_needs_no_approvals(env):
 
 
 ACTS = [
-    (requests.Activate, "activation", lambda it: it.activate(word("admin"))),
+    (requests.Activate, "activation", lambda it: it.activate(password_of("admin"))),
     (requests.CreateUser, "user_creation", create),
     (requests.SetQuorumValue, "quorum_setting", lambda it: it.set_quorum_values(ADMIN, 2)),
     (
@@ -206,12 +208,12 @@ def test_step_is_retried_only_if_its_request_did_not_take_effect(env, kind, even
     assert env.asked_for(kind) == 0
 
     env.journal.fails_at = ()
-    env.troubles[kind] = before(lost())
+    env.troubles[kind] = fail_before(lost_session())
     with pytest.raises(HsmSessionLostError):
         do(env.founding)
     assert env.acts()[-1] == f"{event}_refused"
 
-    env.troubles[kind] = after(unknown())
+    env.troubles[kind] = fail_after(unknown_outcome())
     with pytest.raises(HsmOutcomeUnknownError):
         do(env.founding)
     assert env.acts()[-2:] == [f"{event}_begun", f"{event}_unknown"]
@@ -223,11 +225,11 @@ def test_abort_ends_running_step(env):
     def abort(_hsm, _request):
         env.founding.abort()
         assert env.all_sessions_closed()
-        raise lost()
+        raise lost_session()
 
     env.troubles[requests.Activate] = abort
     with pytest.raises(HsmSessionLostError):
-        env.founding.activate(word("admin"))
+        env.founding.activate(password_of("admin"))
     env.founding.abort()
 
 

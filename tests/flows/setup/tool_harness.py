@@ -19,11 +19,11 @@ from approver_gui.hsm.requests import ListQuorumValues, ListUsers
 from approver_gui.hsm.types import Role
 from approver_gui.keys.cluster_keys import ClusterKeys
 from approver_gui.keys.roster import RosterUser
-from tests.flows.cluster_harness import ADMINS, USERS, CoordinatorHarness, word
+from tests.flows.cluster_harness import ADMINS, USERS, CoordinatorHarness, password_of
 from tests.flows.harness import FailingJournal
 from tests.hsm.approvers import public_pem, signed
 from tests.hsm.embedded.memory import MemoryCluster
-from tests.keys.stand_ins import QUICK
+from tests.keys.stand_ins import FAST_ARGON2
 
 EVERYBODY = (*ADMINS[1:], *USERS)
 LOGIN_EVENTS = ("login_tried", "logged_in", "logged_out")
@@ -39,7 +39,7 @@ class FailingClusterJournal(FailingJournal, ClusterJournal):
 class FoundingHarness(CoordinatorHarness):
     def __init__(self, folder: Path) -> None:
         super().__init__(folder)
-        self.cluster = MemoryCluster(ClusterKeys(QUICK))
+        self.cluster = MemoryCluster(ClusterKeys(FAST_ARGON2))
         self.journal = FailingClusterJournal(self.journal.path, self.clock)
         self.keeper = FileRosterKeeper(folder / "roster.json", self.journal)
         self.founding = ToolSetup(self._connect, self.journal, self.clock, self.keeper)
@@ -67,9 +67,9 @@ class FoundingHarness(CoordinatorHarness):
         return self
 
     def activated(self, *names: str) -> "FoundingHarness":
-        self.founding.activate(word("admin"))
+        self.founding.activate(password_of("admin"))
         for name in names:
-            self.founding.create_user(login("admin"), name, role_of(name), word(name))
+            self.founding.create_user(login("admin"), name, role_of(name), password_of(name))
         return self
 
     def registered(self, *names: str) -> "FoundingHarness":
@@ -104,4 +104,4 @@ def role_of(name: str) -> Role:
 
 
 def login(name: str) -> Login:
-    return Login(name, role_of(name), word(name))
+    return Login(name, role_of(name), password_of(name))

@@ -15,7 +15,7 @@ from tests.builders import DATA
 from tests.hsm.embedded.memory import START, EmbeddedHsm
 from tests.hsm.embedded.owned import owned_cluster
 from tests.hsm.harness import an_ec_key, with_approvers
-from tests.keys.stand_ins import QUICK
+from tests.keys.stand_ins import FAST_ARGON2
 
 FIRST, SECOND = "EMBEDDED-0001", "EMBEDDED-0002"
 USAGE = GenerateToken(Service.KEY_USAGE, KeyFilter(label="quorum"))
@@ -40,7 +40,7 @@ class FileCluster:
         self._now = START
         if not path.exists():
             owned_cluster(path, clock=self.now)
-        self.cluster = Cluster.open(path, clock=self.now, safe=ClusterKeys(QUICK))
+        self.cluster = Cluster.open(path, clock=self.now, safe=ClusterKeys(FAST_ARGON2))
         self.set_fault, self.clear_faults = self.cluster.set_fault, self.cluster.clear_faults
         self.close = self.cluster.close
 

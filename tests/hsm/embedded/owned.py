@@ -27,7 +27,7 @@ def _now() -> datetime:
     return datetime.now(UTC)
 
 
-def quick_foundry(serial: str, now: datetime) -> HsmCertificates:
+def fast_certificates(serial: str, now: datetime) -> HsmCertificates:
     """Create HSM certificates with keys that are cached per process."""
     numbers = iter(range(4))
     return hardware.make(serial, now, lambda: a_key(next(numbers)))
@@ -97,7 +97,9 @@ def signed(
 
 def owned_cluster(path: Path, hsms: int = 2, *, clock: Clock = _now, **how: Any) -> None:
     """Create an initialised cluster and install its issuing certificate."""
-    Cluster.create(path, hsms, clock=clock, **{"foundry": quick_foundry, "letters": "", **how})
+    Cluster.create(
+        path, hsms, clock=clock, **{"foundry": fast_certificates, "letters": "", **how}
+    )
     own(path, clock)
 
 

@@ -10,7 +10,7 @@ from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.console import PROMPT, Console
 from approver_gui.keys.cluster_keys import ClusterKeys
 from tests.hsm.embedded.owned import owned_cluster
-from tests.keys.stand_ins import QUICK
+from tests.keys.stand_ins import FAST_ARGON2
 
 SECRET = "correct horse 4"
 ACTIVATE = ["cluster activate", SECRET, SECRET]
@@ -73,7 +73,7 @@ class ConsoleHarness:
 
     def __init__(self, path: Path) -> None:
         owned_cluster(path)
-        self.cluster = Cluster.open(path, safe=ClusterKeys(QUICK))
+        self.cluster = Cluster.open(path, safe=ClusterKeys(FAST_ARGON2))
         self.pauses = []
 
     def converse(self, *lines, dies=False) -> Person:

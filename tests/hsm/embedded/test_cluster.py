@@ -41,7 +41,7 @@ from tests.hsm.embedded.memory import START
 from tests.hsm.embedded.owned import owned_cluster
 from tests.hsm.embedded_child import console_of
 from tests.hsm.harness import activated, an_ec_key, an_ecdsa, password, with_user
-from tests.hsm.hostile import PATIENT
+from tests.hsm.hostile import LONG_TIMEOUTS
 
 ADMIN, CU = Role.ADMIN, Role.CRYPTO_USER
 
@@ -54,7 +54,7 @@ def path(tmp_path):
 @pytest.fixture
 def console(place, path):
     """A console session in another process, using the same file."""
-    hsm = CloudhsmCli(console_of(path), PATIENT)
+    hsm = CloudhsmCli(console_of(path), LONG_TIMEOUTS)
     yield hsm
     hsm.abort()
 

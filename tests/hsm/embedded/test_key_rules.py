@@ -26,7 +26,7 @@ from tests.hsm.embedded.memory import SERIALS, MemoryCluster
 from tests.hsm.embedded.stage import ADMIN, KEY, PUBLIC, Stage, a_pair, a_sign, create, word
 from tests.hsm.embedded.toys import FakeClusterKeys, approved
 from tests.hsm.harness import PAYLOAD
-from tests.keys.stand_ins import QUICK
+from tests.keys.stand_ins import FAST_ARGON2
 
 THREE = ("HSM-0001", "HSM-0002", "HSM-0003")
 
@@ -401,7 +401,7 @@ def test_available_key_types_depend_on_hsm_type_and_mode(cluster_type):
     "kind", [kind for kind in KeyKind if kind.told not in ("3072", "4096")]
 )
 def test_every_mechanism_signs_raw_data_and_digests(kind):
-    hsm = user_at(CLUSTER_TYPES[-1], ClusterKeys(QUICK))
+    hsm = user_at(CLUSTER_TYPES[-1], ClusterKeys(FAST_ARGON2))
     hsm.ask(a_pair_of(kind))
     pem = hsm.ask(r.ExportPublicKey(PUBLIC))
     for mechanism in kind.mechanisms:
@@ -422,7 +422,7 @@ def test_every_mechanism_signs_raw_data_and_digests(kind):
 
 
 def test_ed25519_enforces_its_data_size_limit():
-    hsm, kind = user_at(CLUSTER_TYPES[-1], ClusterKeys(QUICK)), KeyKind.ED25519
+    hsm, kind = user_at(CLUSTER_TYPES[-1], ClusterKeys(FAST_ARGON2)), KeyKind.ED25519
     hsm.ask(a_pair_of(kind))
     for mechanism in kind.mechanisms:
         whole = r.Sign(mechanism, kind.fitting, KEY, bytes(mechanism.most_bytes))

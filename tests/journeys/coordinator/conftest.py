@@ -11,7 +11,7 @@ from approver_gui.tokens.voters import Policy
 from tests.flows.cluster_harness import a_roster
 from tests.flows.harness import pem_of
 from tests.hsm.approvers import key_of
-from tests.journeys.coordinator.table import Table
+from tests.journeys.coordinator.table import CeremonyDriver
 from tests.keys.stand_ins import Clock, secret
 from tests.ui.coordinator.conftest import coordinator_ui, opened, seated
 from tests.ui.stage import Stage
@@ -22,13 +22,13 @@ Approvers = Callable[..., Stage]
 
 
 @pytest.fixture
-def table(seated) -> Table:
+def table(seated) -> CeremonyDriver:
     """Return the coordinator's window with ``user1`` logged in."""
-    return Table(seated)
+    return CeremonyDriver(seated)
 
 
 @pytest.fixture
-def strict(table: Table) -> Table:
+def strict(table: CeremonyDriver) -> CeremonyDriver:
     """Return a coordinator whose roster requires sheets."""
     table.stage.keeper.save(replace(a_roster(), policy=Policy(requires_sheet=True)))
     return table

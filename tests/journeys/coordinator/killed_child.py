@@ -25,8 +25,8 @@ from tests.flows.cluster_harness import USERS, MemoryKeeper, a_roster, ecdsa
 from tests.hsm.approvers import approved
 from tests.hsm.embedded.in_file import FileCluster, FileHsm
 from tests.hsm.harness import an_ec_key, password, register
-from tests.hsm.hostile import PATIENT
-from tests.keys.stand_ins import QUICK
+from tests.hsm.hostile import LONG_TIMEOUTS
+from tests.keys.stand_ins import FAST_ARGON2
 from tests.killed_orders import NEVER, die, serve
 
 A = TypeVar("A")
@@ -88,9 +88,9 @@ class ApprovedHsm:
     def __init__(self, order: Order) -> None:
         file, self._folder = cluster_file(order.folder), order.folder
         self._hsm = (
-            CloudhsmCli(tool(Embedded(file)), PATIENT)
+            CloudhsmCli(tool(Embedded(file)), LONG_TIMEOUTS)
             if order.has_tool
-            else FileHsm(Cluster.open(file, safe=ClusterKeys(QUICK)))
+            else FileHsm(Cluster.open(file, safe=ClusterKeys(FAST_ARGON2)))
         )
 
     def ask(self, request: Request[A]) -> A:

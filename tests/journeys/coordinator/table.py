@@ -9,11 +9,11 @@ from approver_gui.ui.coordinator.ceremony.operation_page import OperationPage
 from tests.flows.cluster_harness import DOCUMENT
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
 from tests.ui.coordinator.stage import CoordinatorStage
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 from tests.ui.stage import Stage as ApproverStage
 
 
-class Table(CoordinatorEnv):
+class CeremonyDriver(CoordinatorEnv):
     """The coordinator's window on the Ceremony tab."""
 
     def __init__(self, stage: CoordinatorStage) -> None:
@@ -44,7 +44,7 @@ class Table(CoordinatorEnv):
         dialog.add_folder(self.stage.stick)
         dialog.primary.click()
         self.stage.settle()
-        assert "checked by reading it back" in told(dialog.result_panel)
+        assert "checked by reading it back" in visible_text(dialog.result_panel)
         dialog.cancel.click()
         name = f"{self.ceremony.operation_id}-token-{self.ceremony.token_number}.json"
         (path,) = self.stage.stick.glob(f"*/{name}")
@@ -77,7 +77,7 @@ class Table(CoordinatorEnv):
     def seat(self, name: str) -> str:
         """Return the status text on a user's card."""
         (text,) = (
-            told(card)
+            visible_text(card)
             for card in self.page.view.seats.cards
             if card.accessibleName().startswith((f"{name}:", f"{name} "))
         )

@@ -23,11 +23,11 @@ from approver_gui.tokens.operation_file import dump, encoding, parse_operation
 from approver_gui.ui.approver.approve_dialogs import RejectDialog
 from approver_gui.ui.coordinator.evidence.evidence_page import ReceiptDialog
 from tests.builders import a_login_token
-from tests.flows.cluster_harness import DOCUMENT, after, unknown
+from tests.flows.cluster_harness import DOCUMENT, fail_after, unknown_outcome
 from tests.hsm.approvers import approved_sheet
-from tests.journeys.coordinator.table import Table, approve
+from tests.journeys.coordinator.table import CeremonyDriver, approve
 from tests.keys.stand_ins import PASSPHRASE
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 from tests.ui.stage import Stage
 
 # --- Successful ceremonies ---
@@ -61,8 +61,8 @@ def test_two_approvals_sign_file_and_produce_verifiable_receipt(table, approver)
     table.act()
     assert table.headline == "Signed and verified"
     table.page.outcome.open_details.trigger()
-    assert "The public key verifies the signature." in told(table.page.outcome)
-    assert "Approved by user2, user3" in told(table.page.outcome)
+    assert "The public key verifies the signature." in visible_text(table.page.outcome)
+    assert "Approved by user2, user3" in visible_text(table.page.outcome)
     assert_signed(table)
     saved = stage.folder / f"{NAME}.sig.b64"
     stage.choose(saved)
@@ -75,12 +75,14 @@ def test_two_approvals_sign_file_and_produce_verifiable_receipt(table, approver)
     stage.controller.evidence.check_receipt(stage.folder / f"{NAME}.receipt.json")
     stage.settle()
     dialog = stage.dialog(ReceiptDialog)
-    assert told(dialog).index("Verdict: ") < told(dialog).index("Did enough people approve")
-    assert "2 approved the whole operation (2 required): user2, user3." in told(dialog)
+    assert visible_text(dialog).index("Verdict: ") < visible_text(dialog).index(
+        "Did enough people approve"
+    )
+    assert "2 approved the whole operation (2 required): user2, user3." in visible_text(dialog)
     dialog.compare(stage.folder / NAME)
     stage.settle()
-    assert "The file is the one that was approved" in told(dialog)
-    assert "The approved key signed the approved file." in told(dialog)
+    assert "The file is the one that was approved" in visible_text(dialog)
+    assert "The approved key signed the approved file." in visible_text(dialog)
     dialog.close()
 
 
@@ -117,7 +119,7 @@ def test_files_are_routed_to_correct_one_of_two_ceremonies(table):
 # --- Files that are not counted ---
 
 
-def assert_not_executable(table: Table, *ids: str) -> None:
+def assert_not_executable(table: CeremonyDriver, *ids: str) -> None:
     assert table.ending.name == "collecting"
     assert set(ids) <= {finding.check_id for finding in table.ceremony.tally.findings}
     assert not table.page.view.act.isEnabled()
@@ -140,7 +142,7 @@ def test_signed_rejection_shows_reason_on_approver_card(table, approver):
     dialog.reason.setText("the amount is wrong")
     dialog.primary.click()
     user2.settle()
-    assert "Return your signed reason" in told(user2.page.trouble)
+    assert "Return your signed reason" in visible_text(user2.page.trouble)
     table.look()
     assert {"Rejected", "the amount is wrong"} <= set(table.seat("user2").splitlines())
     assert_not_executable(table)
@@ -159,7 +161,7 @@ def test_token_expiring_with_one_of_two_approvals_requires_new_approvals(table):
     table.settle()
     assert table.headline == "Token expired. Nothing was executed."
     assert table.ending.name == "void"
-    assert "All approvals must be given again" in told(page.outcome)
+    assert "All approvals must be given again" in visible_text(page.outcome)
     assert stage.backstage.asked_for(Sign) == 0
     page.outcome.again.click()  # the same operation with a new token
     table.settle()
@@ -175,10 +177,10 @@ def test_lost_response_shows_outcome_unknown_and_prevents_retry(table):
     stage, page = table.stage, table.page
     ceremony = table.ask_to_sign()
     table.add(("both.json", stage.signed_by(ceremony, "user2", "user3")))
-    stage.backstage.troubles[Sign] = after(unknown())
+    stage.backstage.troubles[Sign] = fail_after(unknown_outcome())
     table.act()
     assert table.headline == "Outcome unknown: sign payment-0042.json"
-    shown = told(page.outcome)
+    shown = visible_text(page.outcome)
     assert "What to check, in this order" in shown
     assert "does not record signing operations" in shown
     assert "Do not request a new token for the same operation until you know" in shown
@@ -210,7 +212,7 @@ def opened(approver: Stage, file: Path) -> dict[str, str]:
     }
 
 
-def assert_signed(table: Table) -> None:
+def assert_signed(table: CeremonyDriver) -> None:
     """Assert that the document was signed, with exactly one Sign request."""
     stage = table.ending
     assert stage.name == "executed"

@@ -19,11 +19,11 @@ from approver_gui.ui.controls.theme import set_appearance
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ShowCodeDialog
 from approver_gui.ui.coordinator.ceremony.receipt_code_dialog import ReceiptCodeDialog
 from tests.codes.photographs import photograph
-from tests.flows.approving.operation import SALARIES, lay
+from tests.flows.approving.operation import SALARIES, write_token
 from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.coordinator.transaction_window import TransactionWindow
-from tests.ui.findings import told
-from tests.ui.onlooker import use
+from tests.ui.findings import visible_text
+from tests.ui.onlooker import activate
 
 pytestmark = pytest.mark.long
 
@@ -42,7 +42,7 @@ def take(dice, tmp_path):
 
 def read(stage, button, image) -> ReadCodeDialog:
     """Click a button that scans QR codes, and open an image in its dialog."""
-    use(button)
+    activate(button)
     dialog = stage.dialog(ReadCodeDialog)
     stage.bot.waitUntil(lambda: not dialog.worker.is_busy)
     with stage.bot.waitSignal(dialog.finished, timeout=20_000):
@@ -89,7 +89,9 @@ def test_image_opened_as_token_file_is_scanned(
         person.page.queue.chosen.emit(1)
     else:
         person.window.open_files([photo])
-    person.bot.waitUntil(lambda: "scanned from a QR code" in told(person.page), timeout=20_000)
+    person.bot.waitUntil(
+        lambda: "scanned from a QR code" in visible_text(person.page), timeout=20_000
+    )
     assert photo not in [item.path for item in person.page.sitting.items]
 
 
@@ -97,7 +99,9 @@ def test_opening_an_image_payload_opens_its_token_and_does_not_scan_for_qr_codes
     table, approver, tmp_path
 ):
     (folder := tmp_path / "request").mkdir()
-    token = lay(folder, payload=as_png(QImage(b"\0" * 16, 2, 2, QImage.Format.Format_RGB32)))
+    token = write_token(
+        folder, payload=as_png(QImage(b"\0" * 16, 2, 2, QImage.Format.Format_RGB32))
+    )
     person = approver("user2")
     person.window.open_files([folder / SALARIES])
     person.settle()
@@ -109,7 +113,7 @@ def test_two_of_three_approve_using_only_qr_codes(table, approver, take):
     table.ask_to_sign()
     table.page.view.show_code.trigger()
     shown = stage.dialog(ShowCodeDialog)
-    assert "10:00 left" in told(shown)
+    assert "10:00 left" in visible_text(shown)
     assert len(shown.code.view.codes) == 1
     image = take(shown.code)
     shown.cancel.click()
@@ -118,7 +122,7 @@ def test_two_of_three_approve_using_only_qr_codes(table, approver, take):
         read(person, person.page.blank.read_code, image)
         review = person.page.review
         assert review.headline.accessibleName().startswith("Sign payment-0042.json, JSON ")
-        assert "scanned from a QR code at 2026-03-14 12:00:00 UTC" in told(review)
+        assert "scanned from a QR code at 2026-03-14 12:00:00 UTC" in visible_text(review)
         person.signs_as = name
         person.approve("I compared the words by telephone")
         answer = person.page.done.code
@@ -184,7 +188,7 @@ def test_wrong_qr_code_or_image_is_reported_and_not_counted(table, approver, tak
 
     def opened(path, message):
         dialog.open_pictures([path])
-        stage.bot.waitUntil(lambda: message in told(dialog), timeout=20_000)
+        stage.bot.waitUntil(lambda: message in visible_text(dialog), timeout=20_000)
 
     opened(own, "This QR code contains a token")
     (blank := tmp_path / "blank.png").write_bytes(b"no picture")
@@ -206,7 +210,7 @@ def test_qr_code_is_hidden_when_token_expires(table):
     table.settle()
     shown.look()
     assert not shown.code.isVisible()
-    assert "Request a new one" in told(shown)
+    assert "Request a new one" in visible_text(shown)
 
 
 def test_batch_is_sent_as_one_qr_series_and_reviewed_per_file(table, approver, tmp_path):
@@ -244,7 +248,7 @@ def test_oversized_payload_is_omitted_from_qr_codes_with_warning(table, tmp_path
     table.settle()
     table.page.view.show_code.trigger()
     dialog = stage.dialog(ShowCodeDialog)
-    assert "does not fit in the QR codes: firmware.bin" in told(dialog)
+    assert "does not fit in the QR codes: firmware.bin" in visible_text(dialog)
     assert len(dialog.code.view.codes) == 1
     dialog.payload.click()
     assert not dialog.left_out.isVisible()

@@ -16,7 +16,7 @@ from approver_gui.hsm.types import Role
 from approver_gui.journal import Act
 from approver_gui.signing.messages import Secret
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
-from tests.journeys.coordinator.table import Table
+from tests.journeys.coordinator.table import CeremonyDriver
 from tests.journeys.manual_team import APPROVERS, PASSWORD, ManualTeam
 from tests.journeys.window_user import Effort, WindowUser
 from tests.ui.coordinator.stage import CoordinatorStage
@@ -49,7 +49,7 @@ def test_first_login_and_ceremony_with_openssl_signatures(qtbot, tmp_path):
         user.click("I compared these fingerprints with ann, ben")
         user.click("Add 2 keys")
 
-        table = Table(stage)
+        table = CeremonyDriver(stage)
         table.ask_to_sign("release.txt", team.payload.read_bytes())
         token = table.hand_out()
         team.sign_with_openssl("ann", token)

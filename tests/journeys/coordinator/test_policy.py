@@ -25,7 +25,7 @@ from tests.flows.cluster_harness import a_roster
 from tests.hsm.approvers import key_of
 from tests.ui.coordinator.ceremony.test_objections import rejected
 from tests.ui.coordinator.stage import CoordinatorStage
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 from tests.ui.late_results import close_early
 
 
@@ -77,7 +77,7 @@ class PolicyStage(CoordinatorStage):
         """Write a policy change that stops requiring sheets, and return its path."""
         self.page.policy_panel.change.click()
         asked = self.dialog(PolicyDialog)
-        assert "A change needs 2 approvals" in told(asked)
+        assert "A change needs 2 approvals" in visible_text(asked)
         asked.sheet.setChecked(False)
         asked.reason.setText("openssl")
         self.choose(self.stick / name)
@@ -124,7 +124,9 @@ def test_first_policy_is_saved_as_policy_number_1_without_approvals(policy_ui):
     policy_ui.require_sheets()
     assert policy_ui.kept.policy == Policy(requires_sheet=True)
     assert policy_ui.kept.policy_number == 1
-    assert "Policy number 1. Any change needs 2 approvals." in told(policy_ui.page.policy_panel)
+    assert "Policy number 1. Any change needs 2 approvals." in visible_text(
+        policy_ui.page.policy_panel
+    )
     assert {"rules_seen", "rules_changed"} <= {
         entry.act for entry in policy_ui.context.journal.find()
     }
@@ -138,29 +140,31 @@ def test_policy_dialog_enables_rejection_blocks(policy_ui):
     dialog.primary.click()
     policy_ui.settle()
     assert policy_ui.kept.policy == Policy(rejection_blocks=True)
-    assert "A rejection blocks execution" in told(policy_ui.page.policy_panel)
+    assert "A rejection blocks execution" in visible_text(policy_ui.page.policy_panel)
 
 
 @pytest.mark.long
 def test_policy_dialog_says_whom_the_minimum_binds(policy_ui):
     policy_ui.page.policy_panel.change.click()
-    assert "every key, and to the admins' approvals" in told(policy_ui.dialog(PolicyDialog))
+    assert "every key, and to the admins' approvals" in visible_text(
+        policy_ui.dialog(PolicyDialog)
+    )
 
 
 @pytest.mark.long
 def test_comparison_words_are_shown_until_the_change_is_adopted(policy_ui, signed_by):
     policy_ui.require_sheets()
     panel = policy_ui.page.policy_panel
-    assert "Comparison words" not in told(panel)
+    assert "Comparison words" not in visible_text(panel)
     path = policy_ui.request_relaxation()
     words = first_words(comparison_digest(parse_change(path.read_bytes())))
-    assert f"Comparison words for {path.name}: {words}" in told(panel)
+    assert f"Comparison words for {path.name}: {words}" in visible_text(panel)
 
     dialog = policy_ui.add(*signed_by(path, "user2", "user3"))
-    assert all(word in told(dialog) for word in words.split())
+    assert all(word in visible_text(dialog) for word in words.split())
     dialog.primary.click()
     policy_ui.settle()
-    assert "Comparison words" not in told(panel)
+    assert "Comparison words" not in visible_text(panel)
 
 
 @pytest.mark.long
@@ -169,17 +173,17 @@ def test_relaxing_policy_needs_both_approvals(policy_ui, signed_by):
     first, second = signed_by(policy_ui.request_relaxation(), "user2", "user3")
     assert policy_ui.kept.policy_number == 1
     dialog = policy_ui.add(first)
-    assert "1 of 2 approvals counted." in told(dialog)
+    assert "1 of 2 approvals counted." in visible_text(dialog)
     assert not dialog.primary.isEnabled()
     policy_ui.choose(second)
     dialog.more.click()
     policy_ui.settle()
-    assert "2 of 2 approvals counted." in told(dialog)
+    assert "2 of 2 approvals counted." in visible_text(dialog)
     dialog.primary.click()
     policy_ui.settle()
     assert policy_ui.kept.policy == Policy()
     assert policy_ui.kept.policy_number == 2
-    assert "No additional policy" in told(policy_ui.page.policy_panel)
+    assert "No additional policy" in visible_text(policy_ui.page.policy_panel)
 
 
 @pytest.mark.long
@@ -193,7 +197,7 @@ def test_rejection_that_arrives_while_the_dialog_is_open_needs_a_reason(policy_u
     name, data = rejected(SimpleNamespace(approval_data=token.body))
     path.with_name(name).write_bytes(data)
     policy_ui.press(dialog.primary)
-    assert "user1 rejected this operation" in told(dialog)
+    assert "user1 rejected this operation" in visible_text(dialog)
     assert (policy_ui.kept.policy_number, dialog.primary.isEnabled()) == (1, False)
     dialog.findChild(QLineEdit).setText("Agreed by telephone")
     policy_ui.press(dialog.primary)
@@ -209,8 +213,8 @@ def test_rolled_back_policy_is_refused_and_nothing_is_executed(policy_ui):
     policy_ui.roster_file.write_bytes(old)
     policy_ui.page.read()
     policy_ui.settle()
-    assert "The roster's approval policy is outdated" in told(policy_ui.page.trouble)
-    assert "(P7)" in told(policy_ui.page.trouble)
+    assert "The roster's approval policy is outdated" in visible_text(policy_ui.page.trouble)
+    assert "(P7)" in visible_text(policy_ui.page.trouble)
     failed: list[object] = []
     wanted = policy_ui.a_signing()
     policy_ui.context.do(lambda flow: flow.request(wanted), None, failed.append)

@@ -11,9 +11,9 @@ from approver_gui.journal import Act
 from approver_gui.signing.key_file import UnlockFactors, dump, encrypt_key
 from tests.flows.cluster_harness import CoordinatorHarness, a_roster, ecdsa
 from tests.headless.codes import DONE
-from tests.headless.test_execute_command import Counter, both
+from tests.headless.test_execute_command import ExecuteHarness, both
 from tests.hsm.approvers import key_of
-from tests.keys.stand_ins import QUICK, secret
+from tests.keys.stand_ins import FAST_ARGON2, secret
 from tests.signing.test_key_file import FACTOR, HEADER
 
 pytestmark = pytest.mark.linux_only("coordinators need Linux")
@@ -35,7 +35,7 @@ def pem(user: str, passphrase: bytes = b"") -> bytes:
 
 def own_format(user: str, guard=HEADER.guard) -> bytes:
     header = replace(HEADER, public=key_of(user).public, guard=guard)
-    return dump(encrypt_key(key_of(user), header, secret(), FACTOR, QUICK))
+    return dump(encrypt_key(key_of(user), header, secret(), FACTOR, FAST_ARGON2))
 
 
 def copies(folder, data: bytes) -> set[str]:
@@ -120,7 +120,7 @@ def test_key_of_the_coordinators_other_account_is_not_named(tmp_path, evidence):
 
 
 def test_execute_names_a_key_that_arrives_but_not_one_that_was_in_the_folder(tmp_path):
-    terminal = Counter(tmp_path)
+    terminal = ExecuteHarness(tmp_path)
     sent = pem("user2")
     (terminal.stick / "earlier.pem").write_bytes(pem("user3"))
     (terminal.stick / "earlier.json").write_bytes(own_format("user3"))

@@ -26,7 +26,7 @@ from tests.hsm.approvers import key_of
 from tests.journeys.test_executor_commands import coordinator, signatures
 from tests.ui.coordinator.ceremony import test_request_screen as reviews
 from tests.ui.coordinator.ceremony.test_page_status import expire, renew
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 from tests.ui.onlooker import drop_on
 
 __all__ = ["coordinator"]
@@ -124,12 +124,12 @@ def test_rejection_is_shown_when_added_with_an_approval(
         page = stage.controller.at_combine()
         drop_on(page, token, *paths)
         stage.settle()
-        assert "Wrong account" in told(page)
+        assert "Wrong account" in visible_text(page)
     else:
         if way == "code read":
             paths = console.run("code", "read", *paths, "--out", folder, "--json").json["files"]
         add_replies(table, way, paths)
-        assert "Wrong account" in told(table.page)
+        assert "Wrong account" in visible_text(table.page)
         assert "Approved" in table.seat("user2")
 
 
@@ -181,8 +181,8 @@ def test_unused_images_are_named(table, tmp_path):
     part = images_of(approval)[0]
     drop_on(table.page, foreign, damaged, part, *images_of(rejection))
     dialog = table.stage.dialog(ReadCodeDialog)
-    table.stage.bot.waitUntil(lambda: "The other QR codes were read" in told(dialog))
-    assert all(path.name in told(dialog) for path in (foreign, damaged, part))
+    table.stage.bot.waitUntil(lambda: "The other QR codes were read" in visible_text(dialog))
+    assert all(path.name in visible_text(dialog) for path in (foreign, damaged, part))
     table.settle()
     drop_on(dialog, *images_of(approval)[1:])
     wait_for_scan(table.stage)
@@ -196,7 +196,7 @@ def test_image_of_a_rejection_is_read_after_the_token_expires(table, tmp_path):
     table.page.tick()
     table.settle()
     add_replies(table, "drop", images_of(rejection))
-    assert "Wrong account" in told(table.page)
+    assert "Wrong account" in visible_text(table.page)
 
 
 def test_approver_gets_the_token_of_each_image(approver, tmp_path):
@@ -237,7 +237,7 @@ def test_queued_rejection_is_kept_if_the_token_expires_during_an_import(table, t
     table.page.replies.take_files([approval])
     table.page.replies.take_files([rejection])
     table.settle()
-    assert "Wrong account" in told(table.page)
+    assert "Wrong account" in visible_text(table.page)
 
 
 def test_folder_is_read_if_an_approval_that_was_added_with_it_fails(table, tmp_path):
@@ -245,7 +245,7 @@ def test_folder_is_read_if_an_approval_that_was_added_with_it_fails(table, tmp_p
     table.stage.pass_time(660)
     table.page.replies.take_files([approval, rejection.parent])
     table.settle()
-    assert "Wrong account" in told(table.page)
+    assert "Wrong account" in visible_text(table.page)
 
 
 @pytest.mark.parametrize("is_in_folder", [False, True])
@@ -255,8 +255,8 @@ def test_rejection_is_shown_if_an_approval_in_its_chunk_fails(table, tmp_path, i
     files = [rejection.parent, *[approval] * 30] if is_in_folder else [approval, rejection]
     table.page.replies.take_files(files)
     table.settle()
-    assert "Wrong account" in told(table.page)
-    assert "This ceremony has ended" in told(table.page)
+    assert "Wrong account" in visible_text(table.page)
+    assert "This ceremony has ended" in visible_text(table.page)
 
 
 def signed_rejection(ceremony):
@@ -279,11 +279,11 @@ def test_rejection_that_met_a_full_disk_is_named_until_it_is_added_again(table, 
         table.add(rejection)
     (problem,) = table.page.collecting.status().problems
     assert problem.may_be_rejection
-    assert "no.json: This rejection may not have been recorded." in told(table.page)
+    assert "no.json: This rejection may not have been recorded." in visible_text(table.page)
 
     table.add(rejection)
-    assert "may not have been recorded" not in told(table.page)
-    assert "Wrong account" in told(table.page)
+    assert "may not have been recorded" not in visible_text(table.page)
+    assert "Wrong account" in visible_text(table.page)
 
 
 def test_rejection_gets_a_note_if_the_session_has_ended(table):
@@ -313,7 +313,7 @@ def test_rejection_is_kept_if_scanned_while_a_late_approval_is_imported(table, t
     for path in (approval, rejection):
         take_code(dialog, content_of(pack_files({path.name: path.read_bytes()})))
     table.settle()
-    assert "Wrong account" in told(table.page)
+    assert "Wrong account" in visible_text(table.page)
 
 
 @pytest.mark.parametrize(
@@ -370,7 +370,7 @@ def test_combining_names_a_picture(approver, tmp_path):
     page = stage.controller.at_combine()
     drop_on(page, approval, image)
     stage.settle()
-    assert image.name in told(page)
+    assert image.name in visible_text(page)
 
 
 def test_other_images_in_a_folder_are_named_until_the_execution(table, tmp_path):
@@ -435,7 +435,7 @@ def test_combining_names_a_subfolder_until_its_rejection_is_added(approver, tmp_
     page = stage.controller.at_combine()
     drop_on(page, folder)
     stage.settle()
-    assert "for a rejection: zip" in told(page)
+    assert "for a rejection: zip" in visible_text(page)
     assert page.save.isEnabled()
     drop_on(page, folder / "zip")
     stage.settle()

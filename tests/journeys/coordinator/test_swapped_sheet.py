@@ -16,7 +16,7 @@ from approver_gui.flows.ceremony.sheets import attached_files, write_token_files
 from approver_gui.flows.setup.stops import FinishedStop
 from approver_gui.tokens.operation_file import dump, new
 from approver_gui.tokens.voters import Policy
-from tests.flows.cluster_harness import word
+from tests.flows.cluster_harness import password_of
 from tests.journeys.coordinator.table import approve
 from tests.ui.coordinator.setup.stage import SetupStage
 
@@ -53,7 +53,7 @@ def test_nothing_is_signed_if_sheet_is_swapped(coordinator, approver, sheets_ret
     coordinator.press("Finish")
     login = controller.connecting.login
     login.user.setCurrentText("user1, crypto-user")
-    login.password.setText(word("user1").reveal().decode())
+    login.password.setText(password_of("user1").reveal().decode())
     coordinator.click(controller.connecting.log_in)
     (payment := coordinator.folder / "payment.json").write_bytes(REQUESTED)
     controller.operation.sign.key.setCurrentIndex(0)

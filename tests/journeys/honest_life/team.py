@@ -18,8 +18,8 @@ from approver_gui.flows.approving.inbox import InboxState
 from approver_gui.flows.approving.inbox_reader import InboxReader
 from approver_gui.headless.terminal import Terminal
 from approver_gui.settings import AppFolders
-from tests.headless.console import Ended, child, fail_on_prompt, piped
-from tests.keys.stand_ins import PASSPHRASE, QUICK, no_box
+from tests.headless.console import CommandResult, child, fail_on_prompt, piped
+from tests.keys.stand_ins import FAST_ARGON2, PASSPHRASE, raise_no_keyring
 
 ADMINS = ("admin", "admin2", "admin3", "admin4")
 USERS = ("user1", "user2", "user3", "user4")
@@ -115,7 +115,9 @@ class Team:
         return AppFolders.under(Path("homes", self.homes.get(user, user)).absolute())
 
     def _ports(self, terminal: Terminal) -> Ports:
-        return Ports(terminal, {}, self.now, no_box, QUICK, self.now() - self._offset)
+        return Ports(
+            terminal, {}, self.now, raise_no_keyring, FAST_ARGON2, self.now() - self._offset
+        )
 
     def run(
         self,
@@ -124,7 +126,7 @@ class Team:
         secrets: Sequence[str] = (),
         codes: Sequence[int] = (0,),
         on_line: Callable[[], None] = lambda: None,
-    ) -> Ended:
+    ) -> CommandResult:
         """Run a command on a user's computer. The argument FD stands for the secrets' pipe."""
         out, err = io.StringIO(), _Remarks(on_line)
         ports = self._ports(Terminal(out, err, fail_on_prompt, fail_on_prompt))
@@ -133,7 +135,7 @@ class Team:
             line = [str(descriptor if word == "FD" else word) for word in argv]
             code = main(["--home", str(home), *line], ports)
         assert code in codes, f"{line}\n{err.getvalue()}{out.getvalue()[-2000:]}"
-        return Ended(code, out.getvalue(), err.getvalue())
+        return CommandResult(code, out.getvalue(), err.getvalue())
 
     def console_login(self) -> str:
         return f"login --username user1 --role crypto-user --password {self.passwords['user1']}"
@@ -240,7 +242,7 @@ class Team:
         codes: Sequence[int] = (0,),
         users: Sequence[str] = APPROVERS,
         before: Callable[[], None] = lambda: None,
-    ) -> Ended:
+    ) -> CommandResult:
         """Run a command while ``users`` answer its files, each after a call to ``before``."""
         ended = self.run(
             "coordinator",

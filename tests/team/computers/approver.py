@@ -23,7 +23,7 @@ from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.inbox_dialogs import ReplyCodeDialog
 from approver_gui.ui.controls.dialogs import TaskDialog
 from tests.flows.operation_computers import PreloadedKeyStore, key_file, write_files
-from tests.keys.stand_ins import PASSPHRASE, QUICK
+from tests.keys.stand_ins import FAST_ARGON2, PASSPHRASE
 from tests.team.computers.backups import Verdicts
 from tests.team.computers.front_ends import (
     CHECKED,
@@ -83,7 +83,9 @@ class ApproverComputer:
 
     def move_to(self, home: Home) -> None:
         self.home, self._places = home, home.places
-        self._store = PreloadedKeyStore(home.places.keys_folder, no_keyring, home.clock, QUICK)
+        self._store = PreloadedKeyStore(
+            home.places.keys_folder, no_keyring, home.clock, FAST_ARGON2
+        )
 
     def shut_down(self) -> None:
         if window := self._window:

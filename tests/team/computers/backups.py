@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from approver_gui.headless.exit_codes import ExitCode
-from tests.headless.console import Ended, piped
+from tests.headless.console import CommandResult, piped
 from tests.team.computers.front_ends import Home
 
 Verdicts = dict[str, object]
@@ -19,7 +19,7 @@ class BackupFile:
     code: str
 
 
-def _done(ended: Ended) -> Ended:
+def _done(ended: CommandResult) -> CommandResult:
     assert ended.code == ExitCode.DONE, ended.err + ended.out
     return ended
 
@@ -30,7 +30,7 @@ def back_up_records(home: Home, folder: Path, earlier: BackupFile | None) -> Bac
     return BackupFile(Path(made["file"]), earlier.code if earlier else made["recovery_code"])
 
 
-def restore_records(home: Home, backup: BackupFile, *options: str) -> Ended:
+def restore_records(home: Home, backup: BackupFile, *options: str) -> CommandResult:
     with piped(backup.code) as code:
         return home.run("backup", "restore", backup.path, "--recovery-code-fd", code, *options)
 

@@ -60,8 +60,8 @@ from approver_gui.ui.coordinator.context import CoordinatorContext
 from tests.coins.wallet import bitcoin_payment
 from tests.flows.operation_computers import PreloadedKeyStore, key_file, write_files
 from tests.flows.setup.harness import ToolSession
-from tests.hsm.embedded.owned import quick_foundry
-from tests.keys.stand_ins import PASSPHRASE, QUICK, Clock
+from tests.hsm.embedded.owned import fast_certificates
+from tests.keys.stand_ins import FAST_ARGON2, PASSPHRASE, Clock
 from tests.payloads.real_life import iban
 from tests.team.computers.backups import Verdicts
 from tests.team.computers.front_ends import (
@@ -113,7 +113,9 @@ class TeamCluster:
         self.path, self.clock, self._on_sign = folder / _CLUSTER_FILE, clock, on_sign
 
     def replace_hsms(self, count: int) -> None:
-        with closing(Cluster.open(self.path, clock=self.clock, safe=ClusterKeys(QUICK))) as it:
+        with closing(
+            Cluster.open(self.path, clock=self.clock, safe=ClusterKeys(FAST_ARGON2))
+        ) as it:
             it.set_fault(Fault(FaultKind.HSM_REPLACED, count))
 
     def session(self, _connection: object = None) -> ToolSession:
@@ -126,7 +128,7 @@ class TeamCluster:
                     on_sign(request.approval)
                 return answer
 
-        keys = ClusterKeys(QUICK)
+        keys = ClusterKeys(FAST_ARGON2)
         return ObservedSession(Cluster.open(self.path, clock=self.clock, safe=keys))
 
 
@@ -150,7 +152,7 @@ def installation(*, rejection_blocks: bool) -> Installation:
     temporary, clock = TemporaryDirectory(), Clock()
     folder, installed = Path(temporary.name), Installation(temporary, rejection_blocks, b"")
     cluster = TeamCluster(folder, clock, print)
-    Cluster.create(cluster.path, clock=clock, foundry=quick_foundry)
+    Cluster.create(cluster.path, clock=clock, foundry=fast_certificates)
     computer = CoordinatorComputer(Home(folder / "north", clock, tuple), cluster, installed)
     keys = computer.places.keys_folder
     keys.mkdir(0o700, parents=True)
@@ -549,7 +551,7 @@ class CoordinatorComputer:
             places=self.places,
             clock=clock,
             open_hsm=self._cluster.session,
-            store=lambda folder: KeyStore(folder, no_keyring, clock, QUICK, AUTHORITY),
+            store=lambda folder: KeyStore(folder, no_keyring, clock, FAST_ARGON2, AUTHORITY),
             aws=None,
             released_at=RELEASED_AT,
             drives=self.home.drives,
@@ -564,7 +566,7 @@ class CoordinatorComputer:
     def run_plan_file(self, plan: Path, *options: str) -> RunningCommand:
         def start(terminal, arguments, pause):
             keys = self.places.keys_folder
-            store = PreloadedKeyStore(keys, no_keyring, self.home.clock, QUICK)
+            store = PreloadedKeyStore(keys, no_keyring, self.home.clock, FAST_ARGON2)
             context = setup_command.SetupContext(self._set_up_ports(), store, pause)
             return setup_command.run(terminal, arguments, context)
 

@@ -38,9 +38,9 @@ from approver_gui.keys.store import no_keyring
 from approver_gui.settings import AppFolders
 from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.controls.worker import Timer, workers_of
-from tests.headless.console import Ended
+from tests.headless.console import CommandResult
 from tests.journeys.window_user import plain
-from tests.keys.stand_ins import PASSPHRASE, QUICK, Clock
+from tests.keys.stand_ins import FAST_ARGON2, PASSPHRASE, Clock
 
 SCANS = 2  # A file is read once it is unchanged in two scans.
 PATIENCE_S = 60
@@ -61,15 +61,15 @@ class Home:
     def places(self) -> AppFolders:
         return AppFolders.under(self.folder)
 
-    def run(self, *argv: object) -> Ended:
+    def run(self, *argv: object) -> CommandResult:
         """Run a command that needs no cluster. Every prompt is answered with the passphrase."""
         out, err = io.StringIO(), io.StringIO()
         terminal = Terminal(out, err, _passphrase, _passphrase)
         ports = Ports(
-            terminal, {}, self.clock, no_keyring, QUICK, RELEASED_AT, drives=self.drives
+            terminal, {}, self.clock, no_keyring, FAST_ARGON2, RELEASED_AT, drives=self.drives
         )
         code = main(["--home", str(self.folder), *map(str, argv)], ports)
-        return Ended(code, out.getvalue(), err.getvalue())
+        return CommandResult(code, out.getvalue(), err.getvalue())
 
 
 def _passphrase(_prompt: str) -> str:

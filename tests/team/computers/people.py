@@ -25,9 +25,9 @@ from approver_gui.keys.cluster_keys import ClusterKeys
 from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.signing.messages import Secret
 from tests.flows.setup.harness import ToolSession
-from tests.headless.console import Ended
+from tests.headless.console import CommandResult
 from tests.hsm.approvers import key_of, public_pem, signed
-from tests.keys.stand_ins import PASSPHRASE, QUICK, Clock
+from tests.keys.stand_ins import FAST_ARGON2, PASSPHRASE, Clock
 from tests.team.computers.coordinator import (
     CoordinatorComputer,
     Installation,
@@ -125,7 +125,7 @@ class ObservedCluster(TeamCluster):
                     on_listing(self.user, labels, truth)
                 return answer
 
-        keys = ClusterKeys(QUICK)
+        keys = ClusterKeys(FAST_ARGON2)
         return ObservedSession(Cluster.open(self.path, clock=self.clock, safe=keys))
 
 
@@ -134,7 +134,7 @@ class Console(TeamCluster):
 
     def __init__(self, folder: Path, clock: Clock) -> None:
         super().__init__(folder, clock, bool)
-        self._cluster = Cluster.open(self.path, clock=clock, safe=ClusterKeys(QUICK))
+        self._cluster = Cluster.open(self.path, clock=clock, safe=ClusterKeys(FAST_ARGON2))
         self.keys = Keyring()
 
     def close(self) -> None:
@@ -323,10 +323,10 @@ class PeopleComputer(CoordinatorComputer):
 
     def draft_policy(
         self, needed: int, person: str, user: str, path: Path, *more: str
-    ) -> Ended:
+    ) -> CommandResult:
         rules = "--need", needed, "--person", person, *more
         why = "--as", user, "--reason", "Maintenance"
         return self.home.run("roster", "policy", "change", *rules, *why, "--out", path)
 
-    def adopt_policy(self, path: Path, signers: Iterable[Signer]) -> Ended:
+    def adopt_policy(self, path: Path, signers: Iterable[Signer]) -> CommandResult:
         return self.home.run("roster", "policy", "adopt", *approve_policy(path, signers))

@@ -16,7 +16,7 @@ from approver_gui.flows.people.roster import RosterChanges
 from approver_gui.headless import execute_command
 from approver_gui.keys.operation_approvals import signature_over
 from approver_gui.tokens import rejection
-from tests.headless.console import Ended
+from tests.headless.console import CommandResult
 from tests.hsm.approvers import key_of
 from tests.team.computers.coordinator import FILE_KEY, payment_file, root_tables
 from tests.team.computers.executor import ExecutorComputer
@@ -147,7 +147,7 @@ class PersonsComputer(PeopleComputer):
         if not path.exists():
             path.write_bytes(data)
 
-    def draft_join(self, other: "PersonsComputer", path: Path) -> Ended:
+    def draft_join(self, other: "PersonsComputer", path: Path) -> CommandResult:
         other.roster_keeper().export(roster := path.with_name("roster.json"))
         why = "--as", "admin", "--reason", "Maintenance"
         return self.home.run(

@@ -11,7 +11,7 @@ from approver_gui.signing.token_file import ServiceToken
 from approver_gui.tokens import request_file
 from approver_gui.tokens.sheet import OperationRequest, SheetPayload
 from approver_gui.ui.approver.approve_dialogs import SignAllDialog
-from tests.flows.approving.operation import a_sheet, key_token, lay
+from tests.flows.approving.operation import a_sheet, key_token, write_token
 from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.stage import Stage
 
@@ -40,7 +40,7 @@ def send_token(stage: Stage, name: str, stem: str = "", folder: Path | None = No
     stage.clock.move(seconds=1)
     token = key_token(issued_at=stage.clock.now)
     sheet = _sheet(stage, token, name, timedelta(minutes=10))
-    return lay(folder or stage.stick, token, sheet, payload=None, name=stem or name)
+    return write_token(folder or stage.stick, token, sheet, payload=None, name=stem or name)
 
 
 def send_operation(stage: Stage, name: str) -> Path:

@@ -15,14 +15,14 @@ from approver_gui.tokens.rejection import parse_rejection
 from approver_gui.ui.approver.approve_dialogs import ApproveDialog
 from tests.builders import a_file, a_registration_token, approval_data
 from tests.coins import wallet
-from tests.flows.approving.operation import SALARIES, a_sheet, key_token, lay
+from tests.flows.approving.operation import SALARIES, a_sheet, key_token, write_token
 from tests.flows.approving.transactions import Transaction
 from tests.flows.harness import OVERRULED
 from tests.headless.codes import DONE, REFUSED
 from tests.headless.console import Console
 from tests.keys.stand_ins import PASSPHRASE, secret
 from tests.ui.approver.requests import poll, send_request, send_token
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 REFUSAL = "An altered token cannot be approved, only rejected."
 THREE_INPUTS = Transaction(wallet.bitcoin_payment(inputs=3))
@@ -46,7 +46,7 @@ def alter_file(path, alter):
 def assert_only_rejectable(stage):
     review = stage.page.review
     assert review.isVisible()
-    assert REFUSAL in told(review)
+    assert REFUSAL in visible_text(review)
     assert (review.approve.isEnabled(), review.reject.isEnabled()) == (False, True)
     stage.page.decisions.ask_to_approve()
     assert not stage.dialogs(ApproveDialog)
@@ -65,12 +65,12 @@ def inbox_rows(stage):
 @each_alteration
 def test_altered_token_can_only_be_rejected_and_shows_no_data_or_sheet(approver, alter):
     token = key_token()
-    approver.take(lay(approver.stick, alter(token), a_sheet(token)))
+    approver.take(write_token(approver.stick, alter(token), a_sheet(token)))
     assert_only_rejectable(approver)
     review = approver.page.review
-    assert "Decoded from the signed data" not in told(review)
+    assert "Decoded from the signed data" not in visible_text(review)
     approver.click(review.card.details)
-    text = told(review) + review.signed_data.toPlainText()
+    text = visible_text(review) + review.signed_data.toPlainText()
     assert "a signature would not cover them" in text
     assert not re.search(r"user\d|March salaries", text)
     assert [it.check_id for it in approver.page.state.findings if it.mark == "good"] == []
@@ -84,7 +84,7 @@ def test_altered_token_can_only_be_rejected_and_shows_no_data_or_sheet(approver,
 
 @each_alteration
 def test_rejection_names_the_token_of_the_sheet_and_does_not_blame_it(approver, alter):
-    path = lay(approver.stick, alter(key_token()), a_sheet(key_token()))
+    path = write_token(approver.stick, alter(key_token()), a_sheet(key_token()))
     flow = approver.context.approving
     opened = flow.open(path)
     assert [(it.check_id, it.mark) for it in opened.findings] == [
@@ -99,7 +99,7 @@ def test_rejection_names_the_token_of_the_sheet_and_does_not_blame_it(approver, 
 
 @each_alteration
 def test_sheet_opens_an_altered_token_only_if_there_is_no_intact_one(approver, alter):
-    intact = lay(approver.stick, key_token())
+    intact = write_token(approver.stick, key_token())
     altered = approver.lay(alter(key_token()), "request.json")
     sheet = approver.stick / "request.sheet.json"
     assert approver.context.approving.open(sheet).path == intact
@@ -110,7 +110,7 @@ def test_sheet_opens_an_altered_token_only_if_there_is_no_intact_one(approver, a
 def test_sheet_that_names_the_forged_digest_is_not_shown(approver):
     token = with_other_digest(key_token())
     sheet = replace(a_sheet(token), token=token.digest)
-    path = lay(approver.stick, token, sheet)
+    path = write_token(approver.stick, token, sheet)
     (row,) = inbox_rows(approver)
     assert (row.note, row.sender) == (InboxNote.ALTERED, "")
     assert SALARIES not in str(row.name)
@@ -127,7 +127,7 @@ def test_altered_token_for_an_accepted_request_is_not_a_confirmation(approver, a
     assert row.note is InboxNote.ALTERED
     approver.take(path)
     assert_only_rejectable(approver)
-    assert "identical" not in told(approver.page)
+    assert "identical" not in visible_text(approver.page)
 
 
 def test_altered_token_is_left_out_of_a_batch_of_confirmations(approver):
@@ -200,7 +200,7 @@ def console(tmp_path):
 
 
 def test_commands_claim_nothing_about_an_altered_token_and_can_overrule(console, tmp_path):
-    intact = lay(tmp_path, key_token())
+    intact = write_token(tmp_path, key_token())
     words = console.run("inspect", intact, "--json").json["comparison_words"]
     bare_words = first_words(key_token().digest)
     alter_file(intact, with_other_digest)

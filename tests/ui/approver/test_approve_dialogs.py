@@ -39,9 +39,9 @@ from tests.builders import (
     an_approval,
     an_entry,
 )
-from tests.flows.approving.operation import lay_payload
+from tests.flows.approving.operation import write_payload
 from tests.keys.stand_ins import PASSPHRASE
-from tests.ui.findings import opened, told
+from tests.ui.findings import opened, visible_text
 
 WRONG = WrongPassphraseError(say("Wrong passphrase"), say("It stayed locked."), say("Again."))
 HERE = Path("/media/stick/a.officer1.signed.json")
@@ -197,7 +197,7 @@ def test_known_user_is_displayed_and_can_be_changed(open_dialog, show, stage):
         show(SignAllDialog([item], keys, lambda *_: None, None)),
     ):
         signer = dialog.signer
-        assert "officer1 (crypto-user)" in told(dialog)
+        assert "officer1 (crypto-user)" in visible_text(dialog)
         assert not signer.username.isVisible()
         signer.change.click()
         assert (signer.known.isVisible(), dialog.focusWidget()) == (False, signer.username)
@@ -244,7 +244,7 @@ def test_warning_or_stop_requires_a_reason(open_dialog, token, kind, message):
     dialog = open_dialog(token)
     assert dialog.focusWidget() is dialog.passphrase
     assert [panel.property("panel") for panel in _panels(dialog)] == [kind]
-    assert message in told(dialog)
+    assert message in visible_text(dialog)
     assert dialog.primary.text() == button_text
     assert dialog.primary.property("role") == kind
     assert dialog.reason.accessibleName() == reason_label
@@ -262,7 +262,7 @@ def test_warning_or_stop_requires_a_reason(open_dialog, token, kind, message):
 def test_dialog_lists_the_worst_finding_first_and_counts_those_that_do_not_fit(open_dialog):
     again = [an_approval(f"user{n % 9}", signature=a_signature(str(n))) for n in range(18)]
     (panel,) = _panels(open_dialog(a_service_token(service="quorum", approvals=again)))
-    lines = told(panel).splitlines()
+    lines = visible_text(panel).splitlines()
     assert lines[0].startswith("This file contradicts itself")
     assert lines[-1] == "and 5 more"
     assert "user8" in panel.accessibleDescription()
@@ -281,7 +281,7 @@ def test_input_is_kept_for_retry_after_failure(open_dialog):
     dialog.passphrase.setText("wrong")
     dialog.primary.click()
     dialog.fail(WRONG)
-    assert "Wrong passphrase" in told(dialog)
+    assert "Wrong passphrase" in visible_text(dialog)
     kept = (dialog.reason.text(), dialog.path.text(), dialog.keep.isChecked())
     assert kept == ("It is me", "/media/stick/other.json", True)
     assert (dialog.focusWidget(), dialog.passphrase.text()) == (dialog.passphrase, "")
@@ -290,7 +290,7 @@ def test_input_is_kept_for_retry_after_failure(open_dialog):
     dialog.primary.click()
     assert len(dialog.taken) == 2
     dialog.fail(misplaced_secret_error(REASON))  # This error keeps the passphrase.
-    assert "The reason contains your passphrase" in told(dialog)
+    assert "The reason contains your passphrase" in visible_text(dialog)
     assert dialog.passphrase.text() == "right"
     dialog.cancel.click()
     assert not dialog.isVisible()
@@ -328,7 +328,7 @@ def test_token_that_expires_while_dialog_is_open_requires_reason(open_dialog, qt
     height = dialog.height()
     dialog.judge(opened(dialog.opened.token, NOW + timedelta(minutes=10)))
     qtbot.waitUntil(lambda: bool(_panels(dialog)))
-    assert "Tokens expire after 10 minutes" in told(dialog)
+    assert "Tokens expire after 10 minutes" in visible_text(dialog)
     assert (dialog.reason.isVisible(), dialog.primary.isEnabled()) == (True, False)
     # The focus must not move, or the rest of the passphrase would go into the journal.
     assert dialog.focusWidget() is dialog.passphrase
@@ -346,21 +346,21 @@ FIRMWARE = bytes(range(256))
 
 
 def test_dialogs_identify_a_binary_file_by_its_hash(approver):
-    approver.take(lay_payload(approver.stick / "a", "app-1.0.bin", FIRMWARE))
+    approver.take(write_payload(approver.stick / "a", "app-1.0.bin", FIRMWARE))
     for ask in (approver.ask_to_approve, approver.ask_to_reject):
         dialog = ask()
         assert dialog.checksum.summary.digest.text() == grouped_hex(
             sha256(FIRMWARE).digest(), 8
         )
-        assert told(dialog).count("app-1.0.bin") == 1
-        assert ("Not compared" in told(dialog)) == isinstance(dialog, ApproveDialog)
+        assert visible_text(dialog).count("app-1.0.bin") == 1
+        assert ("Not compared" in visible_text(dialog)) == isinstance(dialog, ApproveDialog)
         dialog.leave()
-    approver.take(lay_payload(approver.stick / "b", "notes.txt", b"Notes\n", hsms=2))
+    approver.take(write_payload(approver.stick / "b", "notes.txt", b"Notes\n", hsms=2))
     assert approver.ask_to_approve().checksum is None
 
 
 def test_mismatch_is_stated_once_and_a_match_replaces_the_tick(approver):
-    approver.take(lay_payload(approver.stick / "a", "app-1.0.bin", FIRMWARE))
+    approver.take(write_payload(approver.stick / "a", "app-1.0.bin", FIRMWARE))
     dialog = approver.ask_to_approve()
     dialog.passphrase.setText(PASSPHRASE)
     QTest.keyClick(dialog.passphrase, Qt.Key.Key_Return)
@@ -372,10 +372,10 @@ def test_mismatch_is_stated_once_and_a_match_replaces_the_tick(approver):
         dialog.judge(result.opened)
 
     compare_with(b"other")
-    assert told(dialog).count("Does not match") == 1
+    assert visible_text(dialog).count("Does not match") == 1
     assert (dialog.primary.text(), dialog.reason.isVisible()) == ("Approve anyway", True)
     compare_with(FIRMWARE)
-    assert "Matches" in told(dialog)
+    assert "Matches" in visible_text(dialog)
     assert (dialog.unseen.isVisible(), dialog.primary.isEnabled()) == (False, True)
 
 
@@ -412,7 +412,7 @@ def test_offer_to_reject_without_signing_says_who_tells_the_coordinator(show, st
     keys = OwnKeys(stage.store.cards(), Settings())
     dialog = show(RejectDialog(opened(), pytest.fail, None, keys=keys))
     dialog.no_key.link.click()
-    assert "you must tell them yourself" in told(dialog)
+    assert "you must tell them yourself" in visible_text(dialog)
 
 
 def test_rejection_requires_meaningful_reason(show, open_dialog):

@@ -11,7 +11,7 @@ from approver_gui.keys.smart_cards import SmartCardKeys
 from approver_gui.tokens.operation_file import parse_operation
 from approver_gui.tokens.rejection import parse_rejection
 from approver_gui.ui.approver.approve_dialogs import ApproveDialog
-from tests.flows.approving.operation import lay
+from tests.flows.approving.operation import write_token
 from tests.keys.soft_card import (
     PIN,
     OddCard,
@@ -33,7 +33,7 @@ def approver(qtbot, tmp_path, odd_card):
     stage.store.on_cards = SmartCardKeys(stage.places.keys_folder, SmartCardClient)
     take_into_use(stage.store, odd_card.module)
     stage.open_window()
-    stage.take(lay(stage.stick))
+    stage.take(write_token(stage.stick))
     stage.signs_as = "user1"
     yield stage
     stage.close()

@@ -18,7 +18,7 @@ from tests.flows.harness import Harness
 from tests.payloads.real_life import payments
 from tests.tokens.policies import STRICT, a_policy_token, people, terms
 from tests.ui.approver.test_profile_dialogs import offer_baseline, open_salaries
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 from tests.ui.payload.test_content_view import staff
 
 pytestmark = pytest.mark.long
@@ -49,13 +49,13 @@ def test_changed_account_is_followed_by_its_explanation_and_instruction(approver
     open_changed_account(approver)
     add_findings(approver, EARLIER, HARMLESS)
     banner = approver.page.review.warning
-    title, text, instruction, *further = told(banner).splitlines()
+    title, text, instruction, *further = visible_text(banner).splitlines()
     assert title == "Account changed: Person 4"
     assert "Person 4" in text
     assert instruction.startswith("Verify each row")
     assert str(HARMLESS.words) in further
     assert further[-1].startswith("Rows that you need to verify")
-    assert str(EARLIER.words) in told(banner.notes)
+    assert str(EARLIER.words) in visible_text(banner.notes)
 
 
 def test_colleagues_rejection_has_its_own_panel(approver):
@@ -63,11 +63,11 @@ def test_colleagues_rejection_has_its_own_panel(approver):
     add_findings(approver, EARLIER, HARMLESS, REJECTED)
     banner = approver.page.review.warning
     assert banner.title == str(HARMLESS.words)
-    assert "rejected" not in told(banner)
-    assert "rejected" not in told(banner.notes)
-    assert str(REJECTED.words) in told(approver.page.review.rejections)
+    assert "rejected" not in visible_text(banner)
+    assert "rejected" not in visible_text(banner.notes)
+    assert str(REJECTED.words) in visible_text(approver.page.review.rejections)
     dialog = approver.ask_to_approve()
-    assert str(REJECTED.words) in told(dialog)
+    assert str(REJECTED.words) in visible_text(dialog)
     dialog.reject()
 
 
@@ -119,14 +119,14 @@ def test_words_of_each_new_key_start_a_line(approver):
     ]
     after = replace(terms(STRICT), people=(*added, *people()))
     approver.open(policy.dump(a_policy_token(after=after)))
-    lines = told(approver.page.review.warning).splitlines()
+    lines = visible_text(approver.page.review.warning).splitlines()
     assert [line[:5] for line in lines[1:3]] == ["new1:", "new2:"]
 
 
 def test_stop_comes_before_an_urgent_warning(approver):
     open_changed_account(approver)
     add_findings(approver, LONG_STOP)
-    assert told(approver.page.review.warning).splitlines()[:3] == [
+    assert visible_text(approver.page.review.warning).splitlines()[:3] == [
         str(LONG_STOP.words),
         "Do not sign this. Ask the coordinator for a new token.",
         "Account changed: Person 4",
@@ -136,13 +136,13 @@ def test_stop_comes_before_an_urgent_warning(approver):
 def test_stop_that_a_new_token_cannot_end_has_its_own_advice(approver):
     approver.open(a_service_token())
     add_findings(approver, stop("S3", say("The file differs.")))
-    lines = told(approver.page.review.warning).splitlines()
+    lines = visible_text(approver.page.review.warning).splitlines()
     assert lines[1].startswith("Do not sign this. Ask the coordinator for the unchanged file")
 
 
 def test_warning_does_not_hide_what_a_token_without_a_sheet_allows(approver):
     approver.open(a_service_token(service="key-usage", requester=b"user-1"))
-    assert "may sign anything with this key" in told(approver.page.review.warning.notes)
+    assert "may sign anything with this key" in visible_text(approver.page.review.warning.notes)
 
 
 @pytest.mark.parametrize("language", ["en", "de"])
@@ -186,4 +186,4 @@ def test_expiry_of_the_open_token_does_not_clear_a_message(approver):
     approver.page.show_done("The key was imported.")
     approver.tick(hours=2)
     assert "old" in approver.page.review.warning.title
-    assert "The key was imported." in told(approver.page)
+    assert "The key was imported." in visible_text(approver.page)

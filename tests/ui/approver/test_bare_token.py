@@ -18,8 +18,8 @@ from approver_gui.ui.controls.codes import ReadCodeDialog
 from tests.builders import a_file, a_registration_token, a_service_token, an_approval
 from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.approver.requests import send_request, send_token
-from tests.ui.dressing import letters
-from tests.ui.findings import told
+from tests.ui.dressing import scaled_font
+from tests.ui.findings import visible_text
 from tests.ui.layout_checks import layout_problems
 
 
@@ -91,7 +91,7 @@ def test_side_card_shows_token_start_on_one_line_and_its_links_in_full(bare):
 def test_token_start_that_has_only_letters_fits_a_small_window(bare, qapp):
     tokens = (a_token(requester=f"user{number}") for number in range(10_000))
     token = next(token for token in tokens if token_start(token).isalpha())
-    with letters(qapp, 1.5):
+    with scaled_font(qapp, 1.5):
         bare.open_window(size=(1024, 560)).open(token)
         assert token_start(token) in visible(bare.page).replace(" ", "")
         assert layout_problems("token", bare.window) == []
@@ -198,7 +198,7 @@ def test_entry_and_signature_file_have_the_own_signature_despite_a_false_entry(a
     approver.choose(target := approver.folder / "user1.sig.b64")
     approver.click(manual.save)
     assert target.read_bytes() == entry["signature"].encode() + b"\n"
-    assert "user1.sig.b64 is saved in the folder" in told(approver.page.trouble)
+    assert "user1.sig.b64 is saved in the folder" in visible_text(approver.page.trouble)
 
 
 def test_copy_equals_the_signed_file_and_never_replaces_a_file(approver):
@@ -269,7 +269,7 @@ def test_result_names_no_file_if_saving_failed(approver):
 def test_expired_token_advises_a_new_one(approver, requester, has_other_warning):
     approver.clock.move(minutes=15)
     approver.open(a_token(requester=requester))
-    text = told(approver.page.review.warning)
+    text = visible_text(approver.page.review.warning)
     assert "ask for a new token" in text
     assert ("contact details" in text) == has_other_warning
 

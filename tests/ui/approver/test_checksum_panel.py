@@ -16,7 +16,14 @@ from approver_gui.tokens.sheet import SheetPayload
 from approver_gui.ui.payload.checksum_view import ChecksumSummary
 from approver_gui.ui.payload.content_view import ContentView
 from approver_gui.ui.payload.dialogs import RawContentDialog
-from tests.flows.approving.operation import PAYLOAD, WITH_RSA, Request, a_sheet, key_token, lay
+from tests.flows.approving.operation import (
+    PAYLOAD,
+    RSA_ARGUMENTS,
+    Request,
+    a_sheet,
+    key_token,
+    write_token,
+)
 from tests.flows.approving.test_reviews import described, new_folder, send_request
 from tests.ui.listener import spoken_name
 from tests.ui.stage import Stage
@@ -30,7 +37,7 @@ OTHER = sha256(b"other").hexdigest()
 
 
 def open_file(stage: Stage, payload=BINARY, name=NAME, number=1, sent_as="data"):
-    arguments = tuple({**dict(WITH_RSA), "sent_as": sent_as}.items())
+    arguments = tuple({**dict(RSA_ARGUMENTS), "sent_as": sent_as}.items())
     request = Request(payload, name, sheet={"arguments": arguments})
     stage.take(request.laid(stage.stick / f"{number}", number))
     return stage.page.review
@@ -175,7 +182,9 @@ def test_one_list_serves_every_file_of_a_batch(approver):
         token = key_token(hsms=number)
         data = BINARY * number
         payload = SheetPayload(f"{number}.bin", len(data), sha256(data).digest())
-        lay(approver.stick, token, replace(a_sheet(token), payload=payload), data, f"{number}")
+        write_token(
+            approver.stick, token, replace(a_sheet(token), payload=payload), data, f"{number}"
+        )
     approver.take(approver.stick / "1.token.json")
     assert paste(approver, f"{DIGEST.hex()}  1.bin\n{OTHER}  2.bin") is ChecksumOutcome.MATCH
     approver.take(approver.stick / "2.token.json")
@@ -183,7 +192,7 @@ def test_one_list_serves_every_file_of_a_batch(approver):
 
 
 def test_file_that_differs_from_its_sheet_needs_a_copy_instead_of_a_checksum(approver):
-    approver.take(lay(approver.stick, sheet=a_sheet(key_token()), payload=BINARY))
+    approver.take(write_token(approver.stick, sheet=a_sheet(key_token()), payload=BINARY))
     review = approver.page.review
     assert not review.checksum.isVisible()
     copy = approver.folder / "copy.csv"
@@ -204,9 +213,9 @@ def test_unreadable_copy_is_an_error_and_leaves_the_decision_open(approver):
 @pytest.mark.linux_only("the copy is a sparse file")
 def test_comparing_a_large_copy_shows_progress_and_can_be_cancelled(approver, qtbot):
     size = 64 * 1024**3
-    sheet = a_sheet(key_token(), arguments=WITH_RSA)
+    sheet = a_sheet(key_token(), arguments=RSA_ARGUMENTS)
     sheet = replace(sheet, payload=SheetPayload(NAME, size, DIGEST))
-    approver.take(lay(approver.stick, sheet=sheet, payload=None))
+    approver.take(write_token(approver.stick, sheet=sheet, payload=None))
     copy = approver.folder / NAME
     with copy.open("wb") as file:
         file.truncate(size)
@@ -223,13 +232,15 @@ def test_comparing_a_large_copy_shows_progress_and_can_be_cancelled(approver, qt
 
 
 def test_confirmation_shows_the_match_from_the_review(approver):
-    approver.take(send_request(approver, BINARY, arguments=WITH_RSA))
+    approver.take(send_request(approver, BINARY, arguments=RSA_ARGUMENTS))
     assert approver.page.review.headline.text() == "Accept signing this file?"
     paste(approver, DIGEST.hex())
     approver.approve("The name is as agreed")
     token = key_token(issued_at=approver.clock())
-    sheet = described(approver, token, BINARY, timedelta(minutes=10), {"arguments": WITH_RSA})
-    approver.take(lay(new_folder(approver), token, sheet, payload=None))
+    sheet = described(
+        approver, token, BINARY, timedelta(minutes=10), {"arguments": RSA_ARGUMENTS}
+    )
+    approver.take(write_token(new_folder(approver), token, sheet, payload=None))
     summary = approver.page.confirmation.findChild(ChecksumSummary)
     assert grouped_hex(DIGEST, 8) in visible_text(summary)
     assert summary.status.mark == "good"
@@ -237,7 +248,7 @@ def test_confirmation_shows_the_match_from_the_review(approver):
 
 
 def test_dialog_without_a_checksum_card_names_the_file_of_a_request(approver):
-    approver.take(send_request(approver, b"Notes\n", arguments=WITH_RSA))
+    approver.take(send_request(approver, b"Notes\n", arguments=RSA_ARGUMENTS))
     name = approver.page.state.enclosed.file.sheet.payload.name
     assert visible_text(approver.ask_to_approve()).count(name) == 1
 

@@ -4,7 +4,7 @@
 from PySide6.QtWidgets import QMessageBox
 
 from approver_gui.ui.approver.inbox_dialogs import OperationDialog
-from tests.flows.approving.operation import a_sheet, key_token, lay
+from tests.flows.approving.operation import a_sheet, key_token, write_token
 from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.approver.test_inbox import first, states
 from tests.ui.coordinator.chosen_files import OLD
@@ -16,7 +16,7 @@ def approve(approver, payload):
     approver.drives.append(approver.stick)
     (folder := approver.stick / "key-usage-payment-0123abcd").mkdir()
     token = key_token()
-    approver.take(lay(folder, token, a_sheet(token, payload), payload))
+    approver.take(write_token(folder, token, a_sheet(token, payload), payload))
     approver.approve("Checked by phone")
     approver.click(approver.page.done.next)
     approver.clock.move(minutes=11)  # Until then, the row offers to return the reply.

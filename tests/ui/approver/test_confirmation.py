@@ -26,7 +26,7 @@ from tests.flows.approving.test_reviews import HONEST, accept, open_token, send_
 from tests.flows.harness import USER1, Harness
 from tests.keys.stand_ins import PASSPHRASE, secret
 from tests.payloads.real_life import SUPPLIERS, payments
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
 
@@ -88,7 +88,7 @@ def test_confirmation_summarises_the_earlier_review_and_needs_only_the_passphras
         "Each token has new words",
         "10:00",
     ):
-        assert text in told(view)
+        assert text in visible_text(view)
     type_and_enter(view, "")
     assert view.asked == []
     type_and_enter(view)
@@ -117,11 +117,11 @@ def test_wrong_passphrase_is_cleared_and_the_buttons_do_not_move(harness, confir
         WrongPassphraseError(say("Wrong passphrase"), say("Locked. " * 30), say("Retry."))
     )
     QApplication.processEvents()
-    assert "Wrong passphrase" in told(view)
+    assert "Wrong passphrase" in visible_text(view)
     assert (view.focusWidget(), view.passphrase.text()) == (view.passphrase, "")
     assert view.approve.mapTo(view, QPoint()) == place
     QTest.keyClicks(view.passphrase, "r")
-    assert "Wrong passphrase" not in told(view)
+    assert "Wrong passphrase" not in visible_text(view)
 
 
 def test_approving_a_request_again_requires_ticking_a_check_box_for_each_new_token(
@@ -130,7 +130,7 @@ def test_approving_a_request_again_requires_ticking_a_check_box_for_each_new_tok
     accept(harness)
     harness.flow.approve(open_token(harness), USER1, secret(), keep_unlocked=False)
     view = confirm(open_token(harness))
-    assert "You already approved this request at" in told(view.banner)
+    assert "You already approved this request at" in visible_text(view.banner)
     type_and_enter(view)
     assert (view.asked, view.focusWidget()) == ([], view.repeat)
     view.repeat.click()

@@ -10,13 +10,13 @@ from PySide6.QtWidgets import QCheckBox
 from approver_gui.airgap import Airgap
 from approver_gui.ui.backup.dialogs import RestoreRecordsDialog
 from tests.builders import a_service_token, an_approval
-from tests.flows.approving.operation import a_sheet, key_token, lay
+from tests.flows.approving.operation import a_sheet, key_token, write_token
 from tests.headless.console import Console
 from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.approver.requests import send_request
 from tests.ui.approver.test_window import check_network
 from tests.ui.backup.steps import with_backups
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 from tests.ui.stage import key_dialogs
 
 LIMIT = "allows one signature of any data with this key, so you are trusting user9"
@@ -24,7 +24,7 @@ CONNECTED = "This computer is on a network."
 
 
 def says(dialog, text):
-    is_shown = text in told(dialog)
+    is_shown = text in visible_text(dialog)
     assert (text in dialog.accessibleDescription()) == is_shown
     return is_shown
 
@@ -33,18 +33,18 @@ def says(dialog, text):
 
 
 def test_limit_is_stated_unless_the_signer_requested_the_token(approver):
-    approver.take(lay(approver.stick))
+    approver.take(write_token(approver.stick))
     dialog = approver.ask_to_approve()
     assert says(dialog, LIMIT)
     dialog.username.setText("USER9")
     assert not says(dialog, "any data")
     dialog.username.setText("user2")
-    assert dialog.accessibleDescription().count(LIMIT) == told(dialog).count(LIMIT) == 1
+    assert dialog.accessibleDescription().count(LIMIT) == visible_text(dialog).count(LIMIT) == 1
 
 
 def test_limit_does_not_name_a_requester_whom_only_the_sheet_claims(approver):
     token = key_token(data=b"unknown layout")
-    approver.take(lay(approver.stick, token, a_sheet(token, requester="user1")))
+    approver.take(write_token(approver.stick, token, a_sheet(token, requester="user1")))
     assert says(approver.ask_to_approve(), "you are trusting the requester")
 
 
@@ -59,7 +59,7 @@ def test_limit_is_not_stated_for_other_files(approver, kind):
         arguments = (("username", "user4"), ("role", "crypto-user"))
         fields = {"service": "user", "operation": "delete-user", "arguments": arguments}
         sheet = a_sheet(token, requester="admin", requester_role="admin", key=None, **fields)
-        approver.take(lay(approver.stick, token, replace(sheet, payload=None)))
+        approver.take(write_token(approver.stick, token, replace(sheet, payload=None)))
         assert approver.page.state.enclosed
     assert not says(approver.ask_to_approve(), "any data")
 
@@ -113,18 +113,18 @@ def test_window_names_the_missing_key_folder_until_its_drive_is_connected(stage,
     connect = move_keys_away(stage.places, tmp_path / "usb")
     stage.open_window()
     missing = f"{tmp_path}/usb/keys, which is missing"
-    assert missing in told(stage.page)
+    assert missing in visible_text(stage.page)
     assert stage.window.key.accessibleName() == "Key folder missing"
     stage.turn_to(1)
-    assert missing in told(stage.controller.keys)
+    assert missing in visible_text(stage.controller.keys)
     stage.open()
-    assert missing in told(stage.page)
-    assert "not on this computer" not in told(stage.page)
+    assert missing in visible_text(stage.page)
+    assert "not on this computer" not in visible_text(stage.page)
 
     connect()
     check_network(stage, stage.airgap)
 
-    assert "missing" not in told(stage.page)
+    assert "missing" not in visible_text(stage.page)
     assert stage.approve().path.exists()
 
 
@@ -133,7 +133,7 @@ def test_only_commands_that_need_a_key_report_the_missing_folder(tmp_path):
     console = Console(tmp_path / "home")
     console.make_key()
     move_keys_away(console.places, tmp_path / "usb")
-    path = lay(tmp_path, key_token(approvals=[an_approval()]))
+    path = write_token(tmp_path, key_token(approvals=[an_approval()]))
     signer = ("--key", "mine", "--as", "user1", "--out", tmp_path / "reply.json")
     for argv in (
         ("keys", "list"),

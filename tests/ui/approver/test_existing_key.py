@@ -14,7 +14,7 @@ from tests.flows.harness import pem_of
 from tests.journeys.window_user import Effort, WindowUser
 from tests.keys.stand_ins import PASSPHRASE, another_key, openssl, secret
 from tests.ui.backup.steps import user_of, with_backups
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 
 def words_of(user: WindowUser) -> int:
@@ -113,10 +113,10 @@ def test_combine_page_receives_files_until_it_is_closed(bare, by_menu):
     user = user_of(bare.open_window())
     (user.choose_from_menu if by_menu else user.click)("Combine signatures")
     page, token = bare.controller.combine, bare.lay()
-    before = told(page)
+    before = visible_text(page)
     bare.take(token)
     assert (page.isVisible(), bare.window.tabs.currentIndex()) == (True, 0)
-    assert told(page) != before
+    assert visible_text(page) != before
     page.closed.emit()
     bare.take(token)
     assert (page.isVisible(), bare.page.review.isVisible()) == (False, True)

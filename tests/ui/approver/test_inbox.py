@@ -26,7 +26,7 @@ from tests.builders import a_login_token, a_registration_token
 from tests.flows.approving.receipts import a_receipt, write_request
 from tests.keys.stand_ins import PASSPHRASE, secret
 from tests.ui.approver.requests import confirm, poll, send_operation, send_request, send_token
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 from tests.ui.late_results import close_early
 
 pytestmark = pytest.mark.long
@@ -149,7 +149,7 @@ def test_stop_remains_until_it_is_closed_even_without_its_receipt(inbox, has_mat
     assert inbox.acts().count("receipt_mismatched") == 1
     inbox.click(first(inbox).open)
     dialog = inbox.dialog(OperationDialog)
-    assert "mismatching receipt is no longer available" in told(dialog)
+    assert "mismatching receipt is no longer available" in visible_text(dialog)
     if has_match:
         dialog.reject()
         inbox.lay(dump(receipt), "r.json")
@@ -312,8 +312,8 @@ def test_incomplete_file_is_skipped_at_first_and_reported_if_it_stays_incomplete
     assert (states(inbox), problems.isVisible()) == ([], False)
     for _scan in range(PATIENCE_LOOKS):
         poll(inbox)
-    assert "a.request.json is not listed" in told(problems)
-    assert "package" not in told(problems)
+    assert "a.request.json is not listed" in visible_text(problems)
+    assert "package" not in visible_text(problems)
     path.write_bytes(data)
     assert (states(inbox), problems.isVisible()) == (["To review"], False)
 
@@ -321,10 +321,10 @@ def test_incomplete_file_is_skipped_at_first_and_reported_if_it_stays_incomplete
 def test_oversized_file_and_missing_folder_are_reported(inbox):
     inbox.lay(b" " * (MAX_FILE_BYTES + 1), "a.request.json")
     poll(inbox)
-    assert "The file is too large" in told(inbox.page.blank.problems)
+    assert "The file is too large" in visible_text(inbox.page.blank.problems)
     shutil.rmtree(inbox.stick)
     poll(inbox)
-    assert "is not available" in told(inbox.page.blank.problems)
+    assert "is not available" in visible_text(inbox.page.blank.problems)
 
 
 @pytest.mark.linux_only("creates a symbolic link")
@@ -350,7 +350,7 @@ def test_renamed_operation_folder_is_reported_and_an_unrelated_folder_is_not(inb
     inbox.lay(b"{}", "exports/20261201.backup.json")
     renamed = folder.rename(f"{folder} - Copy")
     assert states(inbox) == []
-    assert f"The folder {renamed.name} is not listed" in told(problems)
+    assert f"The folder {renamed.name} is not listed" in visible_text(problems)
     renamed.rename(folder)
     assert (states(inbox), problems.isVisible()) == (["To review"], False)
 
@@ -481,7 +481,7 @@ def test_rejecting_needs_the_passphrase_unless_the_approver_chooses_not_to_sign(
     assert not dialog.unsigned.isEnabled()
     dialog.reason.setText("Nobody told me")
     assert not dialog.primary.isEnabled()
-    assert "coordinator will then not be told" in told(dialog)
+    assert "coordinator will then not be told" in visible_text(dialog)
     dialog.passphrase.setText(PASSPHRASE)
     assert (dialog.primary.isEnabled(), dialog.unsigned.isEnabled()) == (True, False)
     dialog.passphrase.clear()
@@ -569,7 +569,7 @@ def test_unsaved_acceptance_is_saved_when_its_drive_returns_to_the_result_view(i
     assert "Connect the drive again" in inbox.page.done.what.text()
     away.rename(folder)
     assert states(inbox) == ["To confirm"]
-    assert "Your stored reply was saved" in told(inbox.page.trouble)
+    assert "Your stored reply was saved" in visible_text(inbox.page.trouble)
     assert len(list(folder.glob("*.signed.request.json"))) == 1
 
 

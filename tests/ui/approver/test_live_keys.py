@@ -18,15 +18,15 @@ from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.drive_dialog import DriveDialog
 from approver_gui.ui.approver.key_dialogs import BackupDialog, NewKeyDialog, NewKeyStepsDialog
 from approver_gui.ui.controls.dialogs import TaskDialog
-from tests.keys.stand_ins import PASSPHRASE, QUICK, secret
-from tests.ui.findings import told
+from tests.keys.stand_ins import FAST_ARGON2, PASSPHRASE, secret
+from tests.ui.findings import visible_text
 from tests.ui.stage import Stage, key_dialogs
 
 pytestmark = pytest.mark.long
 
 
 def _open_window(stage: Stage, open_keyring=no_keyring_portable, **options) -> None:
-    stage.store = KeyStore(stage.places.keys_folder, open_keyring, stage.clock, QUICK)
+    stage.store = KeyStore(stage.places.keys_folder, open_keyring, stage.clock, FAST_ARGON2)
     stage.context = ApproverContext(
         places=stage.places,
         settings=stage.context.settings,
@@ -75,8 +75,8 @@ def _add_key(stage: Stage):
 def test_first_key_is_created_and_backed_up_by_keyboard(live):
     live.controller.at_keys().make_key()
     _type(live, NewKeyDialog, PASSPHRASE, PASSPHRASE, "anna")
-    assert "No backup yet: anna." in told(live.controller.memory_notice)
-    assert "keyring" not in told(live.dialog(NewKeyStepsDialog))
+    assert "No backup yet: anna." in visible_text(live.controller.memory_notice)
+    assert "keyring" not in visible_text(live.dialog(NewKeyStepsDialog))
     _type(live, NewKeyStepsDialog)
     assert live.dialog(DriveDialog).drive.currentText() == "stick"
     assert not live.dialog(DriveDialog).browse.isVisible()
@@ -89,19 +89,19 @@ def test_first_key_is_created_and_backed_up_by_keyboard(live):
     assert live.dialogs(TaskDialog) == []
     names = sorted(path.name for path in live.stick.iterdir())
     assert names == ["anna.key-backup.json", "anna.public.pem"]
-    assert "No backup" not in told(live.controller.memory_notice)
+    assert "No backup" not in visible_text(live.controller.memory_notice)
     assert live.window.close()
 
 
 def test_every_page_warns_that_keys_are_in_memory_only(live):
     for page in range(3):
         live.turn_to(page)
-        assert "Keys are in memory only" in told(live.window)
+        assert "Keys are in memory only" in visible_text(live.window)
     assert live.window.close()  # there is no key to lose
 
 
 def test_keys_on_disk_cause_no_notice_or_prompt_on_close(approver):
-    assert "in memory" not in told(approver.window)
+    assert "in memory" not in visible_text(approver.window)
     assert approver.window.close()
 
 
@@ -117,14 +117,17 @@ def test_drive_list_updates_and_lists_key_drive_last(live, drives):
     drives.clear()
     live.controller.at_keys().back_up(_add_key(live))
     dialog = live.dialog(DriveDialog)
-    assert (dialog.primary.isEnabled(), "Insert a USB drive" in told(dialog)) == (False, True)
+    assert (dialog.primary.isEnabled(), "Insert a USB drive" in visible_text(dialog)) == (
+        False,
+        True,
+    )
     drives += [live.folder / "home", live.stick]
     dialog.update_drives()
     names = [dialog.drive.itemText(index) for index in range(2)]
     assert names == ["stick", "home (your keys are on this drive)"]
     (live.stick / "user1.key-backup.json").write_text("an earlier backup")
     _type(live, DriveDialog)
-    assert "user1-2.key-backup.json" in told(live.dialog(BackupDialog))
+    assert "user1-2.key-backup.json" in visible_text(live.dialog(BackupDialog))
 
 
 @pytest.mark.parametrize("reason", ["does not have permission", "does not exist"])
@@ -149,7 +152,7 @@ def test_unwritable_destination_is_reported_before_the_passphrase_is_requested(
     if way != "no drives":
         (shown.primary if way == "drive" else shown.browse).click()
     bare.settle()
-    assert reason in told(shown)
+    assert reason in visible_text(shown)
     assert bare.dialogs(BackupDialog) == []
 
 
@@ -174,11 +177,11 @@ def test_key_dialog_fields_do_not_move_when_no_keyring_is_found(bare, kind, is_p
     before = layout()
     assert before[0].echoMode() == QLineEdit.EchoMode.Password
     assert not dialog.alone.isVisible()
-    assert ("keyring" in told(dialog)) != is_portable
+    assert ("keyring" in visible_text(dialog)) != is_portable
     may_answer.set()
     for text in ("a", "password1", "lamp orbit", PASSPHRASE):
         (dialog.passphrase if kind == "restore" else dialog.passphrase.first).setText(text)
         bare.settle()
         assert layout() == before
-    assert "keyring" not in told(dialog)
+    assert "keyring" not in visible_text(dialog)
     assert dialog.alone.protection is Protection.PASSPHRASE_ONLY

@@ -13,12 +13,12 @@ from approver_gui.keys.store import Protection
 from approver_gui.signing.messages import Secret
 from tests.builders import a_registration_token, a_service_token
 from tests.keys.stand_ins import PASSPHRASE
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 
 def dialog_for(approver, user):
     approver.open(a_registration_token(), f"registration-{user}-0123abcd.json")
-    assert f"approvals as {user}?" in told(approver.page.review)
+    assert f"approvals as {user}?" in visible_text(approver.page.review)
     dialog = approver.ask_to_approve()
     dialog.passphrase.setText(PASSPHRASE)
     return dialog
@@ -38,8 +38,8 @@ def test_unfamiliar_account_needs_a_tick_and_becomes_the_keys_user(approver):
     for typed in ("user1", "ann"):  # the cluster ignores the name that is typed
         dialog.username.setText(typed)
         assert not dialog.primary.isEnabled()
-    assert "this registration is for ann" in told(dialog)
-    assert "From now on, this key signs as ann." in told(dialog)
+    assert "this registration is for ann" in visible_text(dialog)
+    assert "From now on, this key signs as ann." in visible_text(dialog)
     enter = QKeyEvent(
         QKeyEvent.Type.KeyPress, Qt.Key.Key_Return, Qt.KeyboardModifier.NoModifier
     )
@@ -56,7 +56,7 @@ def test_dialog_names_the_cluster_on_which_the_key_keeps_its_user(approver):
     key = approver.store.card("user1").fingerprint.hex()
     settings = approver.context.settings.with_user(key, "user1", "crypto-user", "cluster-a")
     approver.context.change_settings(settings)
-    assert "signs as ann, except on cluster-a." in told(dialog_for(approver, "ann"))
+    assert "signs as ann, except on cluster-a." in visible_text(dialog_for(approver, "ann"))
 
 
 def test_unused_key_is_preselected_even_if_only_the_journal_knows_the_used_one(approver):
@@ -68,9 +68,9 @@ def test_unused_key_is_preselected_even_if_only_the_journal_knows_the_used_one(a
     approver.settle()
     dialog = dialog_for(approver, "user1")
     assert dialog.signer.key.currentText() == "user1-live"
-    assert "used before" not in told(dialog)
+    assert "used before" not in visible_text(dialog)
     dialog.signer.key.setCurrentText("user1")
-    assert "The key user1 has been used before" in told(dialog)
+    assert "The key user1 has been used before" in visible_text(dialog)
 
 
 @pytest.mark.parametrize("user", ["user1", "USER1", "ann"])
@@ -80,4 +80,4 @@ def test_own_registration_needs_no_tick(approver, user):
     dialog = dialog_for(approver, user)
     assert dialog.primary.isEnabled()
     assert not dialog.signer.own_account.isVisible()
-    assert ("From now on" in told(dialog)) == (user != "ann")
+    assert ("From now on" in visible_text(dialog)) == (user != "ann")

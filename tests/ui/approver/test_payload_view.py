@@ -22,17 +22,17 @@ from approver_gui.ui.payload.sections import (
     DifferencesView,
     ExpandingTable,
 )
-from tests.flows.approving.operation import PAYLOAD, lay, lay_payload
+from tests.flows.approving.operation import PAYLOAD, write_payload, write_token
 from tests.keys.stand_ins import PASSPHRASE
 from tests.payloads.numbered import numbered_payments
-from tests.ui.findings import rows, told
+from tests.ui.findings import rows, visible_text
 from tests.ui.stage import Stage
 
 BINARY = bytes(range(256)) * 40
 
 
 def open_payload(stage: Stage, name: str, payload: bytes) -> ContentView:
-    stage.take(lay_payload(stage.stick / "request", name, payload))
+    stage.take(write_payload(stage.stick / "request", name, payload))
     panel = stage.page.review.content
     stage.bot.waitUntil(lambda: not panel.is_building)
     return panel
@@ -59,7 +59,7 @@ def test_last_of_many_rows_can_be_read_in_full(approver):
     lines = panel.row_detail.view.toPlainText().split("\n")
     assert (lines[0], lines[-1]) == ("To: Payee 2100", f"Extra: {marker}-2100")
     panel.details.click()
-    assert "Complete: every field" in told(panel)
+    assert "Complete: every field" in visible_text(panel)
 
 
 def test_columns_beyond_the_limit_are_combined_in_the_last_column(show):
@@ -134,13 +134,13 @@ def test_raw_view_shows_all_available_bytes_and_reports_truncation(show):
     dialog = show(RawContentDialog(build_large_preview(BINARY, 20_000_000), None))
     lines = "\n".join(pages(dialog.content)).split("\n")
     assert b"".join(bytes.fromhex(line[10:57]) for line in lines) == BINARY
-    assert "Only the first 10,240 of the file's 20,000,000 bytes" in told(dialog)
+    assert "Only the first 10,240 of the file's 20,000,000 bytes" in visible_text(dialog)
 
 
 def test_approval_requires_confirmation_if_the_payload_cannot_be_shown(approver):
     open_payload(approver, "firmware.bin", BINARY)
     assert approver.page.review.summary.headline.text() == "Approve signing this file?"
-    assert "firmware.bin" in told(approver.page.review.claims)
+    assert "firmware.bin" in visible_text(approver.page.review.claims)
     dialog = approver.ask_to_approve()
     dialog.passphrase.setText(PASSPHRASE)
     assert not dialog.primary.isEnabled()
@@ -152,7 +152,7 @@ def test_approval_requires_confirmation_if_the_payload_cannot_be_shown(approver)
 
 @pytest.mark.long
 def test_local_copy_of_a_missing_payload_is_accepted_only_if_it_matches(approver):
-    approver.take(lay(approver.stick, payload=None))
+    approver.take(write_token(approver.stick, payload=None))
     review, copy = approver.page.review, approver.folder / "copy.csv"
     assert review.summary.headline.text() == "Approve signing this digest?"
     copy.write_bytes(PAYLOAD.replace(b"2", b"9"))

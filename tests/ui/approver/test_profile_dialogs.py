@@ -7,10 +7,10 @@ from PySide6.QtWidgets import QMessageBox
 from approver_gui.flows.approving.profiles import read_baseline_files
 from approver_gui.payloads.formats import Purpose
 from approver_gui.ui.approver.profile_dialogs import BaselineDialog, KeyProfileDialog
-from tests.flows.approving.operation import lay_payload
+from tests.flows.approving.operation import write_payload
 from tests.keys.stand_ins import PASSPHRASE
 from tests.payloads.real_life import OTHER_IBAN, payments
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 from tests.ui.late_results import close_early
 from tests.ui.payload.test_content_view import iban, staff
 
@@ -20,7 +20,7 @@ pytestmark = pytest.mark.long
 def open_salaries(stage) -> bytes:
     rows = [*staff(8), ("Mira Sandoval", iban(99), "120.00", "EUR", "")]
     rows[3] = (rows[3][0], OTHER_IBAN, *rows[3][2:])
-    stage.take(lay_payload(stage.stick / "request", "salaries.xml", payments(rows)))
+    stage.take(write_payload(stage.stick / "request", "salaries.xml", payments(rows)))
     return payments(rows)
 
 
@@ -35,9 +35,9 @@ def offer_baseline(stage, *files: tuple[bytes, str]) -> BaselineDialog:
 def test_baseline_updates_the_open_review(approver):
     open_salaries(approver)
     review = approver.page.review
-    assert "Nothing to compare with" in told(review.no_history)
+    assert "Nothing to compare with" in visible_text(review.no_history)
     dialog = offer_baseline(approver, (payments(staff(8)), "last month.xml"))
-    assert "last month.xml: " in told(dialog)
+    assert "last month.xml: " in visible_text(dialog)
     dialog.limit.limit.setText("5000")
     dialog.limit.cap.setText("15000")
     approver.click(dialog.primary)
@@ -51,10 +51,10 @@ def test_baseline_updates_the_open_review(approver):
 def test_baseline_refuses_the_reviewed_payload_and_other_files_by_name(approver):
     payload = open_salaries(approver)
     dialog = offer_baseline(approver, (payload + b"\n", "copy.xml"))
-    assert "copy.xml has the same payments" in told(dialog.trouble)
+    assert "copy.xml has the same payments" in visible_text(dialog.trouble)
     dialog.add([approver.lay(payments(staff(2)), "good.xml"), approver.lay(b"Hi", "bad.txt")])
     approver.settle()
-    assert "bad.txt" in told(dialog.trouble)
+    assert "bad.txt" in visible_text(dialog.trouble)
     assert not dialog.primary.isEnabled()
     assert approver.context.approving.profiles.all() == ((), ())
 
@@ -81,7 +81,7 @@ def test_profile_can_be_created_without_an_open_file(approver):
     dialog.reference.setText("0x220e")
     dialog.requester.setText("not a name")
     approver.click(dialog.primary)
-    assert "not a valid HSM user name" in told(dialog.trouble)
+    assert "not a valid HSM user name" in visible_text(dialog.trouble)
     dialog.requester.setText("anna")
     approver.click(dialog.primary)
     ((profile,), _damaged) = approver.context.approving.profiles.all()
@@ -127,7 +127,7 @@ def test_ticked_requester_is_saved_only_with_a_signature_and_can_be_removed(appr
     ((profile,), _damaged) = profiles.all()
     assert (profile.requester, profile.purpose) == ("user9", Purpose.PAYMENTS)
 
-    approver.take(lay_payload(approver.stick / "next", "notes.txt", b"Notes\n", hsms=2))
+    approver.take(write_payload(approver.stick / "next", "notes.txt", b"Notes\n", hsms=2))
     dialog = approver.ask_to_approve()
     dialog.location.set_open(True)
     assert not dialog.only_requester.isVisible()
@@ -150,7 +150,7 @@ def test_columns_can_be_chosen_for_a_table_that_is_not_recognised(approver):
         box.activated.emit(box.currentIndex())
     approver.settle()
     assert dialog.details.samples.rows.rows[0][:2] == ("Person 4", "12345678")
-    assert "New payees: 2. Changed accounts: 0. Skipped rows: 1." in told(dialog)
+    assert "New payees: 2. Changed accounts: 0. Skipped rows: 1." in visible_text(dialog)
     approver.click(dialog.primary)
     assert "Account changed" in approver.page.review.warning.title
 
@@ -168,7 +168,7 @@ def test_removing_a_profile_needs_confirmation_and_keeps_the_history(approver):
         asked = approver.answer(answer)
         approver.click(dialog.remove)
         assert (len(asked), len(profiles.all()[0]), profiles.all()[1]) == (1, count, ())
-    approver.take(lay_payload(approver.stick / "next", "next.xml", payments(staff(8))))
+    approver.take(write_payload(approver.stick / "next", "next.xml", payments(staff(8))))
     assert approver.page.state.profile is None
     assert approver.page.review.warning.title == "Account changed: Person 4"
     approver.page.edit_profile()
@@ -193,13 +193,13 @@ def test_bank_column_can_be_chosen(approver):
     open_salaries(approver)
     table = b"Payee;Agency;Account number\nPerson 4;601613;31926819\n"
     dialog = offer_baseline(approver, (table, "list.csv"))
-    assert "without a bank code" in told(dialog)
+    assert "without a bank code" in visible_text(dialog)
     box = dialog.details.columns["bank"]
     box.choose((1,))
     box.activated.emit(box.currentIndex())
     approver.settle()
     assert dialog.details.samples.rows.rows[0][1] == "31926819 601613"
-    assert "without a bank code" not in told(dialog)
+    assert "without a bank code" not in visible_text(dialog)
 
 
 def test_profile_dialog_drops_its_question_if_closed_early(approver):

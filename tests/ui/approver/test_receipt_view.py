@@ -12,9 +12,9 @@ from approver_gui.flows.receipts.receipt_file import dump
 from approver_gui.signing.checks import Verdict
 from approver_gui.ui.controls.codes import ReadCodeDialog
 from approver_gui.ui.journal.page import PendingApprovalsDialog
-from tests.flows.approving.operation import PAYLOAD, USER
+from tests.flows.approving.operation import CREATE_USER, PAYLOAD
 from tests.flows.approving.receipts import a_receipt, write_request
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
 
@@ -31,7 +31,7 @@ def test_review_states_that_a_key_usage_token_can_sign_anything(approver):
     assert "sign anything" in limit.text()
     assert limit.visibleRegion().boundingRect() == limit.rect()
     assert approver.page.state.verdict is Verdict.GOOD
-    approver.take(USER.laid(approver.stick / "user", 1))
+    approver.take(CREATE_USER.laid(approver.stick / "user", 1))
     assert "any operation of this service" in limit.text()
 
 
@@ -52,7 +52,7 @@ def test_matching_receipt_is_recorded_and_clears_pending_approval(approver, sour
     else:
         path = approver.lay(data, "r.json")
         approver.take(path if source == "file" else path.parent)
-    assert "The approved key signed what you approved" in told(approver.page.receipt)
+    assert "The approved key signed what you approved" in visible_text(approver.page.receipt)
     assert (approver.acts()[-1], approver.page.sitting.waiting) == ("receipt_matched", 0)
     approver.click(approver.page.receipt.next)
     assert approver.page.blank.isVisible()
@@ -70,7 +70,7 @@ def test_receipt_for_another_payload_causes_a_stop(approver):
     )
     assert "receipt_matched" not in approver.acts()
     approver.take(approver.lay(dump(receipt)[:-40], "damaged.json"))
-    assert "Invalid receipt" in told(approver.page.trouble)
+    assert "Invalid receipt" in visible_text(approver.page.trouble)
     assert not approver.page.receipt.isVisible()
 
 
@@ -79,7 +79,7 @@ def test_sha384_receipt_is_recorded_only_after_comparison_with_the_payload(appro
     assert approver.page.match.verdict is Verdict.DOUBT
     approver.choose(approver.lay(b"another file", "wrong.csv"))
     approver.click(approver.page.receipt.compare)
-    assert "This is not the approved file" in told(approver.page.trouble)
+    assert "This is not the approved file" in visible_text(approver.page.trouble)
     assert approver.page.match.verdict is Verdict.DOUBT
     approver.choose(approver.lay(PAYLOAD, "copy.csv"))
     approver.click(approver.page.receipt.compare)
@@ -93,4 +93,6 @@ def test_journal_tab_counts_only_approvals_that_expect_a_receipt(approver):
     approver.approve()
     approver.turn_to(2)
     assert len(approver.book.find("token_signed")) == 2
-    assert "Approvals without a receipt: 1" in told(approver.controller.journal.receipts)
+    assert "Approvals without a receipt: 1" in visible_text(
+        approver.controller.journal.receipts
+    )

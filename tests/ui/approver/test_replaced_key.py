@@ -8,10 +8,10 @@ from approver_gui.journal import Act
 from approver_gui.keys.store import Protection
 from approver_gui.settings import LastUser
 from approver_gui.signing.messages import Secret
-from tests.flows.approving.operation import key_token, lay
+from tests.flows.approving.operation import key_token, write_token
 from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.approver.test_own_account import dialog_for
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 NOTE = "a registration of the key user1-new for user1. If it replaced the key user1 on this"
 
@@ -23,7 +23,7 @@ def add_key(approver):
 
 
 def open_token(approver, number):
-    approver.take(lay(approver.stick, key_token(hsms=number), name=f"token-{number}"))
+    approver.take(write_token(approver.stick, key_token(hsms=number), name=f"token-{number}"))
 
 
 @pytest.mark.parametrize("action", ["ask_to_approve", "ask_to_reject"])
@@ -37,9 +37,9 @@ def test_old_key_stays_preselected_with_a_dated_note(approver, action):
     open_token(approver, 2)
     dialog = getattr(approver, action)()
     assert dialog.signer.key.currentText() == "user1"
-    assert f"On {approver.context.clock():%Y-%m-%d}, you signed {NOTE}" in told(dialog)
+    assert f"On {approver.context.clock():%Y-%m-%d}, you signed {NOTE}" in visible_text(dialog)
     dialog.signer.key.setCurrentText("user1-new")
-    assert "registration of the key" not in told(dialog)
+    assert "registration of the key" not in visible_text(dialog)
 
 
 @pytest.mark.parametrize(

@@ -29,7 +29,7 @@ from tests.ui.approver.requests import (
     send_token,
     sign_accepted,
 )
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 from tests.ui.stage import Stage
 
 pytestmark = pytest.mark.long
@@ -87,7 +87,9 @@ def test_opening_a_folder_opens_only_a_token_that_is_unexpired_and_undecided(app
     approver.take(approver.stick)
     assert isinstance(page.state, NoToken)
     assert listed(page) == [("march.txt", "Waiting for receipt")]
-    assert "already been decided, or have expired by this computer's clock" in told(page)
+    assert "already been decided, or have expired by this computer's clock" in visible_text(
+        page
+    )
 
 
 def test_token_is_opened_instead_of_its_unreviewed_request_if_both_files_are_given(approver):
@@ -131,7 +133,7 @@ def test_batch_needs_the_passphrase_once_to_accept_and_once_to_confirm(approver)
     approver.take(approver.stick)
     assert len(page.confirmation.tokens) == 2
     confirm(approver, "wrong wrong wrong")
-    assert "Wrong passphrase" in told(page.confirmation)
+    assert "Wrong passphrase" in visible_text(page.confirmation)
     confirm(approver)
     assert page.done.headline.text() == "2 approvals saved"
     assert (approver.acts().count("token_signed"), approver.context.unlocked) == (2, None)
@@ -141,7 +143,7 @@ def test_closing_asks_for_confirmation_if_accepted_requests_are_not_signed_yet(a
     approver.take(*(send_request(approver, name) for name in "ab"))
     accept_for_later(approver)
     approver.click(approver.page.queue.back)
-    assert "accepted, not signed yet" in told(approver.page.blank.requests)
+    assert "accepted, not signed yet" in visible_text(approver.page.blank.requests)
     approver.when_modal(QMessageBox, lambda box: box.reject())
     assert not approver.window.close()
     approver.click(approver.page.sign_accepted)
@@ -170,7 +172,7 @@ def test_requests_that_expire_before_signing_are_named_and_not_signed(approver):
     accept_for_later(approver)
     approver.clock.move(days=2)
     sign_accepted(approver)
-    assert "Not signed: a.request.json" in told(approver.page.trouble)
+    assert "Not signed: a.request.json" in visible_text(approver.page.trouble)
     assert approver.outcomes() == ["waiting", "accepted"]
     assert approver.dialogs(SignAllDialog) == []
 
@@ -199,7 +201,7 @@ def _polling_before_saving(approver: Stage, act: str) -> Iterator[list[str]]:
         approver.bot.waitUntil(is_held.is_set)
         finder.search(is_requested=False)
         approver.bot.waitUntil(lambda: not finder._worker.is_busy)
-        shown.append(told(approver.page))
+        shown.append(visible_text(approver.page))
     finally:
         gate.set()
     approver.settle()
@@ -224,8 +226,8 @@ def test_reply_is_written_once_and_the_warning_stays_if_the_inbox_polls_during_s
         dialog.primary.click()
     assert "the drive again" not in shown[0]
     assert "Reply ready to return" not in shown[0]
-    assert "Not signed: a.request.json (a.txt)" in told(slow.page.trouble)
-    assert "stored reply" not in told(slow.page)
+    assert "Not signed: a.request.json (a.txt)" in visible_text(slow.page.trouble)
+    assert "stored reply" not in visible_text(slow.page)
     assert [path.name for path in slow.stick.glob("*.signed*")] == [
         "b.user1.signed.request.json"
     ]
@@ -251,12 +253,12 @@ def test_refusal_remains_when_the_stored_reply_of_its_batch_is_saved(approver):
     dialog = _accept_two_and_let_the_first_expire(approver)
     away = approver.stick.rename(approver.folder / "away")
     approver.click(dialog.primary)
-    assert "Cannot write" in told(approver.page.trouble)
+    assert "Cannot write" in visible_text(approver.page.trouble)
     away.rename(approver.stick)
     poll(approver)
-    assert "Not signed: a.request.json" in told(approver.page.trouble)
-    assert "Cannot write" not in told(approver.page)
-    assert "Your stored reply was saved" in told(approver.page)
+    assert "Not signed: a.request.json" in visible_text(approver.page.trouble)
+    assert "Cannot write" not in visible_text(approver.page)
+    assert "Your stored reply was saved" in visible_text(approver.page)
 
 
 def test_error_about_another_file_remains_when_a_stored_reply_is_saved(approver):
@@ -268,8 +270,8 @@ def test_error_about_another_file_remains_when_a_stored_reply_is_saved(approver)
     approver.take(approver.folder / "gone.json")
     away.rename(approver.stick)
     poll(approver)
-    assert "gone.json: Cannot read the file" in told(approver.page.trouble)
-    assert "Your stored reply was saved" in told(approver.page)
+    assert "gone.json: Cannot read the file" in visible_text(approver.page.trouble)
+    assert "Your stored reply was saved" in visible_text(approver.page)
 
 
 def test_full_review_replaces_the_confirmation_if_chosen_or_if_a_new_warning_appears(approver):
@@ -318,7 +320,7 @@ def test_acceptance_is_withdrawn_from_the_list_only_after_confirmation(approver)
             dialog.reject()
         approver.settle()
         assert ("acceptance_withdrawn" in approver.acts()) is is_confirmed
-    assert "You withdrew your acceptance of march.txt" in told(page)
+    assert "You withdrew your acceptance of march.txt" in visible_text(page)
     assert "To confirm" not in dict(listed(page)).values()
     approver.take(send_token(approver, "march"))
     assert not page.state.is_confirmation

@@ -19,7 +19,7 @@ from tests.builders import (
 from tests.flows.approving.test_reviews import accept, open_token, send_request
 from tests.flows.harness import USER1, Harness
 from tests.keys.stand_ins import secret
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 REGISTRATION = a_registration_token()
 
@@ -56,8 +56,8 @@ def review(show, harness, opened) -> ReviewView:
 def test_only_an_honest_registration_is_called_random(show, panel, token, is_random):
     view = show(panel())
     view.show_token(token)
-    assert ("by design" in told(view)) is is_random
-    assert not is_random or "cannot be decoded" not in told(view)
+    assert ("by design" in visible_text(view)) is is_random
+    assert not is_random or "cannot be decoded" not in visible_text(view)
 
 
 def test_fields_are_shown_beside_the_bytes_of_the_earliest_record(show):
@@ -67,7 +67,7 @@ def test_fields_are_shown_beside_the_bytes_of_the_earliest_record(show):
     )
     view = show(DecodedToken(is_large=True))
     view.show_token(a_service_token(data=data))
-    shown = " ".join(told(view).split())
+    shown = " ".join(visible_text(view).split())
     for expected in (
         "approval_data: 160 bytes, record 2 of 2",
         "key-usage (code 5) bytes 82\u201383 00 05",
@@ -98,8 +98,8 @@ def test_bytes_and_digest_are_described_for_each_kind_of_token(show, token, text
     view = show(DecodedToken(is_large=True))
     view.show_token(a_service_token())
     view.show_token(token)
-    assert text in told(view)
-    assert ("bytes 2\u20133" in told(view)) is has_bytes
+    assert text in visible_text(view)
+    assert ("bytes 2\u20133" in visible_text(view)) is has_bytes
 
 
 def test_new_words_are_explained_only_for_a_token_that_follows_a_review(show, harness):
@@ -107,7 +107,7 @@ def test_new_words_are_explained_only_for_a_token_that_follows_a_review(show, ha
     request = harness.flow.open(send_request(harness))
     assert review(show, harness, request).card.words.note.isHidden()
     accept(harness)
-    assert "new words" in told(review(show, harness, open_token(harness)).card.words)
+    assert "new words" in visible_text(review(show, harness, open_token(harness)).card.words)
 
 
 def test_text_file_has_a_heading_and_shows_its_first_line_below(show, harness):

@@ -23,8 +23,8 @@ from tests.coins.wallet import COIN, KEY, PAYEE, SAFE, USDC, call_data, ethereum
 from tests.flows.approving.transactions import Transaction
 from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.approver.requests import confirm
-from tests.ui.dressing import letters
-from tests.ui.findings import told
+from tests.ui.dressing import scaled_font
+from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
 
@@ -96,7 +96,7 @@ def test_first_screen_shows_a_bitcoin_payment_with_fee_change_source_and_signatu
     ]
     assert review.content.status.text() == "Flagged rows ticked: 0 of 1."
     review.content.details.click()
-    assert "compare" not in told(review.content)
+    assert "compare" not in visible_text(review.content)
 
 
 def test_first_screen_shows_an_ether_payment_with_every_decimal_chain_and_nonce(stage):
@@ -122,7 +122,7 @@ def test_first_screen_shows_an_ether_payment_with_every_decimal_chain_and_nonce(
 def test_small_table_wraps_addresses_and_amounts_instead_of_truncating_them(
     stage, qapp, transaction, expected
 ):
-    with letters(qapp, 1.5):
+    with scaled_font(qapp, 1.5):
         review = open_transaction(stage, transaction, SMALL)
         cells = visible_cells(review.content.table)
         assert joined("".join(cells)).lower() == f"{expected}newpayee"
@@ -134,7 +134,7 @@ def test_last_of_many_wrapped_rows_can_be_scrolled_into_view(stage, qapp):
     payload = wallet.psbt(
         [(303_000, key_scripts(KEY.point).p2wpkh)], [*outputs, (1000, TAPROOT)]
     )
-    with letters(qapp, 1.5):
+    with scaled_font(qapp, 1.5):
         table = open_transaction(stage, Transaction(payload), SMALL).content.table
         table.setCurrentIndex(table.rows.index(0, 1))
         stage.bot.keyClick(table, Qt.Key.Key_End, Qt.KeyboardModifier.ControlModifier)
@@ -150,7 +150,7 @@ def test_amount_wraps_only_if_it_is_very_long_and_then_after_a_comma():
 
 @pytest.mark.parametrize(("size", "scale"), [(DEFAULT, 1), (SMALL, 1.5)])
 def test_delegatecall_is_a_stop_on_the_first_screen(stage, qapp, size, scale):
-    with letters(qapp, scale):
+    with scaled_font(qapp, scale):
         shown = first_screen(open_transaction(stage, on_ethereum(DELEGATECALL), size))
         assert stage.page.state.verdict is Verdict.STOP
         assert f"thisisadelegatecall.thecodeat{PAYEE}" in joined(shown).lower()
@@ -222,8 +222,8 @@ def test_folder_of_tokens_is_approved_with_one_decision_and_one_passphrase(appro
     approver.take(approver.stick)
     assert approver.outcomes() == ["waiting"]
     dialog = approver.ask_to_approve()
-    assert "Your approval allows 3 signatures of any data" in told(dialog)
-    assert TAPROOT_ADDRESS in joined(told(dialog))
+    assert "Your approval allows 3 signatures of any data" in visible_text(dialog)
+    assert TAPROOT_ADDRESS in joined(visible_text(dialog))
     dialog.reject()
     saved = approver.approve("Confirmed by telephone")
     names = sorted(path.name for path in approver.stick.glob("*.signed.json"))
@@ -252,7 +252,7 @@ def test_folder_with_too_many_separate_tokens_is_refused(approver, count):
         token = replace(THREE_INPUTS, attempt=attempt).token()
         (approver.stick / f"{attempt}.json").write_bytes(a_file(token))
     approver.take(approver.stick)
-    assert f"There are {count} files, but at most 200" in told(approver.page.trouble)
+    assert f"There are {count} files, but at most 200" in visible_text(approver.page.trouble)
     assert approver.outcomes() == []
 
 
@@ -286,7 +286,7 @@ def test_missing_transaction_token_causes_a_stop_with_advice_to_ask_the_coordina
     paths[1].unlink()
     approver.take(paths[0])
     assert "needs 3 tokens" in approver.page.review.warning.title
-    assert "Ask the coordinator for a new token" in told(approver.page.review.warning)
+    assert "Ask the coordinator for a new token" in visible_text(approver.page.review.warning)
 
 
 def test_confirmation_of_a_reviewed_transaction_shows_the_number_of_signatures(stage, qapp):
@@ -295,7 +295,7 @@ def test_confirmation_of_a_reviewed_transaction_shows_the_number_of_signatures(s
     stage.approve("Confirmed by telephone")
     stage.click(page.done.next)
     THREE_INPUTS.write(stage.stick, with_payload=False)
-    with letters(qapp, 1.5):
+    with scaled_font(qapp, 1.5):
         stage.take(stage.stick)
         assert len(page.confirming) == 1
         stage.window.grab()

@@ -11,7 +11,7 @@ from approver_gui.system import IS_WINDOWS
 from approver_gui.text import say
 from approver_gui.ui.controls.dialogs import SecretField
 from approver_gui.ui.controls.layouts import hbox
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 LOCK = 0x100 if IS_WINDOWS else 0x2
 SHIFT = 0x1
@@ -39,21 +39,21 @@ def test_hint_follows_the_modifier_and_moves_nothing(field):
     before = field.geometry(), field.sizeHint(), field.minimumSizeHint()
     field.setFocus()
     send(field, PRESS, Qt.Key.Key_7, LOCK, "7")
-    assert told(field) == "Caps Lock"
+    assert visible_text(field) == "Caps Lock"
     assert (field.geometry(), field.sizeHint(), field.minimumSizeHint()) == before
     send(field, PRESS, Qt.Key.Key_A, SHIFT, "A")
-    assert (told(field), field.text()) == ("", "7A")
+    assert (visible_text(field), field.text()) == ("", "7A")
 
 
 def test_capitals_without_a_reported_modifier_show_nothing(field, qtbot):
     qtbot.keyClicks(field, "CAPITALS")
-    assert told(field) == ""
+    assert visible_text(field) == ""
 
 
 def test_hint_goes_with_the_focus(field):
     send(field, PRESS, Qt.Key.Key_A, LOCK, "A")
     field.window().findChildren(QLineEdit)[1].setFocus()
-    assert told(field) == ""
+    assert visible_text(field) == ""
 
 
 @pytest.mark.linux_only("XKB reports the state before each event")
@@ -61,7 +61,7 @@ def test_caps_lock_key_switches_the_hint_only_if_it_locks(field):
     for pressed, released, hint in ((0, LOCK, "Caps Lock"), (LOCK, LOCK, ""), (0, 0, "")):
         send(field, PRESS, Qt.Key.Key_CapsLock, pressed)
         send(field, RELEASE, Qt.Key.Key_CapsLock, released)
-        assert told(field) == hint
+        assert visible_text(field) == hint
 
 
 @pytest.mark.parametrize(("modifiers", "hint"), [(LOCK, "Caps Lock"), (SHIFT, "")])
@@ -69,4 +69,4 @@ def test_hint_returns_with_a_wrong_passphrase(field, modifiers, hint):
     send(field, PRESS, Qt.Key.Key_A, modifiers, "A")
     field.clearFocus()
     field.ask_again(WrongPassphraseError(say("Wrong"), say("Wrong."), say("Try again.")))
-    assert told(field) == hint
+    assert visible_text(field) == hint

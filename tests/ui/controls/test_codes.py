@@ -19,7 +19,7 @@ from approver_gui.retired import read_picture
 from approver_gui.ui.controls.codes import CodePanel, ReadCodeDialog, WholeScreen, as_png
 from tests.builders import a_service_token, an_approval
 from tests.keys.stand_ins import a_key
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
 
@@ -53,14 +53,14 @@ def dialog(qtbot):
 
 def test_enlarging_a_qr_code_splits_it_into_a_series(panel, qtbot):
     panel.resize(900, 1000)
-    assert "Many cameras cannot read a QR code this small" not in told(panel)
+    assert "Many cameras cannot read a QR code this small" not in visible_text(panel)
     panel.resize(300, 420)
-    assert "Many cameras cannot read a QR code this small" in told(panel)
-    assert "This is a single QR code" in told(panel)
+    assert "Many cameras cannot read a QR code this small" in visible_text(panel)
+    assert "This is a single QR code" in visible_text(panel)
     panel.larger.click()
     count = len(panel.view.codes)
     assert count > 1
-    assert f"Cycling through {count} QR codes" in told(panel)
+    assert f"Cycling through {count} QR codes" in visible_text(panel)
     with qtbot.waitSignal(panel.view.turned):
         pass
     second = panel._tiles.itemAt(1).widget()
@@ -74,7 +74,7 @@ def test_enlarging_a_qr_code_splits_it_into_a_series(panel, qtbot):
 
 def test_scan_dialog_suggests_alternatives_without_camera_support(show):
     dialog = show(ReadCodeDialog("Read a code", pytest.fail, None, with_camera=False))
-    assert "Cameras are supported only on Linux." in told(dialog)
+    assert "Cameras are supported only on Linux." in visible_text(dialog)
 
 
 def test_full_screen_qr_code_closes_on_key_press(panel, qtbot):
@@ -90,7 +90,7 @@ def test_qr_image_can_be_pasted(panel, dialog, qtbot):
     asked, given = dialog
     QGuiApplication.clipboard().clear()
     asked.paste.click()
-    assert "The clipboard does not contain an image." in told(asked)
+    assert "The clipboard does not contain an image." in visible_text(asked)
     panel.copy.click()
     with qtbot.waitSignal(asked.finished):
         QTest.keyClick(asked, Qt.Key.Key_V, Qt.KeyboardModifier.ControlModifier)
@@ -104,7 +104,7 @@ def test_handheld_scanner_input_is_read_and_triggers_no_button(dialog, qtbot):
     QTest.keyClicks(asked.cancel, first)
     QTest.keyClick(asked.cancel, Qt.Key.Key_Return)
     assert asked.isVisible()
-    assert f"Scanned 1 of {1 + len(others)} QR codes. Still missing: 2" in told(asked)
+    assert f"Scanned 1 of {1 + len(others)} QR codes. Still missing: 2" in visible_text(asked)
     with qtbot.waitSignal(asked.finished):
         for text in others:
             QTest.keyClicks(asked, text)
@@ -160,7 +160,7 @@ def test_qr_image_is_saved_without_overwriting(panel, stage):
     stage.choose(target)
     panel.save.click()
     assert read_picture(target.read_bytes()) == split(CONTENT).texts
-    assert "Image saved to" in told(panel)
+    assert "Image saved to" in visible_text(panel)
     stage.choose(target)
     panel.save.click()
     assert stage.dialog(QMessageBox).text() == "Cannot write the file"

@@ -12,7 +12,7 @@ from approver_gui.errors import RefusedError, WrongPassphraseError
 from approver_gui.text import say
 from approver_gui.ui.controls.dialogs import SecretField, TaskDialog, if_open
 from approver_gui.ui.controls.widgets import Label, button
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 TROUBLE = RefusedError(say("Not so"), say("It is so. " * 60), say("Do this. " * 30))
 ENTER = Qt.Key.Key_Return
@@ -52,7 +52,7 @@ def test_primary_button_is_disabled_and_explains_missing_fields(question):
     assert question.form.labelForField(question.name).buddy() is question.name
     message = "Still missing: Name"
     assert not question.primary.isEnabled()
-    assert message in told(question)
+    assert message in visible_text(question)
     assert question.primary.toolTip() == question.primary.accessibleDescription() == message
     question.findChildren(QLineEdit)[-1].setFocus()
     question.focusNextChild()
@@ -60,7 +60,7 @@ def test_primary_button_is_disabled_and_explains_missing_fields(question):
     assert heard.text() == message
     question.name.setText("user1")
     assert question.primary.isEnabled()
-    assert (message in told(question), question.primary.toolTip()) == (False, "")
+    assert (message in visible_text(question), question.primary.toolTip()) == (False, "")
 
 
 def test_busy_dialog_cannot_be_clicked_or_closed(named, qtbot):

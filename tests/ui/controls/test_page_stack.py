@@ -16,19 +16,19 @@ from approver_gui.ui.controls.page_stack import (
     scaled,
 )
 from approver_gui.ui.controls.widgets import Label
-from tests.ui.dressing import letters
+from tests.ui.dressing import scaled_font
 
 
 def test_opening_size_scales_with_font_and_is_limited_to_screen(qapp):
     window = QWidget()
     screen = window.screen().availableSize()
-    with letters(qapp, 1):
+    with scaled_font(qapp, 1):
         assert opening_size(window, 400, 300).toTuple() == (400, 300)
-    with letters(qapp, 1.5):
+    with scaled_font(qapp, 1.5):
         assert opening_size(window, 400, 300).toTuple() == (600, 450)
         largest = opening_size(window, 4000, 3000)
     assert largest.toTuple() == (screen.width(), screen.height() - TITLE_BAR)
-    with letters(qapp, 0.5):
+    with scaled_font(qapp, 0.5):
         assert scaled(16) == 16
 
 

@@ -5,7 +5,7 @@ from PySide6.QtWidgets import QPushButton
 
 from approver_gui.signing.messages import ApproverError, say
 from approver_gui.ui.controls.panels import MessageBar
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 
 def an_error(title: str) -> ApproverError:
@@ -22,7 +22,7 @@ def test_background_success_keeps_an_error_and_its_offer(qtbot):
     bar.offer("Try again", lambda: None)
     bar.add_done("Saved")
     assert (bar.accessibleName(), bar.property("panel")) == ("Not signed", "stop")
-    assert "Saved" in told(bar)
+    assert "Saved" in visible_text(bar)
     qtbot.waitUntil(
         lambda: [button.text() for button in buttons(bar)] == ["Try again", "Dismiss"]
     )
@@ -35,7 +35,7 @@ def test_background_error_stays_until_it_is_dismissed_or_its_cause_is_gone(qtbot
         bar.add_trouble(an_error("Cannot copy"))
     bar.show_done("Saved")
     bar.show_trouble(None)
-    assert [told(bar).count(text) for text in ("read", "copy", "Saved")] == [1, 1, 0]
+    assert [visible_text(bar).count(text) for text in ("read", "copy", "Saved")] == [1, 1, 0]
     bar.add_trouble(None, "drive")
     assert bar.accessibleName() == "Cannot copy"
     (dismiss,) = buttons(bar)

@@ -33,7 +33,7 @@ from approver_gui.ui.controls.widgets import (
     button_words,
     plain_tip,
 )
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 HOSTILE = "\u202eapproved\u2066 <b>bold</b> <img src='x'>\x07"
 
@@ -247,10 +247,10 @@ def test_digest_list_shows_comparison_words_for_each_entry(show):
     for count in (1, 2, 64, 3, 1):
         shown.show_digests(DIGESTS[:count])
         QCoreApplication.sendPostedEvents()
-        assert (DIGESTS[0].hex()[:4] in told(shown)) == (count == 1)
+        assert (DIGESTS[0].hex()[:4] in visible_text(shown)) == (count == 1)
         for number, digest in enumerate(DIGESTS[:count] if count > 1 else (), 1):
             words = to_pgp_words(digest)[:8]
-            assert "\n".join((f"entry {number}", " \u00b7 ".join(words))) in told(shown)
+            assert "\n".join((f"entry {number}", " \u00b7 ".join(words))) in visible_text(shown)
             assert f"Entry {number}, first words: {' '.join(words)}" in shown.accessibleName()
         stops = [
             w.accessibleName()
@@ -274,12 +274,12 @@ def test_error_shows_title_cause_and_hint_until_cleared(qtbot):
     assert bar.isHidden()
     bar.show_trouble(TROUBLE, about="re\u202equest.json")
     assert not bar.isHidden()
-    assert told(bar).splitlines() == [
+    assert visible_text(bar).splitlines() == [
         "re\\u{202e}quest.json: Cannot read the file",
         "/media/<b>\\u{202e}stick</b>: The medium was removed.",
         "Check the drive and open the file again.",
     ]
-    assert bar.accessibleName() == told(bar).splitlines()[0]
+    assert bar.accessibleName() == visible_text(bar).splitlines()[0]
     assert "Check the drive" in bar.accessibleDescription()
     bar.show_trouble(None)
     assert bar.isHidden()

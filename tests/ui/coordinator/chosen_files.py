@@ -5,8 +5,8 @@ from PySide6.QtWidgets import QMessageBox
 
 from tests.hsm.approvers import approved_sheet
 from tests.ui.coordinator.ceremony.test_request_screen import reply
-from tests.ui.findings import told
-from tests.ui.onlooker import use
+from tests.ui.findings import visible_text
+from tests.ui.onlooker import activate
 
 OLD = b"name,iban,amount\nAlba Ltd,DE89370400440532013000,9100.00\n"
 NEW = OLD.replace(b"9100", b"1900")
@@ -95,7 +95,7 @@ class ChosenFileWindow:
     def press(self, control) -> None:
         assert control.isVisible()
         self.stage.bot.waitUntil(control.isEnabled)
-        use(control)
+        activate(control)
         self.settle()
 
     def poll(self) -> None:
@@ -110,4 +110,4 @@ class ChosenFileWindow:
 
     @property
     def text(self) -> str:
-        return told(self.stage.window)
+        return visible_text(self.stage.window)

@@ -16,7 +16,7 @@ from approver_gui.keys.sealed import AUTHORITY
 from approver_gui.keys.store import KeyStore, no_keyring
 from tests.flows.executor.harness import USERS, ExecutorHost, now
 from tests.hsm.approvers import key_of
-from tests.keys.stand_ins import QUICK
+from tests.keys.stand_ins import FAST_ARGON2
 from tests.ui.coordinator.stage import CoordinatorStage
 
 
@@ -34,7 +34,7 @@ class ExecutorStage(CoordinatorStage):
 
     def setup_ports(self) -> SetupPorts:
         def store(folder: Path) -> KeyStore:
-            return KeyStore(folder, no_keyring, now, QUICK, AUTHORITY)
+            return KeyStore(folder, no_keyring, now, FAST_ARGON2, AUTHORITY)
 
         def aws(_choice: object) -> NoReturn:
             raise AssertionError("the cluster is embedded")

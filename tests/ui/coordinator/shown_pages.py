@@ -4,8 +4,8 @@
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
 from approver_gui.ui.coordinator.ceremony.ceremony_page import CeremonyPage
 from approver_gui.ui.coordinator.ceremony.operation_page import OperationPage
-from tests.ui.findings import column, told
-from tests.ui.onlooker import use
+from tests.ui.findings import column, visible_text
+from tests.ui.onlooker import activate
 
 
 class CoordinatorEnv:
@@ -32,7 +32,7 @@ class CoordinatorEnv:
         self.settle()
 
     def press(self, button) -> None:
-        use(button)
+        activate(button)
         self.settle()  # The final check runs in the background.
         self.confirm()
         self.settle()
@@ -100,7 +100,7 @@ class OperationPageDriver:
     def panel(self) -> str:
         """The text that describes the operation and any objections to it."""
         self.stage.settle()
-        return told(self.page.panel)
+        return visible_text(self.page.panel)
 
     @property
     def asked_for(self):

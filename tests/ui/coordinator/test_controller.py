@@ -29,7 +29,7 @@ from approver_gui.ui.coordinator.window import CoordinatorWindow, EndSessionDial
 from approver_gui.ui.help.window import AboutDialog, HelpWindow
 from approver_gui.ui.shell.settings_dialog import SettingsDialog
 from tests.ui.coordinator.stage import CoordinatorStage, ShownWindows
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 from tests.ui.onlooker import acts_of
 
 pytestmark = pytest.mark.long
@@ -125,7 +125,7 @@ def test_clicking_a_status_pill_opens_the_related_page_or_dialog(opened):
     opened.log_in()
     opened.window.who.click()
     dialog = opened.dialog(EndSessionDialog)
-    assert "There are no valid tokens, so nothing will be lost." in told(dialog)
+    assert "There are no valid tokens, so nothing will be lost." in visible_text(dialog)
     opened.press(dialog.primary)
     assert isinstance(opened.context.state, SignedOut)
     assert opened.acts()[-1] == "logged_out"
@@ -217,8 +217,8 @@ def test_lost_session_notice_is_shown_on_every_page_until_handled(seated):
     seated.turn_to(CLUSTER)
     lose(seated)
     assert controller.lost.isVisible()
-    assert "The session has ended" in told(controller.lost)
-    assert "Tokens that are no longer valid: 1." in told(controller.lost)
+    assert "The session has ended" in visible_text(controller.lost)
+    assert "Tokens that are no longer valid: 1." in visible_text(controller.lost)
     assert seated.window.cluster.accessibleName() == "no session"
     seated.turn_to(CEREMONY)
     assert controller.ceremony.isVisible()  # the ended ceremony stays visible
@@ -228,7 +228,7 @@ def test_lost_session_notice_is_shown_on_every_page_until_handled(seated):
     assert controller.ceremony.isVisible()
     assert not controller.lost.isVisible()
     lose(seated)
-    assert "Tokens that are no longer valid" not in told(controller.lost)
+    assert "Tokens that are no longer valid" not in visible_text(controller.lost)
     seated.lose_at(ListUsers)
     seated.press(controller.lost.again)  # The connection fails again.
     assert controller.connecting.trouble.isVisible()
@@ -240,7 +240,7 @@ def test_lost_session_notice_is_shown_on_every_page_until_handled(seated):
     lose(seated)
     assert controller.lost.isVisible()
     # earlier ones are not counted
-    assert "Tokens that are no longer valid: 1." in told(controller.lost)
+    assert "Tokens that are no longer valid: 1." in visible_text(controller.lost)
 
 
 def test_unhandled_errors_are_shown_and_window_keeps_running(opened):
@@ -280,10 +280,12 @@ def test_hanging_request_can_be_aborted_after_confirmation(seated):
     notice = seated.controller.waiting.notice
     command, since = seated.context.asked
     assert command == "user list"
-    assert told(notice).startswith(f"Waiting for the cluster since {time_of_day(since)}")
-    assert "user list" in told(notice)
+    assert visible_text(notice).startswith(
+        f"Waiting for the cluster since {time_of_day(since)}"
+    )
+    assert "user list" in visible_text(notice)
     notice.ask.click()
-    assert "invalidates its tokens" in told(notice)
+    assert "invalidates its tokens" in visible_text(notice)
     notice.stay.click()
     assert not notice.really.isVisible()
     notice.ask.click()
@@ -342,7 +344,7 @@ def test_closing_with_live_token_asks_for_confirmation(seated):
     seated.request()
     assert not seated.window.close()
     dialog = seated.dialog(EndSessionDialog)
-    assert "Valid tokens that will be lost: 1" in told(dialog)
+    assert "Valid tokens that will be lost: 1" in visible_text(dialog)
     dialog.cancel.click()
     assert seated.window.isVisible()
     assert seated.state.live()
@@ -358,7 +360,7 @@ def test_closing_during_request_warns_and_does_not_wait(seated):
     assert seated.reached.wait(60)
     assert not seated.window.close()
     dialog = seated.dialog(EndSessionDialog)
-    assert "The cluster has not responded yet." in told(dialog)
+    assert "The cluster has not responded yet." in visible_text(dialog)
     dialog.primary.click()
     seated.bot.waitUntil(lambda: not seated.window.isVisible())
     assert seated.sessions[0].is_closed

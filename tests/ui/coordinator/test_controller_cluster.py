@@ -12,7 +12,7 @@ from approver_gui.hsm.requests import DescribeHsms, ExportPublicKey
 from approver_gui.ui.controls.cluster_badge import ClusterBadgeLabel
 from approver_gui.ui.coordinator.cluster.cluster_page import ClusterNameDialog, shade
 from approver_gui.ui.coordinator.window import EndSessionDialog
-from tests.flows.cluster_harness import answering
+from tests.flows.cluster_harness import alter_response
 
 pytestmark = pytest.mark.long
 
@@ -20,7 +20,7 @@ WAY = Local(cluster_id="cluster-abc")
 
 
 def as_cluster(letter: str):
-    return answering(
+    return alter_response(
         lambda hsms: tuple(
             replace(hsm, serial_number=f"3.0{letter}{at}") for at, hsm in enumerate(hsms)
         )
@@ -122,7 +122,7 @@ def test_changed_public_key_is_trusted_only_after_confirmation(stage):
     stage.settle()
     page = stage.controller.operation
     other = public_key(stage.context.flow.ask, stage.a_signing("free-key"), stage.state.survey)
-    stage.backstage.troubles[ExportPublicKey] = answering(lambda _pem: other)
+    stage.backstage.troubles[ExportPublicKey] = alter_response(lambda _pem: other)
     stage.controller.new_operation()
     page.sign.key.setCurrentIndex(0)
     page.sign.take(stage.lay(b"data", "a.json"))

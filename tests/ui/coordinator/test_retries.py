@@ -17,7 +17,7 @@ from approver_gui.ui.coordinator.controller import CEREMONY, CLUSTER, EVIDENCE
 from tests.ui.coordinator.ceremony.test_batch_page import BatchPageDriver
 from tests.ui.coordinator.ceremony.test_objections import rejected
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
 
@@ -130,7 +130,7 @@ def test_lost_session_has_one_message_and_one_button_until_the_login(seated, ste
     assert not seated.dialogs(QMessageBox)
     for tab in (CLUSTER, CEREMONY):
         seated.turn_to(tab)
-        assert told(seated.window).count("The session has ended") == 1
+        assert visible_text(seated.window).count("The session has ended") == 1
         buttons = [it for it in seated.window.findChildren(QPushButton) if it.isVisible()]
         logins = [it for it in buttons if it.text().startswith(("Log in", "Connect"))]
         assert logins == [controller.lost.again]
@@ -140,7 +140,7 @@ def test_lost_session_has_one_message_and_one_button_until_the_login(seated, ste
     seated.log_in()
     for tab in (CLUSTER, CEREMONY):
         seated.turn_to(tab)
-        assert "has ended" not in told(seated.window)
+        assert "has ended" not in visible_text(seated.window)
 
 
 def test_backup_reminder_waits_until_no_token_is_live(coordinator_ui):

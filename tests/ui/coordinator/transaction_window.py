@@ -5,7 +5,7 @@ from approver_gui.coins.secp256k1 import public_key_of
 from approver_gui.flows.ceremony.operations import KeyKind, KeyName, MakeKey, NewKeyConfig
 from tests.coins.wallet import bitcoin_payment
 from tests.hsm.approvers import approved_sheet
-from tests.ui.onlooker import use
+from tests.ui.onlooker import activate
 
 
 class TransactionWindow:
@@ -57,7 +57,7 @@ class TransactionWindow:
     def press(self, button) -> None:
         assert button.isVisible()
         assert button.isEnabled()
-        use(button)
+        activate(button)
         self.settle()
 
     def settle(self) -> None:

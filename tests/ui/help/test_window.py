@@ -21,7 +21,7 @@ from approver_gui.ui.help.topics import TOPICS, current_topic
 from approver_gui.ui.help.window import HelpWindow
 from approver_gui.ui.shell.settings_dialog import SettingsDialog
 from tests.builders import a_service_token
-from tests.flows.approving.operation import lay
+from tests.flows.approving.operation import write_token
 
 ENGLISH = Manual("en")
 LANGUAGES = pytest.mark.parametrize("language", ["en", "de"])
@@ -299,5 +299,5 @@ def test_topic_of_a_review_depends_on_its_sheet(approver, tmp_path):
     assert current_topic(approver.window) == "approver#sign-a-token"
     approver.reject()
     (folder := tmp_path / "operation").mkdir()
-    approver.take(lay(folder))
+    approver.take(write_token(folder))
     assert current_topic(approver.window) == "approver#what-a-sheet-adds"

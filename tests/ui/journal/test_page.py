@@ -20,7 +20,7 @@ from approver_gui.settings import AppFolders
 from approver_gui.text import to_pgp_words
 from approver_gui.ui.journal.page import ArchiveJournalDialog, JournalPage, SealDialog
 from tests.keys.stand_ins import Clock
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
 
@@ -98,14 +98,14 @@ def test_verified_journal_shows_the_comparison_words_of_its_last_seal(page, book
     with book.path.open("ab") as file:
         file.write(b'{"act":"tok')  # an incomplete line does not break the chain
     read(page, qtbot)
-    assert "Incomplete lines found and kept: 1." in told(page)
+    assert "Incomplete lines found and kept: 1." in visible_text(page)
     assert page.chain.property("panel") == "good"
 
 
 def test_empty_journal_explains_how_first_entry_is_created(qtbot, tmp_path):
     with showing(Journal(tmp_path / "j", Clock()), qtbot) as page:
-        assert "The journal is empty" in told(page)
-        assert "Journal verified: 0 entries." in told(page)
+        assert "The journal is empty" in visible_text(page)
+        assert "Journal verified: 0 entries." in visible_text(page)
 
 
 def test_progress_bar_is_shown_while_reading(page, qtbot):
@@ -121,7 +121,7 @@ def test_unreadable_journal_is_not_shown_as_verified(page, book, qtbot):
     book.path.unlink()
     book.path.mkdir()
     read(page, qtbot)
-    assert "The journal cannot be read" in told(page.trouble)
+    assert "The journal cannot be read" in visible_text(page.trouble)
     assert not page.chain.isVisible()
     book.path.rmdir()
     read(page, qtbot)
@@ -146,11 +146,11 @@ def test_filter_matches_all_words_and_persists_after_reload(page, book, qtbot):
         QTest.keyClicks(page.filter, typed)
         qtbot.waitUntil(lambda: not page.worker.is_busy)
         assert _column(page, 0) == numbers, typed
-        assert ("No entry matches the filter." in told(page)) == (not numbers)
+        assert ("No entry matches the filter." in visible_text(page)) == (not numbers)
     book.record("token_rejected", reason="Twice")
     read(page, qtbot)
     assert _column(page, 0) == ["4", "3"]
-    assert "Entries found: 2." in told(page)
+    assert "Entries found: 2." in visible_text(page)
 
 
 @pytest.mark.usefixtures("berlin")
@@ -216,7 +216,7 @@ def test_journal_export_never_overwrites_a_file(page, book, stage, qtbot):
     stage.choose(target)
     page.export_button.click()
     qtbot.waitUntil(lambda: not page.worker.is_busy)
-    assert "will not be overwritten" in told(page.trouble)
+    assert "will not be overwritten" in visible_text(page.trouble)
     assert target.read_bytes() == b"mine"
     assert page.chain.isVisible()
 
@@ -252,7 +252,7 @@ def test_saved_seal_verifies_the_journal_up_to_the_sealed_entry(page, book, qtbo
 def test_unknown_and_invalid_seals_are_reported(page, qtbot, typed, said, panel):
     asked = _compare(page, typed)
     qtbot.waitUntil(asked.trouble.isVisible)
-    assert said in told(asked)
+    assert said in visible_text(asked)
     assert page.chain.property("panel") == panel
     assert page.aside.isVisible() == (panel == "stop")
     asked.close()
@@ -270,7 +270,7 @@ def test_broken_chain_names_the_line_and_offers_to_archive_journal(page, book, q
     assert len(_column(page, 0)) == 3
     page.aside.click()
     asked = _asked(page, ArchiveJournalDialog)
-    assert "Keep it as evidence" in told(asked)
+    assert "Keep it as evidence" in visible_text(asked)
     hidden = book.path.rename(book.path.with_suffix(".hidden"))
     asked.primary.click()
     qtbot.waitUntil(asked.trouble.isVisible)  # the action can then be retried

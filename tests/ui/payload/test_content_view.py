@@ -37,7 +37,7 @@ from tests.payloads.real_life import (
     to_be_signed,
 )
 from tests.pki.test_drafts import STRANGER, certificate, crl
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
 
@@ -190,7 +190,7 @@ def test_table_returns_to_its_layout_when_enlarged_text_is_reduced_again(
 def test_comparison_columns_are_hidden_if_there_are_no_earlier_payments(review):
     view, _warnings = review(payments(SUPPLIERS))
     assert not {"Change", "Usual"} & {item.title for item in view.table.rows.columns}
-    assert "no earlier payments to compare these with" in told(view)
+    assert "no earlier payments to compare these with" in visible_text(view)
     assert view.is_accepted
     assert not view.acknowledgement()
 
@@ -273,7 +273,7 @@ def test_list_can_be_sorted_searched_and_filtered(review):
     assert column(view, "Amount")[:3] == ["1,500.00", "1,450.00", "1,400.00"]
     view.search.setText(iban(7)[:4].lower() + " " + iban(7)[4:])
     assert column(view, "Payee") == ["Person 7"]
-    assert "Matching rows: 1 of 30" in told(view)
+    assert "Matching rows: 1 of 30" in visible_text(view)
     view.search.clear()
     view.flagged_rows.click()
     assert (view.flagged_rows.text(), column(view, "Payee")) == ("Flagged 1", ["Person 30"])
@@ -283,7 +283,7 @@ def test_csv_total_row_is_left_out_of_the_payment_list_but_available_in_the_deta
     view, _warnings = review(as_csv(staff(3)) + b"Total,,300.00,EUR\n")
     assert len(column(view, "Payee")) == 3
     view.details.click()
-    assert "Table" in told(view.sections)
+    assert "Table" in visible_text(view.sections)
 
 
 def test_crl_is_shown_as_a_table_and_a_certificate_as_sections(review):
@@ -314,7 +314,7 @@ def test_operation_without_a_payload_shows_every_argument(flow, show, operation)
     view.show_content(attached)
     assert "x" in str(overview(attached).headline)
     assert operation_facts(attached)
-    assert all(value in told(view) for _name, value in arguments)
+    assert all(value in visible_text(view) for _name, value in arguments)
 
 
 @pytest.mark.parametrize(

@@ -31,7 +31,7 @@ from approver_gui.ui.practice.guide import PracticeEndDialog
 from approver_gui.ui.practice.lesson import LessonAction
 from approver_gui.ui.practice.screen import halves
 from tests.builders import a_file, a_registration_token
-from tests.flows.approving.operation import lay
+from tests.flows.approving.operation import write_token
 from tests.flows.harness import pem_of
 from tests.keys.stand_ins import a_key, secret
 
@@ -362,7 +362,7 @@ def test_practice_refuses_real_files_even_in_its_own_folder(request, mode):
     )
     registration = folder / "registration.json"
     registration.write_bytes(a_file(a_registration_token()))
-    for path in (lay(folder), folder / "request.sheet.json", registration):
+    for path in (write_token(folder), folder / "request.sheet.json", registration):
         with pytest.raises(RefusedError, match="not part of the practice"):
             flow.open(path)
     player.page.open_files([registration])

@@ -39,14 +39,16 @@ from approver_gui.ui.rehearsal.window_driver import (
 )
 from tests.builders import a_file, a_service_token
 from tests.flows.evidence.test_receipt import PAYLOAD, SAMPLES
-from tests.keys.stand_ins import QUICK, no_box
+from tests.keys.stand_ins import FAST_ARGON2, raise_no_keyring
 
 
 def now() -> datetime:
     return datetime.now(UTC)
 
 
-PROPS = RehearsalFiles(lambda folder: KeyStore(folder, no_box, now, QUICK), now, cost=QUICK)
+PROPS = RehearsalFiles(
+    lambda folder: KeyStore(folder, raise_no_keyring, now, FAST_ARGON2), now, cost=FAST_ARGON2
+)
 
 # --- Waiting ---
 

@@ -13,7 +13,7 @@ from approver_gui.settings import LONGEST_IDLE_LOCK_S, SHORTEST_IDLE_LOCK_S
 from approver_gui.ui.controls.theme import DARK, LIGHT, colours, set_appearance
 from approver_gui.ui.help.window import AboutDialog
 from approver_gui.ui.shell.settings_dialog import SettingsDialog
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 
 @pytest.fixture
@@ -70,8 +70,8 @@ def _press(window, label: str) -> None:
 
 def test_about_dialog_copies_diagnostics_without_the_home_folder(show):
     dialog = show(AboutDialog(None))
-    assert f"Version {__version__}" in told(dialog)
-    assert "no network code" in told(dialog)
+    assert f"Version {__version__}" in visible_text(dialog)
+    assert "no network code" in visible_text(dialog)
     dialog.copy.click()
     copied = QGuiApplication.clipboard().text()
     assert f"Approver GUI {__version__}\n" in copied

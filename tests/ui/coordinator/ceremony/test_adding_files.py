@@ -30,7 +30,7 @@ from approver_gui.ui.coordinator.ceremony.adding_files import (
     FileImporter,
 )
 from tests.builders import NOW, a_file, a_registration_token
-from tests.flows.cluster_harness import CoordinatorHarness, a_who
+from tests.flows.cluster_harness import CoordinatorHarness, a_user_ref
 from tests.hsm.approvers import approved
 
 
@@ -181,7 +181,7 @@ def test_event_log_starts_with_the_token_request_or_the_direct_operation(coordin
     assert first.at == ceremony.requested_at
     assert str(first.words).startswith("Token issued: ")
     stage = Executed(Receipt(NOW, say("It was done.")))
-    run = DirectOperation("an id", coordinator.a_signing(), a_who(), NOW, stage)
+    run = DirectOperation("an id", coordinator.a_signing(), a_user_ref(), NOW, stage)
     begun = "Started immediately: no approvals are needed."
     assert told(first_events(run)) == [begun, "It was done."]
 

@@ -8,7 +8,7 @@ import pytest
 from approver_gui.flows.ceremony.payload import MAX_KEPT_BYTES
 from approver_gui.payloads.preview import Coverage
 from tests.ui.coordinator.shown_pages import OperationPageDriver
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
 
@@ -28,12 +28,14 @@ def test_preview_shows_payload_warnings_before_sending(operation_ui):
 def test_preview_says_what_approvers_need_for_a_large_file(operation_ui):
     preview = operation_ui.page.approver_preview
     operation_ui.take(bytes(MAX_KEPT_BYTES + 1), "disk.img")
-    assert "not sent with a token: disk.img. Approvers need the author's" in told(preview)
-    assert told(operation_ui.page).count("16 MiB") == 1
+    assert "not sent with a token: disk.img. Approvers need the author's" in visible_text(
+        preview
+    )
+    assert visible_text(operation_ui.page).count("16 MiB") == 1
     assert preview.checksum.isVisible()
-    assert "missing" not in told(preview)
+    assert "missing" not in visible_text(preview)
     operation_ui.take(b"{}", "small.json")
-    assert "not sent" not in told(preview)
+    assert "not sent" not in visible_text(preview)
 
 
 def test_binary_file_is_shown_as_its_checksum_until_more_is_requested(operation_ui):
@@ -53,7 +55,7 @@ def test_binary_file_is_shown_as_its_checksum_until_more_is_requested(operation_
 def test_checksum_does_not_hide_a_warning(operation_ui):
     operation_ui.take(bytes(range(256)), "payments.xml")
     assert operation_ui.page.approver_preview.checksum.isVisible()
-    assert "its content is of a different type" in told(operation_ui.page)
+    assert "its content is of a different type" in visible_text(operation_ui.page)
 
 
 def test_review_is_the_main_button_if_the_keys_last_operation_had_one(coordinator_ui):
@@ -81,7 +83,7 @@ def test_review_is_the_main_button_after_a_reviewed_admin_operation(coordinator_
     coordinator_ui.backstage.raise_m()
     page = OperationPageDriver(coordinator_ui, "admin").page
     page.create_user.username.setText("carol")
-    assert "carol still has to register a key" in told(page)
+    assert "carol still has to register a key" in visible_text(page)
     assert page.review.property("role") != "primary"
     coordinator_ui.press(page.review)
     assert page.review.property("role") == "primary"
@@ -91,7 +93,7 @@ def test_preview_shows_a_digest_in_hex_even_if_it_is_valid_text(operation_ui):
     preview = operation_ui.page.approver_preview
     operation_ui.page.sign.is_digest.setChecked(True)
     operation_ui.take(b"abcd" * 8, "digest.bin")
-    assert "6162 6364" in told(preview)
+    assert "6162 6364" in visible_text(preview)
     assert preview.preview.enclosed.picture.coverage is Coverage.NONE
 
 

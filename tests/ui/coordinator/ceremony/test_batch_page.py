@@ -23,7 +23,7 @@ from tests.flows.cluster_harness import ecdsa
 from tests.hsm.approvers import approved_sheet
 from tests.pki.foreign_drafts import certificate_of, crl_draft
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
-from tests.ui.findings import column, told
+from tests.ui.findings import column, visible_text
 
 pytestmark = pytest.mark.long
 
@@ -129,7 +129,7 @@ def test_token_requests_can_be_stopped_and_resumed(batch_ui, coordinator_ui):
 def test_lost_session_stops_token_requests_and_is_reported(batch_ui, coordinator_ui):
     coordinator_ui.lose_at(GenerateToken)
     batch_ui.begin_all()
-    assert "The session has ended" in told(batch_ui.page.trouble)
+    assert "The session has ended" in visible_text(batch_ui.page.trouble)
     assert batch_ui.statuses == ["not requested yet"] * 3
     assert not batch_ui.bar.again.isVisible()  # hidden until the next login
 
@@ -221,7 +221,7 @@ def test_saved_crls_that_share_a_number_are_reported(batch_ui, coordinator_ui):
     batch_ui.press(coordinator_ui.dialog(SaveBatchDialog).primary)
     assert batch_ui.page.unsaved() == 0
     problem = "a.crl and b.crl are different CRLs with the same number, 4."
-    assert problem in told(batch_ui.page.trouble)
+    assert problem in visible_text(batch_ui.page.trouble)
 
 
 def test_batch_signed_without_approvals_has_no_close_button(batch_ui, coordinator_ui):
@@ -241,7 +241,7 @@ def test_expired_batch_tokens_cannot_be_sent_to_approvers(batch_ui, coordinator_
     batch_ui.page.tick()
     batch_ui.settle()
     batch_ui.press(dialog.primary)
-    assert "No valid tokens remain" in told(dialog.trouble)
+    assert "No valid tokens remain" in visible_text(dialog.trouble)
     dialog.close()
 
 
@@ -269,5 +269,5 @@ def test_error_that_ends_a_batch_does_not_replace_another(coordinator_ui):
 
     page.execution.batches._end(page.board.chosen, RefusedError(say("Batch halted"), *rest))
 
-    assert "Signature not saved" in told(page.trouble)
-    assert "Batch halted" in told(page.trouble)
+    assert "Signature not saved" in visible_text(page.trouble)
+    assert "Batch halted" in visible_text(page.trouble)

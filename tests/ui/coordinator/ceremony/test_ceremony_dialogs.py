@@ -20,7 +20,7 @@ from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import (
 )
 from approver_gui.ui.coordinator.context import FolderWatch
 from tests.flows.cluster_harness import DOCUMENT
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 
 class SendDialogDriver:
@@ -77,16 +77,16 @@ def test_token_is_copied_unchanged_to_several_drives_and_read_back(send_ui, coor
     dialog = send_ui.open()
     assert dialog.primary.text() == "Copy the token to stick"
     assert send_ui.copy(dialog, coordinator_ui.folder / "gone") == set()
-    assert "Cannot write the file" in told(dialog.trouble)
+    assert "Cannot write the file" in visible_text(dialog.trouble)
     assert send_ui.copy(dialog, coordinator_ui.stick) == send_ui.everything
-    assert "checked by reading it back" in told(dialog.result_panel)
+    assert "checked by reading it back" in visible_text(dialog.result_panel)
     compared = comparison_digest(send_ui.ceremony.token, send_ui.ceremony.sheet)
     assert dialog.digest.words == to_pgp_words(compared)[:8]
     assert dialog.cancel.text() == "Close"
     assert "token_handed_out" in coordinator_ui.acts()
     send_ui.copy(dialog, coordinator_ui.stick)
     assert len(list(coordinator_ui.stick.glob("*/[!.]*"))) == 3
-    assert "An identical token file already exists" in told(dialog.result_panel)
+    assert "An identical token file already exists" in visible_text(dialog.result_panel)
     (other := coordinator_ui.folder / "other").mkdir()
     dialog.payload.setChecked(False)  # the payload can be omitted
     assert send_ui.copy(dialog, other) == send_ui.everything - {DOCUMENT}
@@ -120,7 +120,7 @@ def test_send_dialog_is_disabled_when_its_token_is_no_longer_valid(send_ui, coor
     assert dialog.primary.isEnabled()
     dialog.end(send_ui.ceremony.id)
     assert not dialog.primary.isEnabled()
-    assert "The token is no longer valid" in told(dialog)
+    assert "The token is no longer valid" in visible_text(dialog)
 
 
 def test_read_aloud_dialog_shows_comparison_words_first_in_large_type(coordinator_ui):
@@ -135,11 +135,11 @@ def test_read_aloud_dialog_shows_comparison_words_first_in_large_type(coordinato
         aloud.which.setCurrentIndex(at)
         coordinator_ui.settle()
         assert aloud.hex.text() == grouped_hex(digest)
-        lines = told(aloud).split("\n")
+        lines = visible_text(aloud).split("\n")
         assert [line for line in lines if line.isalpha()] == list(to_pgp_words(digest))
         assert aloud.accessibleDescription() == " ".join(to_pgp_words(digest))
     assert aloud.which.currentText() == "SHA-256 of payment-0042.json"
-    assert "once with key release-key" in told(aloud)
+    assert "once with key release-key" in visible_text(aloud)
     least = SCALE * aloud.font().pointSizeF() - 0.1
     labels = (label for label in aloud.findChildren(Label) if label.isVisible())
     assert sum(label.font().pointSizeF() >= least for label in labels) == 33  # digits, 32 words

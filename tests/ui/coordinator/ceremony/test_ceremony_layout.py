@@ -20,7 +20,7 @@ from approver_gui.keys.roster import dump
 from approver_gui.ui.coordinator.ceremony.ceremony_page import CeremonyPage
 from tests.flows.cluster_harness import a_roster
 from tests.hsm.approvers import approved_sheet
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 MOST_WORDS = 60
 MOST_BUTTONS = 6
@@ -78,7 +78,7 @@ def test_each_step_of_an_honest_ceremony_is_short_and_has_one_main_button(stage)
     place = page.view.act.geometry()
     stage.press(page.view.send_button)
     assert_calm(page, "Add files...", most_words=70)
-    assert "Drop or paste replies here" in told(page)
+    assert "Drop or paste replies here" in visible_text(page)
     assert page.view.box.watch.currentText() == "stick"
     approve(stage, page)
     assert_calm(page, "Sign with release-key")

@@ -26,9 +26,16 @@ from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import (
 )
 from approver_gui.ui.coordinator.ceremony.ceremony_page import CeremonyPage
 from approver_gui.ui.coordinator.ceremony.receipt_code_dialog import ReceiptCodeDialog
-from tests.flows.cluster_harness import a_roster, answering, before, ecdsa, refused, word
+from tests.flows.cluster_harness import (
+    a_roster,
+    alter_response,
+    ecdsa,
+    fail_before,
+    hsm_refusal,
+    password_of,
+)
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
-from tests.ui.findings import HOSTILE_NAME, SHOWN_NAME, told
+from tests.ui.findings import HOSTILE_NAME, SHOWN_NAME, visible_text
 from tests.ui.onlooker import drop_on
 
 
@@ -47,7 +54,7 @@ def signed(at) -> CoordinatorEnv:
 
 def test_new_ceremony_page_shows_the_approvals_needed_and_the_time_left(at):
     view, outcome = at.page.view, at.page.outcome
-    assert told(at.page._views) == ""
+    assert visible_text(at.page._views) == ""
     assert not at.page.ceremony_list.isVisible()
     for button in (view.act, outcome.again):
         button.clicked.emit()  # does nothing without a ceremony
@@ -75,10 +82,12 @@ def test_new_ceremony_page_shows_the_approvals_needed_and_the_time_left(at):
     assert view.phrase.words == to_pgp_words(sha256(ceremony.sheet.body).digest())[:8]
     assert view.phrase.other.isVisible()
     view.phrase.other.click()
-    assert b64encode(ceremony.token.digest).decode()[:24] in "".join(told(view.phrase).split())
-    assert f"ID in the journal: {ceremony.id}" not in told(view)
+    assert b64encode(ceremony.token.digest).decode()[:24] in "".join(
+        visible_text(view.phrase).split()
+    )
+    assert f"ID in the journal: {ceremony.id}" not in visible_text(view)
     view.open_details.trigger()
-    assert f"ID in the journal: {ceremony.id}" in told(view)
+    assert f"ID in the journal: {ceremony.id}" in visible_text(view)
     digest = ceremony.token.digest.hex()
     assert f"Token issued: {digest[:4]} {digest[4:8]} ..." == at.happened[0]
     at.page.show_ceremony("no such")
@@ -87,7 +96,7 @@ def test_new_ceremony_page_shows_the_approvals_needed_and_the_time_left(at):
     cluster_state = at.stage.state.survey
     leaky = tuple(replace(key, is_extractable=True) for key in cluster_state.keys)
     at.stage.context._take(replace(at.stage.state, survey=replace(cluster_state, keys=leaky)))
-    assert "can be wrapped and exported from the HSMs" not in told(view)
+    assert "can be wrapped and exported from the HSMs" not in visible_text(view)
 
 
 def test_payload_can_be_viewed_during_the_ceremony(at):
@@ -95,7 +104,7 @@ def test_payload_can_be_viewed_during_the_ceremony(at):
     at.settle()
     at.press(at.page.view.view_content)
     (dialog,) = at.stage.dialogs(ContentDialog)
-    assert "payment-0042.json" in told(dialog)
+    assert "payment-0042.json" in visible_text(dialog)
 
 
 def test_pasted_approval_is_counted_and_invalid_text_is_shown_in_the_problem_list(at):
@@ -106,7 +115,7 @@ def test_pasted_approval_is_counted_and_invalid_text_is_shown_in_the_problem_lis
         at.settle()
     assert view.headline.text() == "1 of 2 approvals"
     assert not view.event_table.isVisible()
-    assert "Pasted text" in told(view.problems)
+    assert "Pasted text" in visible_text(view.problems)
 
 
 def test_countdown_updates_and_names_source_of_deadline(at):
@@ -172,7 +181,7 @@ def test_missing_required_person_is_reported(at):
     at.stage.places.roster_file.write_bytes(dump(replace(roster, policy=policy)))
     ceremony = at.begin()
     at.add(("a.json", at.stage.signed_by(ceremony, "user1", "user2")))
-    assert "An approval from Person user3 is still missing." in told(at.page.view)
+    assert "An approval from Person user3 is still missing." in visible_text(at.page.view)
     assert at.page.view.act.accessibleDescription() == "1 approval missing"
     assert not at.page.view.act.isEnabled()
 
@@ -266,9 +275,9 @@ def test_cancelling_needs_confirmation_and_ended_ceremony_can_be_closed(at):
     assert at.ending.name == "void"
     assert at.ending.reason is VoidReason.GIVEN_UP
     assert at.page.outcome.headline.text() == "Cancelled. Nothing was executed."
-    at.stage.backstage.troubles[GenerateToken] = before(refused())
+    at.stage.backstage.troubles[GenerateToken] = fail_before(hsm_refusal())
     at.press(at.page.outcome.again)
-    assert "The cluster refused the request" in told(at.page.trouble)
+    assert "The cluster refused the request" in visible_text(at.page.trouble)
     at.page.show_ceremony(at.page.board.chosen)
     assert not at.page.trouble.isVisible()
     at.press(at.page.outcome.away)
@@ -282,7 +291,7 @@ def test_retry_is_not_offered_if_operation_password_was_wiped(coordinator_ui):
     page = coordinator_ui.show(CeremonyPage(coordinator_ui.context, tuple))
     for operation, is_offered in (
         (DeleteUserOperation("user3", Role.CRYPTO_USER), True),
-        (CreateUserOperation("user9", Role.CRYPTO_USER, word("user9")), False),
+        (CreateUserOperation("user9", Role.CRYPTO_USER, password_of("user9")), False),
     ):
         coordinator_ui.context.do(lambda flow: flow.delete_tokens())
         ceremony = coordinator_ui.request(operation)
@@ -326,13 +335,13 @@ def test_signature_is_shown_in_each_format_and_can_be_saved(signed):
     signed.press(outcome.save)
     signed.stage.when_modal(QFileDialog, insist)
     signed.press(outcome.save)
-    assert "Cannot write the file" in told(signed.page.trouble)
+    assert "Cannot write the file" in visible_text(signed.page.trouble)
     assert taken.read_bytes() == b"older"
     path = signed.stage.stick / "a.sig"
     signed.stage.choose(path)
     signed.press(outcome.save)
     assert path.read_bytes() == forms.raw
-    assert "Saved as a.sig" in told(outcome.notice)
+    assert "Saved as a.sig" in visible_text(outcome.notice)
     assert outcome.notice.toolTip() == str(path)
     assert "read back and compared" in signed.happened[0]
     asked: list[str] = []
@@ -343,7 +352,7 @@ def test_signature_is_shown_in_each_format_and_can_be_saved(signed):
 
 def test_unverified_signature_is_not_reported_as_success(at):
     at.ready()
-    at.stage.backstage.troubles[Sign] = answering(
+    at.stage.backstage.troubles[Sign] = alter_response(
         lambda response: Signature(response.key_reference, bytes(len(response.signature)))
     )
     at.press(at.page.view.act)
@@ -360,7 +369,7 @@ def test_operation_that_needs_no_approvals_is_shown_without_a_ceremony(at):
     at.do(lambda flow: flow.run(signing))
     assert outcome.headline.text() == "Signed and verified"
     outcome.details.set_open(True)
-    assert "ID in the journal: " in told(outcome)
+    assert "ID in the journal: " in visible_text(outcome)
     assert not outcome.away.isVisible()
     outcome.again.clicked.emit()
     at.settle()
@@ -399,5 +408,5 @@ def test_showing_the_receipt_as_qr_codes_completes_the_last_step(signed):
     assert dialog.code.view.codes
     dialog.close()
     assert outcome.steps.marks[-1] == "good"
-    assert "shown as a QR code" in told(outcome.whereabouts)
+    assert "shown as a QR code" in visible_text(outcome.whereabouts)
     assert outcome.save_receipt.isVisible()

@@ -34,7 +34,7 @@ from approver_gui.ui.coordinator.ceremony.ceremony_parts import (
     ProblemPanels,
     approver_lines,
 )
-from tests.ui.findings import HOSTILE_NAME, MARKUP, SHOWN_NAME, told
+from tests.ui.findings import HOSTILE_NAME, MARKUP, SHOWN_NAME, visible_text
 
 LOG = CeremonyEventLog()
 
@@ -79,7 +79,7 @@ def test_approvers_are_shown_as_waiting_until_ceremony_ends(seats, lines_of, cer
     seats.show_lines(lines_of(ceremony, LOG))
     names = [card.name.accessibleName() for card in seats.cards]
     assert names == ["user1 (you)", "user2", "user3"]
-    assert "No reply" in told(seats.cards[0])
+    assert "No reply" in visible_text(seats.cards[0])
     assert seats.cards[1].status.mark == "waiting"
     assert seats.cards[1].accessibleName() == "user2: No reply"
     dead = replace(ceremony, stage=TokenUnusable(VoidReason.EXPIRED, say("Over.")))
@@ -97,8 +97,8 @@ def test_approval_card_shows_time_and_whether_sheet_was_signed(
     at = ceremony.requested_at + timedelta(seconds=149)
     seats.show_lines(lines_of(ceremony, CeremonyEventLog(approved_at={"user2": at})))
     _asker, second, third = seats.cards
-    assert "Approved 12:02:29" in told(second)
-    assert "Signed only the token" in told(second)
+    assert "Approved 12:02:29" in visible_text(second)
+    assert "Signed only the token" in visible_text(second)
     assert third.accessibleName() == "user3: Approved"
     assert [card.status.mark for card in seats.cards] == ["waiting", "doubt", "good"]
 
@@ -110,24 +110,24 @@ def test_approver_card_shows_why_an_approval_was_refused(
     coordinator_ui.do(lambda flow: flow.add(ceremony.id, [("a.json", wrong)]))
     seats.show_lines(lines_of(coordinator_ui.state.ceremonies[-1], LOG))
     third = seats.cards[2]
-    assert "Not accepted" in told(third)
-    assert "This signature is listed under user3" in told(third)
-    assert "Ask user2 to sign again under their own name" in told(third)
+    assert "Not accepted" in visible_text(third)
+    assert "This signature is listed under user3" in visible_text(third)
+    assert "Ask user2 to sign again under their own name" in visible_text(third)
 
 
 def test_rows_show_who_reviewed_the_request(seats, lines_of, ceremony):
     seats.show_lines(lines_of(ceremony, LOG, {"user2": ceremony.requested_at}))
-    assert "Reviewed, not confirmed" in told(seats.cards[1])
-    assert "No reply" in told(seats.cards[2])
+    assert "Reviewed, not confirmed" in visible_text(seats.cards[1])
+    assert "No reply" in visible_text(seats.cards[2])
 
 
 def test_card_explains_why_user_cannot_approve(seats, lines_of, ceremony):
     policy = Policy(needed=2, excludes_requester=True)
     voters = (keyless("aaa"), *ceremony.tally.voters)
     seats.show_lines(lines_of(counted(ceremony, *voters, policy=policy), LOG))
-    assert "The policy does not allow the requester to approve" in told(seats.cards[0])
+    assert "The policy does not allow the requester to approve" in visible_text(seats.cards[0])
     assert seats.cards[-1].name.accessibleName() == "aaa"
-    assert "Public key unknown" in told(seats.cards[-1])
+    assert "Public key unknown" in visible_text(seats.cards[-1])
 
 
 def test_approver_cards_escape_names_and_are_limited_in_number(seats, lines_of, ceremony):
@@ -137,10 +137,10 @@ def test_approver_cards_escape_names_and_are_limited_in_number(seats, lines_of, 
     crowd = [keyless(f"user{n}") for n in range(MAX_SEATS + 6)]
     seats.show_lines(lines_of(counted(ceremony, *crowd), LOG))
     assert len(seats.cards) == MAX_SEATS
-    assert "and 6 more" in told(seats)
+    assert "and 6 more" in visible_text(seats)
     seats.show_lines(lines_of(ceremony, LOG))
     assert len(seats.cards) == len(ceremony.seats)
-    assert "more" not in told(seats)
+    assert "more" not in visible_text(seats)
 
 
 def test_reasons_why_users_cannot_approve_are_omitted_once_approvals_suffice(
@@ -178,7 +178,7 @@ def test_thousands_of_problems_get_few_panels_and_the_others_are_table_rows(pane
             OpenProblem(None, say("A note")),
         ]
     )
-    shown = re.findall(r"Problem (M\d+)", told(panels))
+    shown = re.findall(r"Problem (M\d+)", visible_text(panels))
     assert Counter(shown) == {"M8": 3, "M29": 10, "M28": 12}
     assert len(panels.findChildren(MessagePanel)) == len(shown)
     assert panels.findChild(Disclosure).link.text() == "and 3988 more"

@@ -19,7 +19,7 @@ from tests.flows.cluster_harness import public_key_of
 from tests.ui.coordinator.ceremony.test_objections import REASON, rejected
 from tests.ui.coordinator.chosen_files import NEW, OLD, ChosenFileWindow
 from tests.ui.coordinator.transaction_window import TransactionWindow
-from tests.ui.findings import column, told
+from tests.ui.findings import column, visible_text
 
 pytestmark = pytest.mark.long
 
@@ -44,7 +44,7 @@ def save_for_recipients(window):
     window.stage.choose(folder)
     window.press(dialog.primary)
     dialog.copy.click()
-    return told(dialog), QApplication.clipboard().text(), folder
+    return visible_text(dialog), QApplication.clipboard().text(), folder
 
 
 # --- The form ---
@@ -312,7 +312,7 @@ def test_rejection_in_the_old_folder_is_shown_with_the_new_token(window):
     name, rejection = rejected(old.token, "user2")
     (folder / name).write_bytes(rejection)
     window.poll()
-    assert told(window.page.view).count(REASON) == 1
+    assert visible_text(window.page.view).count(REASON) == 1
     assert "user2 rejected the earlier content" in window.text
     window.sign(new)
     assert isinstance(window.page.board.ceremony.stage, Executed)

@@ -12,7 +12,7 @@ from approver_gui.payloads.formats import Purpose
 from approver_gui.ui.coordinator.ceremony.operation_page import OperationPage
 from approver_gui.ui.coordinator.cluster.address_dialog import AddressDialog
 from tests.payloads.numbered import numbered_payments
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
 
@@ -68,18 +68,21 @@ def test_form_says_why_the_suggested_key_is_not_selected_until_a_key_is_chosen(s
     seated.press(page.ask)
     seated.controller.sign_like(seated.state.ceremonies[-1].operation)
     take(seated, ("january.xml", SALARIES))
-    assert "pay was not selected automatically. So far, this key was for releases" in told(page)
+    assert (
+        "pay was not selected automatically. So far, this key was for releases"
+        in visible_text(page)
+    )
     page.sign.key.choose(key(page, "pay"))
     seated.settle()
-    assert "not selected" not in told(page)
-    assert told(page).count("its first request, even a cancelled one") == 1
+    assert "not selected" not in visible_text(page)
+    assert visible_text(page).count("its first request, even a cancelled one") == 1
 
 
 def test_chosen_ca_key_stays_with_a_warning_but_never_becomes_the_default(seated, page):
     page.sign.key.choose(key(page, "a-root"))
     take(seated, ("january.xml", SALARIES))
     assert page.sign.key.name().label == "a-root"
-    text = told(page.approver_preview)
+    text = visible_text(page.approver_preview)
     assert "was for certificates and CRLs, but this request is for payment files" in text
     assert "signing adds this purpose" not in text
     seated.press(page.review)
@@ -108,7 +111,7 @@ def test_new_transaction_key_shows_the_advice_and_its_addresses(seated):
     seated.do(lambda flow: flow.export_public_key(key(page, "treasury")), exported.append)
     expected = key_addresses(public_key_of(exported[0]), "bitcoin")["p2wpkh"]
     assert dialog.values[0].text.toPlainText() == expected
-    assert "one cosigner" in told(dialog)
+    assert "one cosigner" in visible_text(dialog)
 
 
 def test_only_key_is_preselected_unless_it_has_another_purpose():

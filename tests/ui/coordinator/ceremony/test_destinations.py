@@ -10,12 +10,12 @@ from approver_gui.flows.ceremony.signatures import SignatureStore
 from approver_gui.hsm.requests import ListKeys, Sign
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
 from approver_gui.ui.coordinator.ceremony.request_view import CopyRequestDialog
-from tests.flows.cluster_harness import before, lost
+from tests.flows.cluster_harness import fail_before, lost_session
 from tests.ui.coordinator.ceremony.test_hand_over import approve, names_in, poll
 from tests.ui.coordinator.ceremony.test_objections import ask
 from tests.ui.coordinator.ceremony.test_request_screen import rejected, reply, send
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
 
@@ -60,13 +60,13 @@ def test_token_and_receipt_reach_both_drives(drives):
     window, page, ceremony = drives.window, drives.window.page, drives.request_token()
     token, receipt = (f"{ceremony.operation_id}{end}.json" for end in ("-token-1", ".receipt"))
     assert token in names_in(drives.folder)
-    assert "Connect the other drive named stick to copy the token" in told(page.view)
+    assert "Connect the other drive named stick to copy the token" in visible_text(page.view)
     drives.connect("a")
     assert token in names_in(drives.folder)
-    assert "Connect" not in told(page.view)
+    assert "Connect" not in visible_text(page.view)
     approve(window, drives.folder, ceremony)
     dialog = ask(window, page.view.act)
-    assert "is not connected" in told(dialog)
+    assert "is not connected" in visible_text(dialog)
     window.press(dialog.primary)
     assert (receipt in names_in(drives.folder), page.outcome.steps.marks[-1]) == (True, "clock")
     drives.connect("b")
@@ -80,11 +80,11 @@ def test_silent_drive_is_named_and_gets_its_receipt_when_it_responds(drives, sil
     page.watch.look()
     assert not window.stage.context.worker.is_busy
     poll(window)
-    assert f"{drives.mount} is not responding" in told(page.late)
+    assert f"{drives.mount} is not responding" in visible_text(page.late)
     assert page.watch.destination == drives.mount
     window.add(("a.json", window.stage.signed_by(ceremony, "user2", "user3")))
     dialog = ask(window, page.view.act)
-    assert "may contain a rejection" in told(dialog)
+    assert "may contain a rejection" in visible_text(dialog)
     window.press(dialog.primary)
     silence.end()
     poll(window)
@@ -112,7 +112,7 @@ def test_rejection_on_a_drive_that_returns_after_the_execution_is_reported(drive
     (drives.mount.with_name("a") / drives.folder.name / name).write_bytes(data)
     assert window.page.board.trouble is None
     drives.connect("a")
-    assert "which has been executed: Wrong account" in told(window.page.late)
+    assert "which has been executed: Wrong account" in visible_text(window.page.late)
     assert "rejection_added" in window.stage.acts()
 
 
@@ -175,10 +175,12 @@ def test_placeholder_of_a_rejection_is_named_in_the_confirmation(drives):
     approve(window, drives.folder, drives.request_token())
     (drives.folder / ".r.user1.rejected.json.icloud").write_bytes(b"bplist00")
     dialog = ask(window, window.page.view.act)
-    assert "user1.rejected.json.icloud may be a rejection" in told(dialog)
+    assert "user1.rejected.json.icloud may be a rejection" in visible_text(dialog)
     (drives.folder / "r.user4.rejected.json.nextcloud").write_bytes(b" ")
     window.press(dialog.primary)
-    assert "user4.rejected.json.nextcloud may be a rejection" in told(window.page.trouble)
+    assert "user4.rejected.json.nextcloud may be a rejection" in visible_text(
+        window.page.trouble
+    )
     assert window.stage.backstage.asked_for(Sign) == 0
 
 
@@ -189,16 +191,16 @@ def test_new_request_is_copied_to_the_chosen_folder_if_available(coordinator_ui,
     (stored,) = send(window)
     copies = [path.name for path in root.glob("**/*.request.json")]
     assert copies == [f"{stored.operation_id}.request.json"] * is_connected
-    assert ("is saved in" in told(window.page.request_view)) is is_connected
+    assert ("is saved in" in visible_text(window.page.request_view)) is is_connected
     assert window.page.board.trouble is None
 
 
 def test_closed_session_is_noticed_while_a_token_waits(coordinator_ui):
     window = CoordinatorEnv(coordinator_ui)
     window.begin()
-    for error in (None, lost()):
+    for error in (None, lost_session()):
         if error:
-            coordinator_ui.backstage.troubles[ListKeys] = before(error)
+            coordinator_ui.backstage.troubles[ListKeys] = fail_before(error)
         coordinator_ui.pass_time(5)
         window.page.tick()
         window.settle()

@@ -11,13 +11,13 @@ from approver_gui.flows.ceremony.operations import CreateUserOperation
 from approver_gui.flows.ceremony.page_state import batch_status
 from approver_gui.hsm.requests import Sign
 from approver_gui.hsm.types import Role
-from tests.flows.cluster_harness import after, unknown, word
+from tests.flows.cluster_harness import fail_after, password_of, unknown_outcome
 from tests.ui.coordinator.ceremony.test_batch_page import BatchPageDriver
 from tests.ui.coordinator.ceremony.test_objections import REASON, rejected
 from tests.ui.coordinator.ceremony.test_page_status import expire, problems
 from tests.ui.coordinator.ceremony.test_request_screen import reply, send
 from tests.ui.coordinator.transaction_window import TransactionWindow
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
 
@@ -47,7 +47,7 @@ def test_token_that_is_repeated_with_a_review_is_not_offered_again(env):
     env.approve(token)
     env.press(env.page.view.act)
     assert [*env.page.board.rows()] == [token.id]
-    assert "It may be a rejection" in told(env.page.outcome)
+    assert "It may be a rejection" in visible_text(env.page.outcome)
 
 
 def test_stopped_batch_does_not_offer_files_that_were_signed_since(env):
@@ -76,7 +76,7 @@ def test_unreadable_file_outlasts_a_new_token_until_it_is_read(env):
     assert problems(env) == [problem]
     env.add(("reply.json", data))
     assert problems(env) == []
-    assert REASON in told(env.page.view)
+    assert REASON in visible_text(env.page.view)
 
 
 @pytest.mark.parametrize(
@@ -103,14 +103,14 @@ def test_truncated_rejection_outlasts_the_execution_of_a_batch(env, name):
 def test_possible_rejection_is_not_folded_below_other_problems(env):
     name, data = rejected(env.begin().token)
     env.add(*((f"{number}.json", b"{") for number in range(4)), (name, data[:50]))
-    assert "It may be a rejection" in told(env.page.view)
+    assert "It may be a rejection" in visible_text(env.page.view)
 
 
 def test_rejection_after_a_reviewed_token_expired_is_on_its_page(env):
     (token,) = request_after_review(env)
     expire(env)
     env.add(rejected(token.token))
-    assert told(env.page).count(REASON) == 1
+    assert visible_text(env.page).count(REASON) == 1
     assert env.page.outcome.again.property("role") != "primary"
 
 
@@ -125,7 +125,10 @@ def test_open_request_warns_if_its_file_was_signed_separately(env):
     buttons = {expired.id: env.page.outcome.again, request_id: env.page.request_view.act}
     for item_id, button in buttons.items():
         env.page.show_ceremony(item_id)
-        assert told(env.page).count(f"already executed as operation {token.operation_id}") == 1
+        assert (
+            visible_text(env.page).count(f"already executed as operation {token.operation_id}")
+            == 1
+        )
         assert button.property("role") != "primary"
 
 
@@ -145,7 +148,7 @@ def test_rejection_after_an_unreviewed_token_expired_is_on_its_page(env, is_batc
     file = rejected(token.token)
     env.add(file)
     env.add(file)
-    assert told(env.page).count(REASON) == 1
+    assert visible_text(env.page).count(REASON) == 1
     assert again.property("role") != "primary"
     env.press(again)
     assert len(problems(env)) == int(is_batch)  # Otherwise the approver's row shows it.
@@ -153,7 +156,7 @@ def test_rejection_after_an_unreviewed_token_expired_is_on_its_page(env, is_batc
 
 def test_batch_names_an_unknown_outcome(env):
     env.approve(*env.begin_all())
-    env.stage.backstage.troubles[Sign] = after(unknown())
+    env.stage.backstage.troubles[Sign] = fail_after(unknown_outcome())
     env.press(env.bar.act)
     env.stage.log_in()
     assert env.view.headline.text().endswith("outcome unknown: 1")
@@ -172,10 +175,10 @@ def test_transaction_with_an_unknown_outcome_offers_no_new_tokens(seated):
     window = TransactionWindow(seated)
     window.begin()
     window.approve("user2", "user3")
-    seated.backstage.troubles[Sign] = after(unknown())
+    seated.backstage.troubles[Sign] = fail_after(unknown_outcome())
     window.press(window.view.act)
     seated.log_in()
-    assert "Outcome unknown" in told(window.outcome)
+    assert "Outcome unknown" in visible_text(window.outcome)
     assert not window.outcome.again.isVisible()
 
 
@@ -215,7 +218,7 @@ def test_request_can_be_withdrawn_after_its_token_expires(env, count):
 
 def test_result_says_that_a_new_user_has_to_register_a_key(coordinator_ui):
     coordinator_ui.open_window().log_in("admin")
-    operation = CreateUserOperation("carol", Role.CRYPTO_USER, word("carol"))
+    operation = CreateUserOperation("carol", Role.CRYPTO_USER, password_of("carol"))
     coordinator_ui.do(lambda flow: flow.run(operation))
     coordinator_ui.controller.show_ceremonies()
-    assert told(coordinator_ui.window).count("carol still has to register a key") == 1
+    assert visible_text(coordinator_ui.window).count("carol still has to register a key") == 1

@@ -15,7 +15,7 @@ from tests.hsm.approvers import approved_sheet
 from tests.ui.coordinator.ceremony.test_batch_page import BatchPageDriver
 from tests.ui.coordinator.ceremony.test_request_screen import rejected, reply, send
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
 
@@ -61,7 +61,7 @@ def test_request_tokens_and_receipt_share_one_folder_and_id_across_a_restart(win
     window.press(view.hand_out)
     folder = stick / f"key-usage-payment-0042-{op_id}"
     assert names_in(folder) == {"payment-0042.json", f"{op_id}.request.json"}
-    assert "Take stick to the approvers" in told(view)
+    assert "Take stick to the approvers" in visible_text(view)
     for place, user in ((folder, "user2"), (stick, "user3")):
         name, data = reply(stored, user)
         (place / name).write_bytes(data)
@@ -126,7 +126,7 @@ def test_receipt_waits_for_the_drive_and_finds_it_under_another_mount_point(wind
     window.press(page.outcome.receipt_code)  # The drive needs the receipt anyway.
     page.findChild(ReceiptCodeDialog).close()
     assert page.outcome.steps.marks[-1] == "clock"
-    assert "Connect stick to save the receipt" in told(page.outcome.whereabouts)
+    assert "Connect stick to save the receipt" in visible_text(page.outcome.whereabouts)
     assert page.outcome.save_receipt.text() == "Save receipt..."
     window.media = (moved,)
     poll(window)
@@ -174,7 +174,7 @@ def test_receipt_is_saved_to_another_drive_only_on_request(window):
     )
     window.press(page.outcome.save_receipt)
     assert names_in(other / folder.name) == {f"{ceremony.operation_id}.receipt.json"}
-    assert "Connect stick too" in told(page.outcome.whereabouts)
+    assert "Connect stick too" in visible_text(page.outcome.whereabouts)
     assert (page.outcome.steps.marks[-1], page.outcome.dismiss.text()) == (
         "clock",
         "Skip stick",
@@ -191,11 +191,11 @@ def test_reissued_token_is_copied_when_the_drive_returns(window):
     window.do(lambda flow: flow.forget(first.id))
     window.press(page.outcome.again)
     poll(window)
-    assert "Connect stick to copy the token" in told(page.view)
+    assert "Connect stick to copy the token" in visible_text(page.view)
     away.rename(stick)
     poll(window)
     assert f"{first.operation_id}-token-2.json" in names_in(folder)
-    assert "The token is saved" in told(page.view)
+    assert "The token is saved" in visible_text(page.view)
 
 
 def test_replies_are_collected_from_a_second_drive(window):
@@ -213,7 +213,7 @@ def test_unread_file_in_the_operation_folder_blocks_the_execution(window):
     (folder / "user1.rejected.json").write_bytes(b'{"format": "approver-gui/rej')
     window.press(window.page.view.act)
     assert window.page.board.ceremony.is_live
-    assert "user1.rejected.json" in told(window.page.trouble)
+    assert "user1.rejected.json" in visible_text(window.page.trouble)
 
 
 def test_rejection_in_the_operation_folder_is_shown(window):
@@ -223,7 +223,7 @@ def test_rejection_in_the_operation_folder_is_shown(window):
     name, data = rejected(stored, "user2", "user2")
     (next(window.stage.stick.iterdir()) / name).write_bytes(data)
     poll(window)
-    assert "Wrong account" in told(window.page.request_view.seats)
+    assert "Wrong account" in visible_text(window.page.request_view.seats)
 
 
 def test_id_is_kept_for_a_reissued_token_but_not_for_a_second_execution(window):
@@ -254,7 +254,7 @@ def test_link_named_like_the_operation_folder_is_not_followed(window):
     poll(window)
     window.press(window.page.view.hand_out)
     assert names_in(outside) == set()
-    assert "Cannot write the file" in told(window.page.trouble)
+    assert "Cannot write the file" in visible_text(window.page.trouble)
 
 
 def test_choosing_an_operation_folder_remembers_its_drive(window):

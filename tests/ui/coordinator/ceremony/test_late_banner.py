@@ -15,7 +15,7 @@ from tests.ui.coordinator.ceremony.test_destinations import TwoDrives
 from tests.ui.coordinator.ceremony.test_hand_over import approve, poll
 from tests.ui.coordinator.ceremony.test_request_screen import rejected
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
 
@@ -43,7 +43,7 @@ def test_rejection_is_noticed_while_another_operation_is_selected(drives):
     page = drives.window.page
     other = drives.window.begin()
     reject(drives)
-    assert (page.board.chosen, WARNING in told(page.late)) == (other.id, True)
+    assert (page.board.chosen, WARNING in visible_text(page.late)) == (other.id, True)
     assert "Executed, then rejected" in page.ceremony_list.list.item(1).text()
 
 
@@ -59,7 +59,7 @@ def test_only_the_slow_timer_reads_an_old_folder(drives, is_old):
     for timer, is_shown in ((fast, not is_old), (slow, True)):
         timer.timeout.emit()
         window.settle()
-        assert (WARNING in told(window.page.late)) is is_shown
+        assert (WARNING in visible_text(window.page.late)) is is_shown
     assert slow.interval() < 60_000
 
 
@@ -69,15 +69,15 @@ def test_warning_stays_on_the_page_after_selecting_another_operation(drives):
     drives.window.begin()
     page.show_ceremony(drives.ceremony.id)
     assert page.outcome.headline.text() == "Executed, then rejected"
-    assert WARNING in told(page.late)
-    assert WARNING not in told(page.outcome)
+    assert WARNING in visible_text(page.late)
+    assert WARNING not in visible_text(page.outcome)
 
 
 def test_warning_survives_a_restart_until_it_is_closed_with_a_reason(drives):
     reject(drives)
     window = CoordinatorEnv(drives.window.stage.restart())
     window.look()
-    assert WARNING in told(window.page.late)
+    assert WARNING in visible_text(window.page.late)
     window.page.late.close_warning.click()
     (dialog,) = window.stage.dialogs(CloseWarningDialog)
     assert not dialog.primary.isEnabled()
@@ -93,7 +93,10 @@ def test_background_error_does_not_replace_the_error_of_an_action(drives):
     model.fail(RefusedError(say("First"), say("Details"), say("Hint")))
     model.noticed.emit(RefusedError(say("Second"), say("A"), say("B")))
     reject(drives)
-    assert ("First" in told(page.trouble), "Second" in told(page.trouble)) == (True, True)
+    assert ("First" in visible_text(page.trouble), "Second" in visible_text(page.trouble)) == (
+        True,
+        True,
+    )
 
 
 def test_batch_marks_only_the_rejected_file(coordinator_ui):

@@ -15,11 +15,11 @@ from approver_gui.tokens.voters import Policy
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
 from approver_gui.ui.coordinator.people._keys_dialog import PublicKeysDialog
 from tests.flows.cluster_harness import a_roster
-from tests.headless.test_execute_command import Counter
+from tests.headless.test_execute_command import ExecuteHarness
 from tests.hsm.approvers import approved_sheet, key_of, public_pem
-from tests.journeys.coordinator.table import Table
+from tests.journeys.coordinator.table import CeremonyDriver
 from tests.ui.coordinator.ceremony.test_batch_page import BatchPageDriver
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 from tests.ui.onlooker import drop_on
 
 NOISE = shake_128(b"noise").digest(256)
@@ -49,7 +49,7 @@ def alarms(table):
 
 @pytest.fixture
 def table(seated):
-    table = Table(seated)
+    table = CeremonyDriver(seated)
     table.ask_to_sign()
     return table
 
@@ -116,7 +116,7 @@ def test_watched_folder_warns_only_about_signatures_meant_for_this_token(table):
 @pytest.mark.parametrize("way", ["added", "watched"])
 def test_signature_counts_once_its_public_key_is_dropped(seated, name, way):
     seated.keeper.save(seated.keeper.load().with_key("crypto-user/user2", None))
-    table = Table(seated)
+    table = CeremonyDriver(seated)
     data = signature_of("user2", table.ask_to_sign())
     if way == "added":
         table.add((name, data))
@@ -137,7 +137,7 @@ def test_signature_counts_once_its_public_key_is_dropped(seated, name, way):
 @pytest.mark.parametrize("way", ["added", "watched"])
 def test_missing_key_warning_ends_only_for_the_file_that_now_counts(seated, way):
     seated.keeper.save(seated.keeper.load().with_key("crypto-user/user2", None))
-    table = Table(seated)
+    table = CeremonyDriver(seated)
     ceremony, folder = table.ask_to_sign(), table.hand_out().parent
     for name, signer in (("user2.sig", "user2"), ("signature.bin", "stranger")):
         if way == "added":
@@ -146,7 +146,7 @@ def test_missing_key_warning_ends_only_for_the_file_that_now_counts(seated, way)
             (folder / name).write_bytes(signature_of(signer, ceremony))
             table.look()
     warning = "No public key is known for user2" if way == "added" else "user2.sig"
-    assert told(table.page.view).count(warning) == 1
+    assert visible_text(table.page.view).count(warning) == 1
 
     drop_on(table.page, seated.lay(public_pem("user2"), "user2.pub"))
     table.settle()
@@ -155,8 +155,8 @@ def test_missing_key_warning_ends_only_for_the_file_that_now_counts(seated, way)
     seated.press(dialog.primary)
 
     assert approvers(table.ceremony) == ["user2"]
-    assert warning not in told(table.page.view)
-    assert "signature.bin" in told(table.page.view.problems)
+    assert warning not in visible_text(table.page.view)
+    assert "signature.bin" in visible_text(table.page.view.problems)
     assert any(line.startswith("user2.sig") for line in table.happened)
 
 
@@ -170,7 +170,7 @@ def test_batch_assigns_each_signature_to_its_token_and_signs_without_a_question(
 
 
 def test_execute_counts_signatures_and_still_warns_about_missing_sheets(tmp_path):
-    command = Counter(tmp_path)
+    command = ExecuteHarness(tmp_path)
 
     def hand_in():
         first, second = (key_of(it).sign(command.asked().digest) for it in ("user2", "user3"))
@@ -188,7 +188,11 @@ def test_execute_counts_signatures_and_still_warns_about_missing_sheets(tmp_path
 
 
 def token_only_marks(table) -> dict[str, str]:
-    rows = (row for row in table.page.view.seats.cards if "Signed only the token" in told(row))
+    rows = (
+        row
+        for row in table.page.view.seats.cards
+        if "Signed only the token" in visible_text(row)
+    )
     return {row.name.text(): row.status.mark for row in rows}
 
 
@@ -208,8 +212,8 @@ def test_missing_sheet_is_a_note_until_the_user_has_returned_one(table):
     approve_without_sheets(table)
     table.stage.press(table.page.view.act)
     dialog = table.stage.dialog(ConfirmExecutionDialog)
-    assert "but not the sheet: user2." in told(dialog)
-    assert "no record of a sheet from user3." in told(dialog)
+    assert "but not the sheet: user2." in visible_text(dialog)
+    assert "no record of a sheet from user3." in visible_text(dialog)
 
 
 @pytest.mark.long
@@ -222,7 +226,7 @@ def test_missing_sheet_is_a_warning_if_the_user_has_accepted_a_request(table):
 @pytest.mark.long
 def test_signature_does_not_count_if_the_policy_requires_sheets(seated):
     seated.keeper.save(replace(a_roster(), policy=Policy(requires_sheet=True)))
-    table = Table(seated)
+    table = CeremonyDriver(seated)
     table.ask_to_sign()
     approve_without_sheets(table)
     assert (approvers(table.ceremony), checks(table.ceremony)) == ([], ["M24", "M24"])
@@ -262,7 +266,7 @@ def test_each_unusable_signature_gets_one_warning_with_the_reason(table, way):
 
 @pytest.mark.long
 def test_digest_files_and_payload_cause_no_warning_and_no_delay(seated):
-    table = Table(seated)
+    table = CeremonyDriver(seated)
     digest = table.ask_to_sign("user2.bin", NOISE[:200]).token.digest
     folder = table.hand_out().parent
     for name, data in {
@@ -290,11 +294,11 @@ def test_signatures_are_reassigned_once_after_swapped_keys_are_corrected(seated)
     right, ids = seated.keeper.load(), ["crypto-user/user2", "crypto-user/user3"]
     swapped = right.with_key(ids[0], key_of("user3").public)
     seated.keeper.save(swapped.with_key(ids[1], key_of("user2").public), ids)
-    table = Table(seated)
+    table = CeremonyDriver(seated)
     table.ask_to_sign()
     approve_without_sheets(table)
     assert table.headline == "2 of 2 approvals"
-    assert "roster's key" not in told(table.page.view)
+    assert "roster's key" not in visible_text(table.page.view)
     seated.keeper.save(right, ids)
     for _ in range(2):
         seated.do(lambda flow: flow.reload_roster())
@@ -330,12 +334,12 @@ def test_incomplete_journal_excuses_a_user_only_after_one_confirmed_execution(se
         seated.open_window().log_in()
     else:
         seated.journal.record(Act.FIRST_LOGIN_ANSWERED, used_before=True)
-    table = Table(seated)
+    table = CeremonyDriver(seated)
     table.ask_to_sign()
     approve_without_sheets(table)
     seated.press(table.page.view.act)
     dialog = seated.dialog(ConfirmExecutionDialog)
-    assert "but not the sheet: user2, user3." in told(dialog)
+    assert "but not the sheet: user2, user3." in visible_text(dialog)
     seated.press(dialog.primary)
     table.settle()
     table.ask_to_sign("second.json", b"{}")
@@ -347,9 +351,9 @@ def test_incomplete_journal_excuses_a_user_only_after_one_confirmed_execution(se
 def test_refusal_of_an_outdated_key_advises_checking_the_roster(seated):
     outdated = seated.keeper.load().with_key("crypto-user/user2", key_of("outdated").public)
     seated.keeper.save(outdated, ["crypto-user/user2"])
-    table = Table(seated)
+    table = CeremonyDriver(seated)
     table.ask_to_sign()
     table.add(*((name, signature_of(name, table.ceremony)) for name in ("outdated", "user3")))
     seated.press(table.page.view.act)
     table.settle()
-    assert "Check that the roster contains the keys" in told(seated.window)
+    assert "Check that the roster contains the keys" in visible_text(seated.window)

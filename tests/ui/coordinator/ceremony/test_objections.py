@@ -23,11 +23,11 @@ from approver_gui.retired import ceremonies_in_journal
 from approver_gui.tokens import rejection
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
 from tests.flows.cluster_harness import a_roster
-from tests.headless.test_execute_command import Counter
+from tests.headless.test_execute_command import ExecuteHarness
 from tests.hsm.approvers import approved_sheet, key_of
 from tests.ui.coordinator.ceremony.test_batch_page import BatchPageDriver
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
 
@@ -69,7 +69,7 @@ def test_execution_needs_confirmation_if_approvers_signed_the_token_but_not_the_
     have_returned_sheets(coordinator_ui)
     window.ready()
     for name in ("user2", "user3"):
-        assert f"Signed only the token. Ask {name} for" in told(window.page.view.seats)
+        assert f"Signed only the token. Ask {name} for" in visible_text(window.page.view.seats)
     ask(window, window.page.view.act).cancel.click()
     window.settle()
     assert coordinator_ui.backstage.asked_for(Sign) == 0
@@ -124,7 +124,7 @@ def test_rejection_that_arrives_during_confirmation_stops_execution(window, coor
     window.add(rejected(token, "user2"))
     override(window, dialog)
     assert coordinator_ui.backstage.asked_for(Sign) == 0
-    assert "user2 rejected this operation" in told(window.page.trouble)
+    assert "user2 rejected this operation" in visible_text(window.page.trouble)
 
 
 def test_unread_rejection_in_the_watched_folder_stops_execution(
@@ -173,7 +173,7 @@ def test_file_rejected_while_a_batch_is_being_confirmed_needs_a_second_confirmat
 
 @pytest.mark.parametrize("options", [(), ("--json", "--override-reason", "Checked")])
 def test_execute_command_prints_a_rejection_and_still_runs_the_operation(tmp_path, options):
-    command = Counter(tmp_path)
+    command = ExecuteHarness(tmp_path)
 
     def hand_in():
         name, data = rejected(command.asked())

@@ -17,7 +17,7 @@ from approver_gui.flows.ceremony.operations import (
 from approver_gui.hsm.requests import ListKeys
 from approver_gui.hsm.types import Role, Service
 from approver_gui.keys.algorithms import KeyKind
-from tests.flows.cluster_harness import before, refused, word
+from tests.flows.cluster_harness import fail_before, hsm_refusal, password_of
 from tests.ui.coordinator.shown_pages import OperationPageDriver
 from tests.ui.findings import texts
 from tests.ui.onlooker import type_twice
@@ -44,7 +44,7 @@ def test_share_and_unshare_forms_list_only_the_applicable_users(operation_ui, co
     assert page.missing.text() == "All crypto users already have access to this key."
     show(page.share, "user2")
     assert texts(page.share.user) == ["user3"]
-    operation = page.share.build_operation(word("user1"))
+    operation = page.share.build_operation(password_of("user1"))
     assert operation == ShareKeyWith(operation.key, "user3")
     show(page.unshare)
     assert page.unshare.missing() == "This key is not shared with any user."
@@ -192,7 +192,7 @@ def test_crypto_user_changes_own_password_without_approvals(operation_ui, coordi
 
 def test_forms_show_why_the_cluster_did_not_list_the_keys(operation_ui, coordinator_ui):
     page = operation_ui.page
-    coordinator_ui.backstage.troubles[ListKeys] = before(refused())
+    coordinator_ui.backstage.troubles[ListKeys] = fail_before(hsm_refusal())
     coordinator_ui.context.do(lambda flow: flow.survey())
     coordinator_ui.settle()
     assert page.missing.text() == "The cluster did not list its keys: There is no room"

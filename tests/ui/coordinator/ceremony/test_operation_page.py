@@ -20,10 +20,10 @@ from approver_gui.keys.algorithms import KeyKind
 from approver_gui.keys.roster import dump
 from approver_gui.keys.signatures import verifies
 from approver_gui.signing.key_file import Secret
-from tests.flows.cluster_harness import a_roster, answering
+from tests.flows.cluster_harness import a_roster, alter_response
 from tests.hsm.approvers import public_pem
 from tests.ui.coordinator.shown_pages import OperationPageDriver
-from tests.ui.findings import HOSTILE_NAME, SHOWN_NAME, texts, told
+from tests.ui.findings import HOSTILE_NAME, SHOWN_NAME, texts, visible_text
 from tests.ui.onlooker import drop_on
 
 pytestmark = pytest.mark.long
@@ -104,7 +104,7 @@ def test_precomputed_digest_is_signed_unchanged_and_wrong_size_is_refused(
     operation_ui.take(b"data")
     sign.is_digest.setChecked(True)
     coordinator_ui.settle()
-    assert "A sha256 digest has 32 bytes" in told(page.trouble)
+    assert "A sha256 digest has 32 bytes" in visible_text(page.trouble)
     assert not page.ask.isEnabled()
     sign.is_digest.setChecked(False)
     coordinator_ui.settle()
@@ -125,7 +125,7 @@ def test_only_the_most_recently_chosen_file_is_used(operation_ui, coordinator_ui
     sign.key.setCurrentIndex(0)
     sign.take(coordinator_ui.stick / "gone.json")
     coordinator_ui.settle()
-    assert "Cannot read the file" in told(page.trouble)
+    assert "Cannot read the file" in visible_text(page.trouble)
     assert sign.file.accessibleName() == "No file selected"
     sign.take(coordinator_ui.lay(b"first", "first.json"))
     sign.take(coordinator_ui.stick / "gone.json")
@@ -156,7 +156,7 @@ def test_files_can_be_chosen_by_dialog_or_dropped(operation_ui, coordinator_ui):
     path = coordinator_ui.lay(b"dropped", f"{HOSTILE_NAME}.json")
     assert drop_on(operation_ui.page, path)
     assert SHOWN_NAME in operation_ui.panel
-    assert "\u202e" not in told(operation_ui.page)
+    assert "\u202e" not in visible_text(operation_ui.page)
     operation_ui.page.choose(operation_ui.page.share)
     assert not drop_on(operation_ui.page, path)
 
@@ -166,7 +166,7 @@ def test_form_warns_of_an_extractable_key(coordinator_ui):
         keys = (replace(key, is_extractable=True) for key in key_page.keys)
         return replace(key_page, keys=tuple(keys))
 
-    coordinator_ui.backstage.troubles[ListKeys] = answering(extractable)
+    coordinator_ui.backstage.troubles[ListKeys] = alter_response(extractable)
     driver = OperationPageDriver(coordinator_ui)
     driver.take(b"{}")
     assert "This private key is extractable" in driver.panel
@@ -197,7 +197,7 @@ def test_several_files_are_signed_as_a_batch(operation_ui, coordinator_ui):
     drill = Drill(sign.key.name())
     coordinator_ui.do(lambda flow: flow.start_drill(drill))
     operation_ui.ask()  # errors that affect all files are shown before any token is requested
-    assert "A drill is running" in told(page.trouble)
+    assert "A drill is running" in visible_text(page.trouble)
     assert page.ask.text() == "Request 2 tokens"  # the selection is kept
     assert not begun
     coordinator_ui.do(lambda flow: flow.forget(flow.state.ceremonies[-1].id))
@@ -315,7 +315,7 @@ def test_session_lost_during_token_request_is_reported(operation_ui, coordinator
     coordinator_ui.sessions[-1].abort()
     coordinator_ui.settle()
     assert isinstance(coordinator_ui.context.state, SignedOut)
-    assert "The session has ended" in told(page.trouble)
+    assert "The session has ended" in visible_text(page.trouble)
     assert operation_ui.begun == []
     assert page.missing.text() == "You are not logged in."
     assert not page.ask.isEnabled()

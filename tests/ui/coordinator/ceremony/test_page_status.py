@@ -16,20 +16,20 @@ from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ShowCodeDialog
 from tests.builders import NOW
 from tests.flows.cluster_harness import ecdsa
 from tests.hsm.approvers import approved, approved_sheet, key_of
-from tests.journeys.coordinator.table import Table
+from tests.journeys.coordinator.table import CeremonyDriver
 from tests.ui.coordinator.ceremony import test_request_screen as reviews
 from tests.ui.coordinator.ceremony.test_batch_page import BatchPageDriver
 from tests.ui.coordinator.ceremony.test_loose_signatures import entry, signature_of
 from tests.ui.coordinator.ceremony.test_objections import REASON, rejected
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
 
 
 @pytest.fixture
 def table(seated):
-    table = Table(seated)
+    table = CeremonyDriver(seated)
     table.ask_to_sign()
     return table
 
@@ -74,8 +74,8 @@ def test_token_is_not_sent_by_showing_its_qr_code_but_by_a_reply(table):
     table.page.collecting.show_code()
     table.stage.dialog(ShowCodeDialog).reject()
     assert status(table).next_action is NextAction.SEND
-    assert "not been copied" in told(table.page.view)
-    assert "No reply" not in told(table.page.view)
+    assert "not been copied" in visible_text(table.page.view)
+    assert "No reply" not in visible_text(table.page.view)
     table.add(*approval(table.ceremony, "user2"))
     assert status(table).next_action is NextAction.ADD_REPLIES
     renew(table)
@@ -107,7 +107,7 @@ def test_approval_of_the_previous_token_is_in_its_row_until_the_user_signs_again
         for name, data in files:
             (folder / name).write_bytes(data)
         table.look()
-    assert told(table.page.view).count("Signed the previous token") == 1
+    assert visible_text(table.page.view).count("Signed the previous token") == 1
     assert (row(table, "user3"), problems(table)) == ("Signed the previous token", [])
     approve(table)
     assert row(table, "user3").startswith("Approved")
@@ -146,7 +146,7 @@ def test_unreadable_rejection_outlasts_a_new_token_and_approvals_until_it_is_rea
     table.add((name, data))
     assert (row(table, "user1"), problems(table)) == ("Rejected", [])
     assert status(table).people[0].check_id == "M28"
-    assert told(table.page.view).count(REASON) == 1
+    assert visible_text(table.page.view).count(REASON) == 1
     assert status(table).next_action is NextAction.NONE
 
 
@@ -201,7 +201,7 @@ def test_cancelled_token_blocks_a_new_one_while_it_is_valid(coordinator_ui, end)
     window.stage.log_in("admin")
     ceremony = window.begin(DeleteUserOperation("user3", Role.CRYPTO_USER))
     window.do(lambda flow: flow.forget(ceremony.id))
-    assert "stays valid" in told(window.page.outcome.problems)
+    assert "stays valid" in visible_text(window.page.outcome.problems)
     assert status(window).next_action is NextAction.NONE
     if end == "expiry":
         expire(window)
@@ -218,11 +218,11 @@ def test_batch_shows_a_reason_once_and_its_cancelled_tokens(coordinator_ui):
     batch = BatchPageDriver(coordinator_ui)
     ceremonies = batch.begin_all()
     batch.add(*(rejected(ceremony.token) for ceremony in ceremonies[:2]))
-    assert told(batch.view.problems).count(REASON) == 1
+    assert visible_text(batch.view.problems).count(REASON) == 1
     assert batch.view.table.model().index(0, 2).data() == "Rejected by user1"
     batch.do(lambda flow: [flow.forget(ceremony.id) for ceremony in ceremonies])
-    assert told(batch.view.problems).count(REASON) == 1
-    assert told(batch.view.problems).count("stays valid") == 1
+    assert visible_text(batch.view.problems).count(REASON) == 1
+    assert visible_text(batch.view.problems).count("stays valid") == 1
 
 
 def test_batch_shows_the_whole_of_a_long_reason(coordinator_ui):
@@ -231,7 +231,7 @@ def test_batch_shows_the_whole_of_a_long_reason(coordinator_ui):
     reason = "The {hash} differs. " * 48 + "Call me."
     data = signed_rejection(key_of("user1"), token, "user1", reason, NOW)
     batch.add(("user1.rejected.json", data))
-    assert told(batch.view.problems).count(reason) == 1
+    assert visible_text(batch.view.problems).count(reason) == 1
 
 
 def test_review_takes_replies_after_its_token_expires(coordinator_ui):
@@ -241,7 +241,7 @@ def test_review_takes_replies_after_its_token_expires(coordinator_ui):
     window.press(window.page.request_view.act)
     expire(window)
     window.add(("user3.json", reviews.reply(stored, "stranger")[1]))
-    assert "cannot be verified" in told(window.page.outcome.problems)
+    assert "cannot be verified" in visible_text(window.page.outcome.problems)
     window.add(reviews.reply(stored, "user3"))
     window.press(window.page.outcome.view_review)
     assert window.page.request_view.isVisible()
@@ -266,9 +266,9 @@ def test_review_says_that_its_cancelled_token_stays_valid(coordinator_ui):
     window.press(window.page.request_view.act)
     window.do(lambda flow: flow.forget(flow.require_login().live()[0].id))
     window.press(window.page.outcome.view_review)
-    assert "stays valid" in told(window.page.request_view.problems)
+    assert "stays valid" in visible_text(window.page.request_view.problems)
     expire(window)
-    assert "stays valid" not in told(window.page.request_view.problems)
+    assert "stays valid" not in visible_text(window.page.request_view.problems)
 
 
 def test_acceptance_ends_only_the_warning_about_its_senders_acceptance(coordinator_ui):

@@ -7,7 +7,7 @@ from PySide6.QtWidgets import QApplication
 from approver_gui.ui.coordinator.ceremony._recipient_dialog import RecipientDialog
 from tests.flows.ceremony.test_recipient_files import succeeds
 from tests.ui.coordinator.ceremony.test_batch_page import NAMES, BatchPageDriver
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
 
@@ -52,4 +52,4 @@ def test_command_for_one_file_changes_if_its_name_is_in_use(coordinator_ui, down
     command = save_and_copy(driver, downloads)
     assert command.endswith("-verify free-key.pub.pem -signature a.json-2.sig.der a.json")
     assert succeeds(command, downloads)
-    assert "the command has changed" in told(driver.page.findChild(RecipientDialog))
+    assert "the command has changed" in visible_text(driver.page.findChild(RecipientDialog))

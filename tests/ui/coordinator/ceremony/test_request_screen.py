@@ -25,7 +25,7 @@ from approver_gui.ui.coordinator.ceremony.request_view import (
 from tests.flows.cluster_harness import ecdsa
 from tests.hsm.approvers import key_of
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
 
@@ -87,17 +87,17 @@ def test_reviews_of_a_request_are_collected_and_kept_after_its_token_expires(win
     assert view.headline.text() == "2 of 2 ready"
     assert not view.problems.isVisible()
     window.press(view.act)
-    assert "Reviewed, not confirmed" in told(page.view.seats)
+    assert "Reviewed, not confirmed" in visible_text(page.view.seats)
     assert page.board.requests == ()
     window.press(page.view.show_code)
     code = stage.dialog(ShowCodeDialog)
     assert not code.payload.isChecked()
-    assert "This is a single QR code" in told(code)
+    assert "This is a single QR code" in visible_text(code)
     code.cancel.click()
     stage.pass_time(660)
     page.tick()
     window.settle()
-    assert "The reviews are kept" in told(page.outcome)
+    assert "The reviews are kept" in visible_text(page.outcome)
     window.press(page.outcome.again)
     ceremony = page.board.ceremony
     window.add(("a.json", stage.signed_by(ceremony, "user2", "user3")))
@@ -109,16 +109,16 @@ def test_reviews_of_a_request_are_collected_and_kept_after_its_token_expires(win
 def test_request_page_shows_rejections_in_rows_and_unusable_files_in_panels(window):
     (stored,), view = send(window), window.page.request_view
     window.add(rejected(stored, "user2", signer="stranger"), ("notes.json", b"{"))
-    assert "cannot be verified" in told(view.problems)
-    assert "notes.json" in told(view.problems)
-    assert "Rejected" not in told(view.seats)
+    assert "cannot be verified" in visible_text(view.problems)
+    assert "notes.json" in visible_text(view.problems)
+    assert "Rejected" not in visible_text(view.seats)
     window.add(rejected(stored, "user2", signer="user2"))
     assert view.seats.cards[0].accessibleName() == "user2: Rejected. Wrong account"
     window.press(view.act)
     dialog = window.stage.dialog(RequestTokenDialog)
-    assert "Approvers who are ready: 0 of 2" in told(dialog)
+    assert "Approvers who are ready: 0 of 2" in visible_text(dialog)
     window.press(dialog.primary)
-    assert "Wrong account" in told(window.page.view.seats)
+    assert "Wrong account" in visible_text(window.page.view.seats)
 
 
 def test_reply_in_a_qr_code_is_counted(window):
@@ -161,7 +161,7 @@ def test_request_reports_a_token_that_a_restart_voided(window, logs_out):
     restarted.settle()
     view = restarted.page.request_view
     assert view.problems.isVisible()
-    assert "belongs to an earlier session" in told(view.problems)
+    assert "belongs to an earlier session" in visible_text(view.problems)
     assert view.act.isEnabled()
 
 
@@ -173,7 +173,7 @@ def test_approver_counts_as_ready_only_after_accepting_every_file_of_a_batch(win
     view = window.page.request_view
     window.add(reply(first, "user2"), reply(second, "user2"), reply(first, "user3"))
     assert view.headline.text() == "1 of 2 ready"
-    assert "Reviewed 1 of 2 files" in told(view.seats)
+    assert "Reviewed 1 of 2 files" in visible_text(view.seats)
     window.add(reply(second, "user3"))
     window.press(view.act)
     assert window.page.batch_view.headline.text() == "Send the tokens to the approvers"
@@ -188,7 +188,7 @@ def test_new_password_is_asked_for_when_the_token_is_requested(window):
     window.press(window.page.request_view.act)
     dialog = stage.dialog(RequestTokenDialog)
     assert not dialog.primary.isEnabled()
-    assert "can replace the user's approval key" in told(dialog)
+    assert "can replace the user's approval key" in visible_text(dialog)
     for field in (dialog.password.first, dialog.password.again):
         field.setText("a long new password")
     window.press(dialog.primary)

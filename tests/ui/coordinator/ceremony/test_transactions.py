@@ -40,12 +40,12 @@ from approver_gui.ui.coordinator.controller import CLUSTER
 from approver_gui.ui.coordinator.window import EndSessionDialog
 from tests.coins.test_safe_exports import file, pending
 from tests.coins.wallet import NOBODY, bitcoin_payment, ethereum_payment, safe_transaction
-from tests.flows.cluster_harness import before, refused
+from tests.flows.cluster_harness import fail_before, hsm_refusal
 from tests.flows.harness import Harness
 from tests.hsm.approvers import key_of
 from tests.ui.coordinator.ceremony.test_request_screen import reply
 from tests.ui.coordinator.transaction_window import TransactionWindow
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
 
@@ -95,8 +95,8 @@ def test_form_offers_only_secp256k1_keys_and_needs_a_network(window):
     assert (page.ask.isEnabled(), page.review.isEnabled()) == (False, False)
     form.network.list.choose("bitcoin")
     window.settle()
-    assert "makes one decision that covers all 3 signatures" in told(page.panel)
-    assert "1.5 BTC" in told(page.approver_preview)
+    assert "makes one decision that covers all 3 signatures" in visible_text(page.panel)
+    assert "1.5 BTC" in visible_text(page.approver_preview)
     assert page.approver_preview.preview.warnings == ()
     assert not page.approver_preview.file.isVisible()
     window.press(page.ask)
@@ -124,7 +124,7 @@ def test_form_accepts_any_chain_id_and_previews_a_stop_for_the_wrong_chain(windo
 def test_form_reports_unreadable_files_until_the_input_is_corrected(window):
     window.prepare(ethereum_payment(), "bitcoin", "payment.txt")
     form = window.form
-    assert "The file is not a PSBT" in told(form.error)
+    assert "The file is not a PSBT" in visible_text(form.error)
     assert not window.operation.ask.isEnabled()
     form.network.list.choose("eip155:1")
     window.settle()
@@ -132,7 +132,7 @@ def test_form_reports_unreadable_files_until_the_input_is_corrected(window):
     assert window.operation.ask.isEnabled()
     form.take(window.stage.stick / "absent.txt")
     window.settle()
-    assert "absent.txt" in told(form.error)
+    assert "absent.txt" in visible_text(form.error)
     assert not window.operation.ask.isEnabled()
 
 
@@ -144,10 +144,10 @@ def test_signing_form_offers_to_switch_to_the_transaction_form(window, data):
     sign.key.choose(window.stage.a_signing().key)
     assert not sign.as_transaction.isVisible()
     sign.key.choose(window.key)
-    assert "This key is for Bitcoin and Ethereum" in told(sign)
+    assert "This key is for Bitcoin and Ethereum" in visible_text(sign)
     sign.take(window.stage.lay(data, "unsigned"))
     window.settle()
-    assert "This file looks like a transaction" in told(sign)
+    assert "This file looks like a transaction" in visible_text(sign)
     window.press(sign.as_transaction)
     assert window.form.isVisible()
     assert window.form.file.text().startswith("unsigned")
@@ -203,9 +203,9 @@ def test_psbt_with_three_inputs_is_one_ceremony_with_one_result(window):
     assert not view.problems.isVisible()
     window.press(view.act)
     assert (outcome.headline.text(), window.page.unsaved()) == ("Signed and verified", 1)
-    assert "does not broadcast" in told(outcome)
+    assert "does not broadcast" in visible_text(outcome)
     assert not stage.window.close()
-    assert "Unsaved signatures: 1" in told(stage.dialog(EndSessionDialog))
+    assert "Unsaved signatures: 1" in visible_text(stage.dialog(EndSessionDialog))
     window.press(stage.dialog(EndSessionDialog).cancel)
     path = save(window, "out.psbt")
     assert path.read_bytes() == expected_result(window, bitcoin_payment(window.point, 3))
@@ -292,7 +292,7 @@ def test_approved_transaction_with_a_stop_needs_a_confirmation(window):
     window.approve("user2", "user3")
     window.press(window.view.act)
     dialog = window.stage.dialog(ConfirmExecutionDialog)
-    assert "The transaction has a stop" in told(dialog)
+    assert "The transaction has a stop" in visible_text(dialog)
     assert window.stage.backstage.asked_for(Sign) == 0
     window.press(dialog.primary)
     assert window.outcome.headline.text() == "Signed and verified"
@@ -312,7 +312,7 @@ def test_transaction_is_cancelled_and_requested_again_as_a_whole(window):
     window.page.tick()
     window.settle()
     assert outcome.headline.text() == "Token expired. Nothing was executed."
-    stage.backstage.troubles[GenerateToken] = before(refused())
+    stage.backstage.troubles[GenerateToken] = fail_before(hsm_refusal())
     window.press(outcome.again)
     assert window.page.trouble.isVisible()
     stage.backstage.troubles.clear()
@@ -342,7 +342,7 @@ def test_report_lists_only_the_ceremonies_of_the_same_attempt_to_sign_a_transact
     window.approve("user2", "user3")
     window.press(window.view.act)
     window.press(window.outcome.receipt_code)
-    assert "these 3 receipts" in told(stage.dialog(ReceiptCodeDialog))
+    assert "these 3 receipts" in visible_text(stage.dialog(ReceiptCodeDialog))
     window.press(stage.dialog(ReceiptCodeDialog).cancel)
     assert window.outcome.steps.marks[-1] == "good"
     paper, every = stage.controller.evidence.done.report.paper, (*cancelled, *signed)
@@ -363,8 +363,8 @@ def test_receipts_that_do_not_fit_in_qr_codes_are_refused_with_advice(window):
     window.approve("user2", "user3")
     window.press(window.view.act)
     window.press(window.outcome.receipt_code)
-    assert "The 64 receipts do not fit in QR codes" in told(window.page.trouble)
-    assert "USB drive" in told(window.page.trouble)
+    assert "The 64 receipts do not fit in QR codes" in visible_text(window.page.trouble)
+    assert "USB drive" in visible_text(window.page.trouble)
     assert window.outcome.steps.marks[-1] == "clock"
 
 
@@ -470,7 +470,7 @@ def test_unsaved_transaction_can_be_saved_in_full_after_a_restart(known, network
     window.press(window.view.act)
     expected, path = expected_result(window, unsigned, network), known.folder / "x"
     notice = known.restart().open_window().controller.unsaved
-    assert "signed the transaction payment" in told(notice)
+    assert "signed the transaction payment" in visible_text(notice)
     known.choose(known.stick / "payment")
     notice.save.click()
     known.choose(path)
@@ -489,7 +489,7 @@ def test_addresses_advise_a_test_payment_only_on_a_real_cluster(qtbot, is_embedd
     dialog = AddressDialog(KeyName("0x220d", "wallet"), point, None, is_embedded=is_embedded)
     qtbot.addWidget(dialog)
     dialog.show()
-    assert ("Before you fund this key" in told(dialog)) is not is_embedded
+    assert ("Before you fund this key" in visible_text(dialog)) is not is_embedded
 
 
 def test_cluster_page_shows_full_addresses_for_the_chosen_network(window):

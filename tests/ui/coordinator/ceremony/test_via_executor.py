@@ -35,7 +35,7 @@ from tests.hsm.approvers import approved_sheet
 from tests.ui.coordinator.ceremony.test_objections import REASON, rejected
 from tests.ui.coordinator.chosen_files import NEW, ChosenFileWindow
 from tests.ui.coordinator.executor_stage import ExecutorStage
-from tests.ui.findings import rows, told
+from tests.ui.findings import rows, visible_text
 
 __all__ = ["make_executor"]
 
@@ -108,7 +108,7 @@ def test_form_accepts_one_destination_or_a_folder(coordinator_ui, typed, expecte
     form.ways.button(EXECUTOR).click()
     form.executor.setText(typed)
     assert (form.connection(), bool(form.lacks())) == (expected, expected is None)
-    assert note in told(form)
+    assert note in visible_text(form)
     if expected:
         restored = coordinator_ui.show(ConnectionForm())
         restored.show_connection(expected)
@@ -135,34 +135,34 @@ def test_pages_disable_what_the_executor_does_not_offer_and_say_why(window):
         kind.itemText(i) for i in range(kind.count()) if kind.model().item(i).isEnabled()
     ]
     assert enabled == ["Sign a file", "Sign a transaction"]
-    assert "The executor only signs" in told(pages.operation)
+    assert "The executor only signs" in visible_text(pages.operation)
     window.prepare("a.txt", key="free")
-    assert "only with keys that need approvals" in told(pages.operation)
+    assert "only with keys that need approvals" in visible_text(pages.operation)
     assert not pages.operation.ask.isEnabled()
     assert not pages.operation.review.isEnabled()
 
     window.turn_to(CLUSTER)
-    assert "does not delete tokens" in told(pages.cluster)
+    assert "does not delete tokens" in visible_text(pages.cluster)
     assert not pages.cluster.delete.isVisible()
     window.turn_to(PEOPLE)
     assert "can approve" in [row[0] for row in rows(pages.people.rows)]
     pages.people.panel.retire.click()
-    assert "Cannot change people through an executor" in told(pages.people.trouble)
-    assert "executor update" in told(pages.people)
+    assert "Cannot change people through an executor" in visible_text(pages.people.trouble)
+    assert "executor update" in visible_text(pages.people)
     window.turn_to(EVIDENCE)
     pages.evidence.turn_to(2)
     assert not pages.evidence.log.embedded.isEnabled()
-    assert "does not provide the audit log" in told(pages.evidence)
+    assert "does not provide the audit log" in visible_text(pages.evidence)
     window.turn_to(SETUP)
-    assert "not available through an executor" in told(pages.setup)
+    assert "not available through an executor" in visible_text(pages.setup)
     assert not pages.setup.stack.isVisible()
 
     window.do(lambda flow: flow.close())
     assert pages.setup.stack.isVisible()
     pages.people.read()
     window.settle()
-    assert "executor" not in told(pages.setup)
-    assert "executor update" not in told(pages.people)
+    assert "executor" not in visible_text(pages.setup)
+    assert "executor update" not in visible_text(pages.people)
 
 
 @pytest.mark.long
@@ -173,7 +173,7 @@ def test_approvals_without_sheets_do_not_count_although_the_roster_has_no_policy
     for _ in range(2):  # also after a recount
         (ceremony,) = window.state.live()
         assert (ceremony.tally.missing, view.act.isEnabled()) == (2, False)
-        assert "signed sheet is missing" in told(view)
+        assert "signed sheet is missing" in visible_text(view)
         window.do(lambda flow: flow.reload_roster())
 
 
@@ -184,7 +184,7 @@ def test_token_stays_usable_after_e5(window):
     page = window.controller.ceremony
     window.approve("user1", "user2")
     window.press(page.view.act)
-    assert "(E5)" in told(page.trouble)
+    assert "(E5)" in visible_text(page.trouble)
     links = page.trouble.findChildren(QPushButton)
     assert [link.toolTip() for link in links if link.isVisible()] == ["Explain check E5"]
     page.trouble.show_done("Saved")
@@ -200,8 +200,8 @@ def test_rejected_file_of_a_batch_is_signed_only_after_the_same_person_approves(
     view = window.controller.ceremony.batch_view
     window.add(rejected(second.token, "user3"))
     assert window.executor_facts(Act.TOKEN_VOID, "token") == [second.token.digest.hex()]
-    assert REASON in told(view)
-    assert "request a new token. It needs approval from user3" in told(view)
+    assert REASON in visible_text(view)
+    assert "request a new token. It needs approval from user3" in visible_text(view)
 
     window.press(view.bar.again)
     window.approve("user1", "user2")
@@ -226,8 +226,8 @@ def test_rejected_transaction_is_signed_only_after_the_same_person_approves(wind
     window.press(pages.operation.ask)
     view, outcome = pages.ceremony.transaction_view, pages.ceremony.transaction_outcome
     window.add(rejected(window.state.live()[-1].token, "user3"))
-    assert told(outcome).count("user3 rejected this operation") == 1
-    assert "ask the person who rejected the operation to approve it" in told(outcome)
+    assert visible_text(outcome).count("user3 rejected this operation") == 1
+    assert "ask the person who rejected the operation to approve it" in visible_text(outcome)
     window.press(outcome.again)
     window.approve("user1", "user2")
     assert (view.act.isEnabled(), view.act.accessibleDescription()) == (
@@ -246,13 +246,15 @@ def test_addresses_warn_about_an_embedded_cluster_behind_the_executor(window):
     page.choose(page.transaction)
     page.transaction_key_created.emit(page.transaction.key.names[0])
     window.settle()
-    assert "embedded cluster" in told(window.dialog(AddressDialog))
+    assert "embedded cluster" in visible_text(window.dialog(AddressDialog))
 
 
 @pytest.mark.long
 def test_rejection_in_review_says_whose_approval_the_token_needs(window):
     reject_request(window)
-    assert "It needs approval from user3" in told(window.controller.ceremony.request_view)
+    assert "It needs approval from user3" in visible_text(
+        window.controller.ceremony.request_view
+    )
 
 
 @pytest.mark.long
@@ -286,7 +288,7 @@ def test_executor_that_cannot_start_shows_the_reason_and_no_login_form(
     host.home.mkdir(exist_ok=True)
     stage = ExecutorStage(qtbot, tmp_path, host).open_window(parse(host.via))
     page = stage.controller.connecting
-    assert "executor init" in told(page.trouble)
+    assert "executor init" in visible_text(page.trouble)
     assert (page.connect_button.isVisible(), page.login.isVisible()) == (True, False)
     stage.close()
 
@@ -312,7 +314,7 @@ def test_undelivered_rejection_is_shown_until_the_executor_has_it(window):
     assert host.run("update", "--roster", pinned).code == 0
     reject_request(window)
     notice = window.controller.executor_notice
-    assert "The executor has not recorded user3's rejection" in told(notice)
+    assert "The executor has not recorded user3's rejection" in visible_text(notice)
     updated = host.run("update", "--roster", host.roster, "--confirm", "user3")
     assert updated.code == 0, updated.err
     window.request_tokens("b.txt")
@@ -325,7 +327,7 @@ def test_rejection_that_arrives_as_the_session_ends_is_reported_as_undelivered(w
     (ceremony,) = window.request_tokens("a.txt")
     window.sessions[-1].abort()
     window.add(rejected(ceremony.token, "user3"))
-    shown = told(window.controller.lost)
+    shown = visible_text(window.controller.lost)
     assert ("has not recorded user3's rejection of a.txt" in shown, REASON in shown) == (
         True,
         True,
@@ -367,7 +369,7 @@ def as_earlier_version(answer):
 @pytest.mark.long
 def test_earlier_executor_is_named_and_still_signs(altered_window):
     window = altered_window(as_earlier_version)
-    assert "runs an earlier version" in told(window.controller.executor_notice)
+    assert "runs an earlier version" in visible_text(window.controller.executor_notice)
     window.request_tokens("a.txt")
     window.approve("user1", "user2")
     window.press(window.controller.ceremony.view.act)
@@ -396,7 +398,7 @@ def test_unrecorded_signature_is_shown_with_its_warning_and_journalled(altered_w
     window.approve("user1", "user2")
     window.press(window.controller.ceremony.view.act)
     assert window.controller.ceremony.outcome.headline.text() == "Signed and verified"
-    assert "Disk full." in told(window.controller.executor_notice)
+    assert "Disk full." in visible_text(window.controller.executor_notice)
     (done,) = window.context.journal.find(Act.EXECUTION_DONE)
     assert done.text("warning") == "Disk full."
 

@@ -31,7 +31,7 @@ from tests.journeys.test_review_first import DAY_S, Approver, ByDrive, Coordinat
 from tests.pki.authority import CRL, LEAF, SoftwareCa
 from tests.pki.foreign_drafts import STRANGER
 from tests.ui.coordinator.stage import CoordinatorStage
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 from tests.ui.late_results import close_early
 
 __all__ = ["approver"]
@@ -67,12 +67,12 @@ class Operator(Coordinator):
 
     def submit(self, dialog: OrderDialog) -> None:
         self.press(dialog.primary)
-        assert not self.stage.dialogs(OrderDialog), told(dialog)
+        assert not self.stage.dialogs(OrderDialog), visible_text(dialog)
         form = self.stage.controller.operation
-        assert form.approver_preview.isVisible(), told(form)
+        assert form.approver_preview.isVisible(), visible_text(form)
         assert form.sign.output.form() is OutputForm.PEM
         self.press(form.review)
-        assert self.page.request_view.isVisible(), told(form)
+        assert self.page.request_view.isVisible(), visible_text(form)
 
     def approve_and_execute(self) -> None:
         self.stage.controller.show_ceremonies()
@@ -135,7 +135,7 @@ def create_root(operator: Operator, folder: Path) -> None:
     page = operator.certificates()
     assert page.root.text().startswith("Example Root \u00b7 ")
     assert page.ca.subject.startswith("CN=Example Root,O=Example")
-    assert "No CRL yet" in told(page.crl)
+    assert "No CRL yet" in visible_text(page.crl)
 
 
 def change_reason(operator: Operator) -> None:
@@ -143,7 +143,7 @@ def change_reason(operator: Operator) -> None:
     page.issued.view.choose(0)
     operator.press(page.revoke)
     dialog = operator.stage.dialog(PublishCrlDialog)
-    assert "already in the CRL, with the reason: Superseded" in told(dialog)
+    assert "already in the CRL, with the reason: Superseded" in visible_text(dialog)
     assert dialog.reason.findText("Superseded") == -1
     dialog.reason.choose("keyCompromise")
     operator.submit(dialog)
@@ -159,21 +159,21 @@ def issue_intermediate(operator: Operator, folder: Path) -> None:
     for name, expected in (("ca.key", "Cannot use this CSR"), ("ca.csr", "CN=Issuing")):
         stage.choose(stage.folder / name)
         operator.press(dialog.file.choose)
-        assert expected in told(dialog)
+        assert expected in visible_text(dialog)
     assert (dialog.kind.thing(), dialog.primary.isEnabled()) == (None, False)
     dialog.kind.choose(CertificateProfile.ISSUING_CA)
-    assert "can issue certificates without approvals" in told(dialog)
+    assert "can issue certificates without approvals" in visible_text(dialog)
     assert dialog.days.value() == 4 * 365  # not the usual five years
     assert "seal-key" in dialog.key.currentText()
 
     files = set(folder.rglob("*"))
     dialog.crl_url.setText("pki.example.com")
     operator.press(dialog.primary)
-    assert "CRL URL: pki.example.com is not a URL" in told(dialog.trouble)
+    assert "CRL URL: pki.example.com is not a URL" in visible_text(dialog.trouble)
     dialog.crl_url.setText("http://pki.example.com/root.crl")
     choose_key(dialog, "release-key")
     operator.press(dialog.primary)
-    assert "is not the key of root.pem" in told(dialog.trouble)
+    assert "is not the key of root.pem" in visible_text(dialog.trouble)
     assert set(folder.rglob("*")) == files
     choose_key(dialog, "seal-key")
     operator.submit(dialog)
@@ -208,7 +208,7 @@ def test_root_issues_and_revokes_an_intermediate_that_openssl_verifies(operator,
     operator.submit(stage.dialog(PublishCrlDialog))
     operator.press(operator.certificates().publish)
     dialog = stage.dialog(PublishCrlDialog)
-    assert "Another CRL is still under review" in told(dialog)
+    assert "Another CRL is still under review" in visible_text(dialog)
     assert not dialog.primary.isEnabled()
     operator.press(dialog.cancel)
     operator.approve_and_execute()
@@ -217,7 +217,7 @@ def test_root_issues_and_revokes_an_intermediate_that_openssl_verifies(operator,
     assert operator.openssl(f"{verify} ca/crl-1.crl leaf.pem") == "leaf.pem: OK\n"
 
     page = operator.certificates()
-    assert "CRL 1 is current" in told(page.crl)
+    assert "CRL 1 is current" in visible_text(page.crl)
     page.issued.view.choose(0)
     operator.press(page.revoke)
     dialog = stage.dialog(PublishCrlDialog)
@@ -250,7 +250,7 @@ def test_root_issues_and_revokes_an_intermediate_that_openssl_verifies(operator,
     for days, status in ((160, "Due on"), (30, "Expired on")):
         stage.pass_time(days * DAY_S)
         operator.press(operator.certificates().refresh)
-        assert status in told(page.crl)
+        assert status in visible_text(page.crl)
 
 
 @pytest.mark.long
@@ -268,7 +268,7 @@ def test_crl_whose_number_is_used_meanwhile_is_saved_with_an_error(operator, tmp
     (folder / "theirs.crl").write_bytes(theirs.public_bytes(Encoding.PEM))
     operator.approve_and_execute()
     problem = "crl-1.crl and theirs.crl are different CRLs with the same number, 1."
-    assert problem in told(operator.page.trouble)
+    assert problem in visible_text(operator.page.trouble)
     assert (folder / "crl-1.crl.receipt.json").exists()
 
 
@@ -309,17 +309,19 @@ def test_lost_revocations_are_shown_next_to_the_crl_status_until_repeated(qtbot,
     for name, crl in zip(("a.crl", "b.crl"), rivals, strict=True):
         ca.save(name, crl)
     operator.press(page.refresh)
-    assert "is current" not in told(page.crl)
+    assert "is current" not in visible_text(page.crl)
     stage.pass_time(31 * DAY_S)
     operator.press(page.refresh)
-    assert "Expired on" in told(page.crl)
-    assert all(f"again: {serial:x}." in told(page.lost_revocations) for serial in serials)
+    assert "Expired on" in visible_text(page.crl)
+    assert all(
+        f"again: {serial:x}." in visible_text(page.lost_revocations) for serial in serials
+    )
 
     ca.now = stage.clock()
     ca.issue("3.crl", CRL | {"revoke": revoke})
     operator.press(page.refresh)
     assert page.lost_revocations.isHidden()
-    assert "CRL 3 is current" in told(page.crl)
+    assert "CRL 3 is current" in visible_text(page.crl)
     stage.close()
 
 
@@ -339,11 +341,11 @@ def test_forms_list_the_requested_names_that_are_left_out(operator, tmp_path):
     dialog.kind.choose(CertificateProfile.TLS_SERVER)
     assert not dialog.left_out.isVisible()
     dialog.names.setPlainText("elm.example")
-    assert ": DNS:www.elm.example, DNS:shop.elm.example" in told(dialog)
+    assert ": DNS:www.elm.example, DNS:shop.elm.example" in visible_text(dialog)
     dialog.names.setPlainText("elm.example, www.elm.example")
     operator.press(dialog.primary)
     form = stage.controller.operation.sign
-    assert ": DNS:shop.elm.example" in told(form)
+    assert ": DNS:shop.elm.example" in visible_text(form)
 
     (order,) = folder.glob("orders/*-elm-example.toml")
     for path, choose in (
@@ -388,9 +390,9 @@ def test_server_certificates_are_issued_exported_and_revoked_in_one_crl(operator
         dialog = open_csr(operator, name, names)
         assert not dialog.primary.isEnabled()
         dialog.kind.choose(CertificateProfile.TLS_SERVER)
-        assert ("certificate: RID:1.2.3.4." in told(dialog)) == (name == "pay")
+        assert ("certificate: RID:1.2.3.4." in visible_text(dialog)) == (name == "pay")
         operator.submit(dialog)
-        assert f"Certificate for {name}.example.com" in told(operator.page.request_view)
+        assert f"Certificate for {name}.example.com" in visible_text(operator.page.request_view)
         operator.approve_and_execute()
 
     view_certificate(operator, folder)
@@ -410,13 +412,13 @@ def view_certificate(operator: Operator, folder: Path) -> None:
     (sent,) = {p.name for p in tmp_path.rglob("key-usage-certificate-for-pay-example-com-*")}
     assert page.card.receipt.text() == f"Receipt for {sent[-8:]}"
     operator.press(page.card.receipt)
-    shown = told(stage.dialog(ReceiptDialog)).replace("\u200b", "")
+    shown = visible_text(stage.dialog(ReceiptDialog)).replace("\u200b", "")
     assert 'Sign "Certificate for pay.example.com" with' in shown
     assert "2 approved the whole operation (2 required)" in shown
     assert stage.dialog(ReceiptDialog).need.value() == 2
     stage.dialog(ReceiptDialog).need.setValue(0)
     operator.settle()
-    shown = told(stage.dialog(ReceiptDialog))
+    shown = visible_text(stage.dialog(ReceiptDialog))
     assert "under Approvals needed" in shown
     assert "--need" not in shown
     assert "Verdict: Stop" not in shown
@@ -465,7 +467,7 @@ def revoke_two_certificates(operator: Operator, folder: Path) -> None:
     assert dialog.windowTitle() == "Revoke 2 certificates"
     dialog.reason.choose("keyCompromise")
     operator.submit(dialog)
-    assert "Under review: CRL 1" in told(operator.certificates())
+    assert "Under review: CRL 1" in visible_text(operator.certificates())
     operator.approve_and_execute()
     verify = f"{VERIFY_SERVER} -crl_check -CRLfile ca/crl-1.crl"
     for path in ("pay.pem", "ca/mail-example-com.pem"):
@@ -473,12 +475,12 @@ def revoke_two_certificates(operator: Operator, folder: Path) -> None:
     assert operator.openssl(f"{verify} ca/shop-example-com.pem").endswith(": OK\n")
 
     page = operator.certificates()
-    assert "lists 2 revoked certificates" in told(page.crl)
+    assert "lists 2 revoked certificates" in visible_text(page.crl)
     page.issued.view.selectAll()
     operator.press(page.revoke)
     dialog = stage.dialog(PublishCrlDialog)
     assert dialog.windowTitle() == "Revoke a certificate"
-    assert "Already revoked, and left unchanged" in told(dialog)
+    assert "Already revoked, and left unchanged" in visible_text(dialog)
     operator.press(dialog.cancel)
     operator.press(page.issued.revoked)
     assert {row.name for row in page.issued.selected} == {"pay.example.com", "mail.example.com"}
@@ -519,9 +521,9 @@ def test_newest_crl_is_exported_as_der(qtbot, tmp_path):
     operator.press(page.export_crl)
 
     assert (ca.folder / "root.crl").read_bytes() == newest.public_bytes(Encoding.DER)
-    assert "under the name in your certificates" in told(page.news)
+    assert "under the name in your certificates" in visible_text(page.news)
     operator.press(page.refresh)  # the copy is not a second CRL with the same number
-    assert "CRL 2 is current" in told(page.crl)
+    assert "CRL 2 is current" in visible_text(page.crl)
     assert page.trouble.isHidden()
     stage.close()
 

@@ -22,9 +22,9 @@ from approver_gui.ui.coordinator.cluster.cluster_page import (
     ClusterPage,
     DeleteTokensDialog,
 )
-from tests.flows.cluster_harness import answering, before, refused
+from tests.flows.cluster_harness import alter_response, fail_before, hsm_refusal
 from tests.ui.coordinator.stage import CoordinatorStage
-from tests.ui.findings import rows, told
+from tests.ui.findings import rows, visible_text
 
 pytestmark = pytest.mark.long
 
@@ -37,7 +37,7 @@ def page(coordinator_ui: CoordinatorStage) -> ClusterPage:
 def test_cluster_page_shows_users_after_connecting_and_keys_only_after_login(
     coordinator_ui, page
 ):
-    assert "Connect to see the cluster" in told(page)
+    assert "Connect to see the cluster" in visible_text(page)
     page.delete_tokens()
     assert coordinator_ui.dialogs(DeleteTokensDialog) == []
     assert not page.users.isVisible()
@@ -46,7 +46,7 @@ def test_cluster_page_shows_users_after_connecting_and_keys_only_after_login(
     coordinator_ui.connect()
     assert page.users.isVisible()
     assert not page.keys.isVisible()
-    assert "Log in to see keys and tokens" in told(page)
+    assert "Log in to see keys and tokens" in visible_text(page)
     assert [row[0] for row in rows(page.hsms.model)] == ["HSM-0001", "HSM-0002"]
     assert rows(page.values.model) == [["user", "1"], ["quorum", "1"]]
     assert page.refresh.isEnabled()
@@ -64,7 +64,7 @@ def test_page_lists_users_keys_and_lockout_risk(coordinator_ui, page):
     assert first[3] == "2 of 3 to use, 2 to manage"
     free = [row[3] for row in rows(page.keys.model) if row[0] == "free-key"]
     assert free == ["none needed"]
-    shown = told(page)
+    shown = visible_text(page)
     assert "Use of key release-key" in shown
     consequence = "lock you out permanently: 2 approvals are required and 3 can approve."
     assert f"Losing two more approvers would {consequence}" in shown
@@ -87,7 +87,7 @@ def test_page_lists_users_keys_and_lockout_risk(coordinator_ui, page):
 def test_cluster_page_shows_the_admin_lockout_risk_to_an_admin(coordinator_ui, page):
     coordinator_ui.backstage.raise_m()
     coordinator_ui.log_in("admin")
-    shown = told(page)
+    shown = visible_text(page)
     assert "Admins: user, quorum" in shown
     assert "Losing two more approvers would lock you out permanently" in shown
     assert "This user owns no keys" in shown
@@ -99,18 +99,18 @@ def test_inconsistent_users_are_reported_with_repair_advice(coordinator_ui, page
         "officer1": {"role": "inconsistent", "quorum": ("inconsistent",)},
         "user3": {"is_locked": True, "quorum": ()},
     }
-    coordinator_ui.backstage.troubles[ListUsers] = answering(
+    coordinator_ui.backstage.troubles[ListUsers] = alter_response(
         lambda users: tuple(
             replace(user, **torn.get(user.username, {"is_locked": False, "quorum": ()}))
             for user in users
         )
     )
     coordinator_ui.log_in()
-    assert "User user2 (crypto-user) is inconsistent across HSMs." in told(page)
-    assert "Repeat the last change to this user" in told(page)
+    assert "User user2 (crypto-user) is inconsistent across HSMs." in visible_text(page)
+    assert "Repeat the last change to this user" in visible_text(page)
     users = {row[0]: row for row in rows(page.users.model)}
     assert users["user2"][4:] == ["inconsistent"] * 3
-    assert "Inconsistent attributes: locked, mfa." in told(page)
+    assert "Inconsistent attributes: locked, mfa." in visible_text(page)
     assert users["officer1"][1] == users["officer1"][3] == "inconsistent"
     assert users["user3"][5] == "locked"
     assert users["user1"][3] == "none"
@@ -122,23 +122,23 @@ def test_cluster_page_lists_active_tokens_or_explains_why_it_cannot(coordinator_
         LiveToken("admin", "quorum", None, None, None, "inconsistent"),
         LiveToken("user2", "key-usage", None, None, None, "unknown", "0x000000000000f00d"),
     )
-    coordinator_ui.backstage.troubles[ListTokens] = answering(lambda _none: tokens)
+    coordinator_ui.backstage.troubles[ListTokens] = alter_response(lambda _none: tokens)
     coordinator_ui.log_in()
     assert rows(page.tokens.model) == [
         ["key-usage", "", "user1", "1", "2", "7:05", "consistent"],
         ["quorum", "", "admin", "1", "1", "not reported", "inconsistent"],
         ["key-usage", "0xf00d", "user2", "1", "not reported", "not reported", "not reported"],
     ]
-    coordinator_ui.backstage.troubles[ListTokens] = before(refused())
+    coordinator_ui.backstage.troubles[ListTokens] = fail_before(hsm_refusal())
     coordinator_ui.press(page.refresh)
-    assert "The cluster did not list its tokens: There is no room" in told(page)
+    assert "The cluster did not list its tokens: There is no room" in visible_text(page)
 
 
 def test_missing_details_of_key_usage_tokens_are_taken_from_the_key_list(coordinator_ui, page):
     coordinator_ui.log_in()
     for _ in range(2):
         coordinator_ui.request()
-    assert "Valid tokens requested since that refresh: 2" in told(page)
+    assert "Valid tokens requested since that refresh: 2" in visible_text(page)
     coordinator_ui.press(page.refresh)
     key = next(row[1] for row in rows(page.keys.model) if row[0] == "release-key")
     known = ["key-usage", key, "user1", "2", "2", "not reported", "not reported"]
@@ -181,11 +181,11 @@ def test_extractable_keys_are_reported_with_advice(coordinator_ui, page):
         return replace(key_page, keys=tuple(keys))
 
     coordinator_ui.log_in()
-    assert "are extractable" not in told(page)
-    coordinator_ui.backstage.troubles[ListKeys] = answering(leaky)
+    assert "are extractable" not in visible_text(page)
+    coordinator_ui.backstage.troubles[ListKeys] = alter_response(leaky)
     coordinator_ui.press(page.refresh)
-    assert "are extractable: seal-key." in told(page)
-    assert "Generate new keys" in told(page)
+    assert "are extractable: seal-key." in visible_text(page)
+    assert "Generate new keys" in visible_text(page)
     stays = {row[0]: row[4] for row in rows(page.keys.model) if "pair" in row[2]}
     assert (stays["seal-key"], stays["release-key"]) == ("no", "yes")
 
@@ -197,9 +197,9 @@ def test_key_that_was_extractable_is_not_shown_as_simply_non_extractable(coordin
         return replace(key_page, keys=tuple(keys))
 
     coordinator_ui.log_in()
-    coordinator_ui.backstage.troubles[ListKeys] = answering(changed)
+    coordinator_ui.backstage.troubles[ListKeys] = alter_response(changed)
     coordinator_ui.press(page.refresh)
-    assert "were extractable earlier" in told(page)
+    assert "were extractable earlier" in visible_text(page)
     assert "now, but not always" in {row[4] for row in rows(page.keys.model)}
 
 
@@ -213,7 +213,7 @@ def test_deleting_tokens_requires_typed_confirmation(coordinator_ui, page):
     ):
         page.delete.click()
         dialog = coordinator_ui.dialog(DeleteTokensDialog)
-        assert message in told(dialog)
+        assert message in visible_text(dialog)
         assert dialog.whose.currentText() == "My tokens"
         dialog.whose.setCurrentIndex(list(TokenScope).index(scope))
         assert not dialog.primary.isEnabled()
@@ -253,7 +253,7 @@ def test_key_pair_has_one_row_and_unmatched_halves_keep_theirs(coordinator_ui, p
         )
         return KeyPage(keys, len(keys))
 
-    coordinator_ui.backstage.troubles[ListKeys] = answering(listed)
+    coordinator_ui.backstage.troubles[ListKeys] = alter_response(listed)
     coordinator_ui.log_in()
     shown = rows(page.keys.model)
     assert [row[:3] for row in shown if "pair" in row[2]] == [
@@ -269,10 +269,10 @@ def test_number_of_lockout_panels_is_limited_with_many_keys(coordinator_ui, page
         keys = [replace(key, reference=f"0x{at:x}", label=f"key {at}") for at in range(1, 41)]
         return KeyPage(tuple(keys), len(keys))
 
-    coordinator_ui.backstage.troubles[ListKeys] = answering(many)
+    coordinator_ui.backstage.troubles[ListKeys] = alter_response(many)
     coordinator_ui.log_in()
-    assert told(page).count("Use of key") == MOST_PANELS
-    assert f"And {40 - MOST_PANELS} more like these." in told(page)
+    assert visible_text(page).count("Use of key") == MOST_PANELS
+    assert f"And {40 - MOST_PANELS} more like these." in visible_text(page)
     assert len(rows(page.keys.model)) == 40
 
 
@@ -293,6 +293,6 @@ def test_key_list_shows_whether_a_key_can_be_deleted(coordinator_ui, page, value
         keys = (replace(key, attributes=(("destroyable", value),)) for key in key_page.keys)
         return replace(key_page, keys=tuple(keys))
 
-    coordinator_ui.backstage.troubles[ListKeys] = answering(with_attribute)
+    coordinator_ui.backstage.troubles[ListKeys] = alter_response(with_attribute)
     coordinator_ui.log_in()
     assert {row[-1] for row in rows(page.keys.model)} == {expected}

@@ -17,10 +17,10 @@ from approver_gui.text import say, to_pgp_words
 from approver_gui.tokens.codec import comparison_digest, dump, parse
 from approver_gui.ui.coordinator.cluster.connect_page import LOCAL, SSH, ConnectPage, LoginForm
 from tests.builders import sample
-from tests.flows.cluster_harness import answering, before
+from tests.flows.cluster_harness import alter_response, fail_before
 from tests.hsm.approvers import signed
 from tests.ui.coordinator.stage import CoordinatorStage
-from tests.ui.findings import texts, told
+from tests.ui.findings import texts, visible_text
 
 
 @pytest.fixture
@@ -67,7 +67,7 @@ def test_missing_input_is_explained_next_to_button(coordinator_ui, page):
 def test_connect_page_opens_an_embedded_cluster_only_if_it_exists(coordinator_ui, page):
     page.way.state_file.setText(str(coordinator_ui.folder / "typo.cluster"))
     coordinator_ui.press(page.connect_button)
-    assert "Embedded cluster not found" in told(page.trouble)
+    assert "Embedded cluster not found" in visible_text(page.trouble)
     assert coordinator_ui.connections == []
     coordinator_ui.lose_at(ListUsers)  # a cluster that exists but is unreachable
     connected(coordinator_ui, page)
@@ -170,7 +170,8 @@ def test_password_field_is_cleared_after_each_login_attempt(coordinator_ui, page
     log_in(coordinator_ui, page, "no")
     assert isinstance(coordinator_ui.context.state, Connected)
     assert (
-        told(page.trouble) == "Wrong user or password; five wrong passwords lock the account."
+        visible_text(page.trouble)
+        == "Wrong user or password; five wrong passwords lock the account."
     )
     assert page.login.password.text() == ""
     assert page.login.user.currentText() == "user2, crypto-user"
@@ -229,7 +230,7 @@ def test_unlisted_user_name_can_be_typed(coordinator_ui, page):
 
 def test_locked_and_mfa_users_are_marked(coordinator_ui, page):
     user = User("user1", "crypto-user", True, True, (), "full")
-    coordinator_ui.backstage.troubles[ListUsers] = answering(lambda _users: (user,))
+    coordinator_ui.backstage.troubles[ListUsers] = alter_response(lambda _users: (user,))
     connected(coordinator_ui, page)
     page.login.choose("user1")
     assert page.login.user.currentText() == "user1, crypto-user (locked)"
@@ -237,7 +238,7 @@ def test_locked_and_mfa_users_are_marked(coordinator_ui, page):
 
 
 def test_cluster_without_users_shows_activation_advice(coordinator_ui, page):
-    coordinator_ui.backstage.troubles[ListUsers] = answering(lambda _users: ())
+    coordinator_ui.backstage.troubles[ListUsers] = alter_response(lambda _users: ())
     connected(coordinator_ui, page)
     assert "not activated" in page.headline.text()
     assert "cluster console --state" in page.words.text().replace("\u200b", "")
@@ -250,7 +251,7 @@ def test_cluster_without_users_shows_activation_advice(coordinator_ui, page):
 def test_mfa_is_selected_if_login_requires_it(coordinator_ui, page):
     messages = say("No"), say("It needs one."), say("Use it.")
     wanted = HsmRefusedError(*messages, code="mfa-needed")
-    coordinator_ui.backstage.troubles[LogIn] = before(wanted)
+    coordinator_ui.backstage.troubles[LogIn] = fail_before(wanted)
     connected(coordinator_ui, page)
     log_in(coordinator_ui, page, "word of user1")
     assert page.login.second_factor.isChecked()

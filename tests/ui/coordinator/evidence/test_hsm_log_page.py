@@ -16,7 +16,7 @@ from approver_gui.ui.coordinator.evidence.hsm_log_page import TimelinePage
 from tests.hsm.embedded.owned import owned_cluster
 from tests.hsm.log_text import an_event
 from tests.ui.coordinator.stage import CoordinatorStage
-from tests.ui.findings import column, told
+from tests.ui.findings import column, visible_text
 
 LOGIN, DELETION = "CN_LOGIN (0xd)", "CN_DELETE_USER (0xa1)"
 AGREE = "The audit log and the journal agree"
@@ -64,7 +64,7 @@ def settle(coordinator_ui, page: TimelinePage) -> None:
 
 
 def test_empty_page_explains_how_to_get_audit_log(coordinator_ui, page):
-    shown = told(page)
+    shown = visible_text(page)
     for expected in (
         "CloudHSM does not log signing operations",
         "No log is open",
@@ -74,7 +74,7 @@ def test_empty_page_explains_how_to_get_audit_log(coordinator_ui, page):
     assert not page.table.isVisible()
     assert page.open.property("role") == "primary"
     open_log(coordinator_ui, page, "nothing\n")
-    assert "The file is not an HSM audit log" in told(page.trouble)
+    assert "The file is not an HSM audit log" in visible_text(page.trouble)
     assert page.empty.isVisible()
     assert page.open.isEnabled()
 
@@ -91,22 +91,22 @@ def test_matching_audit_log_and_journal_events_share_a_row(filled):
     assert column(filled.rows, 4)[alone] == ""
     assert stands[alone] == "only in the audit log"
     assert filled.table.isColumnHidden(3)  # a single log needs no name column
-    first = told(filled.notes).splitlines()[0]
+    first = visible_text(filled.notes).splitlines()[0]
     assert first.startswith("CloudHSM does not log signing operations, so a missing entry")
-    assert AGREE not in told(filled)
-    assert "only in the HSM's audit log: 2." in told(filled.findings)
+    assert AGREE not in visible_text(filled)
+    assert "only in the HSM's audit log: 2." in visible_text(filled.findings)
 
 
 def test_clean_log_gives_its_result_first_and_clock_figures_on_request(coordinator_ui, page):
     with coordinator_ui.bot.waitSignal(page.said) as announced:
         open_log(coordinator_ui, page, event(coordinator_ui, 0, LOGIN, "user1"))
-    result, limit = told(page.notes).splitlines()
+    result, limit = visible_text(page.notes).splitlines()
     assert announced.args == [result]
     assert result.startswith(AGREE)
     assert limit.startswith("CloudHSM does not log signing operations")
-    assert "5.0 s" not in told(page)
+    assert "5.0 s" not in visible_text(page)
     page.details.link.click()
-    assert "5.0 s" in told(page)
+    assert "5.0 s" in visible_text(page)
     assert column(page.rows, 0) == ["in both"]
     page.filter.setText("2026")
     settle(coordinator_ui, page)
@@ -116,10 +116,10 @@ def test_clean_log_gives_its_result_first_and_clock_figures_on_request(coordinat
 def test_log_with_a_missing_action_or_no_common_period_is_not_clean(coordinator_ui, page):
     around = (event(coordinator_ui, n, DELETION, "user9", s) for n, s in enumerate((-60, 60)))
     open_log(coordinator_ui, page, "".join(around))
-    assert "Actions that are only in the journal: 1." in told(page.findings)
+    assert "Actions that are only in the journal: 1." in visible_text(page.findings)
     open_log(coordinator_ui, page, event(coordinator_ui, 0, LOGIN, "user9", -9999), name="old")
     assert not page.findings.isVisible()
-    assert AGREE not in told(page)
+    assert AGREE not in visible_text(page)
 
 
 def test_one_log_file_per_hsm_can_be_opened(coordinator_ui, page):
@@ -168,23 +168,23 @@ def test_log_download_command_includes_cluster_id_if_known(coordinator_ui, page)
     set_up = "aws:eu-central-1/cluster-abc234\nlocal:"
     assert "/cluster-abc234 --output json --region eu-central-1 >" in line(Local(), set_up)
     assert "/cluster-one --" in line(Local(cluster_id="cluster-one"), set_up)
-    assert "Signing operations are not logged" in told(page.empty)
+    assert "Signing operations are not logged" in visible_text(page.empty)
 
 
 def test_log_gaps_and_broken_journal_are_reported(coordinator_ui, page):
     path = coordinator_ui.places.journal_file
     path.write_bytes(path.read_bytes().replace(b'"user1"', b'"user2"', 1))
     open_log(coordinator_ui, page, *("".join(an_event(n) for n in (0, 5, 9)) for _ in range(3)))
-    shown = told(page.findings)
+    shown = visible_text(page.findings)
     assert "The journal's hash chain is broken, so its entries are unreliable" in shown
     assert "hsm-1.log, at 11: Missing events: 4 (sequence numbers 1 to 4)." in shown
     assert "And 3 more gaps, repeats or restarts." in shown
     open_log(coordinator_ui, page, *(an_event() for _ in range(8)), name="many")
     page.details.set_open(True)
-    assert "And 4 more notes." in told(page.details)
+    assert "And 4 more notes." in visible_text(page.details)
     open_log(coordinator_ui, page, event(coordinator_ui, 0, LOGIN, "user1"), name="ours")
-    assert "was an action performed from this computer" in told(page.notes)
-    assert AGREE not in told(page)
+    assert "was an action performed from this computer" in visible_text(page.notes)
+    assert AGREE not in visible_text(page)
 
 
 def test_reading_shows_progress_and_can_be_stopped(coordinator_ui, page):
@@ -197,10 +197,10 @@ def test_reading_shows_progress_and_can_be_stopped(coordinator_ui, page):
     assert not page.open.isEnabled()
     page._note(ReadingProgress(25, 100, 1234))
     page._render_progress()
-    assert told(page._progress) == "25 %, 1234 events"
+    assert visible_text(page._progress) == "25 %, 1234 events"
     assert page.bar.value() == 250
     page._note(ReadingProgress(0, 0, 77))  # the page polls the progress
-    coordinator_ui.bot.waitUntil(lambda: told(page._progress) == "77 events read")
+    coordinator_ui.bot.waitUntil(lambda: visible_text(page._progress) == "77 events read")
     page.read_files([coordinator_ui.stick / "another.log"])  # only one read at a time
     page.stop.click()
     with coordinator_ui.bot.waitSignal(page.said) as blocker:
@@ -214,7 +214,7 @@ def test_filter_shows_rows_that_contain_every_word_of_the_latest_search(coordina
     QTest.keyClicks(filled.filter, "USER9 cn_delete")
     settle(coordinator_ui, filled)
     assert column(filled.rows, 2) == ["CN_DELETE_USER user9"]
-    assert "1 of " in told(filled)
+    assert "1 of " in visible_text(filled)
     filled.filter.clear()
     settle(coordinator_ui, filled)
     timeline = filled.beside.timeline
@@ -236,7 +236,7 @@ def test_filter_recovers_once_journal_is_readable(coordinator_ui, filled):
     path.mkdir()
     filled.filter.setText("user9")
     settle(coordinator_ui, filled)
-    assert "The journal cannot be read" in told(filled.trouble)
+    assert "The journal cannot be read" in visible_text(filled.trouble)
     path.rmdir()
     kept.rename(path)
     filled.filter.setText("user9 cn_delete")
@@ -321,5 +321,5 @@ def test_only_actions_on_the_logs_cluster_can_be_missing(coordinator_ui, cluster
     journal.record(Act.LOGGED_IN, username="user2", cluster=cluster)
     page = coordinator_ui.show(TimelinePage(coordinator_ui.context))
     open_log(coordinator_ui, page, event(coordinator_ui, 0, LOGIN, "user1"))
-    assert ("only in the journal: 1." in told(page)) == (cluster == "cluster-ours")
-    assert (AGREE in told(page)) == (cluster == "cluster-other")
+    assert ("only in the journal: 1." in visible_text(page)) == (cluster == "cluster-ours")
+    assert (AGREE in visible_text(page)) == (cluster == "cluster-other")

@@ -20,7 +20,7 @@ from tests.flows.harness import pem_of
 from tests.hsm.approvers import key_of, public_pem
 from tests.journeys.window_user import Effort, WindowUser
 from tests.ui.coordinator.people.test_no_roster import log_in, stage
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 from tests.ui.onlooker import drop_on
 
 pytestmark = pytest.mark.long
@@ -84,7 +84,7 @@ def test_question_is_repeated_after_yes_or_logging_out_but_not_after_no(stage):
     stage.log_in()
     stage.dialog(FirstLoginDialog).yes.click()
     stage.press(stage.dialog(FirstLoginDialog).primary)
-    assert "only if both are lost" in told(stage.dialog(NoRosterDialog))
+    assert "only if both are lost" in visible_text(stage.dialog(NoRosterDialog))
     stage.press(answer_no(stage).cancel)
     assert answers(stage) == [True, False]
     assert not log_in(stage)
@@ -123,9 +123,9 @@ def test_private_key_is_refused_and_a_shared_key_is_a_stop(stage):
     dialog, user = answer_no(stage), WindowUser(stage, Effort(), by_keyboard=False)
     shared = [(f"{name}.pub", public_pem("user2")) for name in ("user2", "user3")]
     add(stage, dialog, ("user1.pem", pem_of(key_of("user1"))), *shared)
-    assert "user1.pem" in told(dialog.refused)
-    assert "private key" in told(dialog.refused)
-    assert "belongs to crypto-user/user3" in told(dialog.refused)
+    assert "user1.pem" in visible_text(dialog.refused)
+    assert "private key" in visible_text(dialog.refused)
+    assert "belongs to crypto-user/user3" in visible_text(dialog.refused)
     assert not dialog.primary.isEnabled()
     user.click("Remove user3.pub")
     assert "belongs to" not in user.text
@@ -139,7 +139,7 @@ def test_dropped_key_replaces_another_only_after_the_name_is_typed(seated):
     assert drop_on(seated.controller.people, seated.lay(public_pem("user3"), "user3.pub"))
     seated.settle()
     dialog = seated.dialog(PublicKeysDialog)
-    assert "user3.pub is already in the roster" in told(dialog)
+    assert "user3.pub is already in the roster" in visible_text(dialog)
     assert not dialog.primary.isEnabled()
     add(seated, dialog, ("user2.pub", public_pem("new")))
     assert dialog.compared.isHidden()
@@ -157,7 +157,7 @@ def test_keys_are_refused_if_the_roster_changed_during_the_review(seated):
     seated.keeper.save(seated.keeper.load().with_key("crypto-user/user3", None))
     dialog.replaced[0].typed.setText("user2")
     seated.press(dialog.primary)
-    assert "changed in the meantime" in told(dialog.trouble)
+    assert "changed in the meantime" in visible_text(dialog.trouble)
     assert keys_of(seated)["user2"] == key_of("user2").public
 
 

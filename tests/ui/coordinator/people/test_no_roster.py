@@ -17,7 +17,7 @@ from approver_gui.ui.coordinator.people._first_login import FirstLoginDialog
 from approver_gui.ui.coordinator.people.no_roster_dialog import NoRosterDialog
 from approver_gui.ui.coordinator.people.people_dialogs import ReviewDialog
 from tests.flows.cluster_harness import a_roster
-from tests.headless.console import run_alone
+from tests.headless.console import run_directly
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.late_results import close_early
 
@@ -88,7 +88,7 @@ def test_command_warns_unless_a_roster_is_given_or_was_waived(stage):
         context = ExecuteContext(
             cluster._connect, meeting.journal, stage.clock, roster, meeting=meeting
         )
-        ended = run_alone(
+        ended = run_directly(
             partial(request_command.create, context=context),
             *("request", "create", "--connect", "embedded:x", "--as", "user1", "--json"),
             *("--role", "crypto-user", "--sign", stage.lay(b"x", "a.txt")),
@@ -118,7 +118,7 @@ def test_lost_roster_stops_only_commands_that_count_approvals_or_change_people(s
     def run(command, *argv):
         meeting.approach(stage.a_connection())
         login = "--connect", "embedded:x", "--as", "user1", "--role", "crypto-user"
-        return run_alone(
+        return run_directly(
             lambda terminal, arguments: command.run(terminal, arguments, context),
             *argv,
             *login,

@@ -11,7 +11,7 @@ from approver_gui.ui.coordinator.people.people_dialogs import (
 )
 from tests.hsm.approvers import key_of, public_pem
 from tests.ui.coordinator.stage import ShownWindows
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 
 @pytest.fixture
@@ -49,7 +49,7 @@ def test_keys_dialog_shows_each_fingerprint_as_words_and_hex(stage):
     files = [(f"{name}.pub", public_pem(name)) for name in names]
     PublicKeysDialog(stage.context, stage.window, files).open()
     stage.settle()
-    text = told(stage.dialog(PublicKeysDialog))
+    text = visible_text(stage.dialog(PublicKeysDialog))
     for name in names:
         fingerprint = key_of(name).public.fingerprint()
         assert f"{first_words(fingerprint)}\n{grouped_hex(fingerprint)}" in text

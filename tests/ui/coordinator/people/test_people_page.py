@@ -25,7 +25,7 @@ from tests.flows.cluster_harness import a_roster
 from tests.hsm.approvers import key_of
 from tests.tokens.policies import PAYMENTS
 from tests.ui.coordinator.stage import CoordinatorStage
-from tests.ui.findings import HOSTILE_NAME, SHOWN_NAME, rows, told
+from tests.ui.findings import HOSTILE_NAME, SHOWN_NAME, rows, visible_text
 
 pytestmark = pytest.mark.long
 
@@ -84,10 +84,10 @@ def test_all_users_are_listed_and_selected_user_shows_comparison_words(coordinat
     page.table.setFocus()
     coordinator_ui.bot.keyClick(page.table, Qt.Key.Key_End, Qt.KeyboardModifier.ControlModifier)
     words = to_pgp_words(key_of("user3").public.fingerprint())
-    shown = told(page.panel)
+    shown = visible_text(page.panel)
     assert (" ".join(words[:8]) in shown, words[-1] in shown) == (True, False)
     page.panel.in_full.set_open(True)
-    assert all(word in told(page.panel) for word in words)
+    assert all(word in visible_text(page.panel) for word in words)
     assert "This key was not registered or tested on this computer." in shown
     assert page.panel.panel.accessibleName() == USER3
     assert " ".join(words[:8]) in page.panel.panel.accessibleDescription()
@@ -107,7 +107,7 @@ def test_user_without_key_is_advised_whether_to_add_or_register(
     panel.show_member(
         Roster().with_users([("ann", "admin", is_registered)]).members[0], PeopleOverview()
     )
-    assert advice in told(panel)
+    assert advice in visible_text(panel)
     assert [act.text() for act in panel.acts if act.property("role") == "primary"] == [
         next_step
     ]
@@ -118,22 +118,22 @@ def test_people_page_shows_when_each_key_was_last_used(coordinator_ui):
     page = coordinator_ui.show(PeoplePage(coordinator_ui.context))
     assert [rows(page.rows)[-1][at] for at in (0, 4)] == ["keys unknown", "2026-03-14"]
     choose(page, USER3)
-    assert "last used successfully on 2026-03-14 12:00:00 UTC" in told(page.panel)
+    assert "last used successfully on 2026-03-14 12:00:00 UTC" in visible_text(page.panel)
     keep(
         coordinator_ui, Roster((RosterUser("user1", "crypto-user", f"{HOSTILE_NAME}<b>x</b>"),))
     )
     page.read()
     coordinator_ui.settle()
     assert rows(page.rows)[0][3] == f"{SHOWN_NAME}<b>x</b>"
-    assert f"{SHOWN_NAME}<b>x</b>" in told(page.panel)
+    assert f"{SHOWN_NAME}<b>x</b>" in visible_text(page.panel)
 
 
 def test_empty_page_explains_next_step(qtbot, tmp_path):
     stage = CoordinatorStage(qtbot, tmp_path, with_roster=False)
     page = stage.show(PeoplePage(stage.context))
-    assert "Log in to the cluster to list its users" in told(page)
+    assert "Log in to the cluster to list its users" in visible_text(page)
     assert not page.table.isVisible()
-    assert "policy" not in told(page)
+    assert "policy" not in visible_text(page)
     assert (page.export.isEnabled(), page.policy_panel.change.isVisible()) == (False, False)
     stage.log_in()
     assert (page.export.isEnabled(), page.policy_panel.change.isVisible()) == (True, True)
@@ -147,7 +147,9 @@ def test_roster_warnings_are_shown_and_limited_in_number(coordinator_ui, page):
     forget(coordinator_ui, "user2", "user3")
     page.read()
     coordinator_ui.do(lambda flow: flow.reload_roster())
-    assert "registered key for user2, user3 that is not in the roster" in told(page.warnings)
+    assert "registered key for user2, user3 that is not in the roster" in visible_text(
+        page.warnings
+    )
     pairs = (
         RosterUser(f"{name}{at}", "crypto-user", f"{name}{at}", key_of(f"k{at}").public)
         for at in range(6)
@@ -157,15 +159,15 @@ def test_roster_warnings_are_shown_and_limited_in_number(coordinator_ui, page):
     coordinator_ui.do(lambda flow: flow.close())
     page.read()
     coordinator_ui.settle()
-    assert told(page.warnings).splitlines()[-1] == "And 2 more."
+    assert visible_text(page.warnings).splitlines()[-1] == "And 2 more."
 
 
 def test_unreadable_roster_is_reported(coordinator_ui):
     coordinator_ui.places.roster_file.write_bytes(b"broken")
     page = coordinator_ui.show(PeoplePage(coordinator_ui.context))
-    assert "Cannot use this roster" in told(page.trouble)
+    assert "Cannot use this roster" in visible_text(page.trouble)
     assert not page.export.isEnabled()
-    assert "No additional policy" not in told(page)
+    assert "No additional policy" not in visible_text(page)
 
 
 def test_external_roster_change_is_loaded_when_page_is_shown(coordinator_ui, page):
@@ -183,9 +185,9 @@ def test_new_key_is_trusted_after_comparison_and_counts_immediately(coordinator_
     ceremony = coordinator_ui.request()
     assert coordinator_ui.hand_in(ceremony, "user2", "user3").tally.missing == 1
     asked = add(coordinator_ui, page, USER3, "user3")
-    assert "Trust this key?" in told(asked)
+    assert "Trust this key?" in visible_text(asked)
     words = to_pgp_words(key_of("user3").public.fingerprint())
-    assert all(word in told(asked) for word in words[:8])
+    assert all(word in visible_text(asked) for word in words[:8])
     assert not asked.primary.isEnabled()
     asked.keys[USER3].ticked.setChecked(True)
     with coordinator_ui.bot.waitSignal(page.said):
@@ -202,9 +204,9 @@ def test_replacing_key_shows_both_keys_and_requires_typed_name(coordinator_ui, p
     panel = asked.keys[USER3]
     for name in ("user3", "user9"):
         words = to_pgp_words(key_of(name).public.fingerprint())
-        assert " \u00b7 ".join(words[:8]) in told(panel)
-    assert "Current key" in told(panel)
-    assert "New key" in told(panel)
+        assert " \u00b7 ".join(words[:8]) in visible_text(panel)
+    assert "Current key" in visible_text(panel)
+    assert "New key" in visible_text(panel)
     panel.typed.setText("user2")
     assert not asked.primary.isEnabled()
     panel.typed.setText("user3")
@@ -218,7 +220,7 @@ def test_dialog_stays_open_if_roster_changes_during_review(coordinator_ui, page)
     keep(coordinator_ui, a_roster().proved([USER3], coordinator_ui.clock()))
     asked.keys[USER3].typed.setText("user3")
     coordinator_ui.press(asked.primary)
-    assert "The roster has changed in the meantime" in told(asked.trouble)
+    assert "The roster has changed in the meantime" in visible_text(asked.trouble)
     asked.reject()
     assert kept(coordinator_ui).members[-1].key == key_of("user3").public
 
@@ -261,11 +263,11 @@ def test_naming_a_person_under_a_policy_leads_to_a_policy_change(coordinator_ui,
     choose(page, USER3)
     page.panel.person.click()
     asked = coordinator_ui.dialog(PersonDialog)
-    assert "This is a policy change." in told(asked)
+    assert "This is a policy change." in visible_text(asked)
     asked.typed.setText("Ann")
     coordinator_ui.press(asked.primary)
     asked = coordinator_ui.dialog(PolicyDialog)
-    assert "user3: Person user3 (awaiting approval: Ann)" in told(asked)
+    assert "user3: Person user3 (awaiting approval: Ann)" in visible_text(asked)
     asked.reject()
     assert rows(page.rows)[-1][3] == "Person user3 (awaiting approval: Ann)"
 
@@ -275,7 +277,7 @@ def test_policy_dialog_saves_additional_requirements(coordinator_ui, page):
     filled = PolicyDialog(policy, a_roster(), page)
     assert (filled.entered_values(), filled.is_complete()) == (policy, False)
     assert "A user in each of these roles must approve: admin." in policy_words(policy)
-    assert "No additional policy" in told(page.policy_panel)
+    assert "No additional policy" in visible_text(page.policy_panel)
     page.policy_panel.change.click()
     asked = coordinator_ui.dialog(PolicyDialog)
     assert not asked.primary.isEnabled()
@@ -286,7 +288,7 @@ def test_policy_dialog_saves_additional_requirements(coordinator_ui, page):
     coordinator_ui.press(asked.primary)
     wanted = Policy(3, frozenset(), frozenset({"Person user3"}), True, True)
     assert kept(coordinator_ui).policy == wanted
-    assert told(page.policy_panel).splitlines()[1] == (
+    assert visible_text(page.policy_panel).splitlines()[1] == (
         "At least 3 approvals are required. The requester cannot approve. A person with several"
         " HSM user accounts counts as one approver. Each of these people must approve:"
         " Person user3."
@@ -299,8 +301,8 @@ def test_roster_is_imported_after_each_key_is_compared(coordinator_ui, page):
     coordinator_ui.choose(coordinator_ui.lay(dump(a_roster()), "their.json"))
     coordinator_ui.press(page.load)
     asked = coordinator_ui.dialog(ReviewDialog)
-    assert "Import roster their.json?" in told(asked)
-    assert "crypto-user/user3 is added (Person user3)." in told(asked)
+    assert "Import roster their.json?" in visible_text(asked)
+    assert "crypto-user/user3 is added (Person user3)." in visible_text(asked)
     first, second = asked.keys.values()
     first.ticked.setChecked(True)
     assert not asked.primary.isEnabled()
@@ -321,9 +323,9 @@ def test_roster_change_needs_no_key_comparison_if_no_key_changes(page):
         (Roster(), crowd, "And 5 more."),
     ):
         asked = ReviewDialog(RosterReview(before, changes(before, after)), page)
-        assert "Change the roster?" in told(asked)
+        assert "Change the roster?" in visible_text(asked)
         assert asked.is_complete()
-        assert expected in told(asked)
+        assert expected in visible_text(asked)
 
 
 def test_roster_export_never_overwrites_a_file(coordinator_ui, page):
@@ -335,7 +337,7 @@ def test_roster_export_never_overwrites_a_file(coordinator_ui, page):
     assert target.read_bytes() == dump(a_roster())
     coordinator_ui.choose(target)
     coordinator_ui.press(page.export)
-    assert "will not be overwritten" in told(page.trouble)
+    assert "will not be overwritten" in visible_text(page.trouble)
 
 
 def test_removing_a_key_warns_if_the_policy_requires_its_person(coordinator_ui, page):
@@ -345,7 +347,7 @@ def test_removing_a_key_warns_if_the_policy_requires_its_person(coordinator_ui, 
     choose(page, USER3)
     coordinator_ui.press(page.panel.remove)
     dialog = coordinator_ui.dialog(RemoveKeyDialog)
-    assert "requires an approval from Person user3" in told(dialog.cost)
+    assert "requires an approval from Person user3" in visible_text(dialog.cost)
     dialog.reject()
 
 

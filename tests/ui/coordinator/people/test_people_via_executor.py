@@ -17,7 +17,7 @@ from tests.flows.executor.harness import ADMINS
 from tests.hsm.approvers import approved, key_of, public_pem, signed
 from tests.hsm.harness import password
 from tests.ui.coordinator.executor_stage import ExecutorStage
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
 
@@ -62,7 +62,7 @@ def answer_stop(stage: ExecutorStage, page: PeoplePage) -> None:
                 field.setText(password(stop.user.username).reveal().decode())
             page.progress.primary.click()
     stage.settle()
-    assert page.changing.stop != stop, told(page.progress)
+    assert page.changing.stop != stop, visible_text(page.progress)
 
 
 def test_change_is_refused_if_the_cluster_was_only_reached_through_an_executor(stage):
@@ -70,7 +70,7 @@ def test_change_is_refused_if_the_cluster_was_only_reached_through_an_executor(s
 
     page = add_person(stage)
 
-    assert "Cannot change people through an executor" in told(page.trouble)
+    assert "Cannot change people through an executor" in visible_text(page.trouble)
     assert not stage.dialogs(PeopleChangeDialog)
 
 
@@ -81,7 +81,7 @@ def test_change_uses_the_remembered_direct_connection_and_shows_the_hosts_comman
     page = add_person(stage)
     stage.connections.clear()
     form = stage.dialog(PeopleChangeDialog)
-    assert "Admins and newcomers log in without the executor" in told(form)
+    assert "Admins and newcomers log in without the executor" in visible_text(form)
     assert form.executor.isChecked()
 
     form.name.setText(NEWCOMER)
@@ -92,8 +92,8 @@ def test_change_uses_the_remembered_direct_connection_and_shows_the_hosts_comman
 
     assert set(stage.connections) == {direct}
     assert stage.host.can_log_in(NEWCOMER)
-    assert f"--lock {NEWCOMER}" in told(page.progress.view)
-    assert f"--share {NEWCOMER}" in told(page.progress.view)
+    assert f"--lock {NEWCOMER}" in visible_text(page.progress.view)
+    assert f"--share {NEWCOMER}" in visible_text(page.progress.view)
     assert stage.context.uses_executor
 
 

@@ -24,7 +24,7 @@ from tests.flows.cluster_harness import a_roster
 from tests.flows.people.test_forged_policy import FREE, extended
 from tests.hsm.approvers import key_of
 from tests.ui.coordinator.stage import CoordinatorStage
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 from tests.ui.late_results import close_early
 
 LEAVER = RosterUser("user9", "crypto-user", key=key_of("new").public)
@@ -64,7 +64,7 @@ def test_importing_a_forked_roster_offers_to_join_the_policies(stage):
     theirs = with_policy(stage, Policy(needed=2))
     stage.choose(stage.lay(dump(theirs), "theirs.json"))
     stage.press(page.load)
-    assert "LOOSEN" in told(stage.dialog(RosterRepairDialog))
+    assert "LOOSEN" in visible_text(stage.dialog(RosterRepairDialog))
     assert saved_change(stage).after == present_terms(theirs)
     assert stage.context.keeper.load().policy == Policy(needed=3)
 
@@ -75,7 +75,7 @@ def test_policy_change_offers_to_omit_a_deleted_user(stage):
     stage.press(page.policy_panel.change)
     stage.choose(stage.folder / "first.json")
     stage.press(stage.dialog(PolicyDialog).primary)
-    assert "names user9" in told(stage.dialog(RosterRepairDialog))
+    assert "names user9" in visible_text(stage.dialog(RosterRepairDialog))
     assert "user9" not in {it.username for it in saved_change(stage).after.people}
 
 
@@ -106,7 +106,7 @@ def test_key_in_doubt_is_shown_until_it_is_confirmed(stage):
         Act.REGISTRATION_DOUBTED, user=member.ident, fingerprint=key
     )
     page = page_with(stage, a_roster())
-    assert f"able to approve as {member.username}" in told(page.warnings)
+    assert f"able to approve as {member.username}" in visible_text(page.warnings)
     stage.press(page.findChild(WarningAnswers).confirm)
     assert not page.warnings.isVisible()
 
@@ -117,13 +117,13 @@ def test_recording_that_a_person_stays_ends_only_their_warning(stage):
     stage.context.meeting.journal.record(Act.PEOPLE_CHANGE_ENDED, outcome="finished")
     page = page_with(stage, a_roster())
     for name in ("bob", "eve"):
-        assert name in told(page.warnings)
+        assert name in visible_text(page.warnings)
         stage.press(page.findChild(WarningAnswers).stays)
         dialog = stage.dialog(TaskDialog)
         assert not dialog.primary.isEnabled()
         dialog.findChildren(QCheckBox)[0].setChecked(True)
         stage.press(dialog.primary)
-        assert name not in told(page.warnings)
+        assert name not in visible_text(page.warnings)
     assert not page.warnings.isVisible()
 
 

@@ -32,7 +32,7 @@ from tests.ui.coordinator.setup.two_machines import (
     make_root,
     opened,
 )
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 from tests.ui.habit import holding, type_everywhere
 from tests.ui.late_results import close_early
 from tests.ui.onlooker import type_twice
@@ -78,7 +78,7 @@ def test_ca_that_lost_its_accents_opens_and_gets_a_new_passphrase(stage, below):
     change.old.setText(accented)
     type_twice(change.passphrase, accented)
     stage.confirm(change)
-    assert "Passphrase of key root changed" in told(listed.said)
+    assert "Passphrase of key root changed" in visible_text(listed.said)
     assert listed.care.begin_backup("root", secret(accented), stage.stick / "second.json")
     listed.close()
 
@@ -95,7 +95,9 @@ def test_subordinate_ca_is_certified_by_offline_root(offline, stage, below):
 
     certify(elsewhere, root, request, "aardvark " * 12)
     dialog = elsewhere.dialog(SignCaRequestDialog)
-    assert "first difference is at word 1" in told(dialog.trouble)  # a wrong key fingerprint
+    assert "first difference is at word 1" in visible_text(
+        dialog.trouble
+    )  # a wrong key fingerprint
     dialog.key.setText(key)
     for typed in ("another one", PASSPHRASE):
         assert not dialog.primary.isEnabled()  # the passphrase must be retyped
@@ -105,7 +107,7 @@ def test_subordinate_ca_is_certified_by_offline_root(offline, stage, below):
         elsewhere.confirm(dialog)
     complete(stage, below)
 
-    assert "issuing can now sign cluster certificates" in told(below.said)
+    assert "issuing can now sign cluster certificates" in visible_text(below.said)
     (line,) = below.list.model.rows
     assert line.card.above[0].subject == "CN=Example root CA"
     assert below.export.isVisible()
@@ -122,7 +124,7 @@ def test_subordinate_ca_is_certified_by_offline_root(offline, stage, below):
 
 
 def test_ca_dialog_handles_an_empty_list_a_duplicate_name_and_a_wrong_file(stage, below):
-    assert "There are no CAs yet" in told(below)
+    assert "There are no CAs yet" in visible_text(below)
     for button in (below.certify, below.export, below.complete, below.request):
         assert not button.isVisible()
     ask(stage, below)
@@ -138,7 +140,7 @@ def test_ca_dialog_handles_an_empty_list_a_duplicate_name_and_a_wrong_file(stage
     dialog = stage.dialog(ImportCaCertificateDialog)
     dialog.certificate.take(stage.stick / "issuing.csr")
     stage.confirm(dialog)
-    assert "contains a CSR" in told(dialog.trouble)
+    assert "contains a CSR" in visible_text(dialog.trouble)
     dialog.close()
 
 
@@ -149,11 +151,11 @@ def test_ca_is_created_after_an_invalid_country_is_corrected(stage, below):
     fill_in(dialog, "issuer", "Example issuing authority")
     dialog.country.setText("d1")
     stage.confirm(dialog)
-    assert "country" in told(dialog.trouble)
+    assert "country" in visible_text(dialog.trouble)
     dialog.country.setText("de")
     stage.confirm(dialog)
     assert below.chosen.card.subject == "C=DE, CN=Example issuing authority"
-    assert "Back it up" in told(below.said)
+    assert "Back it up" in visible_text(below.said)
 
 
 def open_import(stage, listed) -> ImportDialog:
@@ -240,11 +242,11 @@ def test_subordinate_ca_signs_on_another_computer_after_restoring(stage, filled,
     code = dialog.code.text().replace("\n", "")
     dialog.written.setText(code[-5:])
     stage.confirm(dialog)
-    assert "issuing.ca-backup.json.crt" in told(filled.said)
+    assert "issuing.ca-backup.json.crt" in visible_text(filled.said)
     assert [row.name for row in filled.list.model.rows if row.backup] == ["issuing"]
 
     open_backup(elsewhere, listed, stage.stick / "issuing.ca-backup.json.crt")
-    assert "This is not a backup" in told(listed.trouble)
+    assert "This is not a backup" in visible_text(listed.trouble)
     open_backup(elsewhere, listed, path)
     restore = elsewhere.dialog(RestoreAuthorityDialog)
     restore.protection.alone.setChecked(True)
@@ -271,7 +273,7 @@ def test_restore_dialog_reports_a_known_ca_and_a_missing_certificate(stage, fill
     (stage.stick / "root.json.crt").unlink()
     open_backup(stage, filled, path)
     dialog = stage.dialog(RestoreAuthorityDialog)
-    assert "already listed as root" in told(dialog)
+    assert "already listed as root" in visible_text(dialog)
     assert dialog.lacks() == "Choose a file: Certificate."
     dialog.close()
 
@@ -280,7 +282,7 @@ def test_ca_with_a_damaged_certificate_is_reported(stage, filled):
     (stage.context.office.places.authorities_folder / "root.crt").write_text("damaged")
     filled.look()
     stage.settle()
-    assert "Cannot use root.crt" in told(filled.unusable)
+    assert "Cannot use root.crt" in visible_text(filled.unusable)
 
 
 def test_ca_dialogs_are_usable_with_a_screen_reader(stage, filled):

@@ -12,12 +12,12 @@ from approver_gui.hsm.types import Role
 from approver_gui.ui.controls.fields import AT_A_GLANCE
 from approver_gui.ui.coordinator.fields import CommandLines
 from approver_gui.ui.coordinator.people.people_form import PeopleAction, PeopleChangeDialog
-from tests.flows.cluster_harness import word
+from tests.flows.cluster_harness import password_of
 from tests.flows.setup.harness import CLUSTER_CONFIG, USERS
 from tests.flows.setup.test_people_logins import enable_mfa
 from tests.hsm.approvers import key_of, signed
 from tests.ui.coordinator.setup.people_stage import NEWCOMER, PeopleStage
-from tests.ui.findings import rows, told
+from tests.ui.findings import rows, visible_text
 
 pytestmark = pytest.mark.long
 
@@ -41,7 +41,7 @@ def run_until(stage: PeopleStage, kind: type) -> None:
 
 
 def test_admin_sees_the_stored_keys_with_their_date(stage):
-    stage.context.do(lambda flow: flow.log_in("admin", Role.ADMIN, word("admin")))
+    stage.context.do(lambda flow: flow.log_in("admin", Role.ADMIN, password_of("admin")))
     stage.settle()
 
     shown = {row[1]: row for row in rows(stage.page.quorums.rows)}
@@ -54,7 +54,7 @@ def test_admin_sees_the_stored_keys_with_their_date(stage):
 def test_form_does_not_promise_to_delete_a_keys_owner(stage):
     for name, is_deleted in ((USERS[1], True), (CLUSTER_CONFIG.key.owner, False)):
         form = stage.people_form(PeopleAction.REMOVE, name)
-        assert (f"Delete the user {name}" in told(form)) == is_deleted
+        assert (f"Delete the user {name}" in visible_text(form)) == is_deleted
         form.reject()
 
 
@@ -63,7 +63,7 @@ def test_form_warns_if_the_successor_already_approves_the_key(stage):
     for name, is_approver in ((USERS[1], True), ("Erin", False)):
         form.successor.setText(name)
         stage.settle()
-        assert ("Choose another successor" in told(form)) == is_approver
+        assert ("Choose another successor" in visible_text(form)) == is_approver
     assert form.entered_values()[0].lost[0].successor == "Erin"
     form.reject()
 
@@ -110,7 +110,7 @@ def test_form_refuses_a_removal_that_would_lock_the_key(stage):
 
     form = stage.people_form(PeopleAction.REMOVE, USERS[1])
 
-    assert "The lockout would be permanent" in told(form.stops)
+    assert "The lockout would be permanent" in visible_text(form.stops)
     assert not form.primary.isEnabled()
     form.reject()
 
@@ -129,7 +129,7 @@ def test_takeover_of_an_owners_account_is_reported_as_complete(stage):
     while not isinstance(stage.stop, stops.FinishedStop):
         stage.answer_stop(key=NEWCOMER)
 
-    assert "The change is complete" in told(stage.view)
+    assert "The change is complete" in visible_text(stage.view)
 
 
 def test_admin_registers_a_first_key(stage):
@@ -150,7 +150,7 @@ def test_commands_for_an_executor_can_be_copied(stage):
     stage.view.findChild(CommandLines).copy.click()
 
     assert "approver-gui executor update" in QApplication.clipboard().text()
-    assert f"--share {NEWCOMER}" in told(stage.view)
+    assert f"--share {NEWCOMER}" in visible_text(stage.view)
 
 
 def test_unfinished_change_blocks_others_until_it_is_abandoned(stage):
@@ -159,7 +159,7 @@ def test_unfinished_change_blocks_others_until_it_is_abandoned(stage):
     run_until(stage, stops.RegistrationStop)
     stage.click(page.progress.pause)
     stage.click(page.progress.link)
-    assert NEWCOMER in told(page.unfinished)
+    assert NEWCOMER in visible_text(page.unfinished)
     assert not page.add.isEnabled()
     stage.click(page.go_on)
     stage.click(page.progress.pause)
@@ -173,17 +173,17 @@ def test_unfinished_change_blocks_others_until_it_is_abandoned(stage):
 
 
 def test_removal_finishes_after_the_admin_signs_an_mfa_challenge(stage):
-    stage.context.do(lambda flow: flow.log_in("admin", Role.ADMIN, word("admin")))
+    stage.context.do(lambda flow: flow.log_in("admin", Role.ADMIN, password_of("admin")))
     stage.context.do(lambda flow: enable_mfa(flow, "admin"))
     stage.settle()
     stage.context.do(lambda flow: flow.open_session())
     stage.settle()
     form = stage.people_form(PeopleAction.REMOVE, USERS[2])
-    assert "admin uses MFA" in told(form)
+    assert "admin uses MFA" in visible_text(form)
     stage.confirm(form)
     while not (isinstance(stage.stop, stops.ApprovalsStop) and stage.stop.kind is None):
         stage.answer_stop()
-    assert "admin, sign the login challenge" in told(stage.view)
+    assert "admin, sign the login challenge" in visible_text(stage.view)
     token = stage.stop.token.saved.path
     token.with_suffix(".signed.json").write_bytes(signed(token.read_bytes(), "admin"))
     stage.poll()

@@ -31,7 +31,7 @@ from tests.flows.setup.runs import SlowPlane
 from tests.journeys.simulated_aws import SUBNETS, SimulatedAws
 from tests.keys.stand_ins import PASSPHRASE, secret
 from tests.ui.coordinator.setup.stage import SetupStage
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
 
@@ -87,7 +87,7 @@ def test_new_ca_is_created_and_backed_up_with_one_passphrase(stage):
     assert not can_continue(stage)
     stage.view.passphrase.again.clear()
     type_and_enter(stage, PASSPHRASE)
-    assert "trust Our authority permanently" in told(stage.view)
+    assert "trust Our authority permanently" in visible_text(stage.view)
     assert not stage.view.passphrase.isVisible()
     stage.press("Back up to stick")
     code = recovery_code(stage)
@@ -118,7 +118,7 @@ def test_wrong_ca_passphrase_is_cleared_and_shows_advice(stage):
     assert not stage.view.lost.isVisible()
     type_and_enter(stage, "another one")
     assert stage.view.passphrase.text() == ""
-    assert "choose another CA" in told(stage.view)
+    assert "choose another CA" in visible_text(stage.view)
     stage.clock.move(minutes=10)
     type_and_enter(stage, PASSPHRASE)
     assert stage.facts.signed
@@ -184,7 +184,7 @@ def elsewhere(qtbot, stage, tmp_path):
         )
     )
     fingerprint = stage.facts.request.key_fingerprint.hex()
-    assert fingerprint[:4] in told(stage.view)
+    assert fingerprint[:4] in visible_text(stage.view)
     stage.press("Save the CSR to stick")
     assert read_folder(stage.stick).manufacturer_root
     (tmp_path / "ca").mkdir()
@@ -198,12 +198,12 @@ def elsewhere(qtbot, stage, tmp_path):
 
 
 def test_returned_certificate_is_found_on_the_drive(stage, elsewhere):
-    assert "Waiting for the signed certificate" in told(stage.view)
+    assert "Waiting for the signed certificate" in visible_text(stage.view)
     wrong = [stage.stick / name for name in (stage.stop.signed_name, stage.stop.issuer_name)]
     for path in wrong:
         path.write_bytes(authority_pair()[1])
     stage.poll()
-    assert "does not match" in told(stage.view)
+    assert "does not match" in visible_text(stage.view)
     wrong[0].unlink()
     wrong[1].unlink()
     elsewhere()
@@ -257,7 +257,7 @@ def wait_for_aws(stage: SetupStage) -> str:
     shown = ""
     for _ in range(100):
         if isinstance(stage.stop, stops.WaitingStop):
-            shown += told(stage.view)
+            shown += visible_text(stage.view)
             stage.poll()
     return shown
 
@@ -295,7 +295,7 @@ def test_waiting_stop_shows_the_hsm_and_ends_without_input(qtbot, tmp_path):
     stage.plane = plane = SlowPlane(stage.backstage.state_file)
     target = SetupTarget(AwsChoice(REGION), Local(str(tmp_path / "bin/cloudhsm-cli")))
     stage.resume(target=target, subnets=tuple(SUBNETS.values()), hsms=2)
-    assert "AWS is creating the first HSM" in told(stage.view)
+    assert "AWS is creating the first HSM" in visible_text(stage.view)
     assert not stage.page.progress.primary.isVisible()
     assert "(zone-a): CREATE_IN_PROGRESS" in wait_for_aws(stage)
     assert isinstance(stage.stop, stops.UnknownRootStop)
@@ -326,7 +326,7 @@ def test_unknown_root_is_trusted_only_with_its_fingerprint(unknown_root):
     stage.view.typed.setText(whole[:8])
     assert "2 of 16" in stage.view.agreement.text()
     stage.press()
-    assert "does not match" in told(stage.page.progress.trouble)
+    assert "does not match" in visible_text(stage.page.progress.trouble)
     assert stage.facts.noted.confirmed_roots == ()
     trust_roots(stage)
     assert len(stage.facts.noted.confirmed_roots) == 2
@@ -382,7 +382,7 @@ def test_initialisation_needs_the_cluster_id_and_a_click(unknown_root, aws):
         stage.stop.signed.fingerprint.hex()[:4],
         stage.stop.issuer.fingerprint.hex()[:4],
     ):
-        assert text in told(stage.view)
+        assert text in visible_text(stage.view)
     stage.view.typed.setText("cluster-other")
     assert not can_continue(stage)
     stage.view.typed.clear()
@@ -400,7 +400,7 @@ def test_host_commands_run_only_with_the_address_that_they_show(unknown_root):
     stage.view.typed.setText(CLUSTER)
     stage.press()
     view = stage.view
-    assert f"cloudhsm-{CLUSTER}-sg" in told(view)
+    assert f"cloudhsm-{CLUSTER}-sg" in visible_text(view)
     assert "192.0.2.1 --hsm-ca-cert " in view.commands.lines[-2]
     click(stage, "Show the commands for sudo")
     view.manual.copy.click()
@@ -452,10 +452,10 @@ def test_manual_setup_shows_commands_and_accepts_files(stage):
     trust_roots(stage)
     sign_and_skip_backup(stage)
 
-    assert "initialize-cluster" not in told(stage.view)
+    assert "initialize-cluster" not in visible_text(stage.view)
     stage.view.typed.setText(CLUSTER)
     stage.press("Show the commands")
-    assert "initialize-cluster" in told(stage.view)
+    assert "initialize-cluster" in visible_text(stage.view)
     stage.press("Check again")
     files = stage.page.controller.flow.files
     plane.initialise(own_id, files.signed_place.read_bytes(), files.issuer_place.read_bytes())

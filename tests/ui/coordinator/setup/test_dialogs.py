@@ -14,7 +14,7 @@ from approver_gui.ui.coordinator.setup.dialogs import PriceDialog, TearDownDialo
 from tests.flows.setup.harness import SetupHarness, authority_pair
 from tests.keys.stand_ins import PASSPHRASE, secret
 from tests.ui.coordinator.setup.stage import SetupStage
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 from tests.ui.late_results import close_early
 
 
@@ -62,7 +62,7 @@ def test_deleting_cluster_requires_typing_its_id(stage):
     dialog = TearDownDialog(stage.context.worker, flow, flow.tear_down_plan(), None)
     dialog.open()
     for text in ("What will happen", "What will remain", "This cannot be undone."):
-        assert text in told(dialog)
+        assert text in visible_text(dialog)
     dialog.typed.setText("another")
     assert not dialog.primary.isEnabled()
     dialog.typed.setText(stage.backstage.cluster_id)
@@ -128,11 +128,11 @@ def test_unproven_csr_is_signed_only_after_its_key_fingerprint_is_typed(
     )
     fingerprint, signed = flow.facts.request.key_fingerprint, drive / "signed.crt"
     assert not dialog.primary.isEnabled()
-    assert fingerprint.hex()[:4] not in told(dialog).split()
+    assert fingerprint.hex()[:4] not in visible_text(dialog).split()
     dialog.key.setText(bytes(byte ^ 1 for byte in fingerprint).hex())
     ca_computer.choose(signed)
     confirm(ca_computer, dialog)
-    assert "different key" in told(dialog.trouble)
+    assert "different key" in visible_text(dialog.trouble)
     assert not signed.exists()
     dialog.key.setText(fingerprint.hex())
     ca_computer.choose(signed)
@@ -148,7 +148,7 @@ def test_csr_is_refused_if_the_certificates_contradict_it(cluster, ca_computer):
     hsm = path.with_name(f"{cluster.cluster_id}_HsmCertificate.crt")
     hsm.write_bytes(certificates[CertificateRole.AWS_HARDWARE])
     dialog = open_csr(ca_computer, path)
-    assert "The CSR was not signed" in told(dialog.trouble)
+    assert "The CSR was not signed" in visible_text(dialog.trouble)
     assert not dialog.key.isVisible()
     assert not dialog.primary.isEnabled()
     dialog.leave()
@@ -164,7 +164,7 @@ def test_csr_is_not_signed_if_another_issuing_certificate_is_in_the_folder(
     dialog.key.setText(cluster.flow().look().request.key_fingerprint.hex())
     ca_computer.choose(drive / "signed.crt")
     confirm(ca_computer, dialog)
-    assert "customerCA.crt" in told(dialog.trouble)
+    assert "customerCA.crt" in visible_text(dialog.trouble)
     assert (drive / "customerCA.crt").read_bytes() == b"another CA"
     assert "csr_signed" not in ca_computer.backstage.acts()
     dialog.leave()
@@ -172,7 +172,7 @@ def test_csr_is_not_signed_if_another_issuing_certificate_is_in_the_folder(
 
 def test_csr_dialog_explains_how_to_get_a_ca_if_there_is_none(stage):
     dialog = open_csr(stage)
-    assert "Session > Issuing CAs" in told(dialog)
+    assert "Session > Issuing CAs" in visible_text(dialog)
     assert not dialog.primary.isEnabled()
     dialog.leave()
 

@@ -22,10 +22,10 @@ from approver_gui.ui.coordinator.controller import CEREMONY, SETUP
 from approver_gui.ui.coordinator.fields import CommandLines
 from approver_gui.ui.coordinator.setup.dialogs import TearDownDialog
 from approver_gui.ui.coordinator.setup.side_card import SetupReportDialog, StepsDialog
-from tests.flows.cluster_harness import word
+from tests.flows.cluster_harness import password_of
 from tests.ui.coordinator.setup.stage import PASSWORD, SetupStage
 from tests.ui.coordinator.stage import CoordinatorStage
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 from tests.ui.late_results import close_early
 from tests.ui.onlooker import after_jobs
 
@@ -65,7 +65,7 @@ def test_plan_page_appears_if_the_tab_is_left_while_it_loads(stage, jobs):
 def test_setup_is_disabled_without_setup_ports(qtbot, tmp_path):
     stage = CoordinatorStage(qtbot, tmp_path)
     stage.open_window().turn_to(SETUP)
-    assert "cannot set up" in told(stage.controller.setup)
+    assert "cannot set up" in visible_text(stage.controller.setup)
     stage.close()
 
 
@@ -196,8 +196,8 @@ def test_command_line_link_pauses_and_names_usable_plan(visiting):
 def test_steps_dialog_shows_evidence_and_saves_report(visiting):
     visiting.click(visiting.page.progress.side.steps)
     steps = visiting.dialog(StepsDialog)
-    assert "13. " in told(steps)
-    assert "This cannot be undone" in told(steps)
+    assert "13. " in visible_text(steps)
+    assert "This cannot be undone" in visible_text(steps)
     visiting.click(steps.report)
     report, path = visiting.dialog(SetupReportDialog), visiting.folder / "setup.html"
     visiting.choose(path)
@@ -235,7 +235,7 @@ def test_cost_reminder_is_shown_on_all_tabs_until_dismissed(stage):
     controller = stage.open_window()
     controller.setup.reminded.emit("An HSM is running and being charged.")
     controller.turn_to(CEREMONY)
-    assert "An HSM is running and being charged." in told(controller.reminder)
+    assert "An HSM is running and being charged." in visible_text(controller.reminder)
     controller.reminder.go.click()
     assert controller.setup.isVisible()
     controller.reminder.dismiss.click()
@@ -257,7 +257,7 @@ def test_user_lists_of_setup_and_session_stay_in_sync(visiting):
     context, controller = visiting.context, visiting.page.window().controller
     context.connection = visiting.backstage.target.connection
     context.do(lambda flow: flow.open_session())
-    context.do(lambda flow: flow.log_in("admin", Role.ADMIN, word("admin")))
+    context.do(lambda flow: flow.log_in("admin", Role.ADMIN, password_of("admin")))
     visiting.settle()
     name = visiting.stop.user.username
     visiting.enter_password()
@@ -286,7 +286,7 @@ def test_real_cluster_shows_its_cost_and_causes_reminder(stage):
     assert cost.words.text().startswith("2 HSMs since")
     assert controller.reminder.isVisible()
     stage.click(stage.page.progress.new_plan)
-    assert f"A new plan does not delete {cluster_id}" in told(stage.page.notice)
+    assert f"A new plan does not delete {cluster_id}" in visible_text(stage.page.notice)
 
 
 def test_plan_changed_elsewhere_is_shown_before_it_runs(stage):

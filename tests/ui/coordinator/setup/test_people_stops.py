@@ -21,7 +21,7 @@ from approver_gui.ui.controls.dialogs import SecretField
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
 from approver_gui.ui.coordinator.ceremony.drive_watch import DriveWatch
 from approver_gui.ui.coordinator.setup.people_stops import KeyView, RaiseQuorumView
-from tests.flows.cluster_harness import after, word
+from tests.flows.cluster_harness import fail_after, password_of
 from tests.flows.setup.harness import CLUSTER_CONFIG, USERS
 from tests.flows.setup.test_people_logins import enable_mfa
 from tests.hsm.approvers import approved, key_of
@@ -29,7 +29,7 @@ from tests.journeys.coordinator.test_replies_together import images_of, write_re
 from tests.journeys.test_accessibility import unheard
 from tests.ui.coordinator.ceremony.test_objections import REASON, rejected
 from tests.ui.coordinator.setup.stage import SetupStage
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 from tests.ui.layout_checks import layout_problems
 
 pytestmark = pytest.mark.long
@@ -96,7 +96,9 @@ def test_setup_runs_from_activation_to_finish_by_keyboard(stage):
 
 def test_visit_explains_password_and_requires_valid_repetition(visiting):
     progress, (first, again) = visiting.page.progress, visiting.view.password.fields
-    assert "Anyone who knows 2 crypto users' passwords has a quorum." in told(visiting.view)
+    assert "Anyone who knows 2 crypto users' passwords has a quorum." in visible_text(
+        visiting.view
+    )
     for typed, repeated, hint in (
         ("a:b c d e f", "a:b c d e f", "colon"),
         ("word of user2", "word", "again"),
@@ -139,7 +141,7 @@ def test_silent_drive_is_named_until_it_responds(visiting, silence):
     visiting.enter_password()
     silence(visiting.stick)
     visiting.poll()
-    assert "is not responding" in told(visiting.view.problem)
+    assert "is not responding" in visible_text(visiting.view.problem)
     silence.end()
     visiting.poll()
     assert visiting.stop.token.problem is None
@@ -168,14 +170,14 @@ def test_key_is_registered_only_after_its_words_are_shown(visiting):
     (wrong := visiting.folder / "wrong.pem").write_bytes(key_of("user3").public.pem())
     visiting.view.drop.dropped.emit([signed, wrong])
     visiting.settle()
-    assert "does not match the key" in told(visiting.page.progress.trouble)
+    assert "does not match the key" in visible_text(visiting.page.progress.trouble)
     assert not visiting.page.progress.primary.isEnabled()
     visiting.write_reply()
     visiting.poll()
     assert visiting.stop.key_fingerprint == key_of("user2").public.fingerprint()
     assert " ".join(visiting.view.phrase.words) == visiting.stop.key_words
-    assert visiting.stop.key_fingerprint.hex(" ", 2) in told(visiting.view)
-    assert "openssl pkey" in told(visiting.view)
+    assert visiting.stop.key_fingerprint.hex(" ", 2) in visible_text(visiting.view)
+    assert "openssl pkey" in visible_text(visiting.view)
     assert not visiting.page.progress.trouble.isVisible()
     assert visiting.backstage.asked_for(RegisterQuorumKey) == 0
     visiting.press("Register key")
@@ -187,7 +189,7 @@ def test_another_persons_key_can_only_be_refused(visiting):
     visiting.enter_password()
     visiting.write_reply(signer="user2")
     visiting.poll()
-    assert "belongs to crypto-user/user2" in told(visiting.view)
+    assert "belongs to crypto-user/user2" in visible_text(visiting.view)
     visiting.press("Request a new token")
     assert visiting.stop.key_fingerprint is None
     assert visiting.backstage.asked_for(RegisterQuorumKey) == 1
@@ -198,7 +200,7 @@ def test_second_key_replaces_the_comparison_with_a_stop(visiting):
     for signer in ("user3", "user2"):
         visiting.view.drop.dropped.emit(visiting.write_reply(signer, visiting.folder))
         visiting.settle()
-    assert "Different keys signed this registration" in told(visiting.view)
+    assert "Different keys signed this registration" in visible_text(visiting.view)
     visiting.press("Request a new token")
     assert visiting.stop.warning is None
     assert visiting.backstage.asked_for(RegisterQuorumKey) == 0
@@ -214,11 +216,11 @@ def test_either_answer_ends_the_doubt_about_a_key(visiting, answer):
     visiting.enter_password()
     visiting.write_reply()
     visiting.poll()
-    assert "able to approve as user2" in told(page)
+    assert "able to approve as user2" in visible_text(page)
     visiting.click(next(it for it in page.findChildren(QPushButton) if it.text() == answer))
     if "again" in answer:
         visiting.visit()
-    assert "able to approve as user2" not in told(page)
+    assert "able to approve as user2" not in visible_text(page)
 
 
 def test_reply_is_found_if_drive_returns_under_another_mount_point(visiting):
@@ -236,15 +238,15 @@ def test_start_of_the_token_is_shown_for_approvers_without_a_sheet(approving):
     assert f'"{token.start}' in token.saved.path.read_text("utf-8")
     assert approving.view.phrase.other.isVisible()
     approving.view.phrase.other.click()
-    assert token.start in "".join(told(approving.view.phrase).split())
+    assert token.start in "".join(visible_text(approving.view.phrase).split())
 
 
 def test_approvals_of_expired_token_are_not_shown(approving):
     approving.approve("user2")
-    assert "Approved" in told(approving.view)
+    assert "Approved" in visible_text(approving.view)
     approving.clock.move(minutes=11)
     approving.poll()
-    assert "Approved" not in told(approving.view)
+    assert "Approved" not in visible_text(approving.view)
     approving.press("Request a new token")
     assert approving.view.caption.text() == "Approvals: 0 of 2"
 
@@ -254,9 +256,9 @@ def test_rejection_is_shown_and_needs_a_reason_to_execute(approving):
     (approving.stick / name).write_bytes(data)
     approving.approve("user2")
     approving.approve("user3")
-    assert f"user1 rejected this operation: {REASON}" in told(approving.view)
+    assert f"user1 rejected this operation: {REASON}" in visible_text(approving.view)
     assert approving.view.act_words() == "Request a new token"
-    assert "Rejected" in told(approving.view)
+    assert "Rejected" in visible_text(approving.view)
     approving.click(button_of(approving, "Execute anyway..."))
     dialog = approving.page.findChild(ConfirmExecutionDialog)
     assert not dialog.primary.isEnabled()
@@ -296,10 +298,10 @@ def test_choosing_another_person_discards_typed_password(visiting):
 
 def test_unknown_outcome_stops_and_change_is_not_repeated(visiting):
     error = HsmOutcomeUnknownError(say("No response"), say("It timed out."), say("Check it."))
-    visiting.backstage.troubles[RegisterQuorumKey] = after(error)
+    visiting.backstage.troubles[RegisterQuorumKey] = fail_after(error)
     visiting.visit()
     visiting.poll()
-    assert told(visiting.page.progress).count("It timed out.") == 1
+    assert visible_text(visiting.page.progress).count("It timed out.") == 1
     visiting.press("Check the cluster and continue")
     assert visiting.stop.user.username == "user3"
     assert visiting.backstage.asked_for(RegisterQuorumKey) == 1
@@ -337,7 +339,7 @@ def test_enter_does_not_confirm_permanent_values(approving):
         KeyView(controller, stops.KeyStop(CLUSTER_CONFIG.key, ())),
         RaiseQuorumView(controller, stops.RaiseQuorumStop(2, CLUSTER_CONFIG.admins, ())),
     )
-    assert "2 of 3" in told(views[0])
+    assert "2 of 3" in visible_text(views[0])
     for view in views:
         view.setParent(approving.page)
         view.show()
@@ -363,11 +365,11 @@ def test_user_with_mfa_is_advised_to_remove_it(stage):
     stage.backstage.with_key()
     session = stage.backstage.flow().at_tool.ceremonies()
     session.open_session()
-    session.log_in("user1", Role.CRYPTO_USER, word("user1"))
+    session.log_in("user1", Role.CRYPTO_USER, password_of("user1"))
     enable_mfa(session, "user1")
     stage.resume()
     stage.enter_password()
-    assert "Remove the user's MFA" in told(stage.page)
+    assert "Remove the user's MFA" in visible_text(stage.page)
 
 
 @pytest.mark.long
@@ -376,5 +378,5 @@ def test_image_and_file_that_are_added_together_are_both_read(approving, tmp_pat
     token = parse(approving.stop.token.saved.path.read_bytes())
     first, second = write_replies(tmp_path / "replies", token, order)
     approving.view.drop.dropped.emit([first, *images_of(second)])
-    approving.bot.waitUntil(lambda: "Wrong account" in told(approving.page))
+    approving.bot.waitUntil(lambda: "Wrong account" in visible_text(approving.page))
     assert "user2" in approving.stop.approved

@@ -30,8 +30,8 @@ from approver_gui.ui.coordinator.setup.plan_page import PlanPage, StartDialog
 from tests.cluster.aws_stand_in import CLUSTER, a_cluster, answer, denial, plane_at, stand_in
 from tests.flows.setup.harness import USERS, SetupHarness, authority_pair
 from tests.flows.setup.plans import a_draft, an_aws_draft, ports_of, random_plan
-from tests.ui.dressing import letters
-from tests.ui.findings import texts, told
+from tests.ui.dressing import scaled_font
+from tests.ui.findings import texts, visible_text
 from tests.ui.layout_checks import layout_problems
 from tests.ui.onlooker import BaseDriver, type_twice
 
@@ -156,7 +156,7 @@ def test_defaults_start_after_adding_people_and_create_nothing_before(ui):
     assert ui.page.start_button.text() == "Start with 2 warnings..."
     ui.click(ui.page.start_button)
     dialog = ui.dialog(StartDialog)
-    assert "This admin can reset every password and then approve alone." in told(dialog)
+    assert "This admin can reset every password and then approve alone." in visible_text(dialog)
     assert ui.started == []
     ui.click(dialog.primary)
     (plan,) = ui.started
@@ -277,7 +277,7 @@ def test_scrolling_over_a_list_does_not_change_it(ui):
 
 def test_new_cluster_confirms_its_cost_at_the_current_price(ui):
     ui.plan_aws()
-    assert "EUR 2,190" in told(ui.page.cost)
+    assert "EUR 2,190" in visible_text(ui.page.cost)
     ui.select("HSMs", "3")
     ui.press("Price...")
     dialog = ui.dialog(PriceDialog)
@@ -286,7 +286,7 @@ def test_new_cluster_confirms_its_cost_at_the_current_price(ui):
     ui.click(ui.page.start_button)
     dialog = ui.dialog(StartDialog)
     for text in ("EUR 4,380", "3 HSMs at EUR 2.00", "cloudhsm-cli is not installed", ui.tool):
-        assert text in told(dialog)
+        assert text in visible_text(dialog)
     ui.click(dialog.primary)
     (plan,) = ui.started
     assert (plan.target.plane, plan.hsms) == (AwsChoice("eu-central-1"), 3)
@@ -313,7 +313,7 @@ def test_start_runs_outstanding_checks_before_it_asks(ui):
 
 def test_typing_does_not_query_aws_and_discards_earlier_results(ui):
     ui.plan_aws()
-    assert "AWS access" in told(ui.page.results)
+    assert "AWS access" in visible_text(ui.page.results)
     queries = len(ui.aws.actions)
     QTest.keyClicks(ui.find(QLineEdit, "AWS profile"), "work")
     ui.settle()
@@ -496,7 +496,7 @@ def test_invalid_file_shows_its_error_and_keeps_the_draft(ui):
     (file := ui.folder / "plan.toml").write_text("version = 1\n")
     ui.choose(file)
     ui.press("Open plan...")
-    assert "plan.toml: cluster: this table is missing" in told(ui.page.error)
+    assert "plan.toml: cluster: this table is missing" in visible_text(ui.page.error)
     assert ui.page.draft.crypto_users == USERS
 
 
@@ -594,7 +594,7 @@ def test_nothing_is_clipped_with_twelve_long_names(
     for number in range(11):
         role = Role.ADMIN if number < 3 else Role.CRYPTO_USER
         draft = draft.with_person(f"{'w' * 29}{number}", role)
-    with letters(qapp, scale):
+    with scaled_font(qapp, scale):
         page = unopened.show(size).page
         for link in page.form.findChildren(QAbstractButton):
             if link.isCheckable() and link.property("role") == "link":

@@ -14,7 +14,7 @@ from approver_gui.keys.store import Protection
 from approver_gui.ui.controls.fields import CheckBox
 from approver_gui.ui.coordinator.setup.authority_dialogs import SignCsrDialog
 from tests.cluster.aws_stand_in import CLUSTER
-from tests.cluster.foundry import lay_down, papers
+from tests.cluster.foundry import hsm_certificates, write_certificates
 from tests.hsm.embedded import owned
 from tests.keys.stand_ins import PASSPHRASE, secret
 from tests.ui.coordinator.setup.test_cluster_stops import (
@@ -23,7 +23,7 @@ from tests.ui.coordinator.setup.test_cluster_stops import (
     trust_roots,
     type_and_enter,
 )
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
 
@@ -35,7 +35,7 @@ def external(stage) -> AuthorityConfig:
 def test_switch_to_an_external_ca_stops_the_initialisation(stage):
     stage.backstage.signed()
     stage.resume(authority=external(stage))
-    assert "not the plan's CA" in told(stage.view)
+    assert "not the plan's CA" in visible_text(stage.view)
     assert not stage.facts.is_initialised
 
 
@@ -47,18 +47,18 @@ def test_cluster_initialised_elsewhere_uses_the_plans_certificate_if_it_matches(
     external(stage).certificate.write_bytes(owned.issuer(key=key))
     stage.resume(authority=external(stage))
     assert isinstance(stage.stop, stops.PasswordStop if key == "owner" else stops.IssuerStop)
-    assert ("Cannot use the plan's CA" in told(stage.view)) == (key != "owner")
+    assert ("Cannot use the plan's CA" in visible_text(stage.view)) == (key != "owner")
 
 
 def test_changed_common_name_is_shown_before_the_initialisation(stage):
     import_ca(stage)
     target = SetupTarget(ByHandChoice(CLUSTER), Local(str(stage.stick / "cloudhsm-cli")))
-    folder = lay_down(stage.stick / "papers", papers(), CLUSTER)
+    folder = write_certificates(stage.stick / "papers", hsm_certificates(), CLUSTER)
     stage.resume(target=target, papers=folder, authority=AuthorityConfig("ours", "New"))
     trust_roots(stage)
     type_and_enter(stage, PASSPHRASE)
     skip_backup(stage)
-    assert '"Our authority", not "New"' in told(stage.view)
+    assert '"Our authority", not "New"' in visible_text(stage.view)
 
 
 def rehearse(stage) -> None:
@@ -70,9 +70,12 @@ def rehearse(stage) -> None:
 def test_new_ca_is_proposed_instead_of_a_rehearsals(stage, is_kept):
     rehearse(stage)
     target = SetupTarget(ByHandChoice(CLUSTER), Local(str(stage.stick / "cloudhsm-cli")))
-    stage.resume(target=target, papers=lay_down(stage.stick / "papers", papers(), CLUSTER))
+    stage.resume(
+        target=target,
+        papers=write_certificates(stage.stick / "papers", hsm_certificates(), CLUSTER),
+    )
     trust_roots(stage)
-    assert "created for a rehearsal" in told(stage.view)
+    assert "created for a rehearsal" in visible_text(stage.view)
     if is_kept:
         stage.view.anyway.click()
         stage.view.passphrase.setText(PASSPHRASE)
@@ -85,12 +88,12 @@ def test_new_ca_is_proposed_instead_of_a_rehearsals(stage, is_kept):
     name = "ours" if is_kept else "issuing-2"
     assert stage.facts.issuer.name == PlanStore(stage.places).load().authority.name == name
     assert isinstance(stage.stop, stops.InitialiseStop)
-    assert ("created for a rehearsal" in told(stage.view)) == is_kept
+    assert ("created for a rehearsal" in visible_text(stage.view)) == is_kept
 
 
 def test_csr_dialog_needs_a_confirmation_for_a_rehearsals_ca(stage):
     rehearse(stage)
-    (path := stage.stick / "real.csr").write_bytes(papers().csr)
+    (path := stage.stick / "real.csr").write_bytes(hsm_certificates().csr)
     stage.open_window(tab=0).sign_cluster_csr()
     stage.settle()
     dialog = stage.dialog(SignCsrDialog)

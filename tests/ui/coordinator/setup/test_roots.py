@@ -6,11 +6,11 @@ import pytest
 from approver_gui.flows.cluster.cluster_connection import Local
 from approver_gui.flows.setup.target import ByHandChoice, SetupTarget
 from tests.cluster.aws_stand_in import CLUSTER
-from tests.cluster.foundry import DAY, lay_down, papers
+from tests.cluster.foundry import DAY, hsm_certificates, write_certificates
 from tests.cluster.test_roots import AFTER_EXPIRY, HSM2M_ROOT, under_aws_name
 from tests.ui.coordinator.setup.stage import SetupStage
 from tests.ui.coordinator.setup.test_cluster_stops import trust_roots, type_and_enter
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
 
@@ -19,15 +19,15 @@ def import_certificates(stage: SetupStage, files) -> None:
     stage.clock.now = AFTER_EXPIRY
     tool = Local(str(stage.stick / "cloudhsm-cli"))
     stage.resume(target=SetupTarget(ByHandChoice(CLUSTER), tool), papers=stage.stick)
-    assert f"{HSM2M_ROOT}." in told(stage.view)
-    folder = lay_down(stage.stick / "papers", files, CLUSTER)
+    assert f"{HSM2M_ROOT}." in visible_text(stage.view)
+    folder = write_certificates(stage.stick / "papers", files, CLUSTER)
     (folder / "liquid_security_certificate.crt").rename(folder / HSM2M_ROOT)
     stage.view.drop.dropped.emit(list(folder.iterdir()))
     stage.settle()
 
 
 def test_expired_aws_root_is_a_warning_that_can_be_accepted(stage):
-    import_certificates(stage, papers(aws_root={"ends": AFTER_EXPIRY - 5 * DAY}))
+    import_certificates(stage, hsm_certificates(aws_root={"ends": AFTER_EXPIRY - 5 * DAY}))
     trust_roots(stage)
     assert "AWS's root certificate expired on" in str(stage.stop.warnings[0].words)
     type_and_enter(stage, "AWS has not reissued its root")
@@ -36,5 +36,5 @@ def test_expired_aws_root_is_a_warning_that_can_be_accepted(stage):
 
 def test_other_key_under_the_name_of_the_aws_root_is_a_stop(stage):
     import_certificates(stage, under_aws_name())
-    assert "is forged or has been replaced" in told(stage.view)
+    assert "is forged or has been replaced" in visible_text(stage.view)
     assert not stage.facts.is_verified

@@ -11,7 +11,7 @@ from approver_gui.ui.coordinator.setup.authority_dialogs import (
 )
 from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.coordinator.setup.stage import SetupStage
-from tests.ui.findings import told
+from tests.ui.findings import visible_text
 from tests.ui.onlooker import acts_of, type_twice
 
 
@@ -55,7 +55,7 @@ def ask(stage: SetupStage, listed: AuthoritiesDialog) -> str:
     stage.choose(stage.stick / "issuing.csr")
     stage.confirm(dialog)
     listed.choose("issuing")
-    return told(listed.shown).partition("first words: ")[2]
+    return visible_text(listed.shown).partition("first words: ")[2]
 
 
 def certify(stage: SetupStage, listed: AuthoritiesDialog, request, key: str) -> None:
