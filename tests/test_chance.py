@@ -59,7 +59,7 @@ def test_hypothesis_examples_do_not_depend_on_loaded_modules(tmp_path):
 def run(folder, *options):
     """Run the tests in ``LUCKY``. Return the lines they print and the full output."""
     (folder / "test_lucky.py").write_text(LUCKY)
-    plugins = ("-p", "_hypothesis_pytestplugin", "-p", "tests.chance")
+    plugins = ("-p", "_hypothesis_pytestplugin", "-p", "tests.randomness")
     done = subprocess.run(
         [
             sys.executable,

@@ -22,7 +22,7 @@ from approver_gui.files import (
     read_limited,
     write_atomically,
 )
-from tests.kill_nine import killed_at_every_step
+from tests.kill_points import killed_at_every_step
 from tests.systems import has_mode
 
 if sys.platform == "linux":

@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QApplication
 from approver_gui.text import say
 from approver_gui.ui.controls.theme import install_translations, tr
 from approver_gui.windows_messages import ON_WINDOWS
-from tests.chance import OURS, constants_in
+from tests.randomness import OURS, constants_in
 from tests.test_translations import places
 
 USUAL = "Your passphrase and this desktop's keyring"

@@ -16,7 +16,7 @@ from tooling.machine import tell
 from tooling.processes import ROOT, empty_home, offscreen, patience
 
 FUZZ_MINUTES = 10.0
-# the option that seeds all randomness in the tests; see tests/chance.py
+# the option that seeds all randomness in the tests; see tests/randomness.py
 _SEED = "--hypothesis-seed"
 _SEEDS = 2**32  # the number of values that PYTHONHASHSEED accepts
 _MOST_WORKERS = 8

@@ -23,7 +23,7 @@ from approver_gui.errors import (
 from approver_gui.keys.certifying import rejection_reason
 from approver_gui.keys.store import Protection
 from approver_gui.signing.checks import Verdict, worst_verdict
-from tests.cluster import foundry
+from tests.cluster import certificate_builders
 from tests.cluster.authority_harness import (
     KEYRING,
     OURS,
@@ -211,20 +211,20 @@ def test_ca_created_with_aws_guide_commands_can_be_imported_once(present):
 def custom_ca_certificate(*extensions, units=1, signer=None) -> bytes:
     """Return a CA certificate for ``a_key``, self-signed unless a signer is given."""
     private = load_pem_private_key(pem_of(a_key()), None)
-    own = foundry.name(*[{"OU": "x" * 60}] * units)
-    encoded = foundry.certificate(
+    own = certificate_builders.name(*[{"OU": "x" * 60}] * units)
+    encoded = certificate_builders.certificate(
         subject=own,
         key=private,
-        issuer=foundry.name({"CN": "Root"}) if signer else own,
+        issuer=certificate_builders.name({"CN": "Root"}) if signer else own,
         signer=signer or private,
-        extensions=(foundry.is_ca(True), *extensions),
+        extensions=(certificate_builders.is_ca(True), *extensions),
     )
-    return foundry.pem(encoded)
+    return certificate_builders.pem(encoded)
 
 
 def forged():
-    whole = foundry.der(a_certificate())
-    return foundry.pem(whole[:-1] + bytes([whole[-1] ^ 1]))
+    whole = certificate_builders.der(a_certificate())
+    return certificate_builders.pem(whole[:-1] + bytes([whole[-1] ^ 1]))
 
 
 def unsuitable(*extra):
@@ -239,7 +239,10 @@ def unsuitable(*extra):
         (unsuitable("-addext", "keyUsage=digitalSignature"), "Key Usage"),
         (unsuitable("-sha1"), "SHA-1"),
         (unsuitable("-set_serial", "0"), "serial number"),
-        (lambda: custom_ca_certificate(signer=foundry.key("stranger")), "not self-signed"),
+        (
+            lambda: custom_ca_certificate(signer=certificate_builders.key("stranger")),
+            "not self-signed",
+        ),
         (forged, "not self-signed"),
         (lambda: custom_ca_certificate(units=55), "a cluster accepts at most 8192"),
     ],
@@ -328,7 +331,7 @@ def test_subordinate_ca_issues_certificate_that_cluster_and_openssl_accept(
     assert 1826 * DAY <= issuing.ends - issuing.begins <= 1827 * DAY < top.ends - top.begins
     below_root, top = each_of(chain)
     strictly = {"options": "-x509_strict", "now": below.clock()}
-    assert foundry.openssl_accepts(tmp_path, issued, top, below_root, **strictly)
+    assert certificate_builders.openssl_accepts(tmp_path, issued, top, below_root, **strictly)
 
 
 def test_parent_ca_refuses_to_certify_a_csr_that_is_unsuitable_for_a_subordinate_ca(
@@ -403,7 +406,9 @@ def test_openssl_verifies_issued_certificate(present, tmp_path, whose):
         )
     strictly = {"options": "-x509_strict"} if whose == "ours" else {}
     issued, now = signed(present, name=ca_info.name), present.clock()
-    assert foundry.openssl_accepts(tmp_path, issued, ca_info.certificate, now=now, **strictly)
+    assert certificate_builders.openssl_accepts(
+        tmp_path, issued, ca_info.certificate, now=now, **strictly
+    )
 
 
 def test_issued_certificate_copies_csr_subject_and_key_but_not_extensions(ca_env, tmp_path):
@@ -502,8 +507,10 @@ def name_with_tag(tag):
         0x1C: "ab".encode("utf-32-be"),
         0x1E: "ab".encode("utf-16-be"),
     }
-    text = foundry.element(tag, texts.get(tag, b"ab"))
-    return foundry.element(0x30, foundry.element(0x31, foundry.named("550403", text)))
+    text = certificate_builders.element(tag, texts.get(tag, b"ab"))
+    return certificate_builders.element(
+        0x30, certificate_builders.element(0x31, certificate_builders.named("550403", text))
+    )
 
 
 @pytest.mark.long
@@ -511,7 +518,9 @@ def test_subject_of_any_string_type_is_copied_exactly_or_refused(ca_env):
     ca_env.made()
 
     def is_carried(subject):
-        csr = foundry.csr(subject=subject, key=foundry.key("partition"))
+        csr = certificate_builders.csr(
+            subject=subject, key=certificate_builders.key("partition")
+        )
         try:
             return read(signed(ca_env, csr)).subject == subject
         except CertificateError as error:
@@ -529,8 +538,8 @@ def test_subject_of_any_string_type_is_copied_exactly_or_refused(ca_env):
 @pytest.mark.parametrize(
     ("odd", "error", "why"),
     [
-        (foundry.X400, CertificateError, "cannot be copied"),
-        (foundry.LIMITED, RefusedError, r"discarded.*critical extension"),
+        (certificate_builders.X400, CertificateError, "cannot be copied"),
+        (certificate_builders.LIMITED, RefusedError, r"discarded.*critical extension"),
     ],
 )
 def test_ca_refuses_to_sign_if_its_certificate_has_an_unsupported_extension(
@@ -538,5 +547,7 @@ def test_ca_refuses_to_sign_if_its_certificate_has_an_unsupported_extension(
 ):
     ca_env.imported(certificate=custom_ca_certificate(odd))
     refused(
-        why, lambda: signed(ca_env, foundry.hsm_certificates().csr, name="theirs"), error=error
+        why,
+        lambda: signed(ca_env, certificate_builders.hsm_certificates().csr, name="theirs"),
+        error=error,
     )

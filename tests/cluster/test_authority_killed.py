@@ -12,7 +12,7 @@ from approver_gui.keys.sealed import AUTHORITY
 from approver_gui.keys.store import KeyStore, Protection
 from tests.cluster.authority_harness import OURS, a_certificate, a_request, pem_of
 from tests.keys.stand_ins import FAST_ARGON2, FileBox, a_key, secret
-from tests.kill_nine import killed_at_every_step
+from tests.kill_points import killed_at_every_step
 
 pytestmark = pytest.mark.skipif(not shutil.which("openssl"), reason="needs openssl")
 

@@ -33,8 +33,7 @@ from approver_gui.cluster.chains import check_certificates
 from approver_gui.cluster.port import CertificateRole
 from approver_gui.errors import CertificateError, FileAccessError
 from approver_gui.signing.checks import Verdict, worst_verdict
-from tests.cluster.doctored import spoil
-from tests.cluster.foundry import (
+from tests.cluster.certificate_builders import (
     BEGINS,
     ENDS,
     HSM1,
@@ -49,6 +48,7 @@ from tests.cluster.foundry import (
     trust_in,
     write_certificates,
 )
+from tests.cluster.faulty_certificates import spoil
 
 
 def test_read_folder_ignores_unrelated_files(tmp_path):

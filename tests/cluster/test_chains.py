@@ -24,8 +24,7 @@ from approver_gui.cluster.x509 import CertificateKey
 from approver_gui.errors import CertificateError
 from approver_gui.signing.checks import Verdict, worst_verdict
 from tests.cases import cases
-from tests.cluster.doctored import made, swapped
-from tests.cluster.foundry import (
+from tests.cluster.certificate_builders import (
     AWS_NAME,
     EC_KEY,
     NOW,
@@ -48,6 +47,7 @@ from tests.cluster.foundry import (
     rsa_info,
     trust_in,
 )
+from tests.cluster.faulty_certificates import made, swapped
 
 
 def judged(cluster_certificates, trust=None, now=NOW):

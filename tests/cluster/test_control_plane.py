@@ -35,7 +35,7 @@ from approver_gui.errors import (
     HsmUnreachableError,
     UnexpectedAnswerError,
 )
-from tests.cluster import foundry
+from tests.cluster import certificate_builders
 from tests.cluster.aws_stand_in import (
     ACTS,
     ANCHOR,
@@ -458,12 +458,14 @@ def test_missing_credential_process_is_reported_as_missing_credentials(
 @pytest.fixture
 def impostor(aws, tmp_path):
     """Return the URL of the fake server, using an untrusted TLS certificate."""
-    private = foundry.key("impostor")
-    name = foundry.name({"CN": "127.0.0.1"})
-    encoded = foundry.certificate(subject=name, issuer=name, key=private, signer=private)
+    private = certificate_builders.key("impostor")
+    name = certificate_builders.name({"CN": "127.0.0.1"})
+    encoded = certificate_builders.certificate(
+        subject=name, issuer=name, key=private, signer=private
+    )
     pem = tmp_path / "impostor.pem"
     own = private.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
-    pem.write_bytes(foundry.pem(encoded) + own)
+    pem.write_bytes(certificate_builders.pem(encoded) + own)
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain(pem)
     aws.over_tls(context)

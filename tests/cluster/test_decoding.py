@@ -26,7 +26,7 @@ from approver_gui.keys.certifying import rejection_reason
 from approver_gui.signing.checks import Verdict, worst_verdict
 from tests.cases import cases
 from tests.cluster.authority_harness import a_certificate, a_request
-from tests.cluster.foundry import (
+from tests.cluster.certificate_builders import (
     DIGESTS,
     EC_KEY,
     NOW,

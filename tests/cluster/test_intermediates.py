@@ -8,7 +8,7 @@ import pytest
 
 from approver_gui.cluster import reading
 from approver_gui.cluster.chains import check_certificates
-from tests.cluster.foundry import (
+from tests.cluster.certificate_builders import (
     AWS_NAME,
     CA,
     LIMITED,

@@ -21,7 +21,7 @@ from approver_gui.errors import CertificateError
 from approver_gui.keys.certifying import is_same_certificate, rejection_reason
 from approver_gui.signing.checks import Verdict
 from tests.cases import cases
-from tests.cluster.foundry import (
+from tests.cluster.certificate_builders import (
     DAY,
     LIMITED,
     NOW,

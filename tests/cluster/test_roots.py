@@ -15,8 +15,14 @@ from approver_gui.cluster.certificates import (
 )
 from approver_gui.cluster.chains import check_certificates
 from approver_gui.signing.checks import Verdict
-from tests.cluster.doctored import known
-from tests.cluster.foundry import DAY, hsm_certificates, key, trust_in, write_certificates
+from tests.cluster.certificate_builders import (
+    DAY,
+    hsm_certificates,
+    key,
+    trust_in,
+    write_certificates,
+)
+from tests.cluster.faulty_certificates import known
 from tests.cluster.test_chains import BUNDLE, not_good, split
 
 HSM2M_ROOT = "mrvl-rsa-LS2-AR-v1.crt"

@@ -19,7 +19,7 @@ from approver_gui.hsm.types import MtlsLevel, Role
 from approver_gui.signing.messages import Secret
 from approver_gui.tokens.operation_file import parse_operation
 from approver_gui.tokens.statements import headline, sheet_statements
-from tests.cluster.foundry import Ca, certificates, der, of_length, pem, signed_by
+from tests.cluster.certificate_builders import Ca, certificates, der, of_length, pem, signed_by
 from tests.flows.cluster_harness import ADMINS
 from tests.headless.codes import DONE
 from tests.headless.test_execute_command import ExecuteHarness

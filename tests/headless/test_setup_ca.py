@@ -15,7 +15,7 @@ from approver_gui.flows.setup.plan import parse_plan
 from approver_gui.headless import authority_command
 from approver_gui.journal import Journal
 from approver_gui.keys.store import Protection
-from tests.cluster.foundry import hsm_certificates
+from tests.cluster.certificate_builders import hsm_certificates
 from tests.flows.setup.runs import CLUSTER, SUBNETS, Run, move_to_aws
 from tests.headless.console import piped, run_directly
 from tests.headless.setup_site import InProcessSite, now

@@ -32,7 +32,13 @@ from approver_gui.settings import AppFolders
 from approver_gui.signing.key_file import Secret
 from approver_gui.text import say, to_pgp_words
 from approver_gui.tokens.codec import digests, parse
-from tests.cluster.foundry import DAY, certificates, of_length, signed_by, write_certificates
+from tests.cluster.certificate_builders import (
+    DAY,
+    certificates,
+    of_length,
+    signed_by,
+    write_certificates,
+)
 from tests.flows.cluster_harness import fail_after, fail_before, unknown_outcome
 from tests.flows.setup.runs import SlowPlane, move_to_aws
 from tests.headless.codes import CLUSTER, DONE, LOCKED, REFUSED, TOO_FEW, UNKNOWN, USAGE

@@ -20,7 +20,7 @@ from approver_gui.hsm.embedded.cluster import Cluster
 from tests.headless.codes import DONE
 from tests.headless.console import everything_below
 from tests.headless.setup_site import InProcessSite
-from tests.killed_orders import die, kill_on_command, serve
+from tests.kill_server import die, kill_on_command, serve
 
 PAIR = ("user1", "user2")
 """The users in the plan. Their keys are local, so they sign immediately."""

@@ -3,7 +3,12 @@
 
 import pytest
 
-from tests.cluster.foundry import DAY, hsm_certificates, trust_in, write_certificates
+from tests.cluster.certificate_builders import (
+    DAY,
+    hsm_certificates,
+    trust_in,
+    write_certificates,
+)
 from tests.cluster.test_roots import AFTER_EXPIRY, HSM2M_ROOT, under_aws_name
 from tests.headless.setup_site import Site
 

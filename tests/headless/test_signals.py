@@ -28,7 +28,7 @@ pytestmark = pytest.mark.linux_only("it sends signals that Windows does not have
 
 TOOL = """#!/bin/sh
 cd '{root}'
-PYTHONPATH='{root}' exec '{python}' -m tests.hsm.dressed_console plain \\
+PYTHONPATH='{root}' exec '{python}' -m tests.hsm.console_variants plain \\
     --bell '{bell}' --state '{state}' "$@"
 """
 

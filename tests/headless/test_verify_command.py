@@ -19,7 +19,7 @@ from approver_gui.cluster.port import CertificateRole
 from approver_gui.journal import examine
 from approver_gui.text import grouped_hex, to_pgp_words
 from tests.cluster.authority_harness import AuthorityHarness
-from tests.cluster.foundry import (
+from tests.cluster.certificate_builders import (
     HSM1,
     NOW,
     hsm_certificates,

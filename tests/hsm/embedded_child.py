@@ -17,7 +17,7 @@ ROOT = Path(__file__).parents[2]
 def console_of(path: Path, look: str = "plain", prefix=()) -> ToolCommandLine:
     """Return the command line of the plain or restyled console for a cluster file."""
     plain = ("approver_gui.hsm.embedded",)
-    module = plain if look == "plain" else ("tests.hsm.dressed_console", look)
+    module = plain if look == "plain" else ("tests.hsm.console_variants", look)
     argv = ("env", f"PYTHONPATH={ROOT}", sys.executable, "-m", *module, "--state", str(path))
     return ToolCommandLine(argv, prefix)
 

@@ -17,7 +17,7 @@ from approver_gui.hsm.embedded import error_messages as messages
 from approver_gui.hsm.types import Hash, KeyFilter, Mechanism, Role, Service, TokenScope
 from approver_gui.signing.key_file import Secret
 from tests.hsm.approvers import approved, public_pem, signed
-from tests.hsm.dressed_console import NEWEST
+from tests.hsm.console_variants import NEWEST
 from tests.hsm.embedded_child import ChildCluster
 from tests.hsm.harness import (
     PAYLOAD,

@@ -31,7 +31,7 @@ from approver_gui.journal import (
 from approver_gui.journal.entry import line_of
 from approver_gui.text import say
 from tests.journal.builders import DIGEST, NOW, ROOT, a_journal, a_long_journal, acts, clock
-from tests.kill_nine import killed_at_every_step
+from tests.kill_points import killed_at_every_step
 from tests.systems import has_mode
 
 

@@ -27,7 +27,7 @@ from tests.flows.harness import pem_of
 from tests.flows.setup.harness import ToolSession
 from tests.hsm.approvers import key_of
 from tests.keys.stand_ins import FAST_ARGON2, Clock, MemoryKeyring, secret
-from tests.ui.onlooker import BaseDriver
+from tests.ui.base_driver import BaseDriver
 from tests.ui.stage import Stage
 
 

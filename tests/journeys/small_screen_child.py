@@ -23,7 +23,7 @@ from approver_gui.ui.controls.page_stack import TITLE_BAR
 from approver_gui.ui.controls.theme import install_translations
 from tests.journeys.test_accessibility import missed_by_tab
 from tests.ui.backup.steps import every_backup_scene
-from tests.ui.dressing import scaled_font
+from tests.ui.font_scaling import scaled_font
 from tests.ui.layout_checks import layout_problems
 from tests.ui.scenes import Scene, every_payment_scene, every_practice_scene, every_scene
 

@@ -21,8 +21,8 @@ from approver_gui.tokens.codec import parse
 from approver_gui.ui.approver.key_dialogs import NewKeyDialog, NewKeyStepsDialog
 from tests.builders import NOW, a_registration_token, a_service_token, an_approval
 from tests.keys.stand_ins import PASSPHRASE
+from tests.ui.base_driver import type_twice
 from tests.ui.findings import visible_text
-from tests.ui.onlooker import type_twice
 from tests.ui.stage import Stage
 
 

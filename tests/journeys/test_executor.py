@@ -21,10 +21,10 @@ from tests.journeys.coordinator.conftest import approver
 from tests.journeys.test_review_first import Approver, ByDrive
 from tests.journeys.window_user import Effort, WindowUser
 from tests.payloads.real_life import SUPPLIERS, payments
+from tests.ui.base_driver import drop_on
 from tests.ui.coordinator.certificates.test_certificates_page import Operator, choose_key
 from tests.ui.coordinator.executor_stage import ExecutorStage
 from tests.ui.findings import visible_text
-from tests.ui.onlooker import drop_on
 
 __all__ = ["approver", "executor", "make_executor"]
 

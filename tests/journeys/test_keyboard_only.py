@@ -16,7 +16,7 @@ from approver_gui.flows.approving.flow import NoToken, TokenOpened, TokenSaved
 from approver_gui.ui.approver.approve_dialogs import ApproveDialog
 from approver_gui.ui.controls.page_stack import TITLE_BAR
 from tests.keys.stand_ins import PASSPHRASE
-from tests.ui.dressing import scaled_font
+from tests.ui.font_scaling import scaled_font
 from tests.ui.stage import Stage
 
 CTRL = Qt.KeyboardModifier.ControlModifier

@@ -25,7 +25,7 @@ from tests.journeys.restored_site import NEW, OLD, TEAM, RestoredSite
 from tests.journeys.test_restored_cluster_window import RestoredStage
 from tests.journeys.test_restored_executor import EXECUTOR
 from tests.journeys.window_user import Effort, WindowUser
-from tests.ui.onlooker import press_tab
+from tests.ui.base_driver import press_tab
 
 pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]
 

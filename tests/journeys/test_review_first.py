@@ -31,9 +31,9 @@ from tests.flows.cluster_harness import USERS
 from tests.journeys.coordinator.conftest import approver
 from tests.keys.stand_ins import PASSPHRASE
 from tests.payloads.real_life import SUPPLIERS, payments
+from tests.ui.base_driver import drop_on
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.findings import visible_text
-from tests.ui.onlooker import drop_on
 from tests.ui.stage import Stage
 
 __all__ = ["approver"]

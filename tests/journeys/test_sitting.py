@@ -8,8 +8,8 @@ from PySide6.QtWidgets import QAbstractButton
 
 from approver_gui.flows.approving.flow import NoToken
 from tests.builders import a_service_token
+from tests.ui.base_driver import acts_of
 from tests.ui.findings import visible_text
-from tests.ui.onlooker import acts_of
 from tests.ui.stage import Stage
 
 pytestmark = pytest.mark.long

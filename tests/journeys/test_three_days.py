@@ -21,7 +21,7 @@ from tests.journeys.manual_team import ManualTeam
 from tests.journeys.test_plain_job import VERIFIED, import_key_and_sign, now
 from tests.journeys.window_user import Effort, WindowUser
 from tests.keys.stand_ins import PASSPHRASE
-from tests.ui.onlooker import drop_on
+from tests.ui.base_driver import drop_on
 from tests.ui.stage import Stage
 
 pytestmark = [

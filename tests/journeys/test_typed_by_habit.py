@@ -8,7 +8,7 @@ from approver_gui.ui.approver.approve_dialogs import RejectDialog
 from tests.builders import a_login_token
 from tests.flows.harness import pem_of
 from tests.keys.stand_ins import another_key, secret
-from tests.ui.habit import HABIT, holding, type_everywhere
+from tests.ui.mistyping import HABIT, holding, type_everywhere
 from tests.ui.stage import Stage, key_dialogs
 
 

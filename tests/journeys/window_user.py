@@ -30,7 +30,7 @@ from pytestqt.exceptions import TimeoutError as WaitTimeoutError
 
 from approver_gui.ui.controls.more_menu import MoreMenu
 from approver_gui.ui.controls.worker import Timer, workers_of
-from tests.ui.onlooker import BaseDriver
+from tests.ui.base_driver import BaseDriver
 
 T = TypeVar("T")
 W = TypeVar("W", bound=QWidget)

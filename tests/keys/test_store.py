@@ -37,7 +37,7 @@ from tests.keys.stand_ins import (
     full,
     secret,
 )
-from tests.kill_nine import killed_at_every_step
+from tests.kill_points import killed_at_every_step
 from tests.systems import has_mode
 
 KEYRING, PASSPHRASE_ONLY = Protection.KEYRING, Protection.PASSPHRASE_ONLY

@@ -64,7 +64,7 @@ def run_alone(folder, source):
     The arguments make pytest use a single process.
     """
     (folder / "test_alone.py").write_text(source)
-    return ["-n", "0", "-p", "tests.chance", f"--rootdir={folder}", str(folder)]
+    return ["-n", "0", "-p", "tests.randomness", f"--rootdir={folder}", str(folder)]
 
 
 @pytest.mark.long

@@ -18,7 +18,7 @@ from approver_gui.pki.drafts import children, read_draft
 from approver_gui.pki.finishing import read_chain
 from approver_gui.pki.order_warnings import order_warnings
 from approver_gui.pki.record import read_objects, read_record
-from tests.cluster.foundry import pem
+from tests.cluster.certificate_builders import pem
 from tests.pki.authority import LEAF, SoftwareCa, csr
 
 PSS = bytes.fromhex("06092a864886f70d01010a")

@@ -22,7 +22,7 @@ from approver_gui.pki._crl_detection import may_be_crl
 from approver_gui.pki.drafts import spki_of
 from approver_gui.pki.order_warnings import order_warnings
 from approver_gui.pki.record import crl_number, read_record
-from tests.cluster.foundry import pem
+from tests.cluster.certificate_builders import pem
 from tests.pki.authority import CRL, LEAF, SoftwareCa, csr
 
 FORMS = {

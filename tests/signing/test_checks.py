@@ -67,7 +67,7 @@ from tests.builders import (
     sample,
 )
 from tests.signing.judging import a_token_reading, found, ids, judged, nobody, require
-from tests.tokens.ballot_box import Key, a_tally, a_voter
+from tests.tokens.fake_approvers import Key, a_tally, a_voter
 
 GOOD, DOUBT, STOP = Verdict
 LATER = ISSUED_AT + timedelta(seconds=1)

@@ -11,7 +11,7 @@ from unicodedata import normalize
 import pytest
 
 from approver_gui.signing.files import HANDED_ON, give_name, read_limited, write_atomically
-from tests.kill_nine import STEPS
+from tests.kill_points import STEPS
 
 OLD, NEW = b"old" * 1000, b"new" * 5000
 NO_HARD_LINKS = [errno.EPERM, errno.ENOTSUP, errno.EMLINK, errno.ENOSYS]

@@ -29,7 +29,7 @@ from tests.builders import (
     an_approval,
     sample,
 )
-from tests.tokens.ballot_box import (
+from tests.tokens.fake_approvers import (
     ORIGINAL,
     TWO,
     UNPUBLISHED,

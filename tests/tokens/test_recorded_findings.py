@@ -29,7 +29,7 @@ from tests.builders import (
 from tests.flows.approving.operation import a_sheet, key_token
 from tests.recorded import RecordedResults
 from tests.signing.test_recorded_messages import MISSING, label, with_value
-from tests.tokens.ballot_box import (
+from tests.tokens.fake_approvers import (
     ORIGINAL,
     UNPUBLISHED,
     VOTERS,

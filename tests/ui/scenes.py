@@ -47,7 +47,7 @@ from tests.ui.approver.requests import (
     send_token,
     sign_accepted,
 )
-from tests.ui.onlooker import BaseDriver, type_twice
+from tests.ui.base_driver import BaseDriver, type_twice
 from tests.ui.payload.test_content_view import iban
 from tests.ui.practice.learner import Learner
 from tests.ui.stage import Stage, key_dialogs

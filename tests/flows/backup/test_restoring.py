@@ -15,7 +15,7 @@ from approver_gui.journal import Act, summarise
 from approver_gui.keys.roster import dump
 from tests.flows.backup.homes import RecordsHome, files_in, records_in
 from tests.flows.cluster_harness import a_roster
-from tests.kill_nine import killed_at_every_step
+from tests.kill_points import killed_at_every_step
 from tests.systems import has_mode
 
 NEWER = ("state/history/other.jsonl", "data/rosters/other.json")

@@ -47,7 +47,7 @@ from tests.flows.approving.operation import a_sheet, key_token
 from tests.flows.ceremony.test_checks import KEY, SIGN
 from tests.hsm.approvers import key_of
 from tests.keys.stand_ins import Clock
-from tests.tokens.ballot_box import ORIGINAL, a_tally, signed
+from tests.tokens.fake_approvers import ORIGINAL, a_tally, signed
 
 USER1 = UserRef("User1", "crypto-user")
 DEADLINE = Deadline(NOW, DeadlineSource.ASSUMED)

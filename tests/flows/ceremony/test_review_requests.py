@@ -42,7 +42,7 @@ from approver_gui.signing.checks import Verdict
 from approver_gui.signing.messages import Secret
 from approver_gui.tokens import operation_file, rejection, request_file
 from approver_gui.tokens.voters import Policy
-from tests.cluster.foundry import Ca, certificates, signed_by
+from tests.cluster.certificate_builders import Ca, certificates, signed_by
 from tests.flows.cluster_harness import (
     ADMINS,
     DOCUMENT,

@@ -20,7 +20,7 @@ from approver_gui.flows.ceremony.signatures import (
     save,
 )
 from approver_gui.journal import Act, examine
-from tests.kill_nine import killed_at_every_step
+from tests.kill_points import killed_at_every_step
 
 
 @pytest.fixture

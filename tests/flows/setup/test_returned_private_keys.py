@@ -4,7 +4,7 @@
 import pytest
 
 from approver_gui.flows.setup._key_doubts import private_key_error
-from tests.cluster.foundry import pem
+from tests.cluster.certificate_builders import pem
 from tests.keys.stand_ins import a_key, another_key
 
 pytestmark = pytest.mark.linux_only("coordinators need Linux")

@@ -31,7 +31,13 @@ from approver_gui.hsm.types import Role
 from approver_gui.keys.algorithms import KeyKind
 from approver_gui.signing.messages import Secret
 from approver_gui.tokens import codec
-from tests.cluster.foundry import DAY, certificates, of_length, signed_by, write_certificates
+from tests.cluster.certificate_builders import (
+    DAY,
+    certificates,
+    of_length,
+    signed_by,
+    write_certificates,
+)
 from tests.flows.cluster_harness import fail_after, unknown_outcome
 from tests.flows.setup.runs import CLUSTER, Run, password_of
 from tests.headless.console import everything_below

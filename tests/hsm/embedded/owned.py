@@ -15,7 +15,7 @@ from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.ownership import issuer_place
 from approver_gui.keys import hardware
 from approver_gui.keys.hardware import HsmCertificates
-from tests.cluster import foundry
+from tests.cluster import certificate_builders
 
 YEARS = timedelta(days=3652)
 LONG_AGO = datetime(2020, 1, 1, tzinfo=UTC)
@@ -55,17 +55,17 @@ def issuer(
 
     It is self-signed unless ``by`` names another key.
     """
-    own = foundry.name({"CN": name})
-    certificate = foundry.certificate(
+    own = certificate_builders.name({"CN": name})
+    certificate = certificate_builders.certificate(
         subject=own,
         key=a_key(key),
         issuer=own,
         signer=a_key(key if by is None else by),
         begins=from_,
         ends=until,
-        extensions=[foundry.is_ca(is_authority)],
+        extensions=[certificate_builders.is_ca(is_authority)],
     )
-    return foundry.pem(certificate)
+    return certificate_builders.pem(certificate)
 
 
 def signed(
@@ -83,16 +83,16 @@ def signed(
     It contains the CSR's public key, unless ``carries`` names another key.
     """
     request = x509.load_pem_x509_csr(csr)
-    certificate = foundry.certificate(
+    certificate = certificate_builders.certificate(
         subject=request.subject.public_bytes(),
         key=request.public_key() if carries is None else a_key(carries),
-        issuer=foundry.name({"CN": name}),
+        issuer=certificate_builders.name({"CN": name}),
         signer=a_key(key),
         begins=from_,
         ends=until,
-        extensions=[foundry.is_ca(True)] if is_authority else [],
+        extensions=[certificate_builders.is_ca(True)] if is_authority else [],
     )
-    return foundry.pem(certificate)
+    return certificate_builders.pem(certificate)
 
 
 def owned_cluster(path: Path, hsms: int = 2, *, clock: Clock = _now, **how: Any) -> None:

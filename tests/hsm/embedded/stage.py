@@ -6,8 +6,8 @@ from functools import cache
 from approver_gui.hsm import requests as r
 from approver_gui.hsm.embedded.state import ClusterData, Fault, FaultKind
 from approver_gui.hsm.types import Hash, KeyFilter, Mechanism, Role, Service
+from tests.hsm.embedded.fake_crypto import FakeClusterKeys, approved, fake_key, signed
 from tests.hsm.embedded.memory import SERIALS, MemoryCluster, MemoryHsm
-from tests.hsm.embedded.toys import FakeClusterKeys, approved, fake_key, signed
 from tests.hsm.harness import PAYLOAD, an_ec_key
 from tests.hsm.harness import password as word
 

@@ -18,7 +18,7 @@ from approver_gui.hsm.embedded.store import Store
 from approver_gui.hsm.types import Role, Service, TokenScope
 from tests.hsm.embedded.in_file import FIRST, SECOND, FileCluster
 from tests.hsm.harness import activated, password
-from tests.killed_orders import kill_on_command, serve
+from tests.kill_server import kill_on_command, serve
 
 KILLS = 200
 USUALLY = 20

@@ -22,9 +22,9 @@ from approver_gui.hsm.types import (
 from approver_gui.keys.algorithms import KeyKind, kind_of
 from approver_gui.keys.cluster_keys import ClusterKeys
 from approver_gui.keys.signatures import digest_info, digester, verifies
+from tests.hsm.embedded.fake_crypto import FakeClusterKeys, approved
 from tests.hsm.embedded.memory import SERIALS, MemoryCluster
 from tests.hsm.embedded.stage import ADMIN, KEY, PUBLIC, Stage, a_pair, a_sign, create, word
-from tests.hsm.embedded.toys import FakeClusterKeys, approved
 from tests.hsm.harness import PAYLOAD
 from tests.keys.stand_ins import FAST_ARGON2
 

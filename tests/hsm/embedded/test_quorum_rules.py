@@ -17,9 +17,9 @@ from approver_gui.hsm.types import KeyFilter, Mechanism, Service, TokenScope
 from approver_gui.signing.checks import read_records
 from approver_gui.tokens.codec import parse
 from tests.builders import a_file, a_service_token, an_approval, fields_of, sample
+from tests.hsm.embedded.fake_crypto import approved
 from tests.hsm.embedded.memory import START
 from tests.hsm.embedded.stage import ADMIN, CU, KEY, PUBLIC, Stage, a_pair, a_sign, create
-from tests.hsm.embedded.toys import approved
 
 USAGE = r.GenerateToken(Service.KEY_USAGE, KEY)
 MANAGE = r.GenerateToken(Service.KEY_MANAGEMENT, KEY)

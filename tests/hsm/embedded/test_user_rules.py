@@ -16,9 +16,9 @@ from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.types import Service
 from approver_gui.signing.key_file import Secret
 from approver_gui.tokens.codec import dump, parse
+from tests.hsm.embedded.fake_crypto import FakeClusterKeys, approved, fake_key, signed
 from tests.hsm.embedded.memory import MemoryCluster
 from tests.hsm.embedded.stage import ADMIN, CU, KEY, PUBLIC, Stage, a_sign, create, log_in, word
-from tests.hsm.embedded.toys import FakeClusterKeys, approved, fake_key, signed
 
 REGISTRATION = r.GenerateToken(Service.REGISTRATION)
 WRONG = r.LogIn("user1", CU, Secret("wrong"))

@@ -11,7 +11,7 @@ from approver_gui.tokens.voters import Policy
 from tests.flows.cluster_harness import a_roster
 from tests.flows.harness import pem_of
 from tests.hsm.approvers import key_of
-from tests.journeys.coordinator.table import CeremonyDriver
+from tests.journeys.coordinator.driver import CeremonyDriver
 from tests.keys.stand_ins import Clock, secret
 from tests.ui.coordinator.conftest import coordinator_ui, opened, seated
 from tests.ui.stage import Stage

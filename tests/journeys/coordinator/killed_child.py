@@ -27,7 +27,7 @@ from tests.hsm.embedded.in_file import FileCluster, FileHsm
 from tests.hsm.harness import an_ec_key, password, register
 from tests.hsm.hostile import LONG_TIMEOUTS
 from tests.keys.stand_ins import FAST_ARGON2
-from tests.killed_orders import NEVER, die, serve
+from tests.kill_server import NEVER, die, serve
 
 A = TypeVar("A")
 KEY = "release-key"

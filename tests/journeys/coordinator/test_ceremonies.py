@@ -25,7 +25,7 @@ from approver_gui.ui.coordinator.evidence.evidence_page import ReceiptDialog
 from tests.builders import a_login_token
 from tests.flows.cluster_harness import DOCUMENT, fail_after, unknown_outcome
 from tests.hsm.approvers import approved_sheet
-from tests.journeys.coordinator.table import CeremonyDriver, approve
+from tests.journeys.coordinator.driver import CeremonyDriver, approve
 from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.findings import visible_text
 from tests.ui.stage import Stage

@@ -21,9 +21,9 @@ from approver_gui.ui.coordinator.ceremony.receipt_code_dialog import ReceiptCode
 from tests.codes.photographs import photograph
 from tests.flows.approving.operation import SALARIES, write_token
 from tests.keys.stand_ins import PASSPHRASE
+from tests.ui.base_driver import activate
 from tests.ui.coordinator.transaction_window import TransactionWindow
 from tests.ui.findings import visible_text
-from tests.ui.onlooker import activate
 
 pytestmark = pytest.mark.long
 

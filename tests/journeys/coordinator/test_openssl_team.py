@@ -16,7 +16,7 @@ from approver_gui.hsm.types import Role
 from approver_gui.journal import Act
 from approver_gui.signing.messages import Secret
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
-from tests.journeys.coordinator.table import CeremonyDriver
+from tests.journeys.coordinator.driver import CeremonyDriver
 from tests.journeys.manual_team import APPROVERS, PASSWORD, ManualTeam
 from tests.journeys.window_user import Effort, WindowUser
 from tests.ui.coordinator.stage import CoordinatorStage

@@ -24,10 +24,10 @@ from tests.flows.executor.harness import LABEL
 from tests.headless.conftest import Console
 from tests.hsm.approvers import key_of
 from tests.journeys.test_executor_commands import coordinator, signatures
+from tests.ui.base_driver import drop_on
 from tests.ui.coordinator.ceremony import test_request_screen as reviews
 from tests.ui.coordinator.ceremony.test_page_status import expire, renew
 from tests.ui.findings import visible_text
-from tests.ui.onlooker import drop_on
 
 __all__ = ["coordinator"]
 pytestmark = pytest.mark.long

@@ -17,7 +17,7 @@ from approver_gui.flows.setup.stops import FinishedStop
 from approver_gui.tokens.operation_file import dump, new
 from approver_gui.tokens.voters import Policy
 from tests.flows.cluster_harness import password_of
-from tests.journeys.coordinator.table import approve
+from tests.journeys.coordinator.driver import approve
 from tests.ui.coordinator.setup.stage import SetupStage
 
 REVIEWED = b'{"pay": "120.00 EUR", "to": "Stationery Ltd"}\n'

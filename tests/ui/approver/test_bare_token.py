@@ -18,8 +18,8 @@ from approver_gui.ui.controls.codes import ReadCodeDialog
 from tests.builders import a_file, a_registration_token, a_service_token, an_approval
 from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.approver.requests import send_request, send_token
-from tests.ui.dressing import scaled_font
 from tests.ui.findings import visible_text
+from tests.ui.font_scaling import scaled_font
 from tests.ui.layout_checks import layout_problems
 
 

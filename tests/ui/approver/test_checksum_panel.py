@@ -25,7 +25,7 @@ from tests.flows.approving.operation import (
     write_token,
 )
 from tests.flows.approving.test_reviews import described, new_folder, send_request
-from tests.ui.listener import spoken_name
+from tests.ui.fake_screen_reader import spoken_name
 from tests.ui.stage import Stage
 
 pytestmark = pytest.mark.long

@@ -25,7 +25,7 @@ from tests.flows.evidence.test_receipt_rejections import a_rejection
 from tests.flows.harness import pem_of
 from tests.hsm.approvers import key_of
 from tests.journeys.window_user import plain
-from tests.ui.onlooker import drop_on
+from tests.ui.base_driver import drop_on
 
 TOKEN = a_service_token(service="key-usage", requester="cus")
 NEXT = a_service_token(service="key-usage", requester="dan", issued_at=NOW)

@@ -23,8 +23,8 @@ from tests.coins.wallet import COIN, KEY, PAYEE, SAFE, USDC, call_data, ethereum
 from tests.flows.approving.transactions import Transaction
 from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.approver.requests import confirm
-from tests.ui.dressing import scaled_font
 from tests.ui.findings import visible_text
+from tests.ui.font_scaling import scaled_font
 
 pytestmark = pytest.mark.long
 

@@ -13,7 +13,7 @@ from approver_gui.ui.backup.dialogs import RestoreRecordsDialog
 from approver_gui.ui.shell.window import BaseWindow
 from tests.journeys.window_user import Effort, WindowUser
 from tests.keys.stand_ins import PASSPHRASE
-from tests.ui.onlooker import BaseDriver
+from tests.ui.base_driver import BaseDriver
 from tests.ui.stage import Stage
 
 CODE = r"^(\w{5}-){3} ?(\w{5}-){2}\w{5}$"

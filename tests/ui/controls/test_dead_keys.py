@@ -22,7 +22,7 @@ from approver_gui.ui.controls._dead_keys import can_compose
 from approver_gui.ui.controls.dialogs import SecretField
 from approver_gui.ui.controls.panels import MessagePanel
 from tests.keys.stand_ins import PASSPHRASE, Clock, a_store, secret
-from tests.ui.onlooker import type_twice
+from tests.ui.base_driver import type_twice
 
 GRAVE = 0xFE50
 ACUTE = 0xFE51

@@ -16,7 +16,7 @@ from approver_gui.ui.controls.page_stack import (
     scaled,
 )
 from approver_gui.ui.controls.widgets import Label
-from tests.ui.dressing import scaled_font
+from tests.ui.font_scaling import scaled_font
 
 
 def test_opening_size_scales_with_font_and_is_limited_to_screen(qapp):

@@ -12,7 +12,7 @@ from approver_gui.ui.controls.theme import translate
 from approver_gui.ui.controls.widgets import Label, set_accessible, text_view
 from approver_gui.ui.help.window import HelpBrowser
 from tests.ui.approver.test_checksum_panel import DIGEST, OTHER, open_file, paste
-from tests.ui.listener import Listener, spoken_name
+from tests.ui.fake_screen_reader import Listener, spoken_name
 
 ISSUED = datetime(2026, 1, 1, tzinfo=UTC)
 

@@ -26,7 +26,7 @@ from approver_gui.ui.controls.tables import (
 )
 from approver_gui.ui.controls.theme import fixed_font
 from approver_gui.ui.controls.worker import Worker
-from tests.ui.onlooker import BaseDriver
+from tests.ui.base_driver import BaseDriver
 
 HERE = Qt.ItemDataRole
 

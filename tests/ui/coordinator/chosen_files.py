@@ -4,9 +4,9 @@
 from PySide6.QtWidgets import QMessageBox
 
 from tests.hsm.approvers import approved_sheet
+from tests.ui.base_driver import activate
 from tests.ui.coordinator.ceremony.test_request_screen import reply
 from tests.ui.findings import visible_text
-from tests.ui.onlooker import activate
 
 OLD = b"name,iban,amount\nAlba Ltd,DE89370400440532013000,9100.00\n"
 NEW = OLD.replace(b"9100", b"1900")

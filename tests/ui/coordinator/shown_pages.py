@@ -4,8 +4,8 @@
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
 from approver_gui.ui.coordinator.ceremony.ceremony_page import CeremonyPage
 from approver_gui.ui.coordinator.ceremony.operation_page import OperationPage
+from tests.ui.base_driver import activate
 from tests.ui.findings import column, visible_text
-from tests.ui.onlooker import activate
 
 
 class CoordinatorEnv:

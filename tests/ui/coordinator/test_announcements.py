@@ -5,7 +5,7 @@ import pytest
 
 from tests.ui.coordinator.ceremony.test_objections import rejected
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
-from tests.ui.listener import Listener, spoken_name
+from tests.ui.fake_screen_reader import Listener, spoken_name
 
 
 def test_tab_reaches_each_approvers_status_before_the_footer(coordinator_ui):

@@ -28,9 +28,9 @@ from approver_gui.ui.coordinator.controller import (
 from approver_gui.ui.coordinator.window import CoordinatorWindow, EndSessionDialog
 from approver_gui.ui.help.window import AboutDialog, HelpWindow
 from approver_gui.ui.shell.settings_dialog import SettingsDialog
+from tests.ui.base_driver import acts_of
 from tests.ui.coordinator.stage import CoordinatorStage, ShownWindows
 from tests.ui.findings import visible_text
-from tests.ui.onlooker import acts_of
 
 pytestmark = pytest.mark.long
 

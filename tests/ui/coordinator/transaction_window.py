@@ -5,7 +5,7 @@ from approver_gui.coins.secp256k1 import public_key_of
 from approver_gui.flows.ceremony.operations import KeyKind, KeyName, MakeKey, NewKeyConfig
 from tests.coins.wallet import bitcoin_payment
 from tests.hsm.approvers import approved_sheet
-from tests.ui.onlooker import activate
+from tests.ui.base_driver import activate
 
 
 class TransactionWindow:

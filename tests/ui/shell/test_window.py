@@ -12,7 +12,7 @@ from approver_gui.ui.controls.tables import Column, Table
 from approver_gui.ui.controls.theme import set_text_size
 from approver_gui.ui.controls.widgets import button
 from approver_gui.ui.shell.window import BaseWindow, Page, Tabs
-from tests.ui.onlooker import press_tab
+from tests.ui.base_driver import press_tab
 
 
 def test_tabs_emit_a_page_request_on_user_input_but_not_when_switched_by_code(show):

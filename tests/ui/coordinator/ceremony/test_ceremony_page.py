@@ -34,9 +34,9 @@ from tests.flows.cluster_harness import (
     hsm_refusal,
     password_of,
 )
+from tests.ui.base_driver import drop_on
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
 from tests.ui.findings import HOSTILE_NAME, SHOWN_NAME, visible_text
-from tests.ui.onlooker import drop_on
 
 
 @pytest.fixture

@@ -17,10 +17,10 @@ from approver_gui.ui.coordinator.people._keys_dialog import PublicKeysDialog
 from tests.flows.cluster_harness import a_roster
 from tests.headless.test_execute_command import ExecuteHarness
 from tests.hsm.approvers import approved_sheet, key_of, public_pem
-from tests.journeys.coordinator.table import CeremonyDriver
+from tests.journeys.coordinator.driver import CeremonyDriver
+from tests.ui.base_driver import drop_on
 from tests.ui.coordinator.ceremony.test_batch_page import BatchPageDriver
 from tests.ui.findings import visible_text
-from tests.ui.onlooker import drop_on
 
 NOISE = shake_128(b"noise").digest(256)
 

@@ -6,10 +6,10 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.flows.ceremony.operations import RemoveMfaOperation
-from tests.cluster.foundry import Ca, certificates
+from tests.cluster.certificate_builders import Ca, certificates
+from tests.ui.base_driver import type_twice
 from tests.ui.coordinator.shown_pages import OperationPageDriver
 from tests.ui.findings import texts
-from tests.ui.onlooker import type_twice
 
 pytestmark = pytest.mark.long
 

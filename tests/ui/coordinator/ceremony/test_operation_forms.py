@@ -18,9 +18,9 @@ from approver_gui.hsm.requests import ListKeys
 from approver_gui.hsm.types import Role, Service
 from approver_gui.keys.algorithms import KeyKind
 from tests.flows.cluster_harness import fail_before, hsm_refusal, password_of
+from tests.ui.base_driver import type_twice
 from tests.ui.coordinator.shown_pages import OperationPageDriver
 from tests.ui.findings import texts
-from tests.ui.onlooker import type_twice
 
 pytestmark = pytest.mark.long
 

@@ -22,9 +22,9 @@ from approver_gui.keys.signatures import verifies
 from approver_gui.signing.key_file import Secret
 from tests.flows.cluster_harness import a_roster, alter_response
 from tests.hsm.approvers import public_pem
+from tests.ui.base_driver import drop_on
 from tests.ui.coordinator.shown_pages import OperationPageDriver
 from tests.ui.findings import HOSTILE_NAME, SHOWN_NAME, texts, visible_text
-from tests.ui.onlooker import drop_on
 
 pytestmark = pytest.mark.long
 

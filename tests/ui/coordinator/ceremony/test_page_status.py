@@ -16,7 +16,7 @@ from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ShowCodeDialog
 from tests.builders import NOW
 from tests.flows.cluster_harness import ecdsa
 from tests.hsm.approvers import approved, approved_sheet, key_of
-from tests.journeys.coordinator.table import CeremonyDriver
+from tests.journeys.coordinator.driver import CeremonyDriver
 from tests.ui.coordinator.ceremony import test_request_screen as reviews
 from tests.ui.coordinator.ceremony.test_batch_page import BatchPageDriver
 from tests.ui.coordinator.ceremony.test_loose_signatures import entry, signature_of

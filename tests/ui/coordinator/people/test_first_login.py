@@ -19,9 +19,9 @@ from tests.flows.cluster_harness import a_roster
 from tests.flows.harness import pem_of
 from tests.hsm.approvers import key_of, public_pem
 from tests.journeys.window_user import Effort, WindowUser
+from tests.ui.base_driver import drop_on
 from tests.ui.coordinator.people.test_no_roster import log_in, stage
 from tests.ui.findings import visible_text
-from tests.ui.onlooker import drop_on
 
 pytestmark = pytest.mark.long
 

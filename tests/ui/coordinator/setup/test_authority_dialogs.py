@@ -22,6 +22,7 @@ from tests.cluster.authority_harness import a_request
 from tests.flows.setup.harness import authority_pair
 from tests.journeys.test_accessibility import unheard
 from tests.keys.stand_ins import PASSPHRASE, secret
+from tests.ui.base_driver import type_twice
 from tests.ui.coordinator.setup.scenes import every_ca_dialog, with_three_cas
 from tests.ui.coordinator.setup.stage import SetupStage
 from tests.ui.coordinator.setup.two_machines import (
@@ -33,9 +34,8 @@ from tests.ui.coordinator.setup.two_machines import (
     opened,
 )
 from tests.ui.findings import visible_text
-from tests.ui.habit import holding, type_everywhere
 from tests.ui.late_results import close_early
-from tests.ui.onlooker import type_twice
+from tests.ui.mistyping import holding, type_everywhere
 
 pytestmark = pytest.mark.long
 

@@ -23,11 +23,11 @@ from approver_gui.ui.coordinator.fields import CommandLines
 from approver_gui.ui.coordinator.setup.dialogs import TearDownDialog
 from approver_gui.ui.coordinator.setup.side_card import SetupReportDialog, StepsDialog
 from tests.flows.cluster_harness import password_of
+from tests.ui.base_driver import after_jobs
 from tests.ui.coordinator.setup.stage import PASSWORD, SetupStage
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.findings import visible_text
 from tests.ui.late_results import close_early
-from tests.ui.onlooker import after_jobs
 
 pytestmark = pytest.mark.long
 

@@ -30,10 +30,10 @@ from approver_gui.ui.coordinator.setup.plan_page import PlanPage, StartDialog
 from tests.cluster.aws_stand_in import CLUSTER, a_cluster, answer, denial, plane_at, stand_in
 from tests.flows.setup.harness import USERS, SetupHarness, authority_pair
 from tests.flows.setup.plans import a_draft, an_aws_draft, ports_of, random_plan
-from tests.ui.dressing import scaled_font
+from tests.ui.base_driver import BaseDriver, type_twice
 from tests.ui.findings import texts, visible_text
+from tests.ui.font_scaling import scaled_font
 from tests.ui.layout_checks import layout_problems
-from tests.ui.onlooker import BaseDriver, type_twice
 
 pytestmark = pytest.mark.long
 

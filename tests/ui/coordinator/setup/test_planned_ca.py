@@ -14,7 +14,7 @@ from approver_gui.keys.store import Protection
 from approver_gui.ui.controls.fields import CheckBox
 from approver_gui.ui.coordinator.setup.authority_dialogs import SignCsrDialog
 from tests.cluster.aws_stand_in import CLUSTER
-from tests.cluster.foundry import hsm_certificates, write_certificates
+from tests.cluster.certificate_builders import hsm_certificates, write_certificates
 from tests.hsm.embedded import owned
 from tests.keys.stand_ins import PASSPHRASE, secret
 from tests.ui.coordinator.setup.test_cluster_stops import (

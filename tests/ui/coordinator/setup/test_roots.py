@@ -6,7 +6,7 @@ import pytest
 from approver_gui.flows.cluster.cluster_connection import Local
 from approver_gui.flows.setup.target import ByHandChoice, SetupTarget
 from tests.cluster.aws_stand_in import CLUSTER
-from tests.cluster.foundry import DAY, hsm_certificates, write_certificates
+from tests.cluster.certificate_builders import DAY, hsm_certificates, write_certificates
 from tests.cluster.test_roots import AFTER_EXPIRY, HSM2M_ROOT, under_aws_name
 from tests.ui.coordinator.setup.stage import SetupStage
 from tests.ui.coordinator.setup.test_cluster_stops import trust_roots, type_and_enter

@@ -10,9 +10,9 @@ from approver_gui.ui.coordinator.setup.authority_dialogs import (
     SignCaRequestDialog,
 )
 from tests.keys.stand_ins import PASSPHRASE
+from tests.ui.base_driver import acts_of, type_twice
 from tests.ui.coordinator.setup.stage import SetupStage
 from tests.ui.findings import visible_text
-from tests.ui.onlooker import acts_of, type_twice
 
 
 def opened(stage: SetupStage, size: tuple[int, int] = (1024, 700)) -> AuthoritiesDialog:

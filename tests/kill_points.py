@@ -20,7 +20,7 @@ from dataclasses import dataclass
 from itertools import count
 from pathlib import Path
 
-from tests.killed_orders import die, kill_on_command, serve
+from tests.kill_server import die, kill_on_command, serve
 
 Victim = Callable[[Path, Callable[[object], None]], None]
 

@@ -7,7 +7,7 @@ from pathlib import Path
 from PySide6.QtWidgets import QAbstractSpinBox, QLineEdit
 
 from approver_gui.ui.controls.dialogs import SecretField, TaskDialog
-from tests.ui.onlooker import BaseDriver
+from tests.ui.base_driver import BaseDriver
 
 HABIT = "lamp_orbit_cactus"
 """A passphrase that is also valid as a key, user or file name."""

@@ -7,7 +7,7 @@ from typing import Any
 
 from approver_gui.cluster.certificates import ClusterCertificates
 from approver_gui.signing.checks import Verdict
-from tests.cluster.foundry import AWS_NAME, der, hsm_name, key, name, pem
+from tests.cluster.certificate_builders import AWS_NAME, der, hsm_name, key, name, pem
 
 EARLY, LATE = datetime(2025, 1, 1, tzinfo=UTC), datetime(2027, 1, 1, tzinfo=UTC)
 

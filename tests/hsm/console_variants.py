@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The embedded console, imitating the output of other cloudhsm-cli versions.
 
-``python -m tests.hsm.dressed_console LOOK [--bell FIFO] --state FILE interactive``
+``python -m tests.hsm.console_variants LOOK [--bell FIFO] --state FILE interactive``
 
 If a fault makes the console hang, the console opens the FIFO to notify the test. LOOK selects
 the output style and changes nothing else, so every scenario can run with every style.
