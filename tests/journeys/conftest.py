@@ -5,8 +5,8 @@ from tests.ui.conftest import (
     _apply_theme,
     _delete_leftover_widgets,
     approver,
-    bare,
     german,
+    keyless_stage,
     stage,
 )
 
@@ -14,7 +14,7 @@ __all__ = [
     "_apply_theme",
     "_delete_leftover_widgets",
     "approver",
-    "bare",
     "german",
+    "keyless_stage",
     "stage",
 ]

@@ -85,16 +85,16 @@ def _keyboard_problems(window: QWidget) -> Iterator[str]:
         yield from missed_by_tab(window)
 
 
-def test_approver(bare, size):
-    check(every_scene(bare, size), size)
+def test_approver(keyless_stage, size):
+    check(every_scene(keyless_stage, size), size)
 
 
-def test_backups(bare, size):
-    check(every_backup_scene(bare, size), size)
+def test_backups(keyless_stage, size):
+    check(every_backup_scene(keyless_stage, size), size)
 
 
-def test_payments(bare, size):
-    check(every_payment_scene(bare, size), size)
+def test_payments(keyless_stage, size):
+    check(every_payment_scene(keyless_stage, size), size)
 
 
 def test_practice(qtbot, tmp_path, size):

@@ -37,28 +37,28 @@ def _make_key(bare: Stage) -> None:
     steps_dialog.cancel.click()
 
 
-def test_new_approver_generates_key_and_signs_first_token(bare):
-    path = bare.lay(a_service_token(service="key-usage", requester="user9"))
-    bare.open_window()
-    assert bare.window.key.accessibleName() == "No key yet"
-    bare.page.blank.make_key.click()
-    _make_key(bare)
-    (key_info,) = bare.store.cards()
+def test_new_approver_generates_key_and_signs_first_token(keyless_stage):
+    path = keyless_stage.lay(a_service_token(service="key-usage", requester="user9"))
+    keyless_stage.open_window()
+    assert keyless_stage.window.key.accessibleName() == "No key yet"
+    keyless_stage.page.blank.make_key.click()
+    _make_key(keyless_stage)
+    (key_info,) = keyless_stage.store.cards()
     assert key_info.protection is Protection.KEYRING
 
-    bare.turn_to(0)
-    assert "Your keys: officer1" in visible_text(bare.page.blank)
-    bare.window.open_files([path])
-    bare.settle()
-    review = bare.page.review
+    keyless_stage.turn_to(0)
+    assert "Your keys: officer1" in visible_text(keyless_stage.page.blank)
+    keyless_stage.window.open_files([path])
+    keyless_stage.settle()
+    review = keyless_stage.page.review
     assert review.headline.text() == "Allow one use of private key 0x220d?"
     assert "user9" in visible_text(review.decoded)
     assert review.card.checks.text() == "Checks passed: 8"
-    assert bare.page._clock.isActive()
+    assert keyless_stage.page._clock.isActive()
     before = path.read_bytes()
-    bare.signs_as = "officer1"
-    saved, done = bare.approve(), bare.page.done
-    assert saved.path == bare.stick / "request.officer1.signed.json"
+    keyless_stage.signs_as = "officer1"
+    saved, done = keyless_stage.approve(), keyless_stage.page.done
+    assert saved.path == keyless_stage.stick / "request.officer1.signed.json"
     done.details.set_open(True)
     for shown in (
         "Signed. Send this file to user9",
@@ -67,23 +67,23 @@ def test_new_approver_generates_key_and_signs_first_token(bare):
     ):
         assert shown in visible_text(done)
     assert (path.read_bytes(), done.countdown.isVisible()) == (before, True)
-    remembered = bare.saved_settings().user_of(key_info.fingerprint.hex())
+    remembered = keyless_stage.saved_settings().user_of(key_info.fingerprint.hex())
     assert (remembered.username, remembered.role) == ("officer1", "crypto-user")
-    assert bare.window.focusWidget() is done.headline
+    assert keyless_stage.window.focusWidget() is done.headline
     assert done.next.text() == "Done"
     done.next.click()
-    assert isinstance(bare.page.state, NoToken)
-    assert bare.window.focusWidget() is bare.page.blank.choose
+    assert isinstance(keyless_stage.page.state, NoToken)
+    assert keyless_stage.window.focusWidget() is keyless_stage.page.blank.choose
 
     signed = parse(saved.path.read_bytes())
     (approval,) = signed.approvals
     assert (approval.username, approval.role) == ("officer1", "crypto-user")
     assert key_info.public.verify(signed.digest, approval.signature)
 
-    assert bare.window.key.accessibleName() == "Key officer1: locked"
-    bare.turn_to(2)
-    assert "Journal verified: 7 entries." in visible_text(bare.controller.journal)
-    assert PASSPHRASE.encode() not in bare.places.journal_file.read_bytes()
+    assert keyless_stage.window.key.accessibleName() == "Key officer1: locked"
+    keyless_stage.turn_to(2)
+    assert "Journal verified: 7 entries." in visible_text(keyless_stage.controller.journal)
+    assert PASSPHRASE.encode() not in keyless_stage.places.journal_file.read_bytes()
 
 
 def test_registration_shows_the_path_of_the_public_key_file_saved_next_to_the_token(approver):

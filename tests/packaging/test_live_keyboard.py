@@ -30,13 +30,13 @@ from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.controls.recovery_code import RecoveryCodeField
 from tests.flows.approving.operation import a_sheet, key_token, write_token
 from tests.keys.stand_ins import FAST_ARGON2
-from tests.ui.conftest import _apply_theme, bare
+from tests.ui.conftest import _apply_theme, keyless_stage
 from tests.ui.findings import visible_text
 from tests.ui.stage import Stage
 
 pytestmark = pytest.mark.long
 
-__all__ = ["_apply_theme", "bare"]
+__all__ = ["_apply_theme", "keyless_stage"]
 
 USER = "user2"
 _QT_NAMES = {"ret": "Return", "spc": "Space", "\t": "Tab"}
@@ -112,28 +112,30 @@ class OffscreenMachine:
 
 
 @pytest.fixture
-def boot(bare, monkeypatch) -> Iterator[Callable[..., OffscreenMachine]]:
+def boot(keyless_stage, monkeypatch) -> Iterator[Callable[..., OffscreenMachine]]:
     """Return a function that opens the window as the live system does."""
-    monkeypatch.setenv("APPROVER_LIVE", str(bare.folder / "run"))
-    bare.store = KeyStore(bare.places.keys_folder, no_keyring_portable, bare.clock, FAST_ARGON2)
+    monkeypatch.setenv("APPROVER_LIVE", str(keyless_stage.folder / "run"))
+    keyless_stage.store = KeyStore(
+        keyless_stage.places.keys_folder, no_keyring_portable, keyless_stage.clock, FAST_ARGON2
+    )
 
     def open_window(size=(1280, 800), **options) -> OffscreenMachine:
-        bare.context = ApproverContext(
-            places=bare.places,
-            settings=bare.context.settings,
-            store=bare.store,
-            journal=bare.book,
-            clock=bare.clock,
-            drives=lambda: bare.drives,
+        keyless_stage.context = ApproverContext(
+            places=keyless_stage.places,
+            settings=keyless_stage.context.settings,
+            store=keyless_stage.store,
+            journal=keyless_stage.book,
+            clock=keyless_stage.clock,
+            drives=lambda: keyless_stage.drives,
             **options,
         )
-        bare.context.has_backups = True
-        bare.record_crashes()
-        bare.open_window(size).settle()
-        return OffscreenMachine(bare)
+        keyless_stage.context.has_backups = True
+        keyless_stage.record_crashes()
+        keyless_stage.open_window(size).settle()
+        return OffscreenMachine(keyless_stage)
 
     yield open_window
-    bare.context.keys_at_risk = ()  # so that closing does not ask
+    keyless_stage.context.keys_at_risk = ()  # so that closing does not ask
 
 
 def lay_token(drive: Path) -> None:
@@ -148,51 +150,53 @@ def lay_token(drive: Path) -> None:
     (folder / PAYLOAD_NAME).write_bytes(PAYLOAD)
 
 
-def test_first_key_is_created_backed_up_and_exported(bare, boot):
+def test_first_key_is_created_backed_up_and_exported(keyless_stage, boot):
     machine = boot()
-    bare.drives.append(bare.stick)
+    keyless_stage.drives.append(keyless_stage.stick)
     key_steps.create_key(machine, USER)
     key_steps.back_up_key(machine)
     key_steps.export_public_key(machine)
-    names = sorted(path.name for path in bare.stick.iterdir())
+    names = sorted(path.name for path in keyless_stage.stick.iterdir())
     assert names[0].startswith("records-")
     assert names[1:] == [f"{USER}.key-backup.json", f"{USER}.public.pem"]
     machine.press("ctrl-q")
-    assert not bare.window.isVisible()
+    assert not keyless_stage.window.isVisible()
 
 
-def test_key_in_memory_is_backed_up_to_another_drive_than_the_home(bare, boot):
+def test_key_in_memory_is_backed_up_to_another_drive_than_the_home(keyless_stage, boot):
     machine = boot(keys_in_memory=True)
-    bare.drives += [bare.folder / "home", bare.stick]
+    keyless_stage.drives += [keyless_stage.folder / "home", keyless_stage.stick]
     key_steps.create_key(machine, USER)
-    assert bare.context.keys_at_risk == (USER,)
+    assert keyless_stage.context.keys_at_risk == (USER,)
     key_steps.back_up_key(machine)
-    assert (bare.stick / f"{USER}.key-backup.json").exists()
-    assert bare.context.keys_at_risk == ()
+    assert (keyless_stage.stick / f"{USER}.key-backup.json").exists()
+    assert keyless_stage.context.keys_at_risk == ()
 
 
 def test_quitting_asks_for_confirmation_before_discarding_a_key_stored_only_in_memory(
-    bare, boot
+    keyless_stage, boot
 ):
     machine = boot(keys_in_memory=True)
     key_steps.create_key(machine, "temporary")
     machine.press("esc")
     machine.wait_for_change("key-in-memory")
-    asked = bare.when_modal(QMessageBox, lambda _box: key_steps.confirm_key_loss(machine))
+    asked = keyless_stage.when_modal(
+        QMessageBox, lambda _box: key_steps.confirm_key_loss(machine)
+    )
     machine.press("ctrl-q")
-    assert (len(asked), bare.window.isVisible()) == (1, False)
+    assert (len(asked), keyless_stage.window.isVisible()) == (1, False)
 
 
 @pytest.mark.parametrize("size", [(1280, 800), (1024, 768)])
-def test_token_on_an_inserted_drive_is_approved(bare, boot, size):
-    bare.store.create(USER, Secret(key_steps.PASSPHRASE), Protection.PASSPHRASE_ONLY)
+def test_token_on_an_inserted_drive_is_approved(keyless_stage, boot, size):
+    keyless_stage.store.create(USER, Secret(key_steps.PASSPHRASE), Protection.PASSPHRASE_ONLY)
     machine = boot(size)
-    lay_token(bare.stick)
-    bare.drives.append(bare.stick)
+    lay_token(keyless_stage.stick)
+    keyless_stage.drives.append(keyless_stage.stick)
     key_steps.approve_token(machine, USER)
-    reply = bare.stick / key_steps.OPERATION_FOLDER / f"token.{USER}.signed.json"
-    assert bare.page.state.path == reply
+    reply = keyless_stage.stick / key_steps.OPERATION_FOLDER / f"token.{USER}.signed.json"
+    assert keyless_stage.page.state.path == reply
     key_steps.open_eject_menu(machine)
-    assert bare.window.menus[0].activeAction().text() == "Ejec&t drive"
+    assert keyless_stage.window.menus[0].activeAction().text() == "Ejec&t drive"
     while menu := QApplication.activePopupWidget():
         menu.close()

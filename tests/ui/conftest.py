@@ -44,7 +44,7 @@ def _release_mouse(qapp):
 
 
 @pytest.fixture
-def bare(qtbot, tmp_path) -> Iterator[Stage]:
+def keyless_stage(qtbot, tmp_path) -> Iterator[Stage]:
     stage = Stage(qtbot, tmp_path)
     yield stage
     stage.close()

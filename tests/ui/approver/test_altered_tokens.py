@@ -142,12 +142,14 @@ def test_altered_token_is_left_out_of_a_batch_of_confirmations(approver):
     assert choices.itemText(choices.count() - 1).endswith(": Altered")
 
 
-def test_altered_registration_is_not_decoded_and_asks_for_no_key(bare):
+def test_altered_registration_is_not_decoded_and_asks_for_no_key(keyless_stage):
     token = a_registration_token(data=approval_data(requester="mallory"))
-    bare.open_window().open(replace(token, entries=(with_other_digest(token.entries[0]),)))
-    assert_only_rejectable(bare)
-    assert not bare.page.review.bar.make_key.isVisible()
-    assert "mallory" not in str([str(it.words) for it in bare.page.state.findings])
+    keyless_stage.open_window().open(
+        replace(token, entries=(with_other_digest(token.entries[0]),))
+    )
+    assert_only_rejectable(keyless_stage)
+    assert not keyless_stage.page.review.bar.make_key.isVisible()
+    assert "mallory" not in str([str(it.words) for it in keyless_stage.page.state.findings])
 
 
 @pytest.mark.long

@@ -80,21 +80,21 @@ def test_phrase_keeps_the_chosen_value_until_the_token_changes(show):
     assert phrase.words[0] in visible(phrase)
 
 
-def test_side_card_shows_token_start_on_one_line_and_its_links_in_full(bare):
-    bare.open_window(size=(1100, 630)).open(a_token())
-    card = bare.page.review.card
+def test_side_card_shows_token_start_on_one_line_and_its_links_in_full(keyless_stage):
+    keyless_stage.open_window(size=(1100, 630)).open(a_token())
+    card = keyless_stage.page.review.card
     start = card.words.token_start
     assert start.fontMetrics().horizontalAdvance(start.text()) <= start.width()
     assert card.contentsRect().contains(card.details.geometry())
 
 
-def test_token_start_that_has_only_letters_fits_a_small_window(bare, qapp):
+def test_token_start_that_has_only_letters_fits_a_small_window(keyless_stage, qapp):
     tokens = (a_token(requester=f"user{number}") for number in range(10_000))
     token = next(token for token in tokens if token_start(token).isalpha())
     with scaled_font(qapp, 1.5):
-        bare.open_window(size=(1024, 560)).open(token)
-        assert token_start(token) in visible(bare.page).replace(" ", "")
-        assert layout_problems("token", bare.window) == []
+        keyless_stage.open_window(size=(1024, 560)).open(token)
+        assert token_start(token) in visible(keyless_stage.page).replace(" ", "")
+        assert layout_problems("token", keyless_stage.window) == []
 
 
 @pytest.mark.parametrize(
@@ -123,21 +123,21 @@ def test_token_with_a_sheet_keeps_its_operation_id_and_key_profile(approver):
     )
 
 
-def test_existing_key_is_offered_and_the_token_can_be_signed_once_it_is_found(bare):
-    opened = bare.open_window().open(a_token())
-    bar = bare.page.review.bar
+def test_existing_key_is_offered_and_the_token_can_be_signed_once_it_is_found(keyless_stage):
+    opened = keyless_stage.open_window().open(a_token())
+    bar = keyless_stage.page.review.bar
     assert "Your key is not on this computer" in visible(bar)
     assert "Use a key I already have..." in visible(bar)
-    with bare.bot.waitSignal(bare.page.other_key_asked):
+    with keyless_stage.bot.waitSignal(keyless_stage.page.other_key_asked):
         bar.other_key.click()
-    bare.settle()
+    keyless_stage.settle()
     QApplication.activeModalWidget().close()
-    bare.lay_keys("user2")
-    bare.context.look_for_keys()
-    bare.settle()
-    assert bare.page.state is opened
+    keyless_stage.lay_keys("user2")
+    keyless_stage.context.look_for_keys()
+    keyless_stage.settle()
+    assert keyless_stage.page.state is opened
     assert "key" not in visible(bar)
-    assert bare.approve().signed.decision.username == "user2"
+    assert keyless_stage.approve().signed.decision.username == "user2"
 
 
 def test_name_of_a_key_is_suggested_until_the_key_has_signed_as_a_user(approver):

@@ -208,9 +208,9 @@ def test_rejection_by_another_process_stops_the_save(custodian):
     assert len(save_with_reason(custodian)) == 1
 
 
-def test_rejection_without_a_roster_keeps_count_and_countdown(bare):
-    custodian = Custodian(bare.open_window())
-    bare.lay(a_rejection(TOKEN.digest).data, "no.json")
+def test_rejection_without_a_roster_keeps_count_and_countdown(keyless_stage):
+    custodian = Custodian(keyless_stage.open_window())
+    keyless_stage.lay(a_rejection(TOKEN.digest).data, "no.json")
 
     custodian.add("token.json", "ann.sig", "ben.sig", "ann.pub", "ben.pub", "no.json")
 
@@ -218,7 +218,7 @@ def test_rejection_without_a_roster_keeps_count_and_countdown(bare):
     assert custodian.page.countdown.isVisible()
     assert "roster" not in custodian.note
     assert "Wrong account" in save_with_reason(custodian)[0]
-    bare.lay(SHEET, "token.sheet.json")
+    keyless_stage.lay(SHEET, "token.sheet.json")
     custodian.add("token.json")
     assert "Add your team's roster" in custodian.note
 
@@ -254,12 +254,12 @@ def test_new_token_joins_unsaved_work(custodian):
     assert custodian.row("next.json").isVisible()
 
 
-def test_new_token_stays_in_combine_without_a_key(bare):
-    custodian = Custodian(bare.open_window())
+def test_new_token_stays_in_combine_without_a_key(keyless_stage):
+    custodian = Custodian(keyless_stage.open_window())
     custodian.add("token.json", "ann.sig", "ben.sig")
     custodian.save()
 
-    bare.take(bare.lay(NEXT, "next.json"))
+    keyless_stage.take(keyless_stage.lay(NEXT, "next.json"))
 
     assert custodian.row("next.json").isVisible()
     assert not custodian.page.review.isVisible()

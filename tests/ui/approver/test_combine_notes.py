@@ -16,10 +16,10 @@ from tests.ui.approver.test_combine_page import NEXT, Custodian, signature
 
 
 @pytest.fixture
-def custodian(bare):
-    custodian = Custodian(bare.open_window())
-    bare.lay(NEXT, "next.json")
-    for path in bare.stick.iterdir():
+def custodian(keyless_stage):
+    custodian = Custodian(keyless_stage.open_window())
+    keyless_stage.lay(NEXT, "next.json")
+    for path in keyless_stage.stick.iterdir():
         set_date(path, NOW)
     return custodian
 

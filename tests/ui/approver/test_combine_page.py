@@ -73,8 +73,8 @@ class Custodian:
 
 
 @pytest.fixture
-def custodian(bare):
-    return Custodian(bare.open_window())
+def custodian(keyless_stage):
+    return Custodian(keyless_stage.open_window())
 
 
 def test_matching_signatures_are_saved_and_argument_is_shown(custodian):

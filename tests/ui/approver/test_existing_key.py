@@ -36,20 +36,22 @@ def import_key(user: WindowUser) -> None:
     user.click("Import key")
 
 
-def test_key_is_imported_from_the_welcome_page_in_four_clicks_and_a_file_choice(bare):
+def test_key_is_imported_from_the_welcome_page_in_four_clicks_and_a_file_choice(keyless_stage):
     effort = Effort()
-    user = WindowUser(with_backups(bare), effort, by_keyboard=True)
+    user = WindowUser(with_backups(keyless_stage), effort, by_keyboard=True)
     words = words_of(user)
     user.click("Use a key I already have")
     words += words_of(user)
-    user.click_and_choose("PEM file or backup", bare.lay(pem_of(another_key()), "ann.key"))
+    user.click_and_choose(
+        "PEM file or backup", keyless_stage.lay(pem_of(another_key()), "ann.key")
+    )
     words += words_of(user)
     user.read(r"anyone who copies it .* Keep .*ann\.key locked away")
     assert not re.search(r"(?i)destroy|delete", user.text)
     import_key(user)
 
-    assert [key.name for key in bare.store.cards()] == ["ann"]
-    assert (bare.dialogs(TaskDialog), bare.page.isVisible()) == ([], True)
+    assert [key.name for key in keyless_stage.store.cards()] == ["ann"]
+    assert (keyless_stage.dialogs(TaskDialog), keyless_stage.page.isVisible()) == ([], True)
     assert "Key ann imported" in user.text
     assert "regist" not in user.text
     assert len(effort.clicks) == 4
@@ -58,22 +60,25 @@ def test_key_is_imported_from_the_welcome_page_in_four_clicks_and_a_file_choice(
 
 @pytest.mark.long
 @pytest.mark.parametrize("start", ["token", "menu", "keys"])
-def test_import_returns_to_the_open_token(bare, start):
-    user, pem = user_of(bare.open_window()), bare.lay(pem_of(another_key()), "ann.key")
-    opened = bare.open()
+def test_import_returns_to_the_open_token(keyless_stage, start):
+    user, pem = (
+        user_of(keyless_stage.open_window()),
+        keyless_stage.lay(pem_of(another_key()), "ann.key"),
+    )
+    opened = keyless_stage.open()
     if start == "token":
-        bare.page.other_key_asked.emit()
+        keyless_stage.page.other_key_asked.emit()
         user.click_and_choose("PEM file or backup", pem)
     elif start == "menu":
-        bare.choose(pem)
+        keyless_stage.choose(pem)
         user.choose_from_menu("Import")
     else:
-        bare.turn_to(1)
+        keyless_stage.turn_to(1)
         user.click_and_choose("Import", pem)
     import_key(user)
-    assert bare.page.review.approve.isVisible()
-    assert bare.page.state.path == opened.path
-    assert bare.page.review.approve.isEnabled()
+    assert keyless_stage.page.review.approve.isVisible()
+    assert keyless_stage.page.state.path == opened.path
+    assert keyless_stage.page.review.approve.isEnabled()
 
 
 @pytest.mark.long
@@ -81,11 +86,11 @@ def test_import_returns_to_the_open_token(bare, start):
     ("file", "name"),
     [("ann.key.pem", "ann"), ("a.lee.PEM", "a.lee"), ("ann.rsa", "ann"), (".key", "key")],
 )
-def test_suggested_name_comes_from_the_file_name(bare, file, name):
-    user = user_of(bare.open_window())
+def test_suggested_name_comes_from_the_file_name(keyless_stage, file, name):
+    user = user_of(keyless_stage.open_window())
     user.click("Use a key I already have")
-    user.click_and_choose("PEM file or backup", bare.lay(pem_of(another_key()), file))
-    assert bare.dialog(ImportKeyDialog).name.text() == name
+    user.click_and_choose("PEM file or backup", keyless_stage.lay(pem_of(another_key()), file))
+    assert keyless_stage.dialog(ImportKeyDialog).name.text() == name
 
 
 def test_wrong_file_is_explained_and_a_backup_or_smart_card_can_be_chosen(stage):
@@ -102,24 +107,24 @@ def test_wrong_file_is_explained_and_a_backup_or_smart_card_can_be_chosen(stage)
     assert stage.dialogs(TaskDialog) == [stage.dialog(CardDialog)]
 
 
-def test_welcome_page_opens_a_token(bare):
-    user_of(bare.open_window()).click_and_choose("Open a file", bare.lay())
-    assert isinstance(bare.page.state, TokenOpened)
+def test_welcome_page_opens_a_token(keyless_stage):
+    user_of(keyless_stage.open_window()).click_and_choose("Open a file", keyless_stage.lay())
+    assert isinstance(keyless_stage.page.state, TokenOpened)
 
 
 @pytest.mark.long
 @pytest.mark.parametrize("by_menu", [False, True])
-def test_combine_page_receives_files_until_it_is_closed(bare, by_menu):
-    user = user_of(bare.open_window())
+def test_combine_page_receives_files_until_it_is_closed(keyless_stage, by_menu):
+    user = user_of(keyless_stage.open_window())
     (user.choose_from_menu if by_menu else user.click)("Combine signatures")
-    page, token = bare.controller.combine, bare.lay()
+    page, token = keyless_stage.controller.combine, keyless_stage.lay()
     before = visible_text(page)
-    bare.take(token)
-    assert (page.isVisible(), bare.window.tabs.currentIndex()) == (True, 0)
+    keyless_stage.take(token)
+    assert (page.isVisible(), keyless_stage.window.tabs.currentIndex()) == (True, 0)
     assert visible_text(page) != before
     page.closed.emit()
-    bare.take(token)
-    assert (page.isVisible(), bare.page.review.isVisible()) == (False, True)
+    keyless_stage.take(token)
+    assert (page.isVisible(), keyless_stage.page.review.isVisible()) == (False, True)
 
 
 def test_start_page_opens_a_file_if_there_is_a_key(stage):
@@ -134,10 +139,10 @@ def test_start_page_combines_signatures_if_there_is_a_key(stage):
 
 @pytest.mark.skipif(shutil.which("openssl") is None, reason="needs openssl")
 @pytest.mark.parametrize("cipher", ["aes256", "aria256"])
-def test_key_with_an_empty_passphrase_is_imported_or_gets_a_command(bare, cipher):
+def test_key_with_an_empty_passphrase_is_imported_or_gets_a_command(keyless_stage, cipher):
     encrypt = ("pkcs8", "-topk8", "-v2", cipher, "-passout", "pass:")
-    path = bare.lay(openssl(*encrypt, data=pem_of(another_key())), "ann.key")
-    user = user_of(bare.open_window())
+    path = keyless_stage.lay(openssl(*encrypt, data=pem_of(another_key())), "ann.key")
+    user = user_of(keyless_stage.open_window())
     user.click("Use a key I already have")
     user.click_and_choose("PEM file or backup", path)
     import_key(user)

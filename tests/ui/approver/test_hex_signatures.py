@@ -6,13 +6,15 @@ from PySide6.QtWidgets import QApplication
 from tests.ui.approver.test_combine_page import Custodian, signature
 
 
-def test_combine_names_hex_in_a_file_and_in_pasted_text(bare):
-    custodian = Custodian(bare.open_window())
-    bare.lay(signature("ben").hex("\n", -30).encode("utf-16"), "ben.txt")
+def test_combine_names_hex_in_a_file_and_in_pasted_text(keyless_stage):
+    custodian = Custodian(keyless_stage.open_window())
+    keyless_stage.lay(signature("ben").hex("\n", -30).encode("utf-16"), "ben.txt")
     custodian.add("token.json", "ben.txt")
     QApplication.clipboard().setText(signature("ann").hex(":"))
     custodian.page.paste()
-    bare.settle()
+    keyless_stage.settle()
     statuses = [custodian.status(name)[1] for name in ("ben.txt", "Pasted text 1")]
-    bare.click(custodian.row("Pasted text 1").remove)  # Otherwise closing asks a question.
+    keyless_stage.click(
+        custodian.row("Pasted text 1").remove
+    )  # Otherwise closing asks a question.
     assert all("It is in hex" in status for status in statuses)

@@ -39,16 +39,16 @@ def _open_window(stage: Stage, open_keyring=no_keyring_portable, **options) -> N
 
 
 @pytest.fixture
-def drives(bare):
-    return [bare.stick]
+def drives(keyless_stage):
+    return [keyless_stage.stick]
 
 
 @pytest.fixture
-def live(bare, drives, monkeypatch) -> Iterator[Stage]:
-    monkeypatch.setenv("APPROVER_LIVE", str(bare.folder / "run"))
-    _open_window(bare, drives=lambda: drives, keys_in_memory=True)
-    yield bare
-    bare.context.keys_at_risk = ()  # so that closing does not ask
+def live(keyless_stage, drives, monkeypatch) -> Iterator[Stage]:
+    monkeypatch.setenv("APPROVER_LIVE", str(keyless_stage.folder / "run"))
+    _open_window(keyless_stage, drives=lambda: drives, keys_in_memory=True)
+    yield keyless_stage
+    keyless_stage.context.keys_at_risk = ()  # so that closing does not ask
 
 
 def _type(stage: Stage, dialog_type: type[TaskDialog], *texts: str) -> None:
@@ -133,32 +133,36 @@ def test_drive_list_updates_and_lists_key_drive_last(live, drives):
 @pytest.mark.parametrize("reason", ["does not have permission", "does not exist"])
 @pytest.mark.parametrize("way", ["drive", "browse", "no drives"])
 def test_unwritable_destination_is_reported_before_the_passphrase_is_requested(
-    bare, way, reason
+    keyless_stage, way, reason
 ):
     if reason == "does not have permission" and (
         not hasattr(os, "geteuid") or os.geteuid() == 0
     ):
         pytest.skip("folder permissions do not restrict this account")
-    _open_window(bare, drives=lambda: [] if way == "no drives" else [bare.stick])
-    key = _add_key(bare)
+    _open_window(
+        keyless_stage, drives=lambda: [] if way == "no drives" else [keyless_stage.stick]
+    )
+    key = _add_key(keyless_stage)
     if reason == "does not have permission":
-        bare.stick.chmod(0o500)
+        keyless_stage.stick.chmod(0o500)
     else:
-        bare.stick.rmdir()
+        keyless_stage.stick.rmdir()
     if way != "drive":
-        bare.choose(bare.stick / "backup.json")
-    bare.controller.at_keys().back_up(key)
-    shown = bare.window if way == "no drives" else bare.dialog(DriveDialog)
+        keyless_stage.choose(keyless_stage.stick / "backup.json")
+    keyless_stage.controller.at_keys().back_up(key)
+    shown = keyless_stage.window if way == "no drives" else keyless_stage.dialog(DriveDialog)
     if way != "no drives":
         (shown.primary if way == "drive" else shown.browse).click()
-    bare.settle()
+    keyless_stage.settle()
     assert reason in visible_text(shown)
-    assert bare.dialogs(BackupDialog) == []
+    assert keyless_stage.dialogs(BackupDialog) == []
 
 
 @pytest.mark.parametrize("kind", ["new", "import", "restore"])
 @pytest.mark.parametrize("is_portable", [True, False])
-def test_key_dialog_fields_do_not_move_when_no_keyring_is_found(bare, kind, is_portable):
+def test_key_dialog_fields_do_not_move_when_no_keyring_is_found(
+    keyless_stage, kind, is_portable
+):
     may_answer = Event()
 
     def slow_search():
@@ -170,9 +174,9 @@ def test_key_dialog_fields_do_not_move_when_no_keyring_is_found(bare, kind, is_p
         fields = [field for field in dialog.findChildren(QLineEdit) if field.isVisible()]
         return dialog.focusWidget(), [field.mapTo(dialog, QPoint()) for field in fields]
 
-    _open_window(bare, no_keyring_portable if is_portable else slow_search)
-    _add_key(bare)
-    dialog = key_dialogs(bare)[kind](bare.window)
+    _open_window(keyless_stage, no_keyring_portable if is_portable else slow_search)
+    _add_key(keyless_stage)
+    dialog = key_dialogs(keyless_stage)[kind](keyless_stage.window)
     dialog.open()
     before = layout()
     assert before[0].echoMode() == QLineEdit.EchoMode.Password
@@ -181,7 +185,7 @@ def test_key_dialog_fields_do_not_move_when_no_keyring_is_found(bare, kind, is_p
     may_answer.set()
     for text in ("a", "password1", "lamp orbit", PASSPHRASE):
         (dialog.passphrase if kind == "restore" else dialog.passphrase.first).setText(text)
-        bare.settle()
+        keyless_stage.settle()
         assert layout() == before
     assert "keyring" not in visible_text(dialog)
     assert dialog.alone.protection is Protection.PASSPHRASE_ONLY

@@ -288,15 +288,15 @@ def test_newer_records_are_set_aside_only_on_request(computer):
     assert (dialog.restored.kept / "state/journal.jsonl").exists()
 
 
-def test_window_without_backups_offers_none(bare):
-    window = bare.open_window().window
-    assert banner_of(bare) is None
-    assert not user_of(bare).controls(QAbstractButton, "Restore")
+def test_window_without_backups_offers_none(keyless_stage):
+    window = keyless_stage.open_window().window
+    assert banner_of(keyless_stage) is None
+    assert not user_of(keyless_stage).controls(QAbstractButton, "Restore")
     assert not any("Back up" in action.text() for action in window.menus[0].actions())
 
 
-def test_german_menu_keeps_unique_mnemonics(german, bare):
-    texts = [action.text() for action in with_backups(bare).window.menus[0].actions()]
+def test_german_menu_keeps_unique_mnemonics(german, keyless_stage):
+    texts = [action.text() for action in with_backups(keyless_stage).window.menus[0].actions()]
     letters = [text[text.index("&") + 1].lower() for text in texts if text]
     assert len(letters) == len(set(letters)), texts
 
@@ -376,10 +376,16 @@ def run_python(*arguments: object) -> subprocess.CompletedProcess[str]:
 
 @pytest.mark.long
 @pytest.mark.parametrize("role", ROLES)
-def test_application_opens_a_new_window_after_a_restore(bare, tmp_path, role):
-    bare.book.record(Act.TOKEN_REJECTED)
+def test_application_opens_a_new_window_after_a_restore(keyless_stage, tmp_path, role):
+    keyless_stage.book.record(Act.TOKEN_REJECTED)
     code = new_recovery_code()
-    backup = create_backup(bare.places, bare.book, bare.clock(), bare.stick, code)
+    backup = create_backup(
+        keyless_stage.places,
+        keyless_stage.book,
+        keyless_stage.clock(),
+        keyless_stage.stick,
+        code,
+    )
     child = run_python(
         "-c", _CHILD, role, tmp_path / "new", backup.file, code.reveal().decode()
     )
@@ -488,9 +494,9 @@ def test_new_code_includes_the_key(computer):
     assert sorted(path.suffix for path in computer.away.iterdir()) == [".backup", ".json"]
 
 
-def test_folder_without_a_backup_is_reported(bare):
-    user = user_of(with_backups(bare))
-    user.click_and_choose("Restore a backup", bare.stick)
+def test_folder_without_a_backup_is_reported(keyless_stage):
+    user = user_of(with_backups(keyless_stage))
+    user.click_and_choose("Restore a backup", keyless_stage.stick)
     user.read("No backup in this folder")
 
 
