@@ -13,18 +13,18 @@ from tests.flows.harness import pem_of
 from tests.hsm.approvers import key_of
 from tests.journeys.coordinator.driver import CeremonyDriver
 from tests.keys.stand_ins import Clock, secret
-from tests.ui.coordinator.conftest import coordinator_ui, opened, seated
+from tests.ui.coordinator.conftest import coordinator_ui, logged_in_ui, opened
 from tests.ui.stage import Stage
 
-__all__ = ["coordinator_ui", "opened", "seated"]
+__all__ = ["coordinator_ui", "logged_in_ui", "opened"]
 
 Approvers = Callable[..., Stage]
 
 
 @pytest.fixture
-def table(seated) -> CeremonyDriver:
+def table(logged_in_ui) -> CeremonyDriver:
     """Return the coordinator's window with ``user1`` logged in."""
-    return CeremonyDriver(seated)
+    return CeremonyDriver(logged_in_ui)
 
 
 @pytest.fixture

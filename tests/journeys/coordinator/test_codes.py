@@ -135,8 +135,10 @@ def test_two_of_three_approve_using_only_qr_codes(table, approver, take):
     assert table.ending.name == "executed"
 
 
-def test_psbt_with_three_inputs_is_approved_using_only_qr_codes(seated, approver, tmp_path):
-    window = TransactionWindow(seated)
+def test_psbt_with_three_inputs_is_approved_using_only_qr_codes(
+    logged_in_ui, approver, tmp_path
+):
+    window = TransactionWindow(logged_in_ui)
 
     def screenshot(panel, name):
         (path := tmp_path / f"{name}.png").write_bytes(as_png(panel.view.picture()))
@@ -144,7 +146,7 @@ def test_psbt_with_three_inputs_is_approved_using_only_qr_codes(seated, approver
 
     window.begin()
     window.press(window.view.show_code)
-    shown = seated.dialog(ShowCodeDialog)
+    shown = logged_in_ui.dialog(ShowCodeDialog)
     tokens = screenshot(shown.code, "tokens")
     shown.cancel.click()
     people = {name: approver(name) for name in ("user2", "user3")}
@@ -156,7 +158,7 @@ def test_psbt_with_three_inputs_is_approved_using_only_qr_codes(seated, approver
         person.signs_as = name
         person.approve("I confirmed the payee by telephone")
         assert person.page.done.replies[0].code.startswith(b"AT1")
-        read(seated, window.view.read_code, screenshot(person.page.done.code, name))
+        read(logged_in_ui, window.view.read_code, screenshot(person.page.done.code, name))
         window.settle()
         assert window.view.headline.text() == f"{count} of 2 approvals"
         assert not window.view.problems.isVisible()
@@ -165,7 +167,7 @@ def test_psbt_with_three_inputs_is_approved_using_only_qr_codes(seated, approver
     assert window.outcome.headline.text() == "Signed and verified"
 
     window.press(window.outcome.receipt_code)
-    receipts = screenshot(seated.dialog(ReceiptCodeDialog).code, "receipts")
+    receipts = screenshot(logged_in_ui.dialog(ReceiptCodeDialog).code, "receipts")
     person, matched = people["user2"], []
     person.tick(minutes=1)  # Each scan is stored under its time.
     read(person, person.page.blank.read_code, receipts)

@@ -38,7 +38,7 @@ def known(qtbot, tmp_path) -> Iterator[CoordinatorStage]:
 
 
 @pytest.fixture
-def seated(opened: CoordinatorStage) -> CoordinatorStage:
+def logged_in_ui(opened: CoordinatorStage) -> CoordinatorStage:
     """Provide an open coordinator window with ``user1`` logged in."""
     opened.log_in()
     return opened

@@ -19,8 +19,8 @@ def test_tab_reaches_each_approvers_status_before_the_footer(coordinator_ui):
     assert any(words.startswith("user2. Approved") for words in heard)
 
 
-def test_login_moves_the_focus_to_the_heading_of_the_form(seated):
-    assert spoken_name(seated.window.focusWidget()) == "New operation"
+def test_login_moves_the_focus_to_the_heading_of_the_form(logged_in_ui):
+    assert spoken_name(logged_in_ui.window.focusWidget()) == "New operation"
 
 
 def test_approval_rejection_and_expiry_are_announced_once(coordinator_ui, qtbot, monkeypatch):

@@ -132,10 +132,10 @@ def test_clicking_a_status_pill_opens_the_related_page_or_dialog(opened):
     assert not opened.controller.lost.isVisible()  # the user ended the session
 
 
-def test_page_signals_navigate_to_other_pages(seated):
-    controller, tabs = seated.controller, seated.window.tabs
-    ceremony = seated.request()
-    seated.turn_to(CLUSTER)
+def test_page_signals_navigate_to_other_pages(logged_in_ui):
+    controller, tabs = logged_in_ui.controller, logged_in_ui.window.tabs
+    ceremony = logged_in_ui.request()
+    logged_in_ui.turn_to(CLUSTER)
     controller.operation.begun.emit(ceremony.id)
     assert tabs.currentIndex() == CEREMONY
     assert controller.ceremony.isVisible()
@@ -144,9 +144,9 @@ def test_page_signals_navigate_to_other_pages(seated):
     controller.operation.left.emit()
     assert controller.ceremony.isVisible()
     controller.ceremony.report_asked.emit(ceremony.id)
-    seated.settle()
+    logged_in_ui.settle()
     assert tabs.currentIndex() == EVIDENCE
-    seated.do(lambda flow: flow.close())
+    logged_in_ui.do(lambda flow: flow.close())
     controller.new_operation()
     assert controller.connecting.isVisible()
 
@@ -211,33 +211,33 @@ def test_transcript_can_be_saved_after_disconnecting(opened):
     assert str(path) in opened.window.statusBar().currentMessage()
 
 
-def test_lost_session_notice_is_shown_on_every_page_until_handled(seated):
-    controller = seated.controller
-    seated.request()
-    seated.turn_to(CLUSTER)
-    lose(seated)
+def test_lost_session_notice_is_shown_on_every_page_until_handled(logged_in_ui):
+    controller = logged_in_ui.controller
+    logged_in_ui.request()
+    logged_in_ui.turn_to(CLUSTER)
+    lose(logged_in_ui)
     assert controller.lost.isVisible()
     assert "The session has ended" in visible_text(controller.lost)
     assert "Tokens that are no longer valid: 1." in visible_text(controller.lost)
-    assert seated.window.cluster.accessibleName() == "no session"
-    seated.turn_to(CEREMONY)
+    assert logged_in_ui.window.cluster.accessibleName() == "no session"
+    logged_in_ui.turn_to(CEREMONY)
     assert controller.ceremony.isVisible()  # the ended ceremony stays visible
-    seated.backstage.troubles.clear()
-    seated.press(controller.lost.again)
-    seated.log_in()
+    logged_in_ui.backstage.troubles.clear()
+    logged_in_ui.press(controller.lost.again)
+    logged_in_ui.log_in()
     assert controller.ceremony.isVisible()
     assert not controller.lost.isVisible()
-    lose(seated)
+    lose(logged_in_ui)
     assert "Tokens that are no longer valid" not in visible_text(controller.lost)
-    seated.lose_at(ListUsers)
-    seated.press(controller.lost.again)  # The connection fails again.
+    logged_in_ui.lose_at(ListUsers)
+    logged_in_ui.press(controller.lost.again)  # The connection fails again.
     assert controller.connecting.trouble.isVisible()
     assert not controller.lost.isVisible()
     assert controller.connecting.isVisible()
-    seated.backstage.troubles.clear()
-    seated.log_in()
-    seated.request()
-    lose(seated)
+    logged_in_ui.backstage.troubles.clear()
+    logged_in_ui.log_in()
+    logged_in_ui.request()
+    lose(logged_in_ui)
     assert controller.lost.isVisible()
     # earlier ones are not counted
     assert "Tokens that are no longer valid: 1." in visible_text(controller.lost)
@@ -274,11 +274,11 @@ def hang(stage: CoordinatorStage) -> None:
     stage.bot.waitUntil(lambda: stage.controller.waiting.notice is not None, timeout=10_000)
 
 
-def test_hanging_request_can_be_aborted_after_confirmation(seated):
-    seated.request()
-    hang(seated)
-    notice = seated.controller.waiting.notice
-    command, since = seated.context.asked
+def test_hanging_request_can_be_aborted_after_confirmation(logged_in_ui):
+    logged_in_ui.request()
+    hang(logged_in_ui)
+    notice = logged_in_ui.controller.waiting.notice
+    command, since = logged_in_ui.context.asked
     assert command == "user list"
     assert visible_text(notice).startswith(
         f"Waiting for the cluster since {time_of_day(since)}"
@@ -289,17 +289,17 @@ def test_hanging_request_can_be_aborted_after_confirmation(seated):
     notice.stay.click()
     assert not notice.really.isVisible()
     notice.ask.click()
-    seated.press(notice.really)
-    assert isinstance(seated.context.state, SignedOut)
-    assert seated.controller.lost.isVisible()
-    seated.bot.waitUntil(lambda: seated.controller.waiting.notice is None)
+    logged_in_ui.press(notice.really)
+    assert isinstance(logged_in_ui.context.state, SignedOut)
+    assert logged_in_ui.controller.lost.isVisible()
+    logged_in_ui.bot.waitUntil(lambda: logged_in_ui.controller.waiting.notice is None)
 
 
-def test_waiting_notice_is_not_shown_if_the_cluster_responds_quickly(seated):
-    waiting = seated.controller.waiting
-    seated.controller.cluster.ask_again()
-    seated.settle()
-    seated.bot.waitUntil(lambda: not waiting._lingering.isActive())
+def test_waiting_notice_is_not_shown_if_the_cluster_responds_quickly(logged_in_ui):
+    waiting = logged_in_ui.controller.waiting
+    logged_in_ui.controller.cluster.ask_again()
+    logged_in_ui.settle()
+    logged_in_ui.bot.waitUntil(lambda: not waiting._lingering.isActive())
     assert waiting.notice is None
     assert not waiting._patience.isActive()
     waiting.offer()
@@ -309,10 +309,10 @@ def test_waiting_notice_is_not_shown_if_the_cluster_responds_quickly(seated):
     assert waiting.notice is notice  # it stays between two requests
     assert not waiting._lingering.isActive()
     waiting.clear()
-    seated.window.close()
-    assert not seated.window.isVisible()
-    assert seated.sessions[0].is_closed
-    assert seated.acts()[-1] == "session_closed"
+    logged_in_ui.window.close()
+    assert not logged_in_ui.window.isVisible()
+    assert logged_in_ui.sessions[0].is_closed
+    assert logged_in_ui.acts()[-1] == "session_closed"
 
 
 def test_waiting_notice_works_inside_dialog_and_closes_with_it(opened):
@@ -340,31 +340,31 @@ def test_waiting_notice_works_inside_dialog_and_closes_with_it(opened):
     dialog.close()
 
 
-def test_closing_with_live_token_asks_for_confirmation(seated):
-    seated.request()
-    assert not seated.window.close()
-    dialog = seated.dialog(EndSessionDialog)
+def test_closing_with_live_token_asks_for_confirmation(logged_in_ui):
+    logged_in_ui.request()
+    assert not logged_in_ui.window.close()
+    dialog = logged_in_ui.dialog(EndSessionDialog)
     assert "Valid tokens that will be lost: 1" in visible_text(dialog)
     dialog.cancel.click()
-    assert seated.window.isVisible()
-    assert seated.state.live()
-    seated.window.close()
-    seated.dialog(EndSessionDialog).primary.click()
-    seated.bot.waitUntil(lambda: not seated.window.isVisible())
-    assert seated.acts()[-2:] == ["session_closed", "token_void"]
+    assert logged_in_ui.window.isVisible()
+    assert logged_in_ui.state.live()
+    logged_in_ui.window.close()
+    logged_in_ui.dialog(EndSessionDialog).primary.click()
+    logged_in_ui.bot.waitUntil(lambda: not logged_in_ui.window.isVisible())
+    assert logged_in_ui.acts()[-2:] == ["session_closed", "token_void"]
 
 
-def test_closing_during_request_warns_and_does_not_wait(seated):
-    seated.hold(ListUsers)
-    seated.controller.cluster.ask_again()
-    assert seated.reached.wait(60)
-    assert not seated.window.close()
-    dialog = seated.dialog(EndSessionDialog)
+def test_closing_during_request_warns_and_does_not_wait(logged_in_ui):
+    logged_in_ui.hold(ListUsers)
+    logged_in_ui.controller.cluster.ask_again()
+    assert logged_in_ui.reached.wait(60)
+    assert not logged_in_ui.window.close()
+    dialog = logged_in_ui.dialog(EndSessionDialog)
     assert "The cluster has not responded yet." in visible_text(dialog)
     dialog.primary.click()
-    seated.bot.waitUntil(lambda: not seated.window.isVisible())
-    assert seated.sessions[0].is_closed
-    assert seated.acts()[-1] == "session_lost"
+    logged_in_ui.bot.waitUntil(lambda: not logged_in_ui.window.isVisible())
+    assert logged_in_ui.sessions[0].is_closed
+    assert logged_in_ui.acts()[-1] == "session_lost"
 
 
 def test_window_closes_immediately_while_connecting(opened):

@@ -93,54 +93,54 @@ def test_batch_does_not_retry_a_file_that_was_requested_separately(coordinator_u
     assert len(coordinator_ui.state.live()) == len(tokens)
 
 
-def test_evidence_keeps_every_token_and_opens_on_the_newest(seated):
-    first = seated.request()
-    seated.turn_to(EVIDENCE)
-    seated.turn_to(CEREMONY)
-    expire(seated)
-    second = seated.request()
-    seated.turn_to(EVIDENCE)
-    history = seated.controller.evidence.done
+def test_evidence_keeps_every_token_and_opens_on_the_newest(logged_in_ui):
+    first = logged_in_ui.request()
+    logged_in_ui.turn_to(EVIDENCE)
+    logged_in_ui.turn_to(CEREMONY)
+    expire(logged_in_ui)
+    second = logged_in_ui.request()
+    logged_in_ui.turn_to(EVIDENCE)
+    history = logged_in_ui.controller.evidence.done
     assert [row.id for row in history.rows.rows] == [second.id, first.id]
     assert history.table.current().id == second.id
-    seated.turn_to(CEREMONY)
-    expire(seated)
-    seated.request()
-    seated.controller.show_report(first.id)
-    seated.settle()
+    logged_in_ui.turn_to(CEREMONY)
+    expire(logged_in_ui)
+    logged_in_ui.request()
+    logged_in_ui.controller.show_report(first.id)
+    logged_in_ui.settle()
     assert history.table.current().id == first.id
 
 
 @pytest.mark.parametrize("step", ["refresh", "execute", "other", "without token"])
-def test_lost_session_has_one_message_and_one_button_until_the_login(seated, step):
-    controller = seated.controller
+def test_lost_session_has_one_message_and_one_button_until_the_login(logged_in_ui, step):
+    controller = logged_in_ui.controller
     if step != "without token":
-        token = seated.hand_in(seated.request(), "user2", "user3")
+        token = logged_in_ui.hand_in(logged_in_ui.request(), "user2", "user3")
         controller.show_ceremony(token.id)
-    seated.lose_at(Sign if step == "execute" else ListUsers)
+    logged_in_ui.lose_at(Sign if step == "execute" else ListUsers)
     if step == "refresh":
         controller.cluster.ask_again()
     elif step == "execute":
         controller.ceremony.view.act.click()
     else:
-        seated.do(lambda flow: flow.survey())
-    seated.settle()
-    for dialog in seated.dialogs(ConfirmExecutionDialog):
-        seated.press(dialog.primary)
-    assert not seated.dialogs(QMessageBox)
+        logged_in_ui.do(lambda flow: flow.survey())
+    logged_in_ui.settle()
+    for dialog in logged_in_ui.dialogs(ConfirmExecutionDialog):
+        logged_in_ui.press(dialog.primary)
+    assert not logged_in_ui.dialogs(QMessageBox)
     for tab in (CLUSTER, CEREMONY):
-        seated.turn_to(tab)
-        assert visible_text(seated.window).count("The session has ended") == 1
-        buttons = [it for it in seated.window.findChildren(QPushButton) if it.isVisible()]
+        logged_in_ui.turn_to(tab)
+        assert visible_text(logged_in_ui.window).count("The session has ended") == 1
+        buttons = [it for it in logged_in_ui.window.findChildren(QPushButton) if it.isVisible()]
         logins = [it for it in buttons if it.text().startswith(("Log in", "Connect"))]
         assert logins == [controller.lost.again]
-    seated.backstage.troubles.clear()
-    seated.press(controller.lost.again)
-    assert isinstance(seated.context.state, Connected)
-    seated.log_in()
+    logged_in_ui.backstage.troubles.clear()
+    logged_in_ui.press(controller.lost.again)
+    assert isinstance(logged_in_ui.context.state, Connected)
+    logged_in_ui.log_in()
     for tab in (CLUSTER, CEREMONY):
-        seated.turn_to(tab)
-        assert "has ended" not in visible_text(seated.window)
+        logged_in_ui.turn_to(tab)
+        assert "has ended" not in visible_text(logged_in_ui.window)
 
 
 def test_backup_reminder_waits_until_no_token_is_live(coordinator_ui):

@@ -137,25 +137,25 @@ def test_review_button_is_hidden_if_the_operation_needs_no_approvals(operation_u
     assert page.ask.property("role") == "primary"
 
 
-def test_request_is_stored_without_a_token_and_shown_after_the_next_login(seated):
-    controller = seated.controller
+def test_request_is_stored_without_a_token_and_shown_after_the_next_login(logged_in_ui):
+    controller = logged_in_ui.controller
     page = controller.operation
     page.sign.key.setCurrentIndex(0)
-    page.sign.take(seated.lay(b'{"pay": 42}', "pay.json"))
-    seated.settle()
+    page.sign.take(logged_in_ui.lay(b'{"pay": 42}', "pay.json"))
+    logged_in_ui.settle()
     page.panel.reason.setText("March salaries")
     page.panel.period.setCurrentText("14 days")
-    seated.press(page.review)
-    (stored,) = seated.context.reviews.open_requests(None).requests
+    logged_in_ui.press(page.review)
+    (stored,) = logged_in_ui.context.reviews.open_requests(None).requests
     assert stored.sheet.reason == "March salaries"
     assert (stored.sheet.valid_until - stored.sheet.made_at).days == 14
-    assert not seated.state.ceremonies
+    assert not logged_in_ui.state.ceremonies
     assert controller.ceremony.request_view.isVisible()
-    seated.do(lambda flow: flow.close())
-    seated.log_in()
+    logged_in_ui.do(lambda flow: flow.close())
+    logged_in_ui.log_in()
     assert controller.ceremony.request_view.isVisible()
     controller.new_operation()
-    seated.settle()
+    logged_in_ui.settle()
     assert page.back.isVisible()
 
 

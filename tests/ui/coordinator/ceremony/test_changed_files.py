@@ -28,8 +28,8 @@ REPLACED = "This operation was not signed, and cannot be repeated because pay.cs
 
 
 @pytest.fixture
-def window(seated):
-    return ChosenFileWindow(seated)
+def window(logged_in_ui):
+    return ChosenFileWindow(logged_in_ui)
 
 
 def token_files(folder):

@@ -20,13 +20,13 @@ SALARIES = numbered_payments(3, "x")
 
 
 @pytest.fixture
-def page(seated):
+def page(logged_in_ui):
     """The page of a cluster whose first key has signed a certificate with version 0.2.0."""
     for label in ("a-root", "pay"):
         config = NewKeyConfig("user1", label, KeyKind.P256, ("user2", "user3"), 2, 2)
-        seated.do(lambda flow, config=config: flow.run(MakeKey(config)))
-    page = seated.controller.operation
-    seated.context.journal.record(
+        logged_in_ui.do(lambda flow, config=config: flow.run(MakeKey(config)))
+    page = logged_in_ui.controller.operation
+    logged_in_ui.context.journal.record(
         Act.OPERATION_FIXED,
         key=key(page, "a-root").short,
         payload_kind="certificate to be issued",
@@ -44,71 +44,76 @@ def take(stage, *files):
     stage.settle()
 
 
-def test_key_of_the_last_payment_file_is_preselected_after_a_restart(seated, page):
-    take(seated, ("january.xml", SALARIES))
+def test_key_of_the_last_payment_file_is_preselected_after_a_restart(logged_in_ui, page):
+    take(logged_in_ui, ("january.xml", SALARIES))
     assert (page.sign.key.name(), page.missing.text()) == (None, "Choose the key.")
     page.sign.key.choose(key(page, "pay"))
-    seated.settle()
+    logged_in_ui.settle()
     assert not page.approver_preview.preview.warnings
-    seated.press(page.review)
-    form = seated.show(OperationPage(seated.context)).sign  # knows only the journal
-    files = [seated.lay(SALARIES, "february.xml"), seated.lay(SALARIES + b" ", "march.xml")]
+    logged_in_ui.press(page.review)
+    form = logged_in_ui.show(OperationPage(logged_in_ui.context)).sign  # knows only the journal
+    files = [
+        logged_in_ui.lay(SALARIES, "february.xml"),
+        logged_in_ui.lay(SALARIES + b" ", "march.xml"),
+    ]
     form.take_all(files)
-    seated.settle()
+    logged_in_ui.settle()
     assert form.key.name().label == "pay"
-    form.take_all([*files, seated.lay(b"Release notes", "notes.txt")])
-    seated.settle()
+    form.take_all([*files, logged_in_ui.lay(b"Release notes", "notes.txt")])
+    logged_in_ui.settle()
     assert form.key.name() is None
 
 
-def test_form_says_why_the_suggested_key_is_not_selected_until_a_key_is_chosen(seated, page):
-    take(seated, ("notes.txt", b"Release notes"))
+def test_form_says_why_the_suggested_key_is_not_selected_until_a_key_is_chosen(
+    logged_in_ui, page
+):
+    take(logged_in_ui, ("notes.txt", b"Release notes"))
     page.sign.key.choose(key(page, "pay"))
-    seated.settle()
-    seated.press(page.ask)
-    seated.controller.sign_like(seated.state.ceremonies[-1].operation)
-    take(seated, ("january.xml", SALARIES))
+    logged_in_ui.settle()
+    logged_in_ui.press(page.ask)
+    logged_in_ui.controller.sign_like(logged_in_ui.state.ceremonies[-1].operation)
+    take(logged_in_ui, ("january.xml", SALARIES))
     assert (
         "pay was not selected automatically. So far, this key was for releases"
         in visible_text(page)
     )
     page.sign.key.choose(key(page, "pay"))
-    seated.settle()
+    logged_in_ui.settle()
     assert "not selected" not in visible_text(page)
     assert visible_text(page).count("its first request, even a cancelled one") == 1
 
 
-def test_chosen_ca_key_stays_with_a_warning_but_never_becomes_the_default(seated, page):
+def test_chosen_ca_key_stays_with_a_warning_but_never_becomes_the_default(logged_in_ui, page):
     page.sign.key.choose(key(page, "a-root"))
-    take(seated, ("january.xml", SALARIES))
+    take(logged_in_ui, ("january.xml", SALARIES))
     assert page.sign.key.name().label == "a-root"
     text = visible_text(page.approver_preview)
     assert "was for certificates and CRLs, but this request is for payment files" in text
     assert "signing adds this purpose" not in text
-    seated.press(page.review)
-    take(seated, ("february.xml", SALARIES))
+    logged_in_ui.press(page.review)
+    take(logged_in_ui, ("february.xml", SALARIES))
     assert page.sign.key.name() is None
 
 
-def test_suggested_ca_key_is_dropped_for_a_payment_file(seated, page):
+def test_suggested_ca_key_is_dropped_for_a_payment_file(logged_in_ui, page):
     page.sign.default_key.reset(key(page, "a-root"))
     assert page.sign.key.name().label == "a-root"
-    take(seated, ("january.xml", SALARIES))
+    take(logged_in_ui, ("january.xml", SALARIES))
     assert page.sign.key.name() is None
 
 
-def test_new_transaction_key_shows_the_advice_and_its_addresses(seated):
-    page = seated.controller.operation
+def test_new_transaction_key_shows_the_advice_and_its_addresses(logged_in_ui):
+    page = logged_in_ui.controller.operation
     page.choose(page.new_key)
     assert not page.new_key.wallet_advice.isVisible()
     page.new_key.kind.choose(KeyKind.K256)
     page.new_key.label.setText("treasury")
     page.new_key.shares.tick("user2")
     assert page.new_key.wallet_advice.isVisible()
-    seated.press(page.ask)
-    dialog, exported = seated.dialog(AddressDialog), []
+    logged_in_ui.press(page.ask)
+    dialog, exported = logged_in_ui.dialog(AddressDialog), []
     page.choose(page.sign)
-    seated.do(lambda flow: flow.export_public_key(key(page, "treasury")), exported.append)
+    logged_in_ui.do(lambda flow: flow.export_public_key(key(page, "treasury")), exported.append)
     expected = key_addresses(public_key_of(exported[0]), "bitcoin")["p2wpkh"]
     assert dialog.values[0].text.toPlainText() == expected
     assert "one cosigner" in visible_text(dialog)

@@ -171,13 +171,13 @@ def test_new_token_is_not_suggested_below_a_rejection(env):
     assert env.page.outcome.again.property("role") != "primary"
 
 
-def test_transaction_with_an_unknown_outcome_offers_no_new_tokens(seated):
-    window = TransactionWindow(seated)
+def test_transaction_with_an_unknown_outcome_offers_no_new_tokens(logged_in_ui):
+    window = TransactionWindow(logged_in_ui)
     window.begin()
     window.approve("user2", "user3")
-    seated.backstage.troubles[Sign] = fail_after(unknown_outcome())
+    logged_in_ui.backstage.troubles[Sign] = fail_after(unknown_outcome())
     window.press(window.view.act)
-    seated.log_in()
+    logged_in_ui.log_in()
     assert "Outcome unknown" in visible_text(window.outcome)
     assert not window.outcome.again.isVisible()
 

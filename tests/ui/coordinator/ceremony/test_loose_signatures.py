@@ -48,8 +48,8 @@ def alarms(table):
 
 
 @pytest.fixture
-def table(seated):
-    table = CeremonyDriver(seated)
+def table(logged_in_ui):
+    table = CeremonyDriver(logged_in_ui)
     table.ask_to_sign()
     return table
 
@@ -114,9 +114,9 @@ def test_watched_folder_warns_only_about_signatures_meant_for_this_token(table):
 @pytest.mark.long
 @pytest.mark.parametrize("name", ["user2.sig", "user3.sig", "signature.bin"])
 @pytest.mark.parametrize("way", ["added", "watched"])
-def test_signature_counts_once_its_public_key_is_dropped(seated, name, way):
-    seated.keeper.save(seated.keeper.load().with_key("crypto-user/user2", None))
-    table = CeremonyDriver(seated)
+def test_signature_counts_once_its_public_key_is_dropped(logged_in_ui, name, way):
+    logged_in_ui.keeper.save(logged_in_ui.keeper.load().with_key("crypto-user/user2", None))
+    table = CeremonyDriver(logged_in_ui)
     data = signature_of("user2", table.ask_to_sign())
     if way == "added":
         table.add((name, data))
@@ -124,20 +124,20 @@ def test_signature_counts_once_its_public_key_is_dropped(seated, name, way):
         table.hand_out().with_name(name).write_bytes(data)
         table.look()
     assert approvers(table.ceremony) == []
-    drop_on(table.page, seated.lay(public_pem("user2"), "user2.pub"))
+    drop_on(table.page, logged_in_ui.lay(public_pem("user2"), "user2.pub"))
     table.settle()
-    dialog = seated.dialog(PublicKeysDialog)
+    dialog = logged_in_ui.dialog(PublicKeysDialog)
     dialog.compared.click()
-    seated.press(dialog.primary)
+    logged_in_ui.press(dialog.primary)
     assert (approvers(table.ceremony), checks(table.ceremony)) == (["user2"], ["M1"])
-    assert seated.journal.find(Act.FILES_ADDED)[-1].texts("approvers") == ("user2",)
+    assert logged_in_ui.journal.find(Act.FILES_ADDED)[-1].texts("approvers") == ("user2",)
 
 
 @pytest.mark.long
 @pytest.mark.parametrize("way", ["added", "watched"])
-def test_missing_key_warning_ends_only_for_the_file_that_now_counts(seated, way):
-    seated.keeper.save(seated.keeper.load().with_key("crypto-user/user2", None))
-    table = CeremonyDriver(seated)
+def test_missing_key_warning_ends_only_for_the_file_that_now_counts(logged_in_ui, way):
+    logged_in_ui.keeper.save(logged_in_ui.keeper.load().with_key("crypto-user/user2", None))
+    table = CeremonyDriver(logged_in_ui)
     ceremony, folder = table.ask_to_sign(), table.hand_out().parent
     for name, signer in (("user2.sig", "user2"), ("signature.bin", "stranger")):
         if way == "added":
@@ -148,11 +148,11 @@ def test_missing_key_warning_ends_only_for_the_file_that_now_counts(seated, way)
     warning = "No public key is known for user2" if way == "added" else "user2.sig"
     assert visible_text(table.page.view).count(warning) == 1
 
-    drop_on(table.page, seated.lay(public_pem("user2"), "user2.pub"))
+    drop_on(table.page, logged_in_ui.lay(public_pem("user2"), "user2.pub"))
     table.settle()
-    dialog = seated.dialog(PublicKeysDialog)
+    dialog = logged_in_ui.dialog(PublicKeysDialog)
     dialog.compared.click()
-    seated.press(dialog.primary)
+    logged_in_ui.press(dialog.primary)
 
     assert approvers(table.ceremony) == ["user2"]
     assert warning not in visible_text(table.page.view)
@@ -224,9 +224,9 @@ def test_missing_sheet_is_a_warning_if_the_user_has_accepted_a_request(table):
 
 
 @pytest.mark.long
-def test_signature_does_not_count_if_the_policy_requires_sheets(seated):
-    seated.keeper.save(replace(a_roster(), policy=Policy(requires_sheet=True)))
-    table = CeremonyDriver(seated)
+def test_signature_does_not_count_if_the_policy_requires_sheets(logged_in_ui):
+    logged_in_ui.keeper.save(replace(a_roster(), policy=Policy(requires_sheet=True)))
+    table = CeremonyDriver(logged_in_ui)
     table.ask_to_sign()
     approve_without_sheets(table)
     assert (approvers(table.ceremony), checks(table.ceremony)) == ([], ["M24", "M24"])
@@ -265,8 +265,8 @@ def test_each_unusable_signature_gets_one_warning_with_the_reason(table, way):
 
 
 @pytest.mark.long
-def test_digest_files_and_payload_cause_no_warning_and_no_delay(seated):
-    table = CeremonyDriver(seated)
+def test_digest_files_and_payload_cause_no_warning_and_no_delay(logged_in_ui):
+    table = CeremonyDriver(logged_in_ui)
     digest = table.ask_to_sign("user2.bin", NOISE[:200]).token.digest
     folder = table.hand_out().parent
     for name, data in {
@@ -284,27 +284,27 @@ def test_digest_files_and_payload_cause_no_warning_and_no_delay(seated):
         (folder / name).write_bytes(data)
     table.look()
     assert alarms(table) == []
-    seated.press(table.page.view.act)
+    logged_in_ui.press(table.page.view.act)
     table.settle()
     assert isinstance(table.ceremony.stage, Executed)
 
 
 @pytest.mark.long
-def test_signatures_are_reassigned_once_after_swapped_keys_are_corrected(seated):
-    right, ids = seated.keeper.load(), ["crypto-user/user2", "crypto-user/user3"]
+def test_signatures_are_reassigned_once_after_swapped_keys_are_corrected(logged_in_ui):
+    right, ids = logged_in_ui.keeper.load(), ["crypto-user/user2", "crypto-user/user3"]
     swapped = right.with_key(ids[0], key_of("user3").public)
-    seated.keeper.save(swapped.with_key(ids[1], key_of("user2").public), ids)
-    table = CeremonyDriver(seated)
+    logged_in_ui.keeper.save(swapped.with_key(ids[1], key_of("user2").public), ids)
+    table = CeremonyDriver(logged_in_ui)
     table.ask_to_sign()
     approve_without_sheets(table)
     assert table.headline == "2 of 2 approvals"
     assert "roster's key" not in visible_text(table.page.view)
-    seated.keeper.save(right, ids)
+    logged_in_ui.keeper.save(right, ids)
     for _ in range(2):
-        seated.do(lambda flow: flow.reload_roster())
+        logged_in_ui.do(lambda flow: flow.reload_roster())
         assert approvers(table.ceremony) == ["user2", "user3"]
         assert checks(table.ceremony) == ["M1", "M1"]
-        assert len(seated.journal.find(Act.FILES_ADDED)) == 2
+        assert len(logged_in_ui.journal.find(Act.FILES_ADDED)) == 2
 
 
 @pytest.mark.long
@@ -326,21 +326,23 @@ def test_damaged_sheet_makes_every_missing_sheet_a_warning(table):
 
 @pytest.mark.long
 @pytest.mark.parametrize("gap", ["archived", "used before"])
-def test_incomplete_journal_excuses_a_user_only_after_one_confirmed_execution(seated, gap):
+def test_incomplete_journal_excuses_a_user_only_after_one_confirmed_execution(
+    logged_in_ui, gap
+):
     if gap == "archived":
-        seated.close()
-        seated.journal.set_aside()
-        seated._start()
-        seated.open_window().log_in()
+        logged_in_ui.close()
+        logged_in_ui.journal.set_aside()
+        logged_in_ui._start()
+        logged_in_ui.open_window().log_in()
     else:
-        seated.journal.record(Act.FIRST_LOGIN_ANSWERED, used_before=True)
-    table = CeremonyDriver(seated)
+        logged_in_ui.journal.record(Act.FIRST_LOGIN_ANSWERED, used_before=True)
+    table = CeremonyDriver(logged_in_ui)
     table.ask_to_sign()
     approve_without_sheets(table)
-    seated.press(table.page.view.act)
-    dialog = seated.dialog(ConfirmExecutionDialog)
+    logged_in_ui.press(table.page.view.act)
+    dialog = logged_in_ui.dialog(ConfirmExecutionDialog)
     assert "but not the sheet: user2, user3." in visible_text(dialog)
-    seated.press(dialog.primary)
+    logged_in_ui.press(dialog.primary)
     table.settle()
     table.ask_to_sign("second.json", b"{}")
     approve_without_sheets(table)
@@ -348,12 +350,14 @@ def test_incomplete_journal_excuses_a_user_only_after_one_confirmed_execution(se
 
 
 @pytest.mark.long
-def test_refusal_of_an_outdated_key_advises_checking_the_roster(seated):
-    outdated = seated.keeper.load().with_key("crypto-user/user2", key_of("outdated").public)
-    seated.keeper.save(outdated, ["crypto-user/user2"])
-    table = CeremonyDriver(seated)
+def test_refusal_of_an_outdated_key_advises_checking_the_roster(logged_in_ui):
+    outdated = logged_in_ui.keeper.load().with_key(
+        "crypto-user/user2", key_of("outdated").public
+    )
+    logged_in_ui.keeper.save(outdated, ["crypto-user/user2"])
+    table = CeremonyDriver(logged_in_ui)
     table.ask_to_sign()
     table.add(*((name, signature_of(name, table.ceremony)) for name in ("outdated", "user3")))
-    seated.press(table.page.view.act)
+    logged_in_ui.press(table.page.view.act)
     table.settle()
-    assert "Check that the roster contains the keys" in visible_text(seated.window)
+    assert "Check that the roster contains the keys" in visible_text(logged_in_ui.window)

@@ -28,8 +28,8 @@ pytestmark = pytest.mark.long
 
 
 @pytest.fixture
-def table(seated):
-    table = CeremonyDriver(seated)
+def table(logged_in_ui):
+    table = CeremonyDriver(logged_in_ui)
     table.ask_to_sign()
     return table
 

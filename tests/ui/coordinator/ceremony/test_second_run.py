@@ -16,8 +16,8 @@ EXPIRED = "A certificate for the CMS signature expired"
 
 
 @pytest.fixture
-def window(seated):
-    return ChosenFileWindow(seated)
+def window(logged_in_ui):
+    return ChosenFileWindow(logged_in_ui)
 
 
 def test_change_is_noticed_while_a_token_is_live_and_the_advice_works(window):

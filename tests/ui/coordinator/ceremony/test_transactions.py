@@ -51,8 +51,8 @@ pytestmark = pytest.mark.long
 
 
 @pytest.fixture
-def window(seated) -> TransactionWindow:
-    return TransactionWindow(seated)
+def window(logged_in_ui) -> TransactionWindow:
+    return TransactionWindow(logged_in_ui)
 
 
 def words_of(ceremonies):
@@ -103,8 +103,8 @@ def test_form_offers_only_secp256k1_keys_and_needs_a_network(window):
     assert form.network.name() == ""
 
 
-def test_form_explains_missing_key(seated):
-    page = seated.controller.operation
+def test_form_explains_missing_key(logged_in_ui):
+    page = logged_in_ui.controller.operation
     page.choose(page.transaction)
     assert "ec-secp256k1" in page.missing.text()
 
@@ -154,26 +154,28 @@ def test_signing_form_offers_to_switch_to_the_transaction_form(window, data):
     assert page.missing.text() == "Choose the network."
 
 
-def test_stop_requires_a_reason_before_signing_even_if_the_key_needs_no_approvals(seated):
-    window, unsigned = TransactionWindow(seated, quorum=0), ethereum_payment(NOBODY)
+def test_stop_requires_a_reason_before_signing_even_if_the_key_needs_no_approvals(logged_in_ui):
+    window, unsigned = TransactionWindow(logged_in_ui, quorum=0), ethereum_payment(NOBODY)
     window.prepare(unsigned, "eip155:1", "burn.txt")
     assert window.operation.approver_preview.status.mark == "stop"
     assert window.operation.missing.text() == "Stops: 1"
     assert not window.operation.review.isVisible()
     window.press(window.operation.ask)
-    window.press(seated.dialog(ConfirmStopDialog).cancel)
-    assert seated.backstage.asked_for(Sign) == 0
+    window.press(logged_in_ui.dialog(ConfirmStopDialog).cancel)
+    assert logged_in_ui.backstage.asked_for(Sign) == 0
     window.press(window.operation.ask)
-    dialog = seated.dialog(ConfirmStopDialog)
+    dialog = logged_in_ui.dialog(ConfirmStopDialog)
     assert not dialog.primary.isEnabled()
     dialog.reason.setText("Burning on purpose")
     window.press(dialog.primary)
-    assert "Burning on purpose" in [entry.facts.get("reason") for entry in seated.entries()]
+    assert "Burning on purpose" in [
+        entry.facts.get("reason") for entry in logged_in_ui.entries()
+    ]
     assert save(window, "x.txt").read_bytes() == expected_result(window, unsigned, "eip155:1")
 
 
-def test_key_without_quorum_signs_all_inputs_immediately(seated):
-    window = TransactionWindow(seated, quorum=0)
+def test_key_without_quorum_signs_all_inputs_immediately(logged_in_ui):
+    window = TransactionWindow(logged_in_ui, quorum=0)
     window.begin()
     assert window.outcome.headline.text() == "Signed and verified"
     assert not window.outcome.receipt_code.isVisible()
@@ -545,11 +547,11 @@ def test_building_all_pages_imports_neither_the_coins_package_nor_pycryptodome(t
     assert result.stdout.strip() == b"[]"
 
 
-def test_transaction_key_is_not_the_default_for_ordinary_files(seated):
-    window = TransactionWindow(seated, label="a-wallet")
+def test_transaction_key_is_not_the_default_for_ordinary_files(logged_in_ui):
+    window = TransactionWindow(logged_in_ui, label="a-wallet")
     choice = KeyChoice()
-    seated.bot.addWidget(choice)
-    choice.offer_keys(seated.state.survey.keys, manage=False)
+    logged_in_ui.bot.addWidget(choice)
+    choice.offer_keys(logged_in_ui.state.survey.keys, manage=False)
     assert choice.name() not in (None, window.key)
     choice.choose(window.key)
     assert choice.name() == window.key

@@ -133,32 +133,36 @@ def test_private_key_is_refused_and_a_shared_key_is_a_stop(stage):
     assert keys_of(stage) == {"user2": key_of("user2").public}
 
 
-def test_dropped_key_replaces_another_only_after_the_name_is_typed(seated):
-    seated.do(partial(RosterChanges(seated.keeper).set_policy, Policy(requires_sheet=True)))
-    seated.turn_to(PEOPLE)
-    assert drop_on(seated.controller.people, seated.lay(public_pem("user3"), "user3.pub"))
-    seated.settle()
-    dialog = seated.dialog(PublicKeysDialog)
+def test_dropped_key_replaces_another_only_after_the_name_is_typed(logged_in_ui):
+    logged_in_ui.do(
+        partial(RosterChanges(logged_in_ui.keeper).set_policy, Policy(requires_sheet=True))
+    )
+    logged_in_ui.turn_to(PEOPLE)
+    assert drop_on(
+        logged_in_ui.controller.people, logged_in_ui.lay(public_pem("user3"), "user3.pub")
+    )
+    logged_in_ui.settle()
+    dialog = logged_in_ui.dialog(PublicKeysDialog)
     assert "user3.pub is already in the roster" in visible_text(dialog)
     assert not dialog.primary.isEnabled()
-    add(seated, dialog, ("user2.pub", public_pem("new")))
+    add(logged_in_ui, dialog, ("user2.pub", public_pem("new")))
     assert dialog.compared.isHidden()
     assert not dialog.primary.isEnabled()
     dialog.replaced[0].typed.setText("user2")
-    seated.press(dialog.primary)
-    assert keys_of(seated)["user2"] == key_of("new").public
-    assert seated.state.roster.policy == Policy(requires_sheet=True)
+    logged_in_ui.press(dialog.primary)
+    assert keys_of(logged_in_ui)["user2"] == key_of("new").public
+    assert logged_in_ui.state.roster.policy == Policy(requires_sheet=True)
 
 
-def test_keys_are_refused_if_the_roster_changed_during_the_review(seated):
-    seated.context.keys_dropped.emit([("user2.pub", public_pem("new"))])
-    seated.settle()
-    dialog = seated.dialog(PublicKeysDialog)
-    seated.keeper.save(seated.keeper.load().with_key("crypto-user/user3", None))
+def test_keys_are_refused_if_the_roster_changed_during_the_review(logged_in_ui):
+    logged_in_ui.context.keys_dropped.emit([("user2.pub", public_pem("new"))])
+    logged_in_ui.settle()
+    dialog = logged_in_ui.dialog(PublicKeysDialog)
+    logged_in_ui.keeper.save(logged_in_ui.keeper.load().with_key("crypto-user/user3", None))
     dialog.replaced[0].typed.setText("user2")
-    seated.press(dialog.primary)
+    logged_in_ui.press(dialog.primary)
     assert "changed in the meantime" in visible_text(dialog.trouble)
-    assert keys_of(seated)["user2"] == key_of("user2").public
+    assert keys_of(logged_in_ui)["user2"] == key_of("user2").public
 
 
 def test_people_tab_reopens_the_key_dialog_and_imports_a_dropped_roster(stage):
