@@ -30,7 +30,7 @@ def opened(coordinator_ui: CoordinatorStage) -> CoordinatorStage:
 
 
 @pytest.fixture
-def known(qtbot, tmp_path) -> Iterator[CoordinatorStage]:
+def recognising_ui(qtbot, tmp_path) -> Iterator[CoordinatorStage]:
     """Provide a coordinator environment with cluster recognition enabled."""
     stage = CoordinatorStage(qtbot, tmp_path, knows_clusters=True)
     yield stage

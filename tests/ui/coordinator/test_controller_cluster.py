@@ -28,10 +28,10 @@ def as_cluster(letter: str):
 
 
 @pytest.fixture
-def stage(known):
-    known.a_connection = lambda: WAY
-    known.backstage.troubles[DescribeHsms] = as_cluster("A")
-    return known
+def stage(recognising_ui):
+    recognising_ui.a_connection = lambda: WAY
+    recognising_ui.backstage.troubles[DescribeHsms] = as_cluster("A")
+    return recognising_ui
 
 
 def test_chosen_cluster_name_and_colour_appear_on_pages_and_dialogs(stage):

@@ -239,14 +239,16 @@ def test_new_key_is_protected_from_deletion_by_default(operation_ui, coordinator
     }
 
 
-def test_admin_must_type_the_label_of_each_key_that_a_deletion_loses(known):
-    known.log_in("user2")
-    known.context.do(lambda flow: flow.close())
-    known.settle()
-    driver = OperationPageDriver(known, "admin")
+def test_admin_must_type_the_label_of_each_key_that_a_deletion_loses(recognising_ui):
+    recognising_ui.log_in("user2")
+    recognising_ui.context.do(lambda flow: flow.close())
+    recognising_ui.settle()
+    driver = OperationPageDriver(recognising_ui, "admin")
     page, form = driver.page, driver.page.delete_user
-    known.context.do(lambda flow: flow.run(DeleteUserOperation("user3", Role.CRYPTO_USER)))
-    known.settle()
+    recognising_ui.context.do(
+        lambda flow: flow.run(DeleteUserOperation("user3", Role.CRYPTO_USER))
+    )
+    recognising_ui.settle()
     page.choose(form)
     form.user.setCurrentText("user2 (crypto-user)")
     form.typed.setText("user2")

@@ -462,23 +462,25 @@ def test_ethereum_result_is_saved_with_its_receipt(window, unsigned, label):
     ],
     ids=["PSBT", "Ethereum", "Safe service"],
 )
-def test_unsaved_transaction_can_be_saved_in_full_after_a_restart(known, network, unsigned):
-    known.open_window().log_in()
-    window, is_bitcoin = TransactionWindow(known), network.startswith("bitcoin")
+def test_unsaved_transaction_can_be_saved_in_full_after_a_restart(
+    recognising_ui, network, unsigned
+):
+    recognising_ui.open_window().log_in()
+    window, is_bitcoin = TransactionWindow(recognising_ui), network.startswith("bitcoin")
     unsigned = unsigned or bitcoin_payment(window.point, 3)
     window.form.network.chain.setText("56")
     window.begin(unsigned, network.removesuffix("56"), "payment")
     window.approve("user2", "user3")
     window.press(window.view.act)
-    expected, path = expected_result(window, unsigned, network), known.folder / "x"
-    notice = known.restart().open_window().controller.unsaved
+    expected, path = expected_result(window, unsigned, network), recognising_ui.folder / "x"
+    notice = recognising_ui.restart().open_window().controller.unsaved
     assert "signed the transaction payment" in visible_text(notice)
-    known.choose(known.stick / "payment")
+    recognising_ui.choose(recognising_ui.stick / "payment")
     notice.save.click()
-    known.choose(path)
-    known.settle()
+    recognising_ui.choose(path)
+    recognising_ui.settle()
     assert path.read_bytes() == expected
-    assert len(list(known.folder.glob("x*.receipt.json"))) == (3 if is_bitcoin else 1)
+    assert len(list(recognising_ui.folder.glob("x*.receipt.json"))) == (3 if is_bitcoin else 1)
     assert not notice.isVisible()
 
 

@@ -15,10 +15,10 @@ from tests.ui.findings import visible_text
 
 
 @pytest.fixture
-def stage(known):
-    known.open_window().log_in()
-    known.turn_to(2)
-    return known
+def stage(recognising_ui):
+    recognising_ui.open_window().log_in()
+    recognising_ui.turn_to(2)
+    return recognising_ui
 
 
 def test_each_people_dialog_explains_which_input_is_missing(stage):
