@@ -22,16 +22,16 @@ Approvers = Callable[..., Stage]
 
 
 @pytest.fixture
-def table(logged_in_ui) -> CeremonyDriver:
+def ceremony_ui(logged_in_ui) -> CeremonyDriver:
     """Return the coordinator's window with ``user1`` logged in."""
     return CeremonyDriver(logged_in_ui)
 
 
 @pytest.fixture
-def strict(table: CeremonyDriver) -> CeremonyDriver:
+def strict(ceremony_ui: CeremonyDriver) -> CeremonyDriver:
     """Return a coordinator whose roster requires sheets."""
-    table.stage.keeper.save(replace(a_roster(), policy=Policy(requires_sheet=True)))
-    return table
+    ceremony_ui.stage.keeper.save(replace(a_roster(), policy=Policy(requires_sheet=True)))
+    return ceremony_ui
 
 
 @pytest.fixture

@@ -34,41 +34,41 @@ from tests.ui.stage import Stage
 
 
 @pytest.mark.long
-def test_two_approvals_sign_file_and_produce_verifiable_receipt(table, approver):
-    stage, view = table.stage, table.page.view
-    ceremony = table.ask_to_sign()
-    token = table.hand_out()
+def test_two_approvals_sign_file_and_produce_verifiable_receipt(ceremony_ui, approver):
+    stage, view = ceremony_ui.stage, ceremony_ui.page.view
+    ceremony = ceremony_ui.ask_to_sign()
+    token = ceremony_ui.hand_out()
     assert token.read_bytes() == ceremony.original
     assert view.box.watch.currentText() == "stick"
     approve(approver("user2"), "user2", token)
     stage.pass_time(150)
-    table.look()
-    assert table.headline == "1 of 2 approvals"
-    assert "Approved 12:02:30" in table.seat("user2")
+    ceremony_ui.look()
+    assert ceremony_ui.headline == "1 of 2 approvals"
+    assert "Approved 12:02:30" in ceremony_ui.seat("user2")
     assert not view.act.isEnabled()
     announcements: list[str] = []
-    table.page.said.connect(announcements.append)
+    ceremony_ui.page.said.connect(announcements.append)
     approve(approver("user3"), "user3", token)
-    table.look()
+    ceremony_ui.look()
     assert announcements == []  # The status line does not repeat the page.
-    assert any("user3 approved the whole" in line for line in table.happened)
+    assert any("user3 approved the whole" in line for line in ceremony_ui.happened)
     sheet = token.with_name(f"{token.stem}.user3.signed.sheet.json").read_bytes()
     assert len(parse_operation(sheet).signatures) == 2
-    table.add(("a copy.json", sheet))
-    assert table.happened[0].startswith(
+    ceremony_ui.add(("a copy.json", sheet))
+    assert ceremony_ui.happened[0].startswith(
         "a copy.json: This sheet's signatures have already been counted"
     )
-    table.act()
-    assert table.headline == "Signed and verified"
-    table.page.outcome.open_details.trigger()
-    assert "The public key verifies the signature." in visible_text(table.page.outcome)
-    assert "Approved by user2, user3" in visible_text(table.page.outcome)
-    assert_signed(table)
+    ceremony_ui.act()
+    assert ceremony_ui.headline == "Signed and verified"
+    ceremony_ui.page.outcome.open_details.trigger()
+    assert "The public key verifies the signature." in visible_text(ceremony_ui.page.outcome)
+    assert "Approved by user2, user3" in visible_text(ceremony_ui.page.outcome)
+    assert_signed(ceremony_ui)
     saved = stage.folder / f"{NAME}.sig.b64"
     stage.choose(saved)
-    table.page.outcome.save.trigger()
-    table.settle()
-    assert base64.b64decode(saved.read_bytes()) == table.ending.receipt.forms.raw
+    ceremony_ui.page.outcome.save.trigger()
+    ceremony_ui.settle()
+    assert base64.b64decode(saved.read_bytes()) == ceremony_ui.ending.receipt.forms.raw
     assert stage.acts()[-4:-1] == ["execution_done", "receipt_saved", "signature_saved"]
     assert not stage.state.live()
     stage.turn_to(3)
@@ -87,21 +87,21 @@ def test_two_approvals_sign_file_and_produce_verifiable_receipt(table, approver)
 
 
 @pytest.mark.long
-def test_files_are_routed_to_correct_one_of_two_ceremonies(table):
-    stage, page = table.stage, table.page
-    first = table.ask_to_sign()
-    second = table.ask_to_sign("payment-0043.json", b"43")
+def test_files_are_routed_to_correct_one_of_two_ceremonies(ceremony_ui):
+    stage, page = ceremony_ui.stage, ceremony_ui.page
+    first = ceremony_ui.ask_to_sign()
+    second = ceremony_ui.ask_to_sign("payment-0043.json", b"43")
     for ceremony in (first, second):
         stage.lay(stage.signed_by(ceremony, "user2"), f"{ceremony.id}.json")
-    table.add(*stage.stick.iterdir())
-    table.add(("first.user3.json", stage.signed_by(first, "user3")))
+    ceremony_ui.add(*stage.stick.iterdir())
+    ceremony_ui.add(("first.user3.json", stage.signed_by(first, "user3")))
     assert stage.state.ceremony(first.id).tally.is_complete
     assert len(stage.state.ceremony(second.id).tally.votes) == 1
     assert page.board.chosen == second.id  # the selection does not change
     assert not page.view.act.isEnabled()
     page.ceremony_list.list.itemClicked.emit(page.ceremony_list.list.item(1))
-    table.act()
-    assert table.headline == "Signed and verified"
+    ceremony_ui.act()
+    assert ceremony_ui.headline == "Signed and verified"
     assert isinstance(stage.state.ceremony(second.id).stage, Collecting)
     (asked,) = (request for request in stage.backstage.asked if isinstance(request, Sign))
     assert asked.payload == DOCUMENT
@@ -113,7 +113,7 @@ def test_files_are_routed_to_correct_one_of_two_ceremonies(table):
         f"payment-0042.json\ndone\n{first.operation_id}",
     ]
     page.outcome.new_button.click()
-    assert table.operation_page.isVisible()
+    assert ceremony_ui.operation_page.isVisible()
 
 
 # --- Files that are not counted ---
@@ -129,9 +129,9 @@ def assert_not_executable(table: CeremonyDriver, *ids: str) -> None:
 
 
 @pytest.mark.long
-def test_signed_rejection_shows_reason_on_approver_card(table, approver):
-    table.ask_to_sign()
-    token = table.hand_out()
+def test_signed_rejection_shows_reason_on_approver_card(ceremony_ui, approver):
+    ceremony_ui.ask_to_sign()
+    token = ceremony_ui.hand_out()
     user2 = approver("user2")
     user2.window.open_files([token])
     user2.settle()
@@ -143,43 +143,43 @@ def test_signed_rejection_shows_reason_on_approver_card(table, approver):
     dialog.primary.click()
     user2.settle()
     assert "Return your signed reason" in visible_text(user2.page.trouble)
-    table.look()
-    assert {"Rejected", "the amount is wrong"} <= set(table.seat("user2").splitlines())
-    assert_not_executable(table)
+    ceremony_ui.look()
+    assert {"Rejected", "the amount is wrong"} <= set(ceremony_ui.seat("user2").splitlines())
+    assert_not_executable(ceremony_ui)
 
 
 # --- Failures outside the coordinator's control ---
 
 
 @pytest.mark.long
-def test_token_expiring_with_one_of_two_approvals_requires_new_approvals(table):
-    stage, page = table.stage, table.page
-    old = table.ask_to_sign()
-    table.add(("user2.json", stage.signed_by(old, "user2")))
+def test_token_expiring_with_one_of_two_approvals_requires_new_approvals(ceremony_ui):
+    stage, page = ceremony_ui.stage, ceremony_ui.page
+    old = ceremony_ui.ask_to_sign()
+    ceremony_ui.add(("user2.json", stage.signed_by(old, "user2")))
     stage.pass_time(600)
     page.tick()
-    table.settle()
-    assert table.headline == "Token expired. Nothing was executed."
-    assert table.ending.name == "void"
+    ceremony_ui.settle()
+    assert ceremony_ui.headline == "Token expired. Nothing was executed."
+    assert ceremony_ui.ending.name == "void"
     assert "All approvals must be given again" in visible_text(page.outcome)
     assert stage.backstage.asked_for(Sign) == 0
     page.outcome.again.click()  # the same operation with a new token
-    table.settle()
-    assert table.ceremony.id != old.id
-    assert table.ceremony.operation is old.operation
-    table.add(("left from before.json", stage.signed_by(old, "user2", "user3")))
-    assert "This file belongs to a different token" in table.happened[0]
-    assert_not_executable(table)
+    ceremony_ui.settle()
+    assert ceremony_ui.ceremony.id != old.id
+    assert ceremony_ui.ceremony.operation is old.operation
+    ceremony_ui.add(("left from before.json", stage.signed_by(old, "user2", "user3")))
+    assert "This file belongs to a different token" in ceremony_ui.happened[0]
+    assert_not_executable(ceremony_ui)
 
 
 @pytest.mark.long
-def test_lost_response_shows_outcome_unknown_and_prevents_retry(table):
-    stage, page = table.stage, table.page
-    ceremony = table.ask_to_sign()
-    table.add(("both.json", stage.signed_by(ceremony, "user2", "user3")))
+def test_lost_response_shows_outcome_unknown_and_prevents_retry(ceremony_ui):
+    stage, page = ceremony_ui.stage, ceremony_ui.page
+    ceremony = ceremony_ui.ask_to_sign()
+    ceremony_ui.add(("both.json", stage.signed_by(ceremony, "user2", "user3")))
     stage.backstage.troubles[Sign] = fail_after(unknown_outcome())
-    table.act()
-    assert table.headline == "Outcome unknown: sign payment-0042.json"
+    ceremony_ui.act()
+    assert ceremony_ui.headline == "Outcome unknown: sign payment-0042.json"
     shown = visible_text(page.outcome)
     assert "What to check, in this order" in shown
     assert "does not record signing operations" in shown
@@ -189,12 +189,12 @@ def test_lost_response_shows_outcome_unknown_and_prevents_retry(table):
             stage.backstage.troubles.clear()
             stage.log_in()
             stage.controller.show_ceremonies()
-        assert table.ending.name == "unknown"
+        assert ceremony_ui.ending.name == "unknown"
         assert not page.view.isVisible()  # no button can execute it again
         assert not page.outcome.again.isVisible()
         page.view.act.clicked.emit()
         page.outcome.again.clicked.emit()
-        table.settle()
+        ceremony_ui.settle()
     assert stage.backstage.asked_for(Sign) == 1
     assert len(stage.state.ceremonies) == 1
 

@@ -51,17 +51,17 @@ def read(stage, button, image) -> ReadCodeDialog:
     return dialog
 
 
-def test_rejection_is_returned_as_qr_code(table, approver, take):
-    table.ask_to_sign()
+def test_rejection_is_returned_as_qr_code(ceremony_ui, approver, take):
+    ceremony_ui.ask_to_sign()
     person = approver("user2")
-    person.window.open_files([table.hand_out()])
+    person.window.open_files([ceremony_ui.hand_out()])
     person.settle()
     person.page.review.reject.click()
     dialog = person.dialog(RejectDialog)
     dialog.signer.username.setText("user2")
     dialog.passphrase.setText(PASSPHRASE)
     dialog.reason.setText("Wrong account")
-    table.page.watch.choose(None)
+    ceremony_ui.page.watch.choose(None)
     dialog.primary.click()
     person.settle()
     buttons = person.page.trouble.findChildren(QPushButton)
@@ -69,18 +69,18 @@ def test_rejection_is_returned_as_qr_code(table, approver, take):
     person.settle()
     shown = person.dialog(RejectionCodeDialog)
     assert len(shown.code.view.codes) == 1
-    read(table.stage, table.page.view.read_code, take(shown.code))
-    table.settle()
-    assert {"Rejected", "Wrong account"} <= set(table.seat("user2").splitlines())
+    read(ceremony_ui.stage, ceremony_ui.page.view.read_code, take(shown.code))
+    ceremony_ui.settle()
+    assert {"Rejected", "Wrong account"} <= set(ceremony_ui.seat("user2").splitlines())
 
 
 @pytest.mark.parametrize("with_other_file", [False, True])
 def test_image_opened_as_token_file_is_scanned(
-    table, approver, take, tmp_path, with_other_file
+    ceremony_ui, approver, take, tmp_path, with_other_file
 ):
-    table.ask_to_sign()
-    table.page.view.show_code.trigger()
-    photo = take(table.stage.dialog(ShowCodeDialog).code)
+    ceremony_ui.ask_to_sign()
+    ceremony_ui.page.view.show_code.trigger()
+    photo = take(ceremony_ui.stage.dialog(ShowCodeDialog).code)
     person = approver("user2")
     if with_other_file:
         (notes := tmp_path / "notes.txt").write_text("not a token")
@@ -96,7 +96,7 @@ def test_image_opened_as_token_file_is_scanned(
 
 
 def test_opening_an_image_payload_opens_its_token_and_does_not_scan_for_qr_codes(
-    table, approver, tmp_path
+    ceremony_ui, approver, tmp_path
 ):
     (folder := tmp_path / "request").mkdir()
     token = write_token(
@@ -108,10 +108,10 @@ def test_opening_an_image_payload_opens_its_token_and_does_not_scan_for_qr_codes
     assert person.page.state.path == token
 
 
-def test_two_of_three_approve_using_only_qr_codes(table, approver, take):
-    stage = table.stage
-    table.ask_to_sign()
-    table.page.view.show_code.trigger()
+def test_two_of_three_approve_using_only_qr_codes(ceremony_ui, approver, take):
+    stage = ceremony_ui.stage
+    ceremony_ui.ask_to_sign()
+    ceremony_ui.page.view.show_code.trigger()
     shown = stage.dialog(ShowCodeDialog)
     assert "10:00 left" in visible_text(shown)
     assert len(shown.code.view.codes) == 1
@@ -127,12 +127,12 @@ def test_two_of_three_approve_using_only_qr_codes(table, approver, take):
         person.approve("I compared the words by telephone")
         answer = person.page.done.code
         assert len(answer.view.codes) == 1
-        read(stage, table.page.view.read_code, take(answer))
-        table.settle()
-        assert "Approved" in table.seat(name)
-        assert "only the token" not in table.seat(name)
-    table.act()
-    assert table.ending.name == "executed"
+        read(stage, ceremony_ui.page.view.read_code, take(answer))
+        ceremony_ui.settle()
+        assert "Approved" in ceremony_ui.seat(name)
+        assert "only the token" not in ceremony_ui.seat(name)
+    ceremony_ui.act()
+    assert ceremony_ui.ending.name == "executed"
 
 
 def test_psbt_with_three_inputs_is_approved_using_only_qr_codes(
@@ -179,10 +179,12 @@ def test_psbt_with_three_inputs_is_approved_using_only_qr_codes(
     assert person.outcomes() == ["receipt"] * 3
 
 
-def test_wrong_qr_code_or_image_is_reported_and_not_counted(table, approver, take, tmp_path):
-    stage = table.stage
-    table.ask_to_sign()
-    table.page.view.show_code.trigger()
+def test_wrong_qr_code_or_image_is_reported_and_not_counted(
+    ceremony_ui, approver, take, tmp_path
+):
+    stage = ceremony_ui.stage
+    ceremony_ui.ask_to_sign()
+    ceremony_ui.page.view.show_code.trigger()
     shown = stage.dialog(ShowCodeDialog)
     own = take(shown.code)
     shown.primary.click()  # continues to scanning the approval
@@ -200,33 +202,33 @@ def test_wrong_qr_code_or_image_is_reported_and_not_counted(table, approver, tak
     image.save(str(blank))
     opened(blank, "No QR code found in this image")
     dialog.cancel.click()
-    assert table.headline.startswith("Send the token")
+    assert ceremony_ui.headline.startswith("Send the token")
 
 
-def test_qr_code_is_hidden_when_token_expires(table):
-    table.ask_to_sign()
-    table.page.view.show_code.trigger()
-    shown = table.stage.dialog(ShowCodeDialog)
-    table.stage.pass_time(601)
-    table.page.tick()
-    table.settle()
+def test_qr_code_is_hidden_when_token_expires(ceremony_ui):
+    ceremony_ui.ask_to_sign()
+    ceremony_ui.page.view.show_code.trigger()
+    shown = ceremony_ui.stage.dialog(ShowCodeDialog)
+    ceremony_ui.stage.pass_time(601)
+    ceremony_ui.page.tick()
+    ceremony_ui.settle()
     shown.look()
     assert not shown.code.isVisible()
     assert "Request a new one" in visible_text(shown)
 
 
-def test_batch_is_sent_as_one_qr_series_and_reviewed_per_file(table, approver, tmp_path):
-    stage = table.stage
+def test_batch_is_sent_as_one_qr_series_and_reviewed_per_file(ceremony_ui, approver, tmp_path):
+    stage = ceremony_ui.stage
     stage.controller.new_operation()
     files = [tmp_path / f"payment-{at}.json" for at in range(3)]
     for path in files:
         path.write_text(path.name)
-    table.operation_page.sign.key.setCurrentIndex(0)
-    table.operation_page.sign.take_all(files)
+    ceremony_ui.operation_page.sign.key.setCurrentIndex(0)
+    ceremony_ui.operation_page.sign.take_all(files)
     stage.settle()
-    table.operation_page.ask.click()
-    table.settle()
-    table.page.batch_view.show_code.trigger()
+    ceremony_ui.operation_page.ask.click()
+    ceremony_ui.settle()
+    ceremony_ui.page.batch_view.show_code.trigger()
     shown = stage.dialog(ShowCodeDialog)
     assert shown.payload.isChecked()
     assert not shown.left_out.isVisible()
@@ -239,16 +241,16 @@ def test_batch_is_sent_as_one_qr_series_and_reviewed_per_file(table, approver, t
     assert person.page.state.found.enclosed.payload
 
 
-def test_oversized_payload_is_omitted_from_qr_codes_with_warning(table, tmp_path, dice):
-    stage = table.stage
+def test_oversized_payload_is_omitted_from_qr_codes_with_warning(ceremony_ui, tmp_path, dice):
+    stage = ceremony_ui.stage
     stage.controller.new_operation()
     (large := tmp_path / "firmware.bin").write_bytes(dice.randbytes(100_000))
-    table.operation_page.sign.key.setCurrentIndex(0)
-    table.operation_page.sign.take_all([large])
+    ceremony_ui.operation_page.sign.key.setCurrentIndex(0)
+    ceremony_ui.operation_page.sign.take_all([large])
     stage.settle()
-    table.operation_page.ask.click()
-    table.settle()
-    table.page.view.show_code.trigger()
+    ceremony_ui.operation_page.ask.click()
+    ceremony_ui.settle()
+    ceremony_ui.page.view.show_code.trigger()
     dialog = stage.dialog(ShowCodeDialog)
     assert "does not fit in the QR codes: firmware.bin" in visible_text(dialog)
     assert len(dialog.code.view.codes) == 1
@@ -256,11 +258,11 @@ def test_oversized_payload_is_omitted_from_qr_codes_with_warning(table, tmp_path
     assert not dialog.left_out.isVisible()
 
 
-def test_qr_codes_scan_from_screenshots_of_small_dark_windows(table, approver, tmp_path):
-    stage = table.stage
+def test_qr_codes_scan_from_screenshots_of_small_dark_windows(ceremony_ui, approver, tmp_path):
+    stage = ceremony_ui.stage
     set_appearance(stage.application(), "dark")
-    table.ask_to_sign()
-    table.page.view.show_code.trigger()
+    ceremony_ui.ask_to_sign()
+    ceremony_ui.page.view.show_code.trigger()
     shown = stage.dialog(ShowCodeDialog)
     shown.resize(800, 560)
     token = read_picture(as_png(shown.grab().toImage()))

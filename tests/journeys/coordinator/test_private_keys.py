@@ -139,14 +139,14 @@ def test_execute_names_a_key_that_arrives_but_not_one_that_was_in_the_folder(tmp
 
 
 @pytest.mark.long
-def test_window_names_a_key_in_the_operations_folder(table, tmp_path):
-    table.ask_to_sign()
+def test_window_names_a_key_in_the_operations_folder(ceremony_ui, tmp_path):
+    ceremony_ui.ask_to_sign()
     sent = pem("user2", b"quince")
-    table.hand_out().with_name("user2.key").write_bytes(sent)
+    ceremony_ui.hand_out().with_name("user2.key").write_bytes(sent)
 
     for _scan in range(3):
-        table.look()
+        ceremony_ui.look()
 
-    problems = [str(problem.words) for problem in table.page.collecting.status().problems]
+    problems = [str(problem.words) for problem in ceremony_ui.page.collecting.status().problems]
     assert [f"user2.key: {NOTICE}" in problem for problem in problems] == [True]
     assert copies(tmp_path, sent) == {"user2.key"}

@@ -84,13 +84,13 @@ def wait_for_scan(stage):
     ],
 )
 def test_rejection_is_shown_when_added_with_an_approval(
-    table, approver, tmp_path, request, way, kind, order
+    ceremony_ui, approver, tmp_path, request, way, kind, order
 ):
     if way == "execute":
         check_execute(request.getfixturevalue("coordinator"), order)
         return
-    table.ask_to_sign()
-    token = table.hand_out()
+    ceremony_ui.ask_to_sign()
+    token = ceremony_ui.hand_out()
     folder = token.parent if way == "watch" else tmp_path / "replies"
     first, second = write_replies(folder, parse(token.read_bytes()), order)
     paths = [folder] if kind == "folder" else [first, second]
@@ -128,9 +128,9 @@ def test_rejection_is_shown_when_added_with_an_approval(
     else:
         if way == "code read":
             paths = console.run("code", "read", *paths, "--out", folder, "--json").json["files"]
-        add_replies(table, way, paths)
-        assert "Wrong account" in visible_text(table.page)
-        assert "Approved" in table.seat("user2")
+        add_replies(ceremony_ui, way, paths)
+        assert "Wrong account" in visible_text(ceremony_ui.page)
+        assert "Approved" in ceremony_ui.seat("user2")
 
 
 def check_execute(coordinator, order):
@@ -174,29 +174,31 @@ def add_replies(table, way, paths):
     table.settle()
 
 
-def test_unused_images_are_named(table, tmp_path):
-    approval, rejection = write_replies(tmp_path, parse(table.ask_to_sign().original))
+def test_unused_images_are_named(ceremony_ui, tmp_path):
+    approval, rejection = write_replies(tmp_path, parse(ceremony_ui.ask_to_sign().original))
     (foreign := tmp_path / "menu.png").write_bytes(png(encode_grid("MENU", 1)))
     (damaged := tmp_path / "cut.png").write_bytes(foreign.read_bytes()[:40])
     part = images_of(approval)[0]
-    drop_on(table.page, foreign, damaged, part, *images_of(rejection))
-    dialog = table.stage.dialog(ReadCodeDialog)
-    table.stage.bot.waitUntil(lambda: "The other QR codes were read" in visible_text(dialog))
+    drop_on(ceremony_ui.page, foreign, damaged, part, *images_of(rejection))
+    dialog = ceremony_ui.stage.dialog(ReadCodeDialog)
+    ceremony_ui.stage.bot.waitUntil(
+        lambda: "The other QR codes were read" in visible_text(dialog)
+    )
     assert all(path.name in visible_text(dialog) for path in (foreign, damaged, part))
-    table.settle()
+    ceremony_ui.settle()
     drop_on(dialog, *images_of(approval)[1:])
-    wait_for_scan(table.stage)
-    table.settle()
-    assert "Approved" in table.seat("user2")
+    wait_for_scan(ceremony_ui.stage)
+    ceremony_ui.settle()
+    assert "Approved" in ceremony_ui.seat("user2")
 
 
-def test_image_of_a_rejection_is_read_after_the_token_expires(table, tmp_path):
-    _approval, rejection = write_replies(tmp_path, parse(table.ask_to_sign().original))
-    table.stage.pass_time(601)
-    table.page.tick()
-    table.settle()
-    add_replies(table, "drop", images_of(rejection))
-    assert "Wrong account" in visible_text(table.page)
+def test_image_of_a_rejection_is_read_after_the_token_expires(ceremony_ui, tmp_path):
+    _approval, rejection = write_replies(tmp_path, parse(ceremony_ui.ask_to_sign().original))
+    ceremony_ui.stage.pass_time(601)
+    ceremony_ui.page.tick()
+    ceremony_ui.settle()
+    add_replies(ceremony_ui, "drop", images_of(rejection))
+    assert "Wrong account" in visible_text(ceremony_ui.page)
 
 
 def test_approver_gets_the_token_of_each_image(approver, tmp_path):
@@ -220,43 +222,45 @@ def test_code_show_encodes_each_answer_and_names_other_files(tmp_path):
     assert "unsigned.json" in result.err
 
 
-def test_files_dropped_with_a_late_rejection_are_named(table, tmp_path):
-    paths = write_replies(tmp_path, parse(table.ask_to_sign().original))
-    table.stage.pass_time(601)
-    table.page.tick()
-    table.settle()
+def test_files_dropped_with_a_late_rejection_are_named(ceremony_ui, tmp_path):
+    paths = write_replies(tmp_path, parse(ceremony_ui.ask_to_sign().original))
+    ceremony_ui.stage.pass_time(601)
+    ceremony_ui.page.tick()
+    ceremony_ui.settle()
     messages = []
-    table.page.replies._model.said.connect(messages.append)
-    add_replies(table, "drop", paths)
+    ceremony_ui.page.replies._model.said.connect(messages.append)
+    add_replies(ceremony_ui, "drop", paths)
     assert "(Not added, because only rejections can be added now: a.json)" in messages[-1]
 
 
-def test_queued_rejection_is_kept_if_the_token_expires_during_an_import(table, tmp_path):
-    approval, rejection = write_replies(tmp_path, table.ask_to_sign().token)
-    table.stage.pass_time(660)
-    table.page.replies.take_files([approval])
-    table.page.replies.take_files([rejection])
-    table.settle()
-    assert "Wrong account" in visible_text(table.page)
+def test_queued_rejection_is_kept_if_the_token_expires_during_an_import(ceremony_ui, tmp_path):
+    approval, rejection = write_replies(tmp_path, ceremony_ui.ask_to_sign().token)
+    ceremony_ui.stage.pass_time(660)
+    ceremony_ui.page.replies.take_files([approval])
+    ceremony_ui.page.replies.take_files([rejection])
+    ceremony_ui.settle()
+    assert "Wrong account" in visible_text(ceremony_ui.page)
 
 
-def test_folder_is_read_if_an_approval_that_was_added_with_it_fails(table, tmp_path):
-    approval, rejection = write_replies(tmp_path / "replies", table.ask_to_sign().token)
-    table.stage.pass_time(660)
-    table.page.replies.take_files([approval, rejection.parent])
-    table.settle()
-    assert "Wrong account" in visible_text(table.page)
+def test_folder_is_read_if_an_approval_that_was_added_with_it_fails(ceremony_ui, tmp_path):
+    approval, rejection = write_replies(tmp_path / "replies", ceremony_ui.ask_to_sign().token)
+    ceremony_ui.stage.pass_time(660)
+    ceremony_ui.page.replies.take_files([approval, rejection.parent])
+    ceremony_ui.settle()
+    assert "Wrong account" in visible_text(ceremony_ui.page)
 
 
 @pytest.mark.parametrize("is_in_folder", [False, True])
-def test_rejection_is_shown_if_an_approval_in_its_chunk_fails(table, tmp_path, is_in_folder):
-    approval, rejection = write_replies(tmp_path / "replies", table.ask_to_sign().token)
-    table.stage.pass_time(660)
+def test_rejection_is_shown_if_an_approval_in_its_chunk_fails(
+    ceremony_ui, tmp_path, is_in_folder
+):
+    approval, rejection = write_replies(tmp_path / "replies", ceremony_ui.ask_to_sign().token)
+    ceremony_ui.stage.pass_time(660)
     files = [rejection.parent, *[approval] * 30] if is_in_folder else [approval, rejection]
-    table.page.replies.take_files(files)
-    table.settle()
-    assert "Wrong account" in visible_text(table.page)
-    assert "This ceremony has ended" in visible_text(table.page)
+    ceremony_ui.page.replies.take_files(files)
+    ceremony_ui.settle()
+    assert "Wrong account" in visible_text(ceremony_ui.page)
+    assert "This ceremony has ended" in visible_text(ceremony_ui.page)
 
 
 def signed_rejection(ceremony):
@@ -269,28 +273,32 @@ def signed_rejection(ceremony):
     return "no.json", codec.dump(body, signature)
 
 
-def test_rejection_that_met_a_full_disk_is_named_until_it_is_added_again(table, monkeypatch):
+def test_rejection_that_met_a_full_disk_is_named_until_it_is_added_again(
+    ceremony_ui, monkeypatch
+):
     def write(*_arguments):
         raise OSError(errno.ENOSPC, "No space left on device")
 
-    rejection = signed_rejection(table.ask_to_sign())
+    rejection = signed_rejection(ceremony_ui.ask_to_sign())
     with monkeypatch.context() as patched:
         patched.setattr(os, "write", write)
-        table.add(rejection)
-    (problem,) = table.page.collecting.status().problems
+        ceremony_ui.add(rejection)
+    (problem,) = ceremony_ui.page.collecting.status().problems
     assert problem.may_be_rejection
-    assert "no.json: This rejection may not have been recorded." in visible_text(table.page)
+    assert "no.json: This rejection may not have been recorded." in visible_text(
+        ceremony_ui.page
+    )
 
-    table.add(rejection)
-    assert "may not have been recorded" not in visible_text(table.page)
-    assert "Wrong account" in visible_text(table.page)
+    ceremony_ui.add(rejection)
+    assert "may not have been recorded" not in visible_text(ceremony_ui.page)
+    assert "Wrong account" in visible_text(ceremony_ui.page)
 
 
-def test_rejection_gets_a_note_if_the_session_has_ended(table):
-    ceremony = table.ask_to_sign()
-    context = table.stage.context
+def test_rejection_gets_a_note_if_the_session_has_ended(ceremony_ui):
+    ceremony = ceremony_ui.ask_to_sign()
+    context = ceremony_ui.stage.context
     context.do(lambda flow: flow.log_out())
-    table.settle()
+    ceremony_ui.settle()
     files = [FileToImport(ceremony.id, signed_rejection(ceremony), is_found=True)]
     updates = []
     with pytest.raises(ApproverError):
@@ -305,15 +313,15 @@ def reviewed_token(table):
     return table.ceremony.token
 
 
-def test_rejection_is_kept_if_scanned_while_a_late_approval_is_imported(table, tmp_path):
-    approval, rejection = write_replies(tmp_path, reviewed_token(table))
-    expire(table)
-    take_code = table.page.replies.take_code
-    dialog = ReadCodeDialog("Scan", take_code, table.page, with_camera=False)
+def test_rejection_is_kept_if_scanned_while_a_late_approval_is_imported(ceremony_ui, tmp_path):
+    approval, rejection = write_replies(tmp_path, reviewed_token(ceremony_ui))
+    expire(ceremony_ui)
+    take_code = ceremony_ui.page.replies.take_code
+    dialog = ReadCodeDialog("Scan", take_code, ceremony_ui.page, with_camera=False)
     for path in (approval, rejection):
         take_code(dialog, content_of(pack_files({path.name: path.read_bytes()})))
-    table.settle()
-    assert "Wrong account" in visible_text(table.page)
+    ceremony_ui.settle()
+    assert "Wrong account" in visible_text(ceremony_ui.page)
 
 
 @pytest.mark.parametrize(
@@ -325,36 +333,38 @@ def test_rejection_is_kept_if_scanned_while_a_late_approval_is_imported(table, t
         ("unread image", "a.json: Ask user3 to sign the new token."),
     ],
 )
-def test_late_approval_of_a_reviewed_token_gets_a_status_line(table, tmp_path, kind, expected):
+def test_late_approval_of_a_reviewed_token_gets_a_status_line(
+    ceremony_ui, tmp_path, kind, expected
+):
     folder = tmp_path / "replies"
-    approval, rejection = write_replies(folder, reviewed_token(table))
+    approval, rejection = write_replies(folder, reviewed_token(ceremony_ui))
     rejection.unlink()
     if kind == "image folder":
         images_of(approval, last_answer(parse(approval.read_bytes()), None))
         approval.unlink()
     elif kind == "unread image":
         (folder / "phone.heic").write_bytes(b"unsupported")
-    expire(table)
+    expire(ceremony_ui)
     messages = [""]
-    table.page.said.connect(messages.append)
-    add_replies(table, "drop", images_of(approval) if kind == "images" else [folder])
+    ceremony_ui.page.said.connect(messages.append)
+    add_replies(ceremony_ui, "drop", images_of(approval) if kind == "images" else [folder])
     assert expected in messages[-1]
-    assert ("phone.heic" in unread_note(table)) == (kind == "unread image")
+    assert ("phone.heic" in unread_note(ceremony_ui)) == (kind == "unread image")
 
 
-def test_late_approval_keeps_the_status_line_about_an_image_on_the_drive(table):
-    token = reviewed_token(table)
-    table.hand_out()
-    expire(table)
-    table.look()
-    drive = table.stage.stick
+def test_late_approval_keeps_the_status_line_about_an_image_on_the_drive(ceremony_ui):
+    token = reviewed_token(ceremony_ui)
+    ceremony_ui.hand_out()
+    expire(ceremony_ui)
+    ceremony_ui.look()
+    drive = ceremony_ui.stage.stick
     _approval, rejection = write_replies(drive, token)
     rejection.unlink()
     (drive / "phone.heic").write_bytes(b"unsupported")
     messages = []
-    table.page.said.connect(messages.append)
+    ceremony_ui.page.said.connect(messages.append)
 
-    add_replies(table, "drop", [drive])
+    add_replies(ceremony_ui, "drop", [drive])
 
     assert "phone.heic" in messages[-1]
 
@@ -373,8 +383,8 @@ def test_combining_names_a_picture(approver, tmp_path):
     assert image.name in visible_text(page)
 
 
-def test_other_images_in_a_folder_are_named_until_the_execution(table, tmp_path):
-    original = table.ask_to_sign().original
+def test_other_images_in_a_folder_are_named_until_the_execution(ceremony_ui, tmp_path):
+    original = ceremony_ui.ask_to_sign().original
     folder = tmp_path / "replies"
     write_replies(folder, parse(original))[1].unlink()
     (token := folder / "token.json").write_bytes(original)
@@ -382,48 +392,48 @@ def test_other_images_in_a_folder_are_named_until_the_execution(table, tmp_path)
     (folder / "photo.png").write_bytes(png(encode_grid("HOLIDAY", 2)))
     (folder / "phone.heic").write_bytes(b"unsupported")
     messages = []
-    table.page.replies._model.said.connect(messages.append)
-    drop_on(table.page, folder)
-    table.settle()
-    assert not table.stage.dialogs(ReadCodeDialog)
-    assert "Approved" in table.seat("user2")
-    assert unread_note(table) == "phone.heic, photo.png"
+    ceremony_ui.page.replies._model.said.connect(messages.append)
+    drop_on(ceremony_ui.page, folder)
+    ceremony_ui.settle()
+    assert not ceremony_ui.stage.dialogs(ReadCodeDialog)
+    assert "Approved" in ceremony_ui.seat("user2")
+    assert unread_note(ceremony_ui) == "phone.heic, photo.png"
     assert not any("phone.heic" in message for message in messages)
     (folder / "phone.heic").unlink()
-    assert unread_note(table) == "photo.png"
-    table.act()
-    assert not table.ceremony.is_live
-    assert not unread_note(table)
+    assert unread_note(ceremony_ui) == "photo.png"
+    ceremony_ui.act()
+    assert not ceremony_ui.ceremony.is_live
+    assert not unread_note(ceremony_ui)
 
 
-def test_unread_note_outlasts_the_review_and_a_token(table, tmp_path):
-    (stored,) = reviews.send(table)
+def test_unread_note_outlasts_the_review_and_a_token(ceremony_ui, tmp_path):
+    (stored,) = reviews.send(ceremony_ui)
     (folder := tmp_path / "mail").mkdir()
     (folder / "phone.heic").write_bytes(b"unsupported")
-    add_replies(table, "drop", [folder])
-    assert unread_note(table) == "phone.heic"
-    table.add(reviews.reply(stored, "user2"), reviews.reply(stored, "user3"))
-    table.press(table.page.request_view.act)
-    renew(table)
-    assert unread_note(table) == "phone.heic"
+    add_replies(ceremony_ui, "drop", [folder])
+    assert unread_note(ceremony_ui) == "phone.heic"
+    ceremony_ui.add(reviews.reply(stored, "user2"), reviews.reply(stored, "user3"))
+    ceremony_ui.press(ceremony_ui.page.request_view.act)
+    renew(ceremony_ui)
+    assert unread_note(ceremony_ui) == "phone.heic"
 
 
-def test_unread_note_ends_only_for_entries_that_were_read(table):
-    table.ask_to_sign()
-    token = table.hand_out()
+def test_unread_note_ends_only_for_entries_that_were_read(ceremony_ui):
+    ceremony_ui.ask_to_sign()
+    token = ceremony_ui.hand_out()
     folder = token.parent
     approval, rejection = write_replies(folder / "zip", parse(token.read_bytes()))
     rejection.rename(rejection.with_name("b.rejected.json"))
     images = [image.rename(folder / image.name) for image in images_of(approval)]
     (photo := folder / "photo.png").write_bytes(png(encode_grid("HOLIDAY", 2)))
-    assert unread_note(table).startswith("zip, a.0.png")
-    drop_on(table.page, photo, *images)
-    table.stage.bot.waitUntil(lambda: "Approved" in table.seat("user2"))
-    table.stage.dialog(ReadCodeDialog).reject()
-    assert unread_note(table) == "zip, photo.png"
-    add_replies(table, "drop", [folder / "zip"])
-    expire(table)
-    assert unread_note(table) == "photo.png"
+    assert unread_note(ceremony_ui).startswith("zip, a.0.png")
+    drop_on(ceremony_ui.page, photo, *images)
+    ceremony_ui.stage.bot.waitUntil(lambda: "Approved" in ceremony_ui.seat("user2"))
+    ceremony_ui.stage.dialog(ReadCodeDialog).reject()
+    assert unread_note(ceremony_ui) == "zip, photo.png"
+    add_replies(ceremony_ui, "drop", [folder / "zip"])
+    expire(ceremony_ui)
+    assert unread_note(ceremony_ui) == "photo.png"
 
 
 def test_combining_names_a_subfolder_until_its_rejection_is_added(approver, tmp_path):

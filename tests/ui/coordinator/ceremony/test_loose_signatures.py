@@ -48,7 +48,7 @@ def alarms(table):
 
 
 @pytest.fixture
-def table(logged_in_ui):
+def ceremony_ui(logged_in_ui):
     table = CeremonyDriver(logged_in_ui)
     table.ask_to_sign()
     return table
@@ -57,58 +57,58 @@ def table(logged_in_ui):
 @pytest.mark.long
 @pytest.mark.parametrize("form", [bytes, encodebytes, entry])
 @pytest.mark.parametrize("way", ["added", "watched"])
-def test_signature_counts_for_its_key_whatever_the_file_name(table, form, way):
-    data = form(signature_of("user2", table.ceremony))
+def test_signature_counts_for_its_key_whatever_the_file_name(ceremony_ui, form, way):
+    data = form(signature_of("user2", ceremony_ui.ceremony))
     if way == "added":
-        table.add(table.stage.lay(data, "user3.dat"))
+        ceremony_ui.add(ceremony_ui.stage.lay(data, "user3.dat"))
     else:
-        table.hand_out().with_name("user3.dat").write_bytes(data)
-        table.look()
-    assert (approvers(table.ceremony), alarms(table)) == (["user2"], [])
-    (added,) = table.stage.journal.find(Act.FILES_ADDED)
+        ceremony_ui.hand_out().with_name("user3.dat").write_bytes(data)
+        ceremony_ui.look()
+    assert (approvers(ceremony_ui.ceremony), alarms(ceremony_ui)) == (["user2"], [])
+    (added,) = ceremony_ui.stage.journal.find(Act.FILES_ADDED)
     assert added.texts("sha256") == (sha256(data).hexdigest(),)
 
 
-def test_pasted_signature_counts(table):
+def test_pasted_signature_counts(ceremony_ui):
     QGuiApplication.clipboard().setText(
-        b64encode(signature_of("user2", table.ceremony)).decode()
+        b64encode(signature_of("user2", ceremony_ui.ceremony)).decode()
     )
-    table.page.replies.paste()
-    table.settle()
-    assert approvers(table.ceremony) == ["user2"]
+    ceremony_ui.page.replies.paste()
+    ceremony_ui.settle()
+    assert approvers(ceremony_ui.ceremony) == ["user2"]
 
 
-def test_wrong_signatures_are_explained_and_not_counted(table):
-    good = signature_of("user2", table.ceremony)
-    table.add(("a.json", entry(good, name="user3")))
-    assert checks(table.ceremony) == ["M11"]
-    table.add(
-        ("b.json", entry(signature_of("user3", table.ceremony), "user3", "admin")),
+def test_wrong_signatures_are_explained_and_not_counted(ceremony_ui):
+    good = signature_of("user2", ceremony_ui.ceremony)
+    ceremony_ui.add(("a.json", entry(good, name="user3")))
+    assert checks(ceremony_ui.ceremony) == ["M11"]
+    ceremony_ui.add(
+        ("b.json", entry(signature_of("user3", ceremony_ui.ceremony), "user3", "admin")),
         ("c.bin", key_of("user1").sign(bytes(32))),
         ("d.bin", NOISE),
-        ("user1.sig", signature_of("stranger", table.ceremony)),
+        ("user1.sig", signature_of("stranger", ceremony_ui.ceremony)),
     )
-    assert (approvers(table.ceremony), checks(table.ceremony)) == (
+    assert (approvers(ceremony_ui.ceremony), checks(ceremony_ui.ceremony)) == (
         [],
         ["M11", "M10", "M12", "M14"],
     )
-    assert any("d.bin: This signature does not count" in it for it in alarms(table))
+    assert any("d.bin: This signature does not count" in it for it in alarms(ceremony_ui))
 
 
 @pytest.mark.long
-def test_watched_folder_warns_only_about_signatures_meant_for_this_token(table):
-    folder, earlier = table.hand_out().parent, key_of("user2").sign(bytes(32))
+def test_watched_folder_warns_only_about_signatures_meant_for_this_token(ceremony_ui):
+    folder, earlier = ceremony_ui.hand_out().parent, key_of("user2").sign(bytes(32))
     unrelated = {"a.bin": NOISE, "payment.sig": b64encode(NOISE), "user2.sig": earlier}
     for name, data in {**unrelated, "old.json": entry(earlier)}.items():
         (folder / name).write_bytes(data)
-    table.look()
-    assert (checks(table.ceremony), alarms(table)) == ([], [])
-    assert "Not for this token: old.json, user2.sig" in table.happened
-    hashed_twice = key_of("user3").sign(sha256(table.ceremony.token.digest).digest())
+    ceremony_ui.look()
+    assert (checks(ceremony_ui.ceremony), alarms(ceremony_ui)) == ([], [])
+    assert "Not for this token: old.json, user2.sig" in ceremony_ui.happened
+    hashed_twice = key_of("user3").sign(sha256(ceremony_ui.ceremony.token.digest).digest())
     (folder / "x.bin").write_bytes(hashed_twice)
-    (folder / "user1.sig").write_bytes(signature_of("stranger", table.ceremony))
-    table.look()
-    assert (checks(table.ceremony), len(alarms(table))) == (["M13"], 2)
+    (folder / "user1.sig").write_bytes(signature_of("stranger", ceremony_ui.ceremony))
+    ceremony_ui.look()
+    assert (checks(ceremony_ui.ceremony), len(alarms(ceremony_ui))) == (["M13"], 2)
 
 
 @pytest.mark.long
@@ -201,26 +201,26 @@ def approve_without_sheets(table):
 
 
 @pytest.mark.long
-def test_missing_sheet_is_a_note_until_the_user_has_returned_one(table):
-    approve_without_sheets(table)
-    assert token_only_marks(table) == {"user2": "good", "user3": "good"}
-    table.add(("user2.sheet.json", approved_sheet(table.ceremony.sheet, "user2")))
-    table.stage.press(table.page.view.act)
-    table.settle()
-    assert isinstance(table.ceremony.stage, Executed)
-    table.ask_to_sign("second.json", b"{}")
-    approve_without_sheets(table)
-    table.stage.press(table.page.view.act)
-    dialog = table.stage.dialog(ConfirmExecutionDialog)
+def test_missing_sheet_is_a_note_until_the_user_has_returned_one(ceremony_ui):
+    approve_without_sheets(ceremony_ui)
+    assert token_only_marks(ceremony_ui) == {"user2": "good", "user3": "good"}
+    ceremony_ui.add(("user2.sheet.json", approved_sheet(ceremony_ui.ceremony.sheet, "user2")))
+    ceremony_ui.stage.press(ceremony_ui.page.view.act)
+    ceremony_ui.settle()
+    assert isinstance(ceremony_ui.ceremony.stage, Executed)
+    ceremony_ui.ask_to_sign("second.json", b"{}")
+    approve_without_sheets(ceremony_ui)
+    ceremony_ui.stage.press(ceremony_ui.page.view.act)
+    dialog = ceremony_ui.stage.dialog(ConfirmExecutionDialog)
     assert "but not the sheet: user2." in visible_text(dialog)
     assert "no record of a sheet from user3." in visible_text(dialog)
 
 
 @pytest.mark.long
-def test_missing_sheet_is_a_warning_if_the_user_has_accepted_a_request(table):
-    table.stage.journal.record(Act.REVIEW_REPLY_ADDED, accepted_by=("user3",))
-    approve_without_sheets(table)
-    assert token_only_marks(table) == {"user2": "good", "user3": "doubt"}
+def test_missing_sheet_is_a_warning_if_the_user_has_accepted_a_request(ceremony_ui):
+    ceremony_ui.stage.journal.record(Act.REVIEW_REPLY_ADDED, accepted_by=("user3",))
+    approve_without_sheets(ceremony_ui)
+    assert token_only_marks(ceremony_ui) == {"user2": "good", "user3": "doubt"}
 
 
 @pytest.mark.long
@@ -250,18 +250,18 @@ MISTAKES = {
 
 @pytest.mark.long
 @pytest.mark.parametrize("way", ["added", "watched"])
-def test_each_unusable_signature_gets_one_warning_with_the_reason(table, way):
-    folder, good = table.hand_out().parent, signature_of("user2", table.ceremony)
+def test_each_unusable_signature_gets_one_warning_with_the_reason(ceremony_ui, way):
+    folder, good = ceremony_ui.hand_out().parent, signature_of("user2", ceremony_ui.ceremony)
     for number, (name, (mistake, reason)) in enumerate(MISTAKES.items(), 1):
-        data = mistake(good, table.ceremony)
+        data = mistake(good, ceremony_ui.ceremony)
         if way == "added":
-            table.add((name, data))
+            ceremony_ui.add((name, data))
         else:
             (folder / name).write_bytes(data)
-            table.look()
-        assert len(alarms(table)) == number
-        assert any(it.startswith(name) and reason in it for it in alarms(table))
-    assert approvers(table.ceremony) == []
+            ceremony_ui.look()
+        assert len(alarms(ceremony_ui)) == number
+        assert any(it.startswith(name) and reason in it for it in alarms(ceremony_ui))
+    assert approvers(ceremony_ui.ceremony) == []
 
 
 @pytest.mark.long
@@ -318,10 +318,12 @@ def test_one_file_of_entries_counts_for_every_token_of_a_batch(coordinator_ui):
 
 
 @pytest.mark.long
-def test_damaged_sheet_makes_every_missing_sheet_a_warning(table):
-    approve_without_sheets(table)
-    table.add(("user2.signed.sheet.json", approved_sheet(table.ceremony.sheet, "user2")[:-40]))
-    assert token_only_marks(table) == {"user2": "doubt", "user3": "doubt"}
+def test_damaged_sheet_makes_every_missing_sheet_a_warning(ceremony_ui):
+    approve_without_sheets(ceremony_ui)
+    ceremony_ui.add(
+        ("user2.signed.sheet.json", approved_sheet(ceremony_ui.ceremony.sheet, "user2")[:-40])
+    )
+    assert token_only_marks(ceremony_ui) == {"user2": "doubt", "user3": "doubt"}
 
 
 @pytest.mark.long

@@ -28,7 +28,7 @@ pytestmark = pytest.mark.long
 
 
 @pytest.fixture
-def table(logged_in_ui):
+def ceremony_ui(logged_in_ui):
     table = CeremonyDriver(logged_in_ui)
     table.ask_to_sign()
     return table
@@ -70,103 +70,109 @@ def renew(table):
     table.press(table.page.outcome.again)
 
 
-def test_token_is_not_sent_by_showing_its_qr_code_but_by_a_reply(table):
-    table.page.collecting.show_code()
-    table.stage.dialog(ShowCodeDialog).reject()
-    assert status(table).next_action is NextAction.SEND
-    assert "not been copied" in visible_text(table.page.view)
-    assert "No reply" not in visible_text(table.page.view)
-    table.add(*approval(table.ceremony, "user2"))
-    assert status(table).next_action is NextAction.ADD_REPLIES
-    renew(table)
-    assert status(table).next_action is NextAction.SEND
+def test_token_is_not_sent_by_showing_its_qr_code_but_by_a_reply(ceremony_ui):
+    ceremony_ui.page.collecting.show_code()
+    ceremony_ui.stage.dialog(ShowCodeDialog).reject()
+    assert status(ceremony_ui).next_action is NextAction.SEND
+    assert "not been copied" in visible_text(ceremony_ui.page.view)
+    assert "No reply" not in visible_text(ceremony_ui.page.view)
+    ceremony_ui.add(*approval(ceremony_ui.ceremony, "user2"))
+    assert status(ceremony_ui).next_action is NextAction.ADD_REPLIES
+    renew(ceremony_ui)
+    assert status(ceremony_ui).next_action is NextAction.SEND
 
 
-def test_token_is_sent_if_the_journal_has_a_copy(table):
-    send_tokens([table.ceremony], table.stage.stick, table.stage.journal)
-    table.look()
-    assert table.headline == "0 of 2 approvals"
+def test_token_is_sent_if_the_journal_has_a_copy(ceremony_ui):
+    send_tokens([ceremony_ui.ceremony], ceremony_ui.stage.stick, ceremony_ui.stage.journal)
+    ceremony_ui.look()
+    assert ceremony_ui.headline == "0 of 2 approvals"
 
 
 @pytest.mark.parametrize("form", ["signature", "entry", "files"])
 @pytest.mark.parametrize("way", ["added", "watched"])
 def test_approval_of_the_previous_token_is_in_its_row_until_the_user_signs_again(
-    table, form, way
+    ceremony_ui, form, way
 ):
-    signature = signature_of("user3", table.ceremony)
+    signature = signature_of("user3", ceremony_ui.ceremony)
     files = {
         "signature": [("late.bin", signature)],
         "entry": [("late.json", entry(signature, "user3"))],
-        "files": approval(table.ceremony, "user3"),
+        "files": approval(ceremony_ui.ceremony, "user3"),
     }[form]
-    folder = table.hand_out().parent
-    renew(table)
+    folder = ceremony_ui.hand_out().parent
+    renew(ceremony_ui)
     if way == "added":
-        table.add(*files)
+        ceremony_ui.add(*files)
     else:
         for name, data in files:
             (folder / name).write_bytes(data)
-        table.look()
-    assert visible_text(table.page.view).count("Signed the previous token") == 1
-    assert (row(table, "user3"), problems(table)) == ("Signed the previous token", [])
-    approve(table)
-    assert row(table, "user3").startswith("Approved")
-    assert problems(table) == []
-    assert status(table).next_action is NextAction.EXECUTE
+        ceremony_ui.look()
+    assert visible_text(ceremony_ui.page.view).count("Signed the previous token") == 1
+    assert (row(ceremony_ui, "user3"), problems(ceremony_ui)) == (
+        "Signed the previous token",
+        [],
+    )
+    approve(ceremony_ui)
+    assert row(ceremony_ui, "user3").startswith("Approved")
+    assert problems(ceremony_ui) == []
+    assert status(ceremony_ui).next_action is NextAction.EXECUTE
 
 
-def test_previous_token_is_not_attributed_by_a_claimed_name(table):
-    forged = entry(signature_of("stranger", table.ceremony), "user3")
-    renew(table)
-    table.add(("user3.json", forged))
-    assert row(table, "user3") == "Not accepted"
+def test_previous_token_is_not_attributed_by_a_claimed_name(ceremony_ui):
+    forged = entry(signature_of("stranger", ceremony_ui.ceremony), "user3")
+    renew(ceremony_ui)
+    ceremony_ui.add(("user3.json", forged))
+    assert row(ceremony_ui, "user3") == "Not accepted"
 
 
-def test_mistakes_end_when_their_signers_approve(table):
-    ceremony = table.ceremony
-    table.add(
+def test_mistakes_end_when_their_signers_approve(ceremony_ui):
+    ceremony = ceremony_ui.ceremony
+    ceremony_ui.add(
         ("whole.bin", key_of("user2").sign(sha256(ceremony.original).digest())),
         ("twice.bin", key_of("user3").sign(sha256(ceremony.token.digest).digest())),
         ("user3.sig", signature_of("user3", ceremony)[:200]),
     )
-    table.add(("token.json", ceremony.original))
-    assert (row(table, "user2"), row(table, "user3")) == ("Not accepted", "Not accepted")
-    assert len(problems(table)) == 2
-    approve(table)
-    assert problems(table) == []
+    ceremony_ui.add(("token.json", ceremony.original))
+    assert (row(ceremony_ui, "user2"), row(ceremony_ui, "user3")) == (
+        "Not accepted",
+        "Not accepted",
+    )
+    assert len(problems(ceremony_ui)) == 2
+    approve(ceremony_ui)
+    assert problems(ceremony_ui) == []
 
 
-def test_unreadable_rejection_outlasts_a_new_token_and_approvals_until_it_is_read(table):
-    name, data = rejected(table.ceremony.token)
-    table.add((name, data[:50]))
-    renew(table)
-    approve(table)
-    (problem,) = problems(table)
+def test_unreadable_rejection_outlasts_a_new_token_and_approvals_until_it_is_read(ceremony_ui):
+    name, data = rejected(ceremony_ui.ceremony.token)
+    ceremony_ui.add((name, data[:50]))
+    renew(ceremony_ui)
+    approve(ceremony_ui)
+    (problem,) = problems(ceremony_ui)
     assert "It may be a rejection" in problem
-    table.add((name, data))
-    assert (row(table, "user1"), problems(table)) == ("Rejected", [])
-    assert status(table).people[0].check_id == "M28"
-    assert visible_text(table.page.view).count(REASON) == 1
-    assert status(table).next_action is NextAction.NONE
+    ceremony_ui.add((name, data))
+    assert (row(ceremony_ui, "user1"), problems(ceremony_ui)) == ("Rejected", [])
+    assert status(ceremony_ui).people[0].check_id == "M28"
+    assert visible_text(ceremony_ui.page.view).count(REASON) == 1
+    assert status(ceremony_ui).next_action is NextAction.NONE
 
 
-def test_unreadable_text_outlasts_other_pasted_text_and_the_execution(table):
-    table.add(("Pasted text", b"{"))
-    table.add(("Pasted text", approved(table.ceremony.original, "user2", "user3")))
-    table.act()
-    assert table.headline == "Signed and verified"
-    assert problems(table)[0].startswith("Pasted text")
+def test_unreadable_text_outlasts_other_pasted_text_and_the_execution(ceremony_ui):
+    ceremony_ui.add(("Pasted text", b"{"))
+    ceremony_ui.add(("Pasted text", approved(ceremony_ui.ceremony.original, "user2", "user3")))
+    ceremony_ui.act()
+    assert ceremony_ui.headline == "Signed and verified"
+    assert problems(ceremony_ui)[0].startswith("Pasted text")
 
 
-def test_unverified_rejection_outlasts_approvals_and_a_new_token(table):
-    table.add(rejected(table.ceremony.token, signer="stranger"))
-    approve(table)
-    (problem,) = problems(table)
+def test_unverified_rejection_outlasts_approvals_and_a_new_token(ceremony_ui):
+    ceremony_ui.add(rejected(ceremony_ui.ceremony.token, signer="stranger"))
+    approve(ceremony_ui)
+    (problem,) = problems(ceremony_ui)
     assert "cannot be verified" in problem
-    assert status(table).problems[0].may_be_rejection
-    renew(table)
-    assert problems(table) == [problem]
-    assert status(table).problems[0].may_be_rejection
+    assert status(ceremony_ui).problems[0].may_be_rejection
+    renew(ceremony_ui)
+    assert problems(ceremony_ui) == [problem]
+    assert status(ceremony_ui).problems[0].may_be_rejection
 
 
 def test_batch_names_a_late_signer_until_they_sign_again(coordinator_ui):
@@ -283,26 +289,30 @@ def test_acceptance_ends_only_the_warning_about_its_senders_acceptance(coordinat
 
 
 @pytest.mark.parametrize("is_own_copy", [False, True])
-def test_unsigned_reply_stays_while_approvals_are_missing(table, is_own_copy):
-    table.add(table.hand_out().parent if is_own_copy else ("a.json", table.ceremony.original))
-    table.add(*approval(table.ceremony, "user2"))
-    assert len(problems(table)) == (0 if is_own_copy else 1)
-    table.add(*approval(table.ceremony, "user3"))
-    assert problems(table) == []
+def test_unsigned_reply_stays_while_approvals_are_missing(ceremony_ui, is_own_copy):
+    ceremony_ui.add(
+        ceremony_ui.hand_out().parent
+        if is_own_copy
+        else ("a.json", ceremony_ui.ceremony.original)
+    )
+    ceremony_ui.add(*approval(ceremony_ui.ceremony, "user2"))
+    assert len(problems(ceremony_ui)) == (0 if is_own_copy else 1)
+    ceremony_ui.add(*approval(ceremony_ui.ceremony, "user3"))
+    assert problems(ceremony_ui) == []
 
 
-def test_sent_files_are_not_unsigned_replies_if_selected_in_their_folder(table):
-    sent = table.hand_out().parent.glob("*-token-1*.json")
-    table.add(*sent, *approval(table.ceremony, "user2"))
-    assert problems(table) == []
+def test_sent_files_are_not_unsigned_replies_if_selected_in_their_folder(ceremony_ui):
+    sent = ceremony_ui.hand_out().parent.glob("*-token-1*.json")
+    ceremony_ui.add(*sent, *approval(ceremony_ui.ceremony, "user2"))
+    assert problems(ceremony_ui) == []
 
 
-def test_unsigned_reply_with_a_numbered_name_in_a_folder_stays(table):
-    folder = table.hand_out().parent
-    (folder / "token.user3.signed-2.json").write_bytes(table.ceremony.original)
-    table.add(folder)
-    table.add(*approval(table.ceremony, "user2"))
-    (problem,) = problems(table)
+def test_unsigned_reply_with_a_numbered_name_in_a_folder_stays(ceremony_ui):
+    folder = ceremony_ui.hand_out().parent
+    (folder / "token.user3.signed-2.json").write_bytes(ceremony_ui.ceremony.original)
+    ceremony_ui.add(folder)
+    ceremony_ui.add(*approval(ceremony_ui.ceremony, "user2"))
+    (problem,) = problems(ceremony_ui)
     assert "signed-2" in problem
 
 
@@ -317,10 +327,10 @@ def test_payload_is_recognised_by_its_content_and_is_not_a_problem(coordinator_u
     assert len(problems(window)) == 1
 
 
-def test_missing_file_outlasts_a_new_token_as_a_possible_rejection(table):
-    table.add(table.stage.stick / "missing.json")
-    renew(table)
-    (problem,) = status(table).problems
+def test_missing_file_outlasts_a_new_token_as_a_possible_rejection(ceremony_ui):
+    ceremony_ui.add(ceremony_ui.stage.stick / "missing.json")
+    renew(ceremony_ui)
+    (problem,) = status(ceremony_ui).problems
     assert str(problem.words).startswith("missing.json")
     assert problem.may_be_rejection
 
@@ -328,14 +338,16 @@ def test_missing_file_outlasts_a_new_token_as_a_possible_rejection(table):
 @pytest.mark.parametrize(
     ("count", "summary"), [(100, []), (102, ["More findings like these: 2."])]
 )
-def test_only_the_first_hundred_findings_of_a_check_are_problems(table, count, summary):
-    token = table.ceremony.token
+def test_only_the_first_hundred_findings_of_a_check_are_problems(ceremony_ui, count, summary):
+    token = ceremony_ui.ceremony.token
     stranger = Approval("guest", "crypto-user", bytes(256))
     signed = dump(token.with_approval(stranger))
-    table.add(*((f"{at:03}.json", signed) for at in range(count)), ("z.json", dump(token)))
-    listed = problems(table)
+    ceremony_ui.add(
+        *((f"{at:03}.json", signed) for at in range(count)), ("z.json", dump(token))
+    )
+    listed = problems(ceremony_ui)
     assert [text[:8] for text in listed[:100]] == [f"{at:03}.json" for at in range(100)]
     assert listed[100:-1] == summary
     assert listed[-1].startswith("z.json: This file is not signed")
-    log = table.page.board.event_log(table.ceremony.id)
+    log = ceremony_ui.page.board.event_log(ceremony_ui.ceremony.id)
     assert sum(event.check_id == "M8" for event in log.entries) == count
