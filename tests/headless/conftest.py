@@ -15,7 +15,7 @@ def console(tmp_path):
 
 
 @pytest.fixture
-def keyed(console):
+def keyed_console(console):
     console.make_key()
     return console
 

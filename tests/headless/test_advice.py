@@ -60,31 +60,38 @@ def test_import_says_that_only_a_file_without_a_passphrase_is_exposed(
 
 
 @pytest.mark.parametrize("has_sheet", [True, False])
-def test_deletion_mentions_the_history_only_if_there_is_any(keyed, laid, token_file, has_sheet):
-    sign(keyed, laid if has_sheet else token_file)
-    ended = keyed.run("keys", "delete", "mine", "--confirm", "mine")
+def test_deletion_mentions_the_history_only_if_there_is_any(
+    keyed_console, laid, token_file, has_sheet
+):
+    sign(keyed_console, laid if has_sheet else token_file)
+    ended = keyed_console.run("keys", "delete", "mine", "--confirm", "mine")
     assert ended.out == "Deleted the key mine.\n"
     assert ("load a baseline" in ended.err) == has_sheet
 
 
 def test_key_backup_is_neither_requested_again_nor_assumed_to_exist(
-    keyed, token_file, key_list
+    keyed_console, token_file, key_list
 ):
     backup = token_file.with_name("backup.json")
-    keyed.run("keys", "backup", "mine", "--out", backup, typed=[PASSPHRASE])
-    ended = keyed.run("tally", token_file, backup, "--roster", key_list, "--need", 2, "--json")
+    keyed_console.run("keys", "backup", "mine", "--out", backup, typed=[PASSPHRASE])
+    ended = keyed_console.run(
+        "tally", token_file, backup, "--roster", key_list, "--need", 2, "--json"
+    )
     assert "Ask for the signed token instead" in ended.out
-    assert "Check that you still have it" in keyed.run("keys", "delete", "mine").err
+    assert "Check that you still have it" in keyed_console.run("keys", "delete", "mine").err
 
 
-def test_renamed_key_file_works_again_under_the_advised_name(keyed, token_file):
-    (path,) = keyed.home.rglob("mine.key.json")
+def test_renamed_key_file_works_again_under_the_advised_name(keyed_console, token_file):
+    (path,) = keyed_console.home.rglob("mine.key.json")
     renamed = path.rename(path.with_name("other.key.json"))
-    assert str(path) in keyed.run("keys", "list").err
-    assert str(path) in keyed.run("keys", "export-public", "other").err
-    assert "Rename it" in keyed.run("reject", token_file, *SIGNER, "--reason", "Not mine").err
+    assert str(path) in keyed_console.run("keys", "list").err
+    assert str(path) in keyed_console.run("keys", "export-public", "other").err
+    assert (
+        "Rename it"
+        in keyed_console.run("reject", token_file, *SIGNER, "--reason", "Not mine").err
+    )
     renamed.rename(path)
-    sign(keyed, token_file)
+    sign(keyed_console, token_file)
 
 
 @pytest.mark.parametrize(
@@ -125,17 +132,19 @@ def test_only_a_name_outside_the_roster_may_be_mistyped(
 
 
 @pytest.mark.parametrize("is_approved", [True, False])
-def test_rejection_warns_only_after_an_approval(keyed, laid, is_approved):
+def test_rejection_warns_only_after_an_approval(keyed_console, laid, is_approved):
     if is_approved:
-        sign(keyed, laid)
-    ended = keyed.run("reject", laid, *SIGNER, "--reason", "A wrong payee", typed=[PASSPHRASE])
+        sign(keyed_console, laid)
+    ended = keyed_console.run(
+        "reject", laid, *SIGNER, "--reason", "A wrong payee", typed=[PASSPHRASE]
+    )
     assert ended.code == DONE
     assert ("still send the rejection" in ended.err) == is_approved
 
 
-def test_signed_login_token_is_only_for_the_own_login(keyed, token_file):
+def test_signed_login_token_is_only_for_the_own_login(keyed_console, token_file):
     token_file.write_bytes(a_file(a_login_token()))
-    assert "only for a login that you started" in sign(keyed, token_file).err
+    assert "only for a login that you started" in sign(keyed_console, token_file).err
 
 
 @pytest.mark.parametrize(

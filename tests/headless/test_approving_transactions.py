@@ -74,26 +74,26 @@ def test_inspect_reports_no_payments_if_the_payload_is_missing(console, paths):
     assert console.run("inspect", paths[0]).out.startswith("STOPS AND WARNINGS\n  X1  stop")
 
 
-def test_inspect_uses_the_history_of_payees_and_keys(keyed, paths, out, tmp_path):
-    assert sign(keyed, paths[0], out).code == DONE
+def test_inspect_uses_the_history_of_payees_and_keys(keyed_console, paths, out, tmp_path):
+    assert sign(keyed_console, paths[0], out).code == DONE
     (second,) = Transaction(attempt=1).write(tmp_path / "second")
-    assert keyed.run("inspect", second, "--json").json["verdict"] == "good"
-    result = keyed.run("inspect", write_token(out.parent), "--json").json
+    assert keyed_console.run("inspect", second, "--json").json["verdict"] == "good"
+    result = keyed_console.run("inspect", write_token(out.parent), "--json").json
     assert result["transaction"] is None
     assert [check["id"] for check in result["checks"] if check["verdict"] == "stop"] == ["X14"]
 
 
 def test_sign_command_signs_all_tokens_with_one_passphrase_and_overwrites_nothing(
-    keyed, paths, out
+    keyed_console, paths, out
 ):
     (existing := out.with_name(f"{paths[0].stem}.user1.signed.json")).write_text("keep")
-    result = sign(keyed, paths[1], out)
-    assert (result.code, len(keyed.asked), existing.read_text()) == (DONE, 1, "keep")
+    result = sign(keyed_console, paths[1], out)
+    assert (result.code, len(keyed_console.asked), existing.read_text()) == (DONE, 1, "keep")
     saved = set(out.parent.iterdir()) - {existing}
     assert [str(path) in result.out for path in saved] == [True] * 6
     tokens = [parse(path.read_bytes()) for path in saved if ".sheet" not in path.name]
     assert {token.digest for token in tokens} == {THREE.token(n).digest for n in (1, 2, 3)}
-    assert (sign(keyed, paths[1], out).code, keyed.asked) == (FILE, [])
+    assert (sign(keyed_console, paths[1], out).code, keyed_console.asked) == (FILE, [])
 
 
 @pytest.mark.long
@@ -107,40 +107,53 @@ def test_sign_command_signs_all_tokens_with_one_passphrase_and_overwrites_nothin
         ("token_digest", 2, REFUSED, "does not cover"),
     ],
 )
-def test_expect_option_must_cover_every_token(keyed, paths, out, field, count, code, message):
-    shown = keyed.run("inspect", paths[2], "--json").json["transaction"]
+def test_expect_option_must_cover_every_token(
+    keyed_console, paths, out, field, count, code, message
+):
+    shown = keyed_console.run("inspect", paths[2], "--json").json["transaction"]
     digests = [{**shown, **token}[field] for token in shown["tokens"][:count]]
-    result = sign(keyed, paths[0], out, *(f"--expect={digest}" for digest in digests))
-    assert (result.code, bool(keyed.asked)) == (code, code == DONE)
+    result = sign(keyed_console, paths[0], out, *(f"--expect={digest}" for digest in digests))
+    assert (result.code, bool(keyed_console.asked)) == (code, code == DONE)
     assert message in " ".join(result.err.split())
     assert bool(result.err) is bool(message)
 
 
-def test_expect_option_detects_that_another_token_was_replaced(keyed, paths, out):
-    combined = keyed.run("inspect", paths[0], "--json").json["transaction"]["combined_digest"]
+def test_expect_option_detects_that_another_token_was_replaced(keyed_console, paths, out):
+    combined = keyed_console.run("inspect", paths[0], "--json").json["transaction"][
+        "combined_digest"
+    ]
     paths[2].unlink()
     Transaction(THREE.payload, attempt=1).write_part(paths[2].parent, 3)
-    assert sign(keyed, paths[0], out, "--expect", combined).code == REFUSED
+    assert sign(keyed_console, paths[0], out, "--expect", combined).code == REFUSED
 
 
 @pytest.mark.long
-def test_transaction_and_its_approvals_make_round_trip_as_qr_codes(keyed, paths, out, tmp_path):
+def test_transaction_and_its_approvals_make_round_trip_as_qr_codes(
+    keyed_console, paths, out, tmp_path
+):
     pictures, returned = tmp_path / "pictures", tmp_path / "returned"
     pictures.mkdir()
     returned.mkdir()
 
     def transfer(file, folder, show=(), read=()):
-        shown = keyed.run("code", "show", file, *show, "--out", pictures, "--json").json
-        return keyed.run("code", "read", *shown["files"], *read, "--out", folder, "--json").json
+        shown = keyed_console.run("code", "show", file, *show, "--out", pictures, "--json").json
+        return keyed_console.run(
+            "code", "read", *shown["files"], *read, "--out", folder, "--json"
+        ).json
 
     assert len(transfer(paths[1], out.parent)["files"]) == 7
-    assert sign(keyed, out.with_name(paths[0].name), out).code == DONE
+    assert sign(keyed_console, out.with_name(paths[0].name), out).code == DONE
     files = transfer(out, returned, ["--answer"], ["--token", paths[2]])["files"]
     assert len(files) == 6
-    keyed.run("keys", "export-public", "mine", "--out", tmp_path / "user1.pem")
+    keyed_console.run("keys", "export-public", "mine", "--out", tmp_path / "user1.pem")
     (roster := tmp_path / "roster.json").write_text('{"user1": "user1.pem"}')
     for path in paths:
         options = ("--roster", roster, "--need", 1, "--out", tmp_path / path.name)
-        assert keyed.run("merge", path, *returned.glob(f"{path.stem}.*"), *options).code == DONE
+        assert (
+            keyed_console.run("merge", path, *returned.glob(f"{path.stem}.*"), *options).code
+            == DONE
+        )
     out.with_name(f"{paths[2].stem}.user1.signed.json").unlink()
-    assert "has only 2 that user1 signed" in keyed.run("code", "show", out, "--answer").err
+    assert (
+        "has only 2 that user1 signed" in keyed_console.run("code", "show", out, "--answer").err
+    )

@@ -29,14 +29,14 @@ def folders(tmp_path):
     return paths
 
 
-def test_token_and_approval_make_round_trip_as_qr_code_images(keyed, folders, tmp_path):
+def test_token_and_approval_make_round_trip_as_qr_code_images(keyed_console, folders, tmp_path):
     here, remote, pictures = folders
     token = write_token(here)
     sheet = here / "request.sheet.json"
     files = (token, sheet, token.with_name(SALARIES))
 
     def run(*args, typed=()):
-        ended = keyed.run(*args, typed=typed)
+        ended = keyed_console.run(*args, typed=typed)
         assert ended.code == DONE, ended.err
         return ended
 

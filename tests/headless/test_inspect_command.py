@@ -131,13 +131,14 @@ def test_approvals_are_listed_with_claimed_roles(inspect):
 
 
 def test_own_signature_is_identified_and_others_are_reported_as_unverified(
-    keyed, inspect, token_file
+    keyed_console, inspect, token_file
 ):
     signed = token_file.with_name("signed.json")
     who = ("--key", "mine", "--as", "user1", "--role", "crypto-user")
-    keyed.run("sign", token_file, *who, "--out", signed, typed=["lamp orbit cactus"])
+    keyed_console.run("sign", token_file, *who, "--out", signed, typed=["lamp orbit cactus"])
     messages = {
-        f["id"]: f["words"] for f in keyed.run("inspect", "--json", signed).json["checks"]
+        f["id"]: f["words"]
+        for f in keyed_console.run("inspect", "--json", signed).json["checks"]
     }
     assert "your own key mine" in messages["T11"]
     login = a_login_token(signatures=[a_signature(), a_signature("b")])

@@ -93,29 +93,34 @@ def test_commands_handle_empty_key_store(console):
     assert console.asked == []
 
 
-def test_list_shows_backup_time_and_damaged_files(keyed, tmp_path):
-    assert "none recorded" in keyed.run("keys", "list").out
-    assert listed(keyed)[0]["backed_up_at"] is None
-    keyed.run("keys", "backup", "mine", "--out", tmp_path / "b.json", typed=[PASSPHRASE])
-    moment = listed(keyed)[0]["backed_up_at"]
-    assert f"Backed up {moment}" in keyed.run("keys", "list").out
-    (keyed.places.keys_folder / "broken.key.json").write_text("{}")
-    keyed.places.journal_file.unlink()
-    keyed.places.journal_file.mkdir()
-    shown, report = keyed.run("keys", "list"), keyed.run("keys", "list", "--json").json
+def test_list_shows_backup_time_and_damaged_files(keyed_console, tmp_path):
+    assert "none recorded" in keyed_console.run("keys", "list").out
+    assert listed(keyed_console)[0]["backed_up_at"] is None
+    keyed_console.run(
+        "keys", "backup", "mine", "--out", tmp_path / "b.json", typed=[PASSPHRASE]
+    )
+    moment = listed(keyed_console)[0]["backed_up_at"]
+    assert f"Backed up {moment}" in keyed_console.run("keys", "list").out
+    (keyed_console.places.keys_folder / "broken.key.json").write_text("{}")
+    keyed_console.places.journal_file.unlink()
+    keyed_console.places.journal_file.mkdir()
+    shown, report = (
+        keyed_console.run("keys", "list"),
+        keyed_console.run("keys", "list", "--json").json,
+    )
     assert shown.code == DONE
     assert all(text in shown.out for text in ("Key: mine", "none recorded"))
     assert "broken.key.json" in shown.err
     assert [problem["file"] for problem in report["troubles"]] == ["broken.key.json"]
 
 
-def test_export_public_writes_to_stdout_or_new_file(keyed, tmp_path):
+def test_export_public_writes_to_stdout_or_new_file(keyed_console, tmp_path):
     export = ("keys", "export-public", "mine")
-    shown, path = keyed.run(*export).out, tmp_path / "mine.pem"
+    shown, path = keyed_console.run(*export).out, tmp_path / "mine.pem"
     assert shown.startswith("-----BEGIN PUBLIC KEY-----\n")
-    assert [keyed.run(*export, "--out", path).code for _ in range(2)] == [DONE, FILE]
+    assert [keyed_console.run(*export, "--out", path).code for _ in range(2)] == [DONE, FILE]
     assert path.read_text() == shown
-    assert "public_key_exported" in keyed.acts()
+    assert "public_key_exported" in keyed_console.acts()
 
 
 def test_import_accepts_openssl_key_and_leaves_file_unchanged(console, pem_file):
@@ -187,21 +192,23 @@ def test_import_rejects_invalid_key_file_before_prompting(console, tmp_path):
         assert (ended.code, console.asked) == (FILE if content is None else LOCKED, [])
 
 
-def test_passwd_changes_passphrase(keyed):
+def test_passwd_changes_passphrase(keyed_console):
     change, new = ("keys", "passwd", "mine"), [OTHER_PASSPHRASE] * 2
-    assert keyed.run(*change, typed=[OTHER_PASSPHRASE, *new]).code == LOCKED
-    assert can_unlock(keyed, "mine", PASSPHRASE)
-    assert keyed.run(*change, typed=[PASSPHRASE, *new]).code == DONE
-    assert not can_unlock(keyed, "mine", PASSPHRASE)
+    assert keyed_console.run(*change, typed=[OTHER_PASSPHRASE, *new]).code == LOCKED
+    assert can_unlock(keyed_console, "mine", PASSPHRASE)
+    assert keyed_console.run(*change, typed=[PASSPHRASE, *new]).code == DONE
+    assert not can_unlock(keyed_console, "mine", PASSPHRASE)
     with piped(OTHER_PASSPHRASE, PASSPHRASE) as descriptor:  # the old passphrase is read first
         more = ("--new-passphrase-fd", descriptor, "--passphrase-fd", descriptor)
-        assert keyed.run(*change, *more).code == DONE
-    assert can_unlock(keyed, "mine", PASSPHRASE)
+        assert keyed_console.run(*change, *more).code == DONE
+    assert can_unlock(keyed_console, "mine", PASSPHRASE)
 
 
-def test_backup_can_be_restored_on_another_computer_with_its_recovery_code(keyed, tmp_path):
-    other, backup = type(keyed)(tmp_path / "elsewhere"), tmp_path / "backup.json"
-    shown = keyed.run("keys", "backup", "mine", "--out", backup, typed=[PASSPHRASE])
+def test_backup_can_be_restored_on_another_computer_with_its_recovery_code(
+    keyed_console, tmp_path
+):
+    other, backup = type(keyed_console)(tmp_path / "elsewhere"), tmp_path / "backup.json"
+    shown = keyed_console.run("keys", "backup", "mine", "--out", backup, typed=[PASSPHRASE])
     (code,) = CODE.findall(shown.out)
     assert (shown.out.count(code), code in shown.err) == (1, False)
     for content in everything_below(tmp_path).values():
@@ -214,10 +221,10 @@ def test_backup_can_be_restored_on_another_computer_with_its_recovery_code(keyed
     assert "backup restore" in restored.err
     assert "the restore is refused" in restored.err
     assert "rejections" not in restored.out
-    mine = keyed.run("keys", "export-public", "mine").out
+    mine = keyed_console.run("keys", "export-public", "mine").out
     assert other.run("keys", "export-public", "mine").out == mine
 
-    keyed.asked.clear()
+    keyed_console.asked.clear()
     with piped(code, PASSPHRASE) as descriptor:  # non-interactive, under another name
         more = (
             "--passphrase-only",
@@ -226,47 +233,56 @@ def test_backup_can_be_restored_on_another_computer_with_its_recovery_code(keyed
             "--passphrase-fd",
             descriptor,
         )
-        restored = keyed.run("keys", "restore", backup, "--name", "spare", *more)
-    assert (restored.code, keyed.asked) == (DONE, []), restored.err
+        restored = keyed_console.run("keys", "restore", backup, "--name", "spare", *more)
+    assert (restored.code, keyed_console.asked) == (DONE, []), restored.err
     assert "rejections" not in restored.err  # This computer has its records.
-    assert keyed.run("keys", "export-public", "spare").out == mine
-    taken = keyed.run("keys", "restore", backup, "--passphrase-only", typed=typed)
-    assert (taken.code, keyed.asked) == (LOCKED, [])
-    again = keyed.run("keys", "backup", "mine", "--out", backup, typed=[PASSPHRASE])
-    assert (again.code, keyed.asked) == (FILE, [])
+    assert keyed_console.run("keys", "export-public", "spare").out == mine
+    taken = keyed_console.run("keys", "restore", backup, "--passphrase-only", typed=typed)
+    assert (taken.code, keyed_console.asked) == (LOCKED, [])
+    again = keyed_console.run("keys", "backup", "mine", "--out", backup, typed=[PASSPHRASE])
+    assert (again.code, keyed_console.asked) == (FILE, [])
 
 
-def test_delete_requires_typing_key_name(keyed):
+def test_delete_requires_typing_key_name(keyed_console):
     delete = ("keys", "delete", "mine")
-    assert keyed.run(*delete, "--confirm", "m").code == REFUSED
-    assert keyed.run(*delete).code == USAGE
-    ended = keyed.run(*delete, typed=["mine"])
+    assert keyed_console.run(*delete, "--confirm", "m").code == REFUSED
+    assert keyed_console.run(*delete).code == USAGE
+    ended = keyed_console.run(*delete, typed=["mine"])
     assert (ended.code, "Key to be deleted permanently: mine" in ended.out) == (DONE, True)
-    assert keyed.asked[-1] == "Type the name mine to delete the key: "
+    assert keyed_console.asked[-1] == "Type the name mine to delete the key: "
     assert "no record of a backup of mine" in ended.err
-    assert listed(keyed) == []
+    assert listed(keyed_console) == []
 
 
-def test_backup_is_deleted_if_its_recovery_code_is_discarded(keyed, tmp_path):
-    (key,), path = listed(keyed), tmp_path / "backup.json"
+def test_backup_is_deleted_if_its_recovery_code_is_discarded(keyed_console, tmp_path):
+    (key,), path = listed(keyed_console), tmp_path / "backup.json"
     with os.fdopen(os.open(os.devnull, os.O_WRONLY), "w") as null:
         line = ("keys", "backup", key["name"], "--out", path)
-        assert keyed.run(*line, typed=[PASSPHRASE], out=null).code == FILE
+        assert keyed_console.run(*line, typed=[PASSPHRASE], out=null).code == FILE
     assert not path.exists()
-    assert listed(keyed) == [key]
+    assert listed(keyed_console) == [key]
 
 
-def test_key_backups_are_refused_in_own_folders(keyed):
-    path = keyed.places.keys_folder / "backup.json"
-    keyed.asked.clear()
+def test_key_backups_are_refused_in_own_folders(keyed_console):
+    path = keyed_console.places.keys_folder / "backup.json"
+    keyed_console.asked.clear()
     for command in (("keys",), ("cluster", "authority"))[: 1 if IS_WINDOWS else 2]:
-        ended = keyed.run(*command, "backup", "mine", "--out", path)
-        assert (ended.code, keyed.asked, path.exists()) == (REFUSED, [], False)
+        ended = keyed_console.run(*command, "backup", "mine", "--out", path)
+        assert (ended.code, keyed_console.asked, path.exists()) == (REFUSED, [], False)
         assert "own folders" in ended.err
 
 
-def test_delete_warns_if_backup_needs_earlier_passphrase(keyed, tmp_path):
-    keyed.run("keys", "backup", "mine", "--out", tmp_path / "b.json", typed=[PASSPHRASE])
-    assert "earlier passphrase" not in keyed.run("keys", "delete", "mine", "--confirm", "").err
-    keyed.run("keys", "passwd", "mine", typed=[PASSPHRASE, OTHER_PASSPHRASE, OTHER_PASSPHRASE])
-    assert "earlier passphrase" in keyed.run("keys", "delete", "mine", "--confirm", "").err
+def test_delete_warns_if_backup_needs_earlier_passphrase(keyed_console, tmp_path):
+    keyed_console.run(
+        "keys", "backup", "mine", "--out", tmp_path / "b.json", typed=[PASSPHRASE]
+    )
+    assert (
+        "earlier passphrase"
+        not in keyed_console.run("keys", "delete", "mine", "--confirm", "").err
+    )
+    keyed_console.run(
+        "keys", "passwd", "mine", typed=[PASSPHRASE, OTHER_PASSPHRASE, OTHER_PASSPHRASE]
+    )
+    assert (
+        "earlier passphrase" in keyed_console.run("keys", "delete", "mine", "--confirm", "").err
+    )

@@ -20,10 +20,10 @@ WHO = ("--key", "mine", "--as", "user1", "--role", "crypto-user")
 
 
 @pytest.fixture
-def sign(keyed):
+def sign(keyed_console):
     def signing(path, *options, typed=(PASSPHRASE,)):
         out = path.with_name("signed.json")
-        return keyed.run("sign", path, *WHO, "--out", out, *options, typed=typed)
+        return keyed_console.run("sign", path, *WHO, "--out", out, *options, typed=typed)
 
     return signing
 
@@ -38,18 +38,18 @@ def write_review_request(folder, data):
 
 
 def test_replace_withdraws_the_waiting_acceptance_or_says_that_there_is_none(
-    sign, keyed, tmp_path
+    sign, keyed_console, tmp_path
 ):
     first = sign(write_review_request(tmp_path / "1", b"First\n"), "--replace")
     assert (first.code, "no waiting acceptance" in first.err) == (DONE, True)
     second = sign(write_review_request(tmp_path / "2", b"Second\n"), "--replace")
     assert (second.code, "Withdrew your acceptance" in second.out) == (DONE, True)
     assert sign(write_review_request(tmp_path / "3", b"Third\n")).code == DONE
-    assert keyed.acts().count(Act.ACCEPTANCE_WITHDRAWN) == 1
+    assert keyed_console.acts().count(Act.ACCEPTANCE_WITHDRAWN) == 1
 
 
 def test_acknowledgement_does_not_cover_a_warning_that_appears_at_the_prompt(
-    sign, keyed, tmp_path
+    sign, keyed_console, tmp_path
 ):
     first, second = (write_request(tmp_path / str(hsms), hsms=hsms) for hsms in (1, 2))
 
@@ -60,21 +60,21 @@ def test_acknowledgement_does_not_cover_a_warning_that_appears_at_the_prompt(
     ended = sign(second, "--acknowledge", "Checked by telephone", typed=passphrase())
     assert (ended.code, "new warning" in ended.err) == (REFUSED, True)
     assert not second.with_name("signed.json").exists()
-    assert keyed.acts().count(Act.TOKEN_SIGNED) == 1
+    assert keyed_console.acts().count(Act.TOKEN_SIGNED) == 1
 
 
 def test_receipt_for_another_token_is_noted_but_leaves_the_approval_pending(
-    sign, keyed, tmp_path
+    sign, keyed_console, tmp_path
 ):
     own, other, later = (write_request(tmp_path / str(hsms), hsms=hsms) for hsms in (1, 2, 3))
     assert sign(own).code == DONE
-    pending = keyed.run("journal", "pending", "--json").json["pending"]
+    pending = keyed_console.run("journal", "pending", "--json").json["pending"]
     sheet = parse_operation(other.with_name("request.sheet.json").read_bytes())
     path = tmp_path / "receipt.json"
     path.write_bytes(dump(a_receipt(parse(other.read_bytes()), sheet)))
     for _ in range(2):
-        assert keyed.run("inspect", path, "--record").code == REFUSED
-    assert keyed.acts().count(Act.RECEIPT_NOTED) == len(pending) == 1
-    assert keyed.run("journal", "pending", "--json").json["pending"] == pending
+        assert keyed_console.run("inspect", path, "--record").code == REFUSED
+    assert keyed_console.acts().count(Act.RECEIPT_NOTED) == len(pending) == 1
+    assert keyed_console.run("journal", "pending", "--json").json["pending"] == pending
     ended = sign(later, typed=())
     assert (ended.code, "V5" in ended.out) == (REFUSED, True)

@@ -143,10 +143,10 @@ def test_local_payload_copy_is_shown_only_if_it_matches_the_sheet(
 
 
 def test_sign_needs_no_acknowledgement_if_the_payload_cannot_be_shown(
-    keyed, token_without_payload, tmp_path
+    keyed_console, token_without_payload, tmp_path
 ):
     out = tmp_path / "signed.json"
-    result = keyed.run(
+    result = keyed_console.run(
         "sign", token_without_payload, *SIGNER, "--out", out, typed=(PASSPHRASE,)
     )
     assert result.code == DONE, result.err
@@ -154,28 +154,34 @@ def test_sign_needs_no_acknowledgement_if_the_payload_cannot_be_shown(
 
 
 def test_payload_given_to_sign_is_recognised_as_identical_by_a_later_inspect(
-    keyed, token_without_payload, tmp_path
+    keyed_console, token_without_payload, tmp_path
 ):
     (copy := tmp_path / "copy.csv").write_bytes(PAYLOAD)
     options = ("--payload", copy, "--out", tmp_path / "signed.json")
-    result = keyed.run("sign", token_without_payload, *SIGNER, *options, typed=(PASSPHRASE,))
+    result = keyed_console.run(
+        "sign", token_without_payload, *SIGNER, *options, typed=(PASSPHRASE,)
+    )
     assert "Firm 2" in result.out
     (folder := tmp_path / "other").mkdir()
     token = key_token(requester="user8")
     other = write_token(folder, token, a_sheet(token, requester="user8"), payload=None)
-    assert "identical, byte for byte" in keyed.run("inspect", other, *options[:2]).out
+    assert "identical, byte for byte" in keyed_console.run("inspect", other, *options[:2]).out
 
 
 @pytest.mark.long
-def test_list_of_payload_changes_is_truncated_unless_the_all_option_is_given(keyed, tmp_path):
+def test_list_of_payload_changes_is_truncated_unless_the_all_option_is_given(
+    keyed_console, tmp_path
+):
     common = "".join(f"setting {number}\n" for number in range(200))
     first = write_payload(tmp_path / "first", "a.txt", common.encode())
-    keyed.run("sign", first, *SIGNER, "--out", tmp_path / "signed.json", typed=(PASSPHRASE,))
+    keyed_console.run(
+        "sign", first, *SIGNER, "--out", tmp_path / "signed.json", typed=(PASSPHRASE,)
+    )
     added = "".join(f"line-{letter * 3}\n" for letter in map(chr, range(65, 70 + MAX_CHANGES)))
     second = write_payload(tmp_path / "second", "a.txt", (common + added).encode(), hsms=2)
 
     def changes(*options: str) -> str:
-        output = keyed.run("inspect", second, *options).out
+        output = keyed_console.run("inspect", second, *options).out
         return output[output.index("CHANGES SINCE") : output.index("WHAT WILL BE SIGNED")]
 
     assert "more changes; see inspect --all" in changes()
@@ -194,14 +200,17 @@ def test_inspect_shows_that_a_ca_certificate_can_issue_certificates_for_any_name
     assert expected in " ".join(output.split())
 
 
-def test_inspect_names_the_approved_certificate_that_a_crl_revokes(keyed, tmp_path):
+def test_inspect_names_the_approved_certificate_that_a_crl_revokes(keyed_console, tmp_path):
     data = certificate(subject="pay.example.com", key=STRANGER)
     issued = write_payload(tmp_path / "first", "pay.tbs", data)
     revoking = write_payload(tmp_path / "second", "crl.tbs", crl(1, [1]), hsms=2)
-    assert "pay.example.com" not in keyed.run("inspect", revoking).out
+    assert "pay.example.com" not in keyed_console.run("inspect", revoking).out
     out = tmp_path / "signed.json"
-    assert keyed.run("sign", issued, *SIGNER, "--out", out, typed=(PASSPHRASE,)).code == DONE
-    output = " ".join(keyed.run("inspect", revoking).out.split())
+    assert (
+        keyed_console.run("sign", issued, *SIGNER, "--out", out, typed=(PASSPHRASE,)).code
+        == DONE
+    )
+    output = " ".join(keyed_console.run("inspect", revoking).out.split())
     assert "Revoke pay.example.com (CRL of Root: 1 revoked;" in output
     assert "1 certificate revoked by Root" in output
 

@@ -17,10 +17,12 @@ REASON = "The account is forged"
 
 
 @pytest.fixture
-def reject(keyed, laid):
+def reject(keyed_console, laid):
     def rejecting(*options, user="user1", reason=REASON, typed=PASSPHRASE):
         whom = ("--key", "mine", "--as", user)
-        return keyed.run("reject", laid, "--reason", reason, *whom, *options, typed=[typed])
+        return keyed_console.run(
+            "reject", laid, "--reason", reason, *whom, *options, typed=[typed]
+        )
 
     return rejecting
 
@@ -30,7 +32,7 @@ def recorded(console) -> list[str]:
     return [entry.facts["reason"] for entry in entries if entry.act == Act.TOKEN_REJECTED]
 
 
-def test_rejection_is_saved_next_to_the_token_and_recorded(reject, keyed, laid):
+def test_rejection_is_saved_next_to_the_token_and_recorded(reject, keyed_console, laid):
     ended = reject()
     (path,) = laid.parent.glob("*.user1.rejected.json")
     rejection = parse_rejection(path.read_bytes()).rejection
@@ -38,7 +40,7 @@ def test_rejection_is_saved_next_to_the_token_and_recorded(reject, keyed, laid):
     assert path.name in ended.out
     assert rejection.token == base64.b64decode(json.loads(laid.read_bytes())["token"])
     assert (rejection.username, rejection.reason) == ("user1", REASON)
-    assert recorded(keyed) == [REASON]
+    assert recorded(keyed_console) == [REASON]
 
 
 def test_rejection_is_saved_only_as_out_if_it_is_given(reject, laid, tmp_path):
@@ -58,14 +60,18 @@ def test_rejection_is_saved_only_as_out_if_it_is_given(reject, laid, tmp_path):
         ({"typed": OTHER_PASSPHRASE}, LOCKED),
     ],
 )
-def test_invalid_input_records_and_saves_no_rejection(reject, keyed, laid, changes, code):
+def test_invalid_input_records_and_saves_no_rejection(
+    reject, keyed_console, laid, changes, code
+):
     assert reject(**changes).code == code
-    assert (recorded(keyed), list(laid.parent.glob("*.rejected*"))) == ([], [])
+    assert (recorded(keyed_console), list(laid.parent.glob("*.rejected*"))) == ([], [])
 
 
-def test_unusable_out_is_refused_before_anything_is_recorded(reject, keyed, laid, tmp_path):
+def test_unusable_out_is_refused_before_anything_is_recorded(
+    reject, keyed_console, laid, tmp_path
+):
     assert [reject("--out", out).code for out in (laid, tmp_path / "no" / "x")] == [FILE] * 2
-    assert recorded(keyed) == []
+    assert recorded(keyed_console) == []
 
 
 def test_registration_token_has_no_signed_rejection(reject, laid):
@@ -75,14 +81,14 @@ def test_registration_token_has_no_signed_rejection(reject, laid):
     assert "no signed rejection" in ended.err
 
 
-def test_journal_pending_lists_a_rejection_without_a_signature(reject, keyed):
+def test_journal_pending_lists_a_rejection_without_a_signature(reject, keyed_console):
     reject()
-    before = keyed.run("journal", "pending")
+    before = keyed_console.run("journal", "pending")
     assert "need you" not in before.err
-    journal = Journal(AppFolders.under(keyed.home).journal_file, lambda: NOW)
+    journal = Journal(AppFolders.under(keyed_console.home).journal_file, lambda: NOW)
     journal.record(Act.TOKEN_REJECTED, digests=("a" * 64,), has_reply=False)
-    after = keyed.run("journal", "pending")
+    after = keyed_console.run("journal", "pending")
     assert "tell the coordinator yourself" in after.err
     assert after.out == before.out
-    (reminder,) = json.loads(keyed.run("journal", "pending", "--json").out)["reminders"]
+    (reminder,) = json.loads(keyed_console.run("journal", "pending", "--json").out)["reminders"]
     assert (reminder["kind"], reminder["digest"]) == ("unsigned", "a" * 64)

@@ -17,10 +17,10 @@ pytestmark = pytest.mark.long
 
 
 @pytest.fixture
-def receipt(keyed, tmp_path):
+def receipt(keyed_console, tmp_path):
     token, out = write_request(tmp_path / "request"), tmp_path / "signed.json"
     who = ("--key", "mine", "--as", "user1", "--role", "crypto-user")
-    assert keyed.run("sign", token, *who, "--out", out, typed=[PASSPHRASE]).code == DONE
+    assert keyed_console.run("sign", token, *who, "--out", out, typed=[PASSPHRASE]).code == DONE
     sheet = parse_operation((tmp_path / "signed.sheet.json").read_bytes())
     return a_receipt(parse(out.read_bytes()), sheet)
 
@@ -31,37 +31,39 @@ def path(receipt, tmp_path):
     return path
 
 
-def test_inspect_records_a_receipt_only_if_the_record_option_is_given(keyed, path):
-    before = everything_below(keyed.home)
-    shown = keyed.run("inspect", path)
+def test_inspect_records_a_receipt_only_if_the_record_option_is_given(keyed_console, path):
+    before = everything_below(keyed_console.home)
+    shown = keyed_console.run("inspect", path)
     assert shown.code == DONE
     assert shown.out.index("UNVERIFIED METADATA") < shown.out.index("Signed.")
-    assert everything_below(keyed.home) == before
-    assert "salaries.csv" in keyed.run("journal", "pending").out
-    assert len(keyed.run("journal", "pending", "--json").json["pending"]) == 1
-    answer = keyed.run("inspect", path, "--record", "--json").json
+    assert everything_below(keyed_console.home) == before
+    assert "salaries.csv" in keyed_console.run("journal", "pending").out
+    assert len(keyed_console.run("journal", "pending", "--json").json["pending"]) == 1
+    answer = keyed_console.run("inspect", path, "--record", "--json").json
     assert (answer["kind"], answer["receipt"]["matches"]) == ("receipt", True)
-    assert keyed.run("journal", "pending", "--json").json["pending"] == []
+    assert keyed_console.run("journal", "pending", "--json").json["pending"] == []
 
 
-def test_journal_pending_omits_a_token_that_was_signed_without_a_sheet(keyed, tmp_path):
+def test_journal_pending_omits_a_token_that_was_signed_without_a_sheet(keyed_console, tmp_path):
     token = write_request(tmp_path / "request")
     token.with_name("request.sheet.json").unlink()
     who = ("--key", "mine", "--as", "user1", "--role", "crypto-user")
     out = ("--out", tmp_path / "signed.json")
-    assert keyed.run("sign", token, *who, *out, typed=[PASSPHRASE]).code == DONE
-    assert keyed.run("journal", "pending", "--json").json["pending"] == []
+    assert keyed_console.run("sign", token, *who, *out, typed=[PASSPHRASE]).code == DONE
+    assert keyed_console.run("journal", "pending", "--json").json["pending"] == []
 
 
-def test_inspect_exits_with_code_3_if_the_receipt_is_for_another_payload(keyed, receipt, path):
+def test_inspect_exits_with_code_3_if_the_receipt_is_for_another_payload(
+    keyed_console, receipt, path
+):
     forged = a_receipt(receipt.token, receipt.sheet, b"900000 EUR")
     path.write_bytes(dump(replace(forged, result="\x1b[2J")))
-    shown = keyed.run("inspect", path)
+    shown = keyed_console.run("inspect", path)
     assert (shown.code, "\x1b" in shown.out) == (REFUSED, False)
-    assert keyed.run("journal", "pending", "--json").json["reminders"] == []
+    assert keyed_console.run("journal", "pending", "--json").json["reminders"] == []
     for _ in range(2):
-        assert keyed.run("inspect", path, "--record").code == REFUSED
-    (reminder,) = keyed.run("journal", "pending", "--json").json["reminders"]
+        assert keyed_console.run("inspect", path, "--record").code == REFUSED
+    (reminder,) = keyed_console.run("journal", "pending", "--json").json["reminders"]
     assert reminder["kind"] == "mismatch"
 
 
@@ -74,8 +76,8 @@ def test_record_option_refuses_a_token_or_a_damaged_file(path, token_file, tmp_p
     assert not other_console.home.exists()
 
 
-def test_receipt_round_trips_through_qr_codes(keyed, path, tmp_path):
+def test_receipt_round_trips_through_qr_codes(keyed_console, path, tmp_path):
     (out := tmp_path / "codes").mkdir()
-    images = keyed.run("code", "show", path, "--out", out, "--json").json["files"]
-    assert keyed.run("code", "read", *images, "--out", out).code == DONE
+    images = keyed_console.run("code", "show", path, "--out", out, "--json").json["files"]
+    assert keyed_console.run("code", "read", *images, "--out", out).code == DONE
     assert (out / path.name).read_bytes() == path.read_bytes()

@@ -36,38 +36,42 @@ def test_inspect_shows_operation_and_payload_preview(console, laid, tmp_path):
     assert "    anna \\u{7c} 5.00 | 9.50\n" in shown  # one cell cannot look like two
 
 
-def test_no_history_row_mentions_a_new_key_until_content_is_approved(keyed, laid, tmp_path):
+def test_no_history_row_mentions_a_new_key_until_content_is_approved(
+    keyed_console, laid, tmp_path
+):
     new_key = "No history      no earlier content was found for this key, which may be new"
     notes = write_payload(tmp_path / "notes", "notes.txt", b"Release notes\n", hsms=2)
-    assert new_key in keyed.run("inspect", notes).out
-    signed = keyed.run("sign", laid, *WHO, "--out", tmp_path / "out.json", typed=(PASSPHRASE,))
+    assert new_key in keyed_console.run("inspect", notes).out
+    signed = keyed_console.run(
+        "sign", laid, *WHO, "--out", tmp_path / "out.json", typed=(PASSPHRASE,)
+    )
     assert new_key in signed.out
-    assert "No history      no similar payload" in keyed.run("inspect", notes).out
+    assert "No history      no similar payload" in keyed_console.run("inspect", notes).out
 
 
-def test_sign_signs_the_sheet_as_well_as_the_token(keyed, laid, tmp_path):
-    assert "No history" in keyed.run("inspect", laid).out
+def test_sign_signs_the_sheet_as_well_as_the_token(keyed_console, laid, tmp_path):
+    assert "No history" in keyed_console.run("inspect", laid).out
     out = tmp_path / "out.json"
-    ended = keyed.run("sign", laid, *WHO, "--out", out, typed=(PASSPHRASE,))
+    ended = keyed_console.run("sign", laid, *WHO, "--out", out, typed=(PASSPHRASE,))
     assert ended.code == DONE, ended.err
     assert "out.sheet.json" in ended.out
     assert len(parse_operation((tmp_path / "out.sheet.json").read_bytes()).signatures) == 1
-    assert "no other operation for this key" in keyed.run("inspect", laid).out
+    assert "no other operation for this key" in keyed_console.run("inspect", laid).out
     data = laid.with_name(SALARIES).read_bytes().replace(b"204.50", b"904.50")
     path = write_payload(tmp_path / "next", "april.csv", data)
-    assert "1,204.50 -> 1,904.50" in keyed.run("inspect", path).out
-    compared = keyed.run("inspect", "--json", path).json["sheet"]["compared"]
+    assert "1,204.50 -> 1,904.50" in keyed_console.run("inspect", path).out
+    compared = keyed_console.run("inspect", "--json", path).json["sheet"]["compared"]
     assert compared["last"]["name"] == SALARIES
     change = {"what": "Sum: amount", "now": "1,904.50", "before": "1,204.50"}
     assert compared["changes"][0] == change
 
 
 def test_tally_counts_sheet_approvals_even_if_the_token_folder_contains_the_wrong_sheet(
-    keyed, laid, tmp_path
+    keyed_console, laid, tmp_path
 ):
     signed, public = tmp_path / "out.json", tmp_path / "user1.pem"
-    keyed.run("sign", laid, *WHO, "--out", signed, typed=(PASSPHRASE,))
-    keyed.run("keys", "export-public", "mine", "--out", public)
+    keyed_console.run("sign", laid, *WHO, "--out", signed, typed=(PASSPHRASE,))
+    keyed_console.run("keys", "export-public", "mine", "--out", public)
     (roster := tmp_path / "roster.json").write_text('{"user1": "user1.pem"}')
     (foreign,) = write_payload(tmp_path / "next", "b.csv", b"a,b\n1,2\n").parent.glob(
         "*.sheet.json"
@@ -76,21 +80,21 @@ def test_tally_counts_sheet_approvals_even_if_the_token_folder_contains_the_wron
     files = (signed, signed.with_name("out.sheet.json"), "--roster", roster, "--need", 1)
     for sheet in (adjacent, foreign):
         adjacent.write_bytes(sheet.read_bytes())
-        report = keyed.run("tally", laid, *files, "--json").json
+        report = keyed_console.run("tally", laid, *files, "--json").json
         assert report["sheet_approvals"] == ["user1"]
 
 
-def test_policy_change_is_inspected_and_signed_like_token(keyed, tmp_path):
+def test_policy_change_is_inspected_and_signed_like_token(keyed_console, tmp_path):
     path, out = tmp_path / "rules.json", tmp_path / "o"
     path.write_bytes(dump(a_policy_token()))
-    shown = keyed.run("inspect", path).out
+    shown = keyed_console.run("inspect", path).out
     assert "LOOSEN the approval policy of Payments" in shown
     assert "Approvers for the next change" in shown
-    report = keyed.run("inspect", path, "--json").json
+    report = keyed_console.run("inspect", path, "--json").json
     assert (report["kind"], report["policy"]["number"]) == ("policy", "4")
     sign = ("sign", path, *WHO, "--as", "user2", "--out", out)
-    assert keyed.run(*sign).code == REFUSED
-    ended = keyed.run(*sign, "--acknowledge", "asked by voice", typed=(PASSPHRASE,))
+    assert keyed_console.run(*sign).code == REFUSED
+    ended = keyed_console.run(*sign, "--acknowledge", "asked by voice", typed=(PASSPHRASE,))
     assert ended.code == DONE, ended.err
     assert f"Reason          {report['policy']['reason']}" in ended.out
     assert len(parse_change(out.read_bytes()).signatures) == 1

@@ -14,7 +14,7 @@ from tests.keys.stand_ins import PASSPHRASE
 
 
 @pytest.fixture
-def sign(keyed, tmp_path):
+def sign(keyed_console, tmp_path):
     """Return a function that signs a token whose archive was not sent."""
     path = write_payload(tmp_path / "drive", NAME, ARCHIVE)
     path.with_name("payload").unlink()
@@ -22,7 +22,7 @@ def sign(keyed, tmp_path):
     def signing(*options, typed=()):
         out = path.with_name("signed.json")
         with chdir(tmp_path):
-            return keyed.run("sign", path, *WHO, "--out", out, *options, typed=typed)
+            return keyed_console.run("sign", path, *WHO, "--out", out, *options, typed=typed)
 
     return signing
 
@@ -46,8 +46,8 @@ def test_mismatch_is_remembered_even_if_a_file_is_named_like_the_hash(sign, tmp_
 
 
 @pytest.mark.parametrize("value", ["", RIGHT[:50], RIGHT * 2, f"{WRONG}  b.zip"])
-def test_nothing_is_signed_without_a_result(sign, keyed, value):
+def test_nothing_is_signed_without_a_result(sign, keyed_console, value):
     result = sign("--checksum", value, "--acknowledge", "seems fine")
     assert result.code == REFUSED
     assert "Cannot compare" in result.err
-    assert Act.CHECKSUM_MISMATCHED not in keyed.acts()
+    assert Act.CHECKSUM_MISMATCHED not in keyed_console.acts()

@@ -33,24 +33,24 @@ def sign(console, token, *options):
     return console.run("sign", token, *signer, "--out", out, *options, typed=[PASSPHRASE])
 
 
-def test_expect_option_refuses_a_swapped_sheet_or_token(keyed, tmp_path):
+def test_expect_option_refuses_a_swapped_sheet_or_token(keyed_console, tmp_path):
     token = write_token(tmp_path)
-    shown = re.search(r"Sheet SHA-256(.+\n.+)", keyed.run("inspect", token).out)[1]
+    shown = re.search(r"Sheet SHA-256(.+\n.+)", keyed_console.run("inspect", token).out)[1]
     write_token(tmp_path, sheet=a_sheet(key_token(), reason="swapped"))
-    keyed.asked.clear()
-    refused = sign(keyed, token, "--expect", shown)
+    keyed_console.asked.clear()
+    refused = sign(keyed_console, token, "--expect", shown)
     assert refused.code == REFUSED
     assert key_token().digest[:16].hex(" ", 2) in refused.out
-    assert sign(keyed, token, "--expect", "00" * 32).code == REFUSED
-    assert sign(keyed, token, "--expect", "").code == USAGE
-    assert keyed.asked == []
-    assert sign(keyed, write_token(tmp_path), "--expect", shown).code == DONE
+    assert sign(keyed_console, token, "--expect", "00" * 32).code == REFUSED
+    assert sign(keyed_console, token, "--expect", "").code == USAGE
+    assert keyed_console.asked == []
+    assert sign(keyed_console, write_token(tmp_path), "--expect", shown).code == DONE
 
 
 def test_expect_option_warns_if_given_the_digest_of_the_token_instead_of_the_sheet(
-    keyed, tmp_path
+    keyed_console, tmp_path
 ):
-    ended = sign(keyed, write_token(tmp_path), "--expect", key_token().digest.hex())
+    ended = sign(keyed_console, write_token(tmp_path), "--expect", key_token().digest.hex())
     assert ended.code == DONE
     assert "--expect covers only the token" in ended.err
 
@@ -84,18 +84,18 @@ class ClosedPipe(io.StringIO):
             raise BrokenPipeError
 
 
-def test_backup_is_discarded_if_its_recovery_code_cannot_be_printed(keyed, tmp_path):
+def test_backup_is_discarded_if_its_recovery_code_cannot_be_printed(keyed_console, tmp_path):
     out = tmp_path / "backup.json"
-    ended = keyed.run(
+    ended = keyed_console.run(
         "keys", "backup", "mine", "--out", out, typed=[PASSPHRASE], out=ClosedPipe()
     )
     assert (ended.code, out.exists()) == (FILE, False)
-    assert keyed.run("keys", "list", "--json").json["keys"][0]["backed_up_at"] is None
+    assert keyed_console.run("keys", "list", "--json").json["keys"][0]["backed_up_at"] is None
 
 
-def test_delete_removes_temporary_copies_of_the_key(keyed):
-    key = next(keyed.home.rglob("mine.key.json"))
+def test_delete_removes_temporary_copies_of_the_key(keyed_console):
+    key = next(keyed_console.home.rglob("mine.key.json"))
     copy = key.with_name(".approver-gui-0123.part")
     copy.write_bytes(key.read_bytes()[:-30])
-    assert keyed.run("keys", "delete", "mine", "--confirm", "mine").code == DONE
+    assert keyed_console.run("keys", "delete", "mine", "--confirm", "mine").code == DONE
     assert not copy.exists()
