@@ -28,7 +28,7 @@ def token_file(tmp_path):
 
 
 @pytest.fixture
-def laid(tmp_path):
+def token_with_sheet(tmp_path):
     """Return the path of a token that has its sheet and payload in the same folder."""
     (folder := tmp_path / "stick").mkdir()
     return write_token(folder)

@@ -61,9 +61,9 @@ def test_import_says_that_only_a_file_without_a_passphrase_is_exposed(
 
 @pytest.mark.parametrize("has_sheet", [True, False])
 def test_deletion_mentions_the_history_only_if_there_is_any(
-    keyed_console, laid, token_file, has_sheet
+    keyed_console, token_with_sheet, token_file, has_sheet
 ):
-    sign(keyed_console, laid if has_sheet else token_file)
+    sign(keyed_console, token_with_sheet if has_sheet else token_file)
     ended = keyed_console.run("keys", "delete", "mine", "--confirm", "mine")
     assert ended.out == "Deleted the key mine.\n"
     assert ("load a baseline" in ended.err) == has_sheet
@@ -132,11 +132,11 @@ def test_only_a_name_outside_the_roster_may_be_mistyped(
 
 
 @pytest.mark.parametrize("is_approved", [True, False])
-def test_rejection_warns_only_after_an_approval(keyed_console, laid, is_approved):
+def test_rejection_warns_only_after_an_approval(keyed_console, token_with_sheet, is_approved):
     if is_approved:
-        sign(keyed_console, laid)
+        sign(keyed_console, token_with_sheet)
     ended = keyed_console.run(
-        "reject", laid, *SIGNER, "--reason", "A wrong payee", typed=[PASSPHRASE]
+        "reject", token_with_sheet, *SIGNER, "--reason", "A wrong payee", typed=[PASSPHRASE]
     )
     assert ended.code == DONE
     assert ("still send the rejection" in ended.err) == is_approved

@@ -148,23 +148,25 @@ def test_write_error_changes_nothing(tmp_path, dice):
 
 
 def test_restored_approver_still_refuses_what_she_rejected(
-    create, keyed_console, new, laid, tmp_path
+    create, keyed_console, new, token_with_sheet, tmp_path
 ):
     whom = ("--key", "mine", "--as", "user1", "--out", tmp_path / "rejected.json")
     assert (
-        keyed_console.run("reject", laid, "--reason", "Forged", *whom, typed=[PASSPHRASE]).code
+        keyed_console.run(
+            "reject", token_with_sheet, "--reason", "Forged", *whom, typed=[PASSPHRASE]
+        ).code
         == DONE
     )
     made, verdicts = (
         create("--json").json,
-        keyed_console.run("inspect", laid, "--json").json["checks"],
+        keyed_console.run("inspect", token_with_sheet, "--json").json["checks"],
     )
-    assert new.run("inspect", laid, "--json").json["checks"] != verdicts
+    assert new.run("inspect", token_with_sheet, "--json").json["checks"] != verdicts
 
     restored = with_code(new, "restore", made["file"], made["recovery_code"], "--json")
 
     assert made["made_at"] in restored.json["note"]
-    assert new.run("inspect", laid, "--json").json["checks"] == verdicts
+    assert new.run("inspect", token_with_sheet, "--json").json["checks"] == verdicts
     assert "Forged" in str(verdicts)
 
 

@@ -36,8 +36,10 @@ def store(console, odd_card) -> KeyStore:
     return store
 
 
-def test_one_pin_signs_token_and_sheet(console, store, laid, tmp_path):
-    ended = console.run("sign", laid, *WHO, "--out", tmp_path / "out.json", typed=(PIN,))
+def test_one_pin_signs_token_and_sheet(console, store, token_with_sheet, tmp_path):
+    ended = console.run(
+        "sign", token_with_sheet, *WHO, "--out", tmp_path / "out.json", typed=(PIN,)
+    )
     assert ended.code == DONE, ended.err
     assert console.asked == ["Smart card PIN for key mine: "]
     assert "Touch it" in ended.err
@@ -78,9 +80,13 @@ def test_passwd_and_backup_refuse_smart_card_key_before_prompting(console, store
         assert console.asked == []
 
 
-def test_empty_pin_is_not_sent_to_smart_card(console, store, odd_card, laid, tmp_path):
+def test_empty_pin_is_not_sent_to_smart_card(
+    console, store, odd_card, token_with_sheet, tmp_path
+):
     del store
     odd_card.slots_of_tried_pins()
-    ended = console.run("sign", laid, *WHO, "--out", tmp_path / "out.json", typed=("",))
+    ended = console.run(
+        "sign", token_with_sheet, *WHO, "--out", tmp_path / "out.json", typed=("",)
+    )
     assert (ended.code, odd_card.slots_of_tried_pins()) == (LOCKED, [])
     assert "The PIN is empty" in ended.err

@@ -17,11 +17,11 @@ REASON = "The account is forged"
 
 
 @pytest.fixture
-def reject(keyed_console, laid):
+def reject(keyed_console, token_with_sheet):
     def rejecting(*options, user="user1", reason=REASON, typed=PASSPHRASE):
         whom = ("--key", "mine", "--as", user)
         return keyed_console.run(
-            "reject", laid, "--reason", reason, *whom, *options, typed=[typed]
+            "reject", token_with_sheet, "--reason", reason, *whom, *options, typed=[typed]
         )
 
     return rejecting
@@ -32,23 +32,27 @@ def recorded(console) -> list[str]:
     return [entry.facts["reason"] for entry in entries if entry.act == Act.TOKEN_REJECTED]
 
 
-def test_rejection_is_saved_next_to_the_token_and_recorded(reject, keyed_console, laid):
+def test_rejection_is_saved_next_to_the_token_and_recorded(
+    reject, keyed_console, token_with_sheet
+):
     ended = reject()
-    (path,) = laid.parent.glob("*.user1.rejected.json")
+    (path,) = token_with_sheet.parent.glob("*.user1.rejected.json")
     rejection = parse_rejection(path.read_bytes()).rejection
     assert ended.code == DONE
     assert path.name in ended.out
-    assert rejection.token == base64.b64decode(json.loads(laid.read_bytes())["token"])
+    assert rejection.token == base64.b64decode(
+        json.loads(token_with_sheet.read_bytes())["token"]
+    )
     assert (rejection.username, rejection.reason) == ("user1", REASON)
     assert recorded(keyed_console) == [REASON]
 
 
-def test_rejection_is_saved_only_as_out_if_it_is_given(reject, laid, tmp_path):
+def test_rejection_is_saved_only_as_out_if_it_is_given(reject, token_with_sheet, tmp_path):
     out = tmp_path / "no.json"
     ended = reject("--out", out, "--role", "crypto-user", "--json")
     assert (ended.code, json.loads(ended.out)["out"]) == (DONE, str(out))
     assert parse_rejection(out.read_bytes()).rejection.reason == REASON
-    assert not list(laid.parent.glob("*.rejected*"))
+    assert not list(token_with_sheet.parent.glob("*.rejected*"))
 
 
 @pytest.mark.parametrize(
@@ -61,21 +65,26 @@ def test_rejection_is_saved_only_as_out_if_it_is_given(reject, laid, tmp_path):
     ],
 )
 def test_invalid_input_records_and_saves_no_rejection(
-    reject, keyed_console, laid, changes, code
+    reject, keyed_console, token_with_sheet, changes, code
 ):
     assert reject(**changes).code == code
-    assert (recorded(keyed_console), list(laid.parent.glob("*.rejected*"))) == ([], [])
+    assert (recorded(keyed_console), list(token_with_sheet.parent.glob("*.rejected*"))) == (
+        [],
+        [],
+    )
 
 
 def test_unusable_out_is_refused_before_anything_is_recorded(
-    reject, keyed_console, laid, tmp_path
+    reject, keyed_console, token_with_sheet, tmp_path
 ):
-    assert [reject("--out", out).code for out in (laid, tmp_path / "no" / "x")] == [FILE] * 2
+    assert [reject("--out", out).code for out in (token_with_sheet, tmp_path / "no" / "x")] == [
+        FILE
+    ] * 2
     assert recorded(keyed_console) == []
 
 
-def test_registration_token_has_no_signed_rejection(reject, laid):
-    laid.write_bytes(a_file(a_registration_token()))
+def test_registration_token_has_no_signed_rejection(reject, token_with_sheet):
+    token_with_sheet.write_bytes(a_file(a_registration_token()))
     ended = reject()
     assert ended.code == REFUSED
     assert "no signed rejection" in ended.err

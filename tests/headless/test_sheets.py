@@ -22,13 +22,13 @@ CASES = ROOT / "tests/data/cases"
 WRAPPED = CASES / "wrapped-signature"
 
 
-def test_inspect_shows_operation_and_payload_preview(console, laid, tmp_path):
-    shown = console.run("inspect", laid).out
+def test_inspect_shows_operation_and_payload_preview(console, token_with_sheet, tmp_path):
+    shown = console.run("inspect", token_with_sheet).out
     assert "Sign salaries.csv, 2 lines, amount 1,204.50, with key 0x220d?" in shown
     assert "March salaries" in shown
-    report = console.run("inspect", "--json", laid.with_name(SALARIES)).json
-    assert (report["file"], report["sheet"]["operation"]) == (str(laid), "sign")
-    assert report["sheet"]["payload"]["file"] == str(laid.with_name(SALARIES))
+    report = console.run("inspect", "--json", token_with_sheet.with_name(SALARIES)).json
+    assert (report["file"], report["sheet"]["operation"]) == (str(token_with_sheet), "sign")
+    assert report["sheet"]["payload"]["file"] == str(token_with_sheet.with_name(SALARIES))
     assert {check["id"] for check in report["checks"]} >= {"S1", "S2", "S3", "S4", "S5"}
     path = write_payload(tmp_path / "a", "b.csv", b"who,sum\nanna | 5.00,9.50\n")
     shown = console.run("inspect", path).out
@@ -37,27 +37,29 @@ def test_inspect_shows_operation_and_payload_preview(console, laid, tmp_path):
 
 
 def test_no_history_row_mentions_a_new_key_until_content_is_approved(
-    keyed_console, laid, tmp_path
+    keyed_console, token_with_sheet, tmp_path
 ):
     new_key = "No history      no earlier content was found for this key, which may be new"
     notes = write_payload(tmp_path / "notes", "notes.txt", b"Release notes\n", hsms=2)
     assert new_key in keyed_console.run("inspect", notes).out
     signed = keyed_console.run(
-        "sign", laid, *WHO, "--out", tmp_path / "out.json", typed=(PASSPHRASE,)
+        "sign", token_with_sheet, *WHO, "--out", tmp_path / "out.json", typed=(PASSPHRASE,)
     )
     assert new_key in signed.out
     assert "No history      no similar payload" in keyed_console.run("inspect", notes).out
 
 
-def test_sign_signs_the_sheet_as_well_as_the_token(keyed_console, laid, tmp_path):
-    assert "No history" in keyed_console.run("inspect", laid).out
+def test_sign_signs_the_sheet_as_well_as_the_token(keyed_console, token_with_sheet, tmp_path):
+    assert "No history" in keyed_console.run("inspect", token_with_sheet).out
     out = tmp_path / "out.json"
-    ended = keyed_console.run("sign", laid, *WHO, "--out", out, typed=(PASSPHRASE,))
+    ended = keyed_console.run("sign", token_with_sheet, *WHO, "--out", out, typed=(PASSPHRASE,))
     assert ended.code == DONE, ended.err
     assert "out.sheet.json" in ended.out
     assert len(parse_operation((tmp_path / "out.sheet.json").read_bytes()).signatures) == 1
-    assert "no other operation for this key" in keyed_console.run("inspect", laid).out
-    data = laid.with_name(SALARIES).read_bytes().replace(b"204.50", b"904.50")
+    assert (
+        "no other operation for this key" in keyed_console.run("inspect", token_with_sheet).out
+    )
+    data = token_with_sheet.with_name(SALARIES).read_bytes().replace(b"204.50", b"904.50")
     path = write_payload(tmp_path / "next", "april.csv", data)
     assert "1,204.50 -> 1,904.50" in keyed_console.run("inspect", path).out
     compared = keyed_console.run("inspect", "--json", path).json["sheet"]["compared"]
@@ -67,20 +69,20 @@ def test_sign_signs_the_sheet_as_well_as_the_token(keyed_console, laid, tmp_path
 
 
 def test_tally_counts_sheet_approvals_even_if_the_token_folder_contains_the_wrong_sheet(
-    keyed_console, laid, tmp_path
+    keyed_console, token_with_sheet, tmp_path
 ):
     signed, public = tmp_path / "out.json", tmp_path / "user1.pem"
-    keyed_console.run("sign", laid, *WHO, "--out", signed, typed=(PASSPHRASE,))
+    keyed_console.run("sign", token_with_sheet, *WHO, "--out", signed, typed=(PASSPHRASE,))
     keyed_console.run("keys", "export-public", "mine", "--out", public)
     (roster := tmp_path / "roster.json").write_text('{"user1": "user1.pem"}')
     (foreign,) = write_payload(tmp_path / "next", "b.csv", b"a,b\n1,2\n").parent.glob(
         "*.sheet.json"
     )
-    (adjacent,) = laid.parent.glob("*.sheet.json")
+    (adjacent,) = token_with_sheet.parent.glob("*.sheet.json")
     files = (signed, signed.with_name("out.sheet.json"), "--roster", roster, "--need", 1)
     for sheet in (adjacent, foreign):
         adjacent.write_bytes(sheet.read_bytes())
-        report = keyed_console.run("tally", laid, *files, "--json").json
+        report = keyed_console.run("tally", token_with_sheet, *files, "--json").json
         assert report["sheet_approvals"] == ["user1"]
 
 
