@@ -20,7 +20,7 @@ def stage():
 
 
 @pytest.fixture
-def place(tmp_path):
+def active_cluster(tmp_path):
     """An activated, file-backed cluster."""
     with closing(FileCluster(tmp_path / "cluster.db")) as place:
         activated(place)
@@ -28,8 +28,8 @@ def place(tmp_path):
 
 
 @pytest.fixture
-def quorum_cluster(place):
-    return with_quorum_key(place)
+def quorum_cluster(active_cluster):
+    return with_quorum_key(active_cluster)
 
 
 @pytest.fixture

@@ -52,7 +52,7 @@ def path(tmp_path):
 
 
 @pytest.fixture
-def console(place, path):
+def console(active_cluster, path):
     """A console session in another process, using the same file."""
     hsm = CloudhsmCli(console_of(path), LONG_TIMEOUTS)
     yield hsm
@@ -114,14 +114,14 @@ def test_status_reflects_cluster_and_survives_reopening(quorum_cluster, path):
         assert again.session().log_in("user1").ask(r.ListKeys()).total == 2
 
 
-def test_two_consoles_see_each_others_changes(place, console):
+def test_two_consoles_see_each_others_changes(active_cluster, console):
     def create(hsm, start):
         for number in range(5):
             hsm.ask(r.CreateUser(f"{start}{number}", CU, password("x")))
 
-    admin, gone = place.session().log_in("admin", ADMIN), r.DeleteUser("user2", CU)
+    admin, gone = active_cluster.session().log_in("admin", ADMIN), r.DeleteUser("user2", CU)
     for name in ("user1", "user2"):
-        with_user(place, name)
+        with_user(active_cluster, name)
     console.ask(r.LogIn("user1", CU, password("user1")))
     console.ask(an_ec_key("theirs"))
     assert admin.refusal(r.DeleteUser("user1", CU)) == messages.OWNS_KEYS
@@ -137,7 +137,7 @@ def test_two_consoles_see_each_others_changes(place, console):
         theirs.result()
     both = {f"{start}{number}" for start in "ab" for number in range(5)}
     assert names_in(admin.ask(r.ListUsers())) == {"admin", "app_user", "user1"} | both
-    numbers = [number for *_, number in events_of(place)]
+    numbers = [number for *_, number in events_of(active_cluster)]
     assert numbers == list(range(len(numbers)))
 
 
@@ -245,16 +245,16 @@ def test_ending_a_session_deletes_only_the_tokens_of_that_session(
     assert mine.ask(an_ecdsa("quorum", live)).signature
 
 
-def test_login_fails_without_log_entry_if_session_lock_cannot_be_created(place, path):
+def test_login_fails_without_log_entry_if_session_lock_cannot_be_created(active_cluster, path):
     folder = path.with_name("cluster.db.sessions")
     folder.write_text("in the way")
-    log = events_of(place)
+    log = events_of(active_cluster)
     with pytest.raises(FileAccessError, match="Not a directory"):
-        place.session().log_in("admin", ADMIN)
-    place.session().close()
-    assert events_of(place) == log
+        active_cluster.session().log_in("admin", ADMIN)
+    active_cluster.session().close()
+    assert events_of(active_cluster) == log
     folder.unlink()
-    assert place.session().log_in("admin", ADMIN).ask(r.ListTokens()) == ()
+    assert active_cluster.session().log_in("admin", ADMIN).ask(r.ListTokens()) == ()
 
 
 # --- The audit log ---
@@ -283,14 +283,20 @@ def test_log_formats_agree_and_contain_no_secrets(quorum_cluster, path):
 # --- Faults ---
 
 
-def test_injected_command_fault_fires_once_but_injected_state_fault_persists(place):
+def test_injected_command_fault_fires_once_but_injected_state_fault_persists(active_cluster):
     slow, hang = Fault(FaultKind.SLOW, 0.5, "user list"), Fault(FaultKind.HANG)
     for fault in (slow, slow, hang, Fault(FaultKind.CROWDED)):
-        place.set_fault(fault)
+        active_cluster.set_fault(fault)
     lines = ("user  list", "user listing", "user", "user list --verbose", "user list")
-    assert [place.cluster.take_fault(line) for line in lines] == [slow, hang, None, slow, None]
-    assert place.cluster.status().faults == (Fault(FaultKind.CROWDED),)
-    admin = place.session().log_in("admin", ADMIN)
+    assert [active_cluster.cluster.take_fault(line) for line in lines] == [
+        slow,
+        hang,
+        None,
+        slow,
+        None,
+    ]
+    assert active_cluster.cluster.status().faults == (Fault(FaultKind.CROWDED),)
+    admin = active_cluster.session().log_in("admin", ADMIN)
     assert admin.refusal(r.GenerateToken(Service.QUORUM)) == messages.TABLE_FULL
 
 
@@ -307,31 +313,33 @@ def test_clock_skew_fault_expires_tokens(quorum_cluster):
     assert set(times) == wanted
 
 
-def test_missing_hsm_logs_nothing_and_has_a_new_reboot_counter_when_it_reconnects(place):
-    place.set_fault(Fault(FaultKind.HSM_MISSING, 1))
-    assert [unit.is_present for unit in place.cluster.status().units] == [True, False]
-    with_user(place, "user1")
-    place.clear_faults()
-    with_user(place, "user2")
-    assert place.cluster.status().faults == ()
-    assert "user1" in "".join(place.cluster.log_text(FIRST))
-    text = "".join(place.cluster.log_text(SECOND))
+def test_missing_hsm_logs_nothing_and_has_a_new_reboot_counter_when_it_reconnects(
+    active_cluster,
+):
+    active_cluster.set_fault(Fault(FaultKind.HSM_MISSING, 1))
+    assert [unit.is_present for unit in active_cluster.cluster.status().units] == [True, False]
+    with_user(active_cluster, "user1")
+    active_cluster.clear_faults()
+    with_user(active_cluster, "user2")
+    assert active_cluster.cluster.status().faults == ()
+    assert "user1" in "".join(active_cluster.cluster.log_text(FIRST))
+    text = "".join(active_cluster.cluster.log_text(SECOND))
     assert "user1" not in text
     assert "Sequence No : 0x0\nReboot counter : 0x2" in text
 
 
-def test_invalid_or_excess_faults_are_refused(place):
+def test_invalid_or_excess_faults_are_refused(active_cluster):
     for amount in (float("nan"), float("inf"), MAX_FAULT_S + 1, -MAX_FAULT_S - 1):
         with pytest.raises(ValueError, match=re.escape(str(amount))):
-            place.set_fault(Fault(FaultKind.CLOCK_SKEW, amount))
+            active_cluster.set_fault(Fault(FaultKind.CLOCK_SKEW, amount))
     for _ in range(MOST_FAULTS):
-        place.set_fault(Fault(FaultKind.HANG))
+        active_cluster.set_fault(Fault(FaultKind.HANG))
     with pytest.raises(RefusedError, match="Too many faults"):
-        place.set_fault(Fault(FaultKind.HANG))
-    assert len(place.cluster.status().faults) == MOST_FAULTS
-    place.clear_faults()
+        active_cluster.set_fault(Fault(FaultKind.HANG))
+    assert len(active_cluster.cluster.status().faults) == MOST_FAULTS
+    active_cluster.clear_faults()
     with pytest.raises(RefusedError, match="too long"):
-        place.set_fault(Fault(FaultKind.HANG, command="x" * 201))
+        active_cluster.set_fault(Fault(FaultKind.HANG, command="x" * 201))
 
 
 # --- A cluster file from an earlier release ---
