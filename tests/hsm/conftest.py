@@ -33,7 +33,7 @@ def quorum_cluster(active_cluster):
 
 
 @pytest.fixture
-def rig(tmp_path):
+def start_stub(tmp_path):
     """Yield a factory for sessions with the misbehaving cloudhsm-cli stub.
 
     All of their processes are stopped when the test ends.

@@ -76,8 +76,8 @@ def test_process_scan_detects_leaked_password():
 
 
 @pytest.mark.parametrize("more", ["\n", "x" * 1000], ids=["two lines", "too long"])
-def test_traceback_omits_password_that_is_rejected_as_invalid(rig, more):
-    tool = rig()
+def test_traceback_omits_password_that_is_rejected_as_invalid(start_stub, more):
+    tool = start_stub()
     with pytest.raises(ValueError, match="the password") as caught:
         tool.hsm.ask(r.LogIn(*ALICE, Secret(OLD + more)))
     assert_no_password(caught.value)
@@ -85,8 +85,8 @@ def test_traceback_omits_password_that_is_rejected_as_invalid(rig, more):
 
 @pytest.mark.parametrize("look", ["plain", "echo-secrets-colour", "echo-secrets-redraw"])
 @pytest.mark.parametrize("fault", ["die-at-password", "no-answer", "same-question", "refuses"])
-def test_traceback_of_failed_login_omits_password(rig, fault, look):
-    tool = rig(fault=fault, at="login", look=look)
+def test_traceback_of_failed_login_omits_password(start_stub, fault, look):
+    tool = start_stub(fault=fault, at="login", look=look)
     with pytest.raises(ApproverError) as caught:
         tool.hsm.ask(r.LogIn(*ALICE, Secret(OLD)))
     assert_no_password(caught.value)
