@@ -17,7 +17,7 @@ from approver_gui.ui.coordinator.certificates.certificate_dialogs import (
 from tests.flows.executor.conftest import executor, make_executor
 from tests.flows.executor.harness import LABEL
 from tests.hsm.approvers import approved_sheet, key_of
-from tests.journeys.coordinator.conftest import approver
+from tests.journeys.coordinator.conftest import open_approver
 from tests.journeys.test_review_first import Approver, ByDrive
 from tests.journeys.window_user import Effort, WindowUser
 from tests.payloads.real_life import SUPPLIERS, payments
@@ -26,7 +26,7 @@ from tests.ui.coordinator.certificates.test_certificates_page import Operator, c
 from tests.ui.coordinator.executor_stage import ExecutorStage
 from tests.ui.findings import visible_text
 
-__all__ = ["approver", "executor", "make_executor"]
+__all__ = ["executor", "make_executor", "open_approver"]
 
 DRIVE = ByDrive()
 
@@ -48,10 +48,12 @@ class FormStage(ExecutorStage):
 
 
 @pytest.fixture
-def coordinator(qtbot, tmp_path, executor, approver) -> Iterator[Operator]:
+def coordinator(qtbot, tmp_path, executor, open_approver) -> Iterator[Operator]:
     stage = FormStage(qtbot, tmp_path, executor)
     coordinator = Operator(stage)
-    coordinator.people = [Approver(n, approver(n, stage.clock)) for n in ("user1", "user2")]
+    coordinator.people = [
+        Approver(n, open_approver(n, stage.clock)) for n in ("user1", "user2")
+    ]
     yield coordinator
     stage.close()
 

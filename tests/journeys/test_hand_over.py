@@ -11,7 +11,7 @@ import pytest
 from PySide6.QtWidgets import QAbstractButton, QFileDialog
 
 from tests.flows.cluster_harness import USERS, password_of
-from tests.journeys.coordinator.conftest import approver
+from tests.journeys.coordinator.conftest import open_approver
 from tests.journeys.setup_driver import words_in
 from tests.journeys.window_user import Effort, WindowUser
 from tests.keys.stand_ins import PASSPHRASE
@@ -19,7 +19,7 @@ from tests.payloads.real_life import SUPPLIERS, payments
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.stage import Stage
 
-__all__ = ["approver"]
+__all__ = ["open_approver"]
 
 REQUESTER, *APPROVERS = USERS
 
@@ -139,9 +139,9 @@ class PaymentJourney:
 
 
 @pytest.fixture
-def payment(qtbot, tmp_path, approver) -> Iterator[PaymentJourney]:
+def payment(qtbot, tmp_path, open_approver) -> Iterator[PaymentJourney]:
     stage = CoordinatorStage(qtbot, tmp_path)
-    yield PaymentJourney(stage, {name: approver(name, stage.clock) for name in APPROVERS})
+    yield PaymentJourney(stage, {name: open_approver(name, stage.clock) for name in APPROVERS})
     stage.close()
 
 

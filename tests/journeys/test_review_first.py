@@ -28,7 +28,7 @@ from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import CopyDialog, Sh
 from approver_gui.ui.coordinator.ceremony.ceremony_page import CeremonyPage
 from approver_gui.ui.coordinator.ceremony.request_view import RequestCodeDialog
 from tests.flows.cluster_harness import USERS
-from tests.journeys.coordinator.conftest import approver
+from tests.journeys.coordinator.conftest import open_approver
 from tests.keys.stand_ins import PASSPHRASE
 from tests.payloads.real_life import SUPPLIERS, payments
 from tests.ui.base_driver import drop_on
@@ -36,7 +36,7 @@ from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.findings import visible_text
 from tests.ui.stage import Stage
 
-__all__ = ["approver"]
+__all__ = ["open_approver"]
 
 DAY_S, TOKEN_LIFE_S = 24 * 60 * 60, 10 * 60
 FLAGGED = payments([*SUPPLIERS, SUPPLIERS[0]])  # the repeated payment needs a tick
@@ -216,9 +216,9 @@ def coordinator(qtbot, tmp_path) -> Iterator[Coordinator]:
 
 
 @pytest.fixture
-def invite(coordinator, approver) -> Callable[[str], Approver]:
+def invite(coordinator, open_approver) -> Callable[[str], Approver]:
     """Return a function that opens an approver's window on the coordinator's clock."""
-    return lambda name: Approver(name, approver(name, coordinator.stage.clock))
+    return lambda name: Approver(name, open_approver(name, coordinator.stage.clock))
 
 
 class ByDrive:

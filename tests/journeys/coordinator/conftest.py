@@ -35,7 +35,7 @@ def strict(ceremony_ui: CeremonyDriver) -> CeremonyDriver:
 
 
 @pytest.fixture
-def approver(qtbot, tmp_path) -> Iterator[Approvers]:
+def open_approver(qtbot, tmp_path) -> Iterator[Approvers]:
     """Yield a factory for approver windows, each with its own home and key."""
     stages: list[Stage] = []
 

@@ -34,13 +34,13 @@ from tests.ui.stage import Stage
 
 
 @pytest.mark.long
-def test_two_approvals_sign_file_and_produce_verifiable_receipt(ceremony_ui, approver):
+def test_two_approvals_sign_file_and_produce_verifiable_receipt(ceremony_ui, open_approver):
     stage, view = ceremony_ui.stage, ceremony_ui.page.view
     ceremony = ceremony_ui.ask_to_sign()
     token = ceremony_ui.hand_out()
     assert token.read_bytes() == ceremony.original
     assert view.box.watch.currentText() == "stick"
-    approve(approver("user2"), "user2", token)
+    approve(open_approver("user2"), "user2", token)
     stage.pass_time(150)
     ceremony_ui.look()
     assert ceremony_ui.headline == "1 of 2 approvals"
@@ -48,7 +48,7 @@ def test_two_approvals_sign_file_and_produce_verifiable_receipt(ceremony_ui, app
     assert not view.act.isEnabled()
     announcements: list[str] = []
     ceremony_ui.page.said.connect(announcements.append)
-    approve(approver("user3"), "user3", token)
+    approve(open_approver("user3"), "user3", token)
     ceremony_ui.look()
     assert announcements == []  # The status line does not repeat the page.
     assert any("user3 approved the whole" in line for line in ceremony_ui.happened)
@@ -129,10 +129,10 @@ def assert_not_executable(table: CeremonyDriver, *ids: str) -> None:
 
 
 @pytest.mark.long
-def test_signed_rejection_shows_reason_on_approver_card(ceremony_ui, approver):
+def test_signed_rejection_shows_reason_on_approver_card(ceremony_ui, open_approver):
     ceremony_ui.ask_to_sign()
     token = ceremony_ui.hand_out()
-    user2 = approver("user2")
+    user2 = open_approver("user2")
     user2.window.open_files([token])
     user2.settle()
     user2.page.review.reject.click()
@@ -224,11 +224,11 @@ def assert_signed(table: CeremonyDriver) -> None:
 
 @pytest.mark.long
 def test_next_approver_gets_a_stop_verdict_if_the_payload_is_swapped_on_the_drive(
-    strict, approver
+    strict, open_approver
 ):
     strict.ask_to_sign()
     token = strict.hand_out()
-    user2, user3 = approver("user2"), approver("user3")
+    user2, user3 = open_approver("user2"), open_approver("user3")
     assert set(opened(user2, token).values()) == {"good"}
     assert user2.page.review.headline.accessibleName().startswith(f"Sign {NAME}, ")
     (token.parent / NAME).write_bytes(DOCUMENT.replace(b"42", b"99"))
@@ -245,12 +245,12 @@ def test_next_approver_gets_a_stop_verdict_if_the_payload_is_swapped_on_the_driv
 
 
 @pytest.mark.long
-def test_missing_signed_sheet_is_requested_by_file_name(strict, approver):
+def test_missing_signed_sheet_is_requested_by_file_name(strict, open_approver):
     strict.ask_to_sign()
     token = strict.hand_out()
     # The approvers use a copy, because the window would find the sheets in its own folder.
     token = shutil.copytree(token.parent, strict.stage.folder / "mail") / token.name
-    signed = [approve(approver(name), name, token) for name in ("user2", "user3")]
+    signed = [approve(open_approver(name), name, token) for name in ("user2", "user3")]
     strict.add(*signed)
     assert_not_executable(strict, "M24")
     assert "a file ending in .signed.sheet.json" in strict.seat("user2")
@@ -271,10 +271,10 @@ def sign_login(approver: Stage, digest: bytes) -> bytes:
 
 @pytest.mark.long
 def test_login_signature_over_a_sheet_or_token_digest_does_not_count_as_an_approval(
-    strict, approver
+    strict, open_approver
 ):
     ceremony = strict.ask_to_sign()
-    user2, own = approver("user2"), ceremony.sheet
+    user2, own = open_approver("user2"), ceremony.sheet
     token = parse_token(ceremony.original)
     of_token = Approval("user2", "crypto-user", sign_login(user2, token.digest))
     strict.add(("token.json", dump_token(replace(token, approvals=(of_token,)))))

@@ -51,9 +51,9 @@ def read(stage, button, image) -> ReadCodeDialog:
     return dialog
 
 
-def test_rejection_is_returned_as_qr_code(ceremony_ui, approver, take):
+def test_rejection_is_returned_as_qr_code(ceremony_ui, open_approver, take):
     ceremony_ui.ask_to_sign()
-    person = approver("user2")
+    person = open_approver("user2")
     person.window.open_files([ceremony_ui.hand_out()])
     person.settle()
     person.page.review.reject.click()
@@ -76,12 +76,12 @@ def test_rejection_is_returned_as_qr_code(ceremony_ui, approver, take):
 
 @pytest.mark.parametrize("with_other_file", [False, True])
 def test_image_opened_as_token_file_is_scanned(
-    ceremony_ui, approver, take, tmp_path, with_other_file
+    ceremony_ui, open_approver, take, tmp_path, with_other_file
 ):
     ceremony_ui.ask_to_sign()
     ceremony_ui.page.view.show_code.trigger()
     photo = take(ceremony_ui.stage.dialog(ShowCodeDialog).code)
-    person = approver("user2")
+    person = open_approver("user2")
     if with_other_file:
         (notes := tmp_path / "notes.txt").write_text("not a token")
         person.window.open_files([notes, photo])
@@ -96,19 +96,19 @@ def test_image_opened_as_token_file_is_scanned(
 
 
 def test_opening_an_image_payload_opens_its_token_and_does_not_scan_for_qr_codes(
-    ceremony_ui, approver, tmp_path
+    ceremony_ui, open_approver, tmp_path
 ):
     (folder := tmp_path / "request").mkdir()
     token = write_token(
         folder, payload=as_png(QImage(b"\0" * 16, 2, 2, QImage.Format.Format_RGB32))
     )
-    person = approver("user2")
+    person = open_approver("user2")
     person.window.open_files([folder / SALARIES])
     person.settle()
     assert person.page.state.path == token
 
 
-def test_two_of_three_approve_using_only_qr_codes(ceremony_ui, approver, take):
+def test_two_of_three_approve_using_only_qr_codes(ceremony_ui, open_approver, take):
     stage = ceremony_ui.stage
     ceremony_ui.ask_to_sign()
     ceremony_ui.page.view.show_code.trigger()
@@ -118,7 +118,7 @@ def test_two_of_three_approve_using_only_qr_codes(ceremony_ui, approver, take):
     image = take(shown.code)
     shown.cancel.click()
     for name in ("user2", "user3"):
-        person = approver(name)
+        person = open_approver(name)
         read(person, person.page.blank.read_code, image)
         review = person.page.review
         assert review.headline.accessibleName().startswith("Sign payment-0042.json, JSON ")
@@ -136,7 +136,7 @@ def test_two_of_three_approve_using_only_qr_codes(ceremony_ui, approver, take):
 
 
 def test_psbt_with_three_inputs_is_approved_using_only_qr_codes(
-    logged_in_ui, approver, tmp_path
+    logged_in_ui, open_approver, tmp_path
 ):
     window = TransactionWindow(logged_in_ui)
 
@@ -149,7 +149,7 @@ def test_psbt_with_three_inputs_is_approved_using_only_qr_codes(
     shown = logged_in_ui.dialog(ShowCodeDialog)
     tokens = screenshot(shown.code, "tokens")
     shown.cancel.click()
-    people = {name: approver(name) for name in ("user2", "user3")}
+    people = {name: open_approver(name) for name in ("user2", "user3")}
     for count, (name, person) in enumerate(people.items(), 1):
         read(person, person.page.blank.read_code, tokens)
         opened = person.page.state
@@ -180,7 +180,7 @@ def test_psbt_with_three_inputs_is_approved_using_only_qr_codes(
 
 
 def test_wrong_qr_code_or_image_is_reported_and_not_counted(
-    ceremony_ui, approver, take, tmp_path
+    ceremony_ui, open_approver, take, tmp_path
 ):
     stage = ceremony_ui.stage
     ceremony_ui.ask_to_sign()
@@ -217,7 +217,9 @@ def test_qr_code_is_hidden_when_token_expires(ceremony_ui):
     assert "Request a new one" in visible_text(shown)
 
 
-def test_batch_is_sent_as_one_qr_series_and_reviewed_per_file(ceremony_ui, approver, tmp_path):
+def test_batch_is_sent_as_one_qr_series_and_reviewed_per_file(
+    ceremony_ui, open_approver, tmp_path
+):
     stage = ceremony_ui.stage
     stage.controller.new_operation()
     files = [tmp_path / f"payment-{at}.json" for at in range(3)]
@@ -235,7 +237,7 @@ def test_batch_is_sent_as_one_qr_series_and_reviewed_per_file(ceremony_ui, appro
     assert len(shown.code.view.codes) > 1
     (image := tmp_path / "codes.png").write_bytes(as_png(shown.code.view.picture()))
     shown.cancel.click()
-    person = approver("user2")
+    person = open_approver("user2")
     read(person, person.page.blank.read_code, image)
     assert [item.path.suffix for item in person.page.sitting.items] == [".json"] * 3
     assert person.page.state.found.enclosed.payload
@@ -258,7 +260,9 @@ def test_oversized_payload_is_omitted_from_qr_codes_with_warning(ceremony_ui, tm
     assert not dialog.left_out.isVisible()
 
 
-def test_qr_codes_scan_from_screenshots_of_small_dark_windows(ceremony_ui, approver, tmp_path):
+def test_qr_codes_scan_from_screenshots_of_small_dark_windows(
+    ceremony_ui, open_approver, tmp_path
+):
     stage = ceremony_ui.stage
     set_appearance(stage.application(), "dark")
     ceremony_ui.ask_to_sign()
@@ -269,7 +273,7 @@ def test_qr_codes_scan_from_screenshots_of_small_dark_windows(ceremony_ui, appro
     assert len(token) == 1
     (image := tmp_path / "screen.png").write_bytes(as_png(shown.grab().toImage()))
     shown.cancel.click()
-    person = approver("user2")
+    person = open_approver("user2")
     person.window.resize(800, 560)
     person.signs_as = "user2"
     read(person, person.page.blank.read_code, image)

@@ -103,13 +103,13 @@ def policy_ui(qtbot, tmp_path):
 
 
 @pytest.fixture
-def signed_by(approver, policy_ui):
+def signed_by(open_approver, policy_ui):
     """Return a function that approves a policy change in each named user's window."""
 
     def sign(path: Path, *names: str) -> list[Path]:
         signed_files = []
         for name in names:
-            approver_ui = approver(name)
+            approver_ui = open_approver(name)
             approver_ui.window.open_files([path])
             approver_ui.settle()
             approver_ui.signs_as = name

@@ -84,7 +84,7 @@ def wait_for_scan(stage):
     ],
 )
 def test_rejection_is_shown_when_added_with_an_approval(
-    ceremony_ui, approver, tmp_path, request, way, kind, order
+    ceremony_ui, open_approver, tmp_path, request, way, kind, order
 ):
     if way == "execute":
         check_execute(request.getfixturevalue("coordinator"), order)
@@ -120,7 +120,7 @@ def test_rejection_is_shown_when_added_with_an_approval(
         )
         assert "Wrong account" in result.out + result.err
     elif way == "combine":
-        stage = approver("user2")
+        stage = open_approver("user2")
         page = stage.controller.at_combine()
         drop_on(page, token, *paths)
         stage.settle()
@@ -201,8 +201,8 @@ def test_image_of_a_rejection_is_read_after_the_token_expires(ceremony_ui, tmp_p
     assert "Wrong account" in visible_text(ceremony_ui.page)
 
 
-def test_approver_gets_the_token_of_each_image(approver, tmp_path):
-    stage = approver("user2")
+def test_approver_gets_the_token_of_each_image(open_approver, tmp_path):
+    stage = open_approver("user2")
     images = []
     for name in ("user1", "user3"):
         (path := tmp_path / f"{name}.json").write_bytes(a_file(a_service_token(requester=name)))
@@ -369,14 +369,14 @@ def test_late_approval_keeps_the_status_line_about_an_image_on_the_drive(ceremon
     assert "phone.heic" in messages[-1]
 
 
-def test_combining_names_a_picture(approver, tmp_path):
+def test_combining_names_a_picture(open_approver, tmp_path):
     approval, rejection = write_replies(tmp_path, a_service_token())
     image = images_of(rejection)[0]
     (roster := tmp_path / "roster.json").write_bytes(dump(a_roster()))
     options = ("--roster", roster, "--need", 2, "--out", tmp_path / "all.json")
     result = Console(tmp_path / "console").run("merge", approval, image, *options)
     assert image.name in result.out + result.err
-    stage = approver("user2")
+    stage = open_approver("user2")
     page = stage.controller.at_combine()
     drop_on(page, approval, image)
     stage.settle()
@@ -436,12 +436,12 @@ def test_unread_note_ends_only_for_entries_that_were_read(ceremony_ui):
     assert unread_note(ceremony_ui) == "photo.png"
 
 
-def test_combining_names_a_subfolder_until_its_rejection_is_added(approver, tmp_path):
+def test_combining_names_a_subfolder_until_its_rejection_is_added(open_approver, tmp_path):
     folder = tmp_path / "mail"
     rejection = write_replies(folder, a_service_token(service="key-usage"))[1]
     (folder / "zip").mkdir()
     rejection.rename(folder / "zip" / "b.rejected.json")
-    stage = approver("user2")
+    stage = open_approver("user2")
     page = stage.controller.at_combine()
     drop_on(page, folder)
     stage.settle()

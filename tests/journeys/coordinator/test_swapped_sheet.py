@@ -42,7 +42,9 @@ def generate_key(coordinator: SetupStage, **rules: bool) -> None:
 
 @pytest.mark.long
 @pytest.mark.parametrize(("sheets_return", "check_id"), [(True, "M25"), (False, "M24")])
-def test_nothing_is_signed_if_sheet_is_swapped(coordinator, approver, sheets_return, check_id):
+def test_nothing_is_signed_if_sheet_is_swapped(
+    coordinator, open_approver, sheets_return, check_id
+):
     generate_key(coordinator, requires_sheet=True, rejection_blocks=True)
     controller, context = coordinator.page.window().controller, coordinator.context
     roster = coordinator.facts.roster
@@ -77,7 +79,7 @@ def test_nothing_is_signed_if_sheet_is_swapped(coordinator, approver, sheets_ret
     token.with_name(payment.name).write_bytes(REVIEWED)
     returned = []
     for name in ("user2", "user3"):
-        machine = approver(name)
+        machine = open_approver(name)
         machine.clock.now = coordinator.clock()
         signed = approve(machine, name, token)
         returned += [signed, signed.with_suffix(".sheet.json")] if sheets_return else [signed]

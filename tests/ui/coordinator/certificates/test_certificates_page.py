@@ -26,7 +26,7 @@ from approver_gui.ui.coordinator.certificates.certificates_page import Certifica
 from approver_gui.ui.coordinator.controller import CERTIFICATES, CLUSTER
 from approver_gui.ui.coordinator.evidence.evidence_page import ReceiptDialog
 from tests.flows.cluster_harness import USERS
-from tests.journeys.coordinator.conftest import approver
+from tests.journeys.coordinator.conftest import open_approver
 from tests.journeys.test_review_first import DAY_S, Approver, ByDrive, Coordinator
 from tests.pki.authority import CRL, LEAF, SoftwareCa
 from tests.pki.foreign_drafts import STRANGER
@@ -34,7 +34,7 @@ from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.findings import visible_text
 from tests.ui.late_results import close_early
 
-__all__ = ["approver"]
+__all__ = ["open_approver"]
 
 pytestmark = pytest.mark.skipif(not shutil.which("openssl"), reason="needs OpenSSL")
 NEW_KEY = "-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes"
@@ -100,10 +100,10 @@ class Operator(Coordinator):
 
 
 @pytest.fixture
-def operator(qtbot, tmp_path, approver) -> Iterator[Operator]:
+def operator(qtbot, tmp_path, open_approver) -> Iterator[Operator]:
     stage = CoordinatorStage(qtbot, tmp_path)
     operator = Operator(stage)
-    operator.people = [Approver(name, approver(name, stage.clock)) for name in USERS[1:]]
+    operator.people = [Approver(name, open_approver(name, stage.clock)) for name in USERS[1:]]
     yield operator
     stage.close()
 
