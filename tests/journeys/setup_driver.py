@@ -332,14 +332,14 @@ def words_in(user: WindowUser) -> tuple[str, ...]:
 
 
 @pytest.fixture
-def journey(qtbot, tmp_path) -> Iterator[SetupJourney]:
+def setup_journey(qtbot, tmp_path) -> Iterator[SetupJourney]:
     setup_journey = SetupJourney(qtbot, tmp_path)
     yield setup_journey
     setup_journey.close()
 
 
 @pytest.fixture
-def simulated_aws(journey, isolate_aws_environment) -> Iterator[SimulatedAws]:
-    (folder := journey.folder / "aws").mkdir()
+def simulated_aws(setup_journey, isolate_aws_environment) -> Iterator[SimulatedAws]:
+    (folder := setup_journey.folder / "aws").mkdir()
     with stand_in() as server:
-        yield SimulatedAws(server, folder, journey.clock)
+        yield SimulatedAws(server, folder, setup_journey.clock)

@@ -24,11 +24,11 @@ from tests.cluster.conftest import isolate_aws_environment
 from tests.flows.setup.runs import CLUSTER, SUBNETS, Run
 from tests.headless.console import run_directly
 from tests.hsm.approvers import approved
-from tests.journeys.setup_driver import journey, simulated_aws
+from tests.journeys.setup_driver import setup_journey, simulated_aws
 from tests.ui.coordinator.setup.people_stage import PeopleStage
 from tests.ui.findings import rows, visible_text
 
-__all__ = ["isolate_aws_environment", "journey", "simulated_aws"]
+__all__ = ["isolate_aws_environment", "setup_journey", "simulated_aws"]
 pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]
 ADMINS, MISSED = ("admin", "admin2"), "may have missed an HSM"
 
@@ -183,29 +183,29 @@ def test_plan_names_the_command_that_repairs_a_partly_created_user(tmp_path):
     assert "inconsistent" not in run.site.run("--wait", 0, **passwords).out
 
 
-def test_people_tab_waits_for_a_new_hsm(journey, simulated_aws):
-    journey.open()
-    journey.plan_new_aws_cluster(simulated_aws)
-    journey.plan()
-    journey.start()
-    journey.finish()
-    user, file = journey.user, simulated_aws.state_file
+def test_people_tab_waits_for_a_new_hsm(setup_journey, simulated_aws):
+    setup_journey.open()
+    setup_journey.plan_new_aws_cluster(simulated_aws)
+    setup_journey.plan()
+    setup_journey.start()
+    setup_journey.finish()
+    user, file = setup_journey.user, simulated_aws.state_file
     user.choose_from_menu("People")
-    page = journey.coordinator.window.controller.people
+    page = setup_journey.coordinator.window.controller.people
     page.table.selectRow([row[1] for row in rows(page.rows)].index("robin"))
     simulated_aws.is_joining = True
     user.click("Replace person")
     user.type("Newcomer's HSM user name", "dana")
     user.click("Start")
-    journey.run_until("AWS is adding an HSM|Read the warnings")
+    setup_journey.run_until("AWS is adding an HSM|Read the warnings")
     if "Read the warnings" in user.text:
         user.click("Continue anyway")
     user.read("AWS is adding an HSM")
     assert not exists(file, "dana")
-    flow = journey.coordinator.context.flow  # runs the window's single operations
+    flow = setup_journey.coordinator.context.flow  # runs the window's single operations
     user.click("Pause")
     user.read("The change is paused")
-    flow.log_in("admin", Role.ADMIN, Secret(journey.password("admin")))
+    flow.log_in("admin", Role.ADMIN, Secret(setup_journey.password("admin")))
     with pytest.raises(RefusedError, match="would miss this change"):
         flow.run(DeleteUserOperation("robin", Role.CRYPTO_USER))
     user.click("Continue the change")

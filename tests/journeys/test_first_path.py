@@ -12,9 +12,9 @@ from approver_gui.flows.setup.plan_store import PlanStore
 from approver_gui.hsm.cloudhsm_cli import CloudhsmCli
 from approver_gui.keys.signatures import verifies
 from tests.hsm.approvers import approved, approved_sheet
-from tests.journeys.setup_driver import USERS, SetupJourney, journey
+from tests.journeys.setup_driver import USERS, SetupJourney, setup_journey
 
-__all__ = ["journey"]
+__all__ = ["setup_journey"]
 PAYMENT = b'{"pay": "120.00 EUR", "to": "Stationery Ltd"}\n'
 
 
@@ -80,19 +80,19 @@ def test_setup_uses_the_connected_cluster_and_its_key_makes_a_valid_signature(qt
 
 
 @pytest.mark.long
-def test_newly_connected_cluster_gets_its_own_plan_if_another_setup_is_paused(journey):
-    user, file = journey.user, journey.folder / "new.cluster"
-    journey.coordinator.open_hsm = start_cli
-    journey.open()
-    journey.plan()
-    journey.start()
+def test_newly_connected_cluster_gets_its_own_plan_if_another_setup_is_paused(setup_journey):
+    user, file = setup_journey.user, setup_journey.folder / "new.cluster"
+    setup_journey.coordinator.open_hsm = start_cli
+    setup_journey.open()
+    setup_journey.plan()
+    setup_journey.start()
     user.click("Pause")
-    first = journey.stored_plan().target
+    first = setup_journey.stored_plan().target
 
     user.choose_from_menu(r"Connect\.\.\.")
-    connect_to_new_cluster(journey, file)
-    journey.plan()
-    journey.start()
+    connect_to_new_cluster(setup_journey, file)
+    setup_journey.plan()
+    setup_journey.start()
 
-    assert journey.stored_plan().target.connection == Embedded(file)
-    assert PlanStore(journey.coordinator.places).load_for(first).target == first
+    assert setup_journey.stored_plan().target.connection == Embedded(file)
+    assert PlanStore(setup_journey.coordinator.places).load_for(first).target == first

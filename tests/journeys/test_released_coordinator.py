@@ -30,13 +30,13 @@ from tests.headless.codes import CLUSTER, DONE, REFUSED, TOO_FEW
 from tests.headless.console import CommandResult, Console, fail_on_prompt, piped
 from tests.hsm.harness import password
 from tests.journeys.setup_computers import CoordinatorComputer
-from tests.journeys.setup_driver import journey
+from tests.journeys.setup_driver import setup_journey
 from tests.journeys.test_executor_commands import WatchedStream
 from tests.journeys.test_released_approver import NEXT_DAY, RELEASED, next_day, unpack
 from tests.journeys.window_user import Effort, WindowUser
 from tests.keys.stand_ins import FAST_ARGON2, raise_no_keyring
 
-__all__ = ["journey"]
+__all__ = ["setup_journey"]
 pytestmark = [pytest.mark.linux_only("the coordinator runs only on Linux"), pytest.mark.long]
 
 WRITTEN_IN = "/srv/approver"
@@ -236,22 +236,24 @@ def test_open_request_is_confirmed_without_its_payload_and_executed(team, window
 # --- The set-up ---
 
 
-def test_paused_setup_continues_to_its_end(journey):
+def test_paused_setup_continues_to_its_end(setup_journey):
     """It was paused after user2, the first crypto user, got a registration token."""
-    rename_plan(moved("setup/coordinator", journey.coordinator.folder))
-    journey.clock.now = NEXT_DAY
-    journey.users = ["user1", "user2", "user3"]
-    journey.known_passwords = dict.fromkeys(["admin", *journey.users], "lamp-Orbit-9 cactus")
-    before = journey.events()
+    rename_plan(moved("setup/coordinator", setup_journey.coordinator.folder))
+    setup_journey.clock.now = NEXT_DAY
+    setup_journey.users = ["user1", "user2", "user3"]
+    setup_journey.known_passwords = dict.fromkeys(
+        ["admin", *setup_journey.users], "lamp-Orbit-9 cactus"
+    )
+    before = setup_journey.events()
 
-    journey.open()
-    journey.finish()
+    setup_journey.open()
+    setup_journey.finish()
 
-    added = journey.events() - before
+    added = setup_journey.events() - before
     assert not {"cluster_created", "csr_signed", "initialised", "activation_begun"} & {*added}
     assert (added["user_creation_begun"], added["registration_done"]) == (2, 3)
-    journey.check_result()
-    policy = journey.policy()
+    setup_journey.check_result()
+    policy = setup_journey.policy()
     assert (policy.requires_sheet, policy.rejection_blocks) == (True, True)
 
 

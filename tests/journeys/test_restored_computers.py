@@ -15,12 +15,12 @@ from tests.flows.backup.homes import RecordsHome
 from tests.flows.executor.harness import USERS
 from tests.headless.codes import CLUSTER, DONE, REFUSED
 from tests.headless.console import piped
-from tests.journeys.setup_driver import journey
+from tests.journeys.setup_driver import setup_journey
 from tests.journeys.test_executor_commands import Coordinator, checks, initialised
 from tests.journeys.test_released_approver import NEXT_DAY
 from tests.journeys.test_released_coordinator import OWNERS_PASSWORD, Site, execute_again, moved
 
-__all__ = ["journey"]
+__all__ = ["setup_journey"]
 pytestmark = pytest.mark.linux_only("the coordinator runs only on Linux")
 
 
@@ -56,9 +56,11 @@ def test_restored_coordinator_keeps_the_roster_policy_and_rejections(tmp_path, e
 
 
 @pytest.mark.long
-def test_paused_setup_continues_with_the_new_path_of_its_embedded_cluster(journey, tmp_path):
+def test_paused_setup_continues_with_the_new_path_of_its_embedded_cluster(
+    setup_journey, tmp_path
+):
     old = moved("setup", tmp_path / "lost") / "coordinator/home"
-    new = journey.coordinator.folder / "home"
+    new = setup_journey.coordinator.folder / "home"
     places = AppFolders.under(new)
 
     replace_computer(old, new)
@@ -67,12 +69,14 @@ def test_paused_setup_continues_with_the_new_path_of_its_embedded_cluster(journe
     assert target.connection.state_file == next(new.rglob("rehearsal.cluster"))
     assert PlanStore(places).load_for(target).target == target
     assert KnownClusters(places.clusters_file).expected(target.connection)
-    journey.clock.now, journey.users = NEXT_DAY, ["user1", "user2", "user3"]
-    journey.known_passwords = dict.fromkeys(["admin", *journey.users], "lamp-Orbit-9 cactus")
-    journey.open()
-    journey.finish()
-    assert journey.events()["cluster_created"] == 1
-    assert journey.policy().requires_sheet
+    setup_journey.clock.now, setup_journey.users = NEXT_DAY, ["user1", "user2", "user3"]
+    setup_journey.known_passwords = dict.fromkeys(
+        ["admin", *setup_journey.users], "lamp-Orbit-9 cactus"
+    )
+    setup_journey.open()
+    setup_journey.finish()
+    assert setup_journey.events()["cluster_created"] == 1
+    assert setup_journey.policy().requires_sheet
 
 
 def test_folder_recorded_with_backslashes_is_recognised(tmp_path):

@@ -10,9 +10,9 @@ from PySide6.QtWidgets import QApplication, QLineEdit
 
 from approver_gui.hsm.embedded.cluster import Cluster
 from tests.cluster.conftest import isolate_aws_environment
-from tests.journeys.setup_driver import FINISHED, PAUSED, USERS, journey, simulated_aws
+from tests.journeys.setup_driver import FINISHED, PAUSED, USERS, setup_journey, simulated_aws
 
-__all__ = ["isolate_aws_environment", "journey", "simulated_aws"]
+__all__ = ["isolate_aws_environment", "setup_journey", "simulated_aws"]
 CHANGES = {
     "cluster_created": 1,
     "hsm_created": 2,
@@ -32,30 +32,32 @@ LOGGED = {"CN_CREATE_CO": 1, "CN_CREATE_USER": 3, "CN_GENERATE_KEY_PAIR": 1}
 
 
 @pytest.mark.long
-def test_setup_repeats_no_change_if_window_is_killed_at_each_stop(journey, simulated_aws):
-    journey.open()
-    journey.plan_new_aws_cluster(simulated_aws)
-    journey.plan(admins=["sam"])
-    journey.start()
+def test_setup_repeats_no_change_if_window_is_killed_at_each_stop(setup_journey, simulated_aws):
+    setup_journey.open()
+    setup_journey.plan_new_aws_cluster(simulated_aws)
+    setup_journey.plan(admins=["sam"])
+    setup_journey.start()
     killed_at = {PAUSED}
-    for title in journey.stops():
+    for title in setup_journey.stops():
         if (kind := re.sub("|".join(USERS), "user", title)) not in killed_at:
             killed_at.add(kind)
-            journey.restart()
-            journey.user.read(f"{PAUSED}|{FINISHED}")
+            setup_journey.restart()
+            setup_journey.user.read(f"{PAUSED}|{FINISHED}")
 
     assert len(killed_at) > 25
-    events = journey.events()
+    events = setup_journey.events()
     assert {event: events[event] for event in CHANGES} == CHANGES
     assert simulated_aws.changes == [
         *("CreateCluster", "CreateHsm", "InitializeCluster", "CreateHsm")
     ]
-    assert len(list(journey.coordinator.places.authorities_folder.glob("*.key.json"))) == 1
-    status = journey.check_result()
+    assert (
+        len(list(setup_journey.coordinator.places.authorities_folder.glob("*.key.json"))) == 1
+    )
+    status = setup_journey.check_result()
     with Cluster.open(status.path) as cluster:
         log = "".join(cluster.log_text(status.units[0].serial))
     assert {opcode: log.count(f"{opcode} ") for opcode in LOGGED} == LOGGED
-    assert files_with(journey.password_pattern, journey.folder) == []
+    assert files_with(setup_journey.password_pattern, setup_journey.folder) == []
 
 
 def copies_in_memory(pattern: str) -> int:
@@ -97,27 +99,27 @@ def test_memory_scan_sees_a_password_in_a_frozen_list():
 
 
 @pytest.mark.long
-def test_pause_leaves_no_password_in_memory_or_in_any_file(journey):
-    pattern = journey.password_pattern
-    journey.open()
-    journey.plan()
-    journey.start()
+def test_pause_leaves_no_password_in_memory_or_in_any_file(setup_journey):
+    pattern = setup_journey.password_pattern
+    setup_journey.open()
+    setup_journey.plan()
+    setup_journey.start()
     for title in (
         "Write down the recovery code",  # the CA's passphrase is in memory
         "alex, choose your password",  # the admin's password is, and alex has begun to type
         "robin, compare the words",  # robin is logged in
         "Approvals: 1 of 2",  # the owner is logged in
     ):
-        journey.run_until(title)
+        setup_journey.run_until(title)
         if title.endswith("password"):
-            journey.user.type("New password for", journey.password("alex"))
+            setup_journey.user.type("New password for", setup_journey.password("alex"))
         assert copies_in_memory(pattern) > 0, title
 
-        journey.user.click("Pause")
-        journey.user.read(PAUSED)
+        setup_journey.user.click("Pause")
+        setup_journey.user.read(PAUSED)
 
         assert copies_in_memory(pattern) == 0, title
-        assert files_with(pattern, journey.folder) == []
-    journey.finish()
-    assert (copies_in_memory(pattern), files_with(pattern, journey.folder)) == (0, [])
-    journey.check_result()
+        assert files_with(pattern, setup_journey.folder) == []
+    setup_journey.finish()
+    assert (copies_in_memory(pattern), files_with(pattern, setup_journey.folder)) == (0, [])
+    setup_journey.check_result()

@@ -20,10 +20,10 @@ from PySide6.QtWidgets import (
 
 from approver_gui.flows.ceremony.payload import MAX_KEPT_BYTES
 from tests.flows.ceremony.test_recipient_files import succeeds
-from tests.journeys.setup_driver import USERS, SetupJourney, journey
+from tests.journeys.setup_driver import USERS, SetupJourney, setup_journey
 from tests.keys.stand_ins import PASSPHRASE
 
-__all__ = ["journey"]
+__all__ = ["setup_journey"]
 pytestmark = pytest.mark.long
 
 OWNER, *APPROVERS = USERS
@@ -126,23 +126,23 @@ def sign_and_publish(journey: SetupJourney, folder: Path) -> str:
     ids=["rsa", "pss", "ecdsa"],
 )
 def test_honest_releases_need_no_reason_or_tick_and_verify_with_openssl(
-    journey, dice, *, purpose, key_type, mechanism, versions
+    setup_journey, dice, *, purpose, key_type, mechanism, versions
 ):
-    set_up(journey, purpose, key_type)
+    set_up(setup_journey, purpose, key_type)
     for version in versions:
-        folder = journey.folder / version
+        folder = setup_journey.folder / version
         folder.mkdir()
         write_archives(folder, version, dice)
         checksums = checksums_of(folder)
         (folder / "SHA256SUMS").write_text(checksums)
 
-        request_tokens(journey, folder, mechanism)
+        request_tokens(setup_journey, folder, mechanism)
         for name in APPROVERS:
-            approve_release(journey, name, checksums)
-        command = sign_and_publish(journey, folder)
+            approve_release(setup_journey, name, checksums)
+        command = sign_and_publish(setup_journey, folder)
 
         assert command.count("openssl dgst") == FILE_COUNT
         assert succeeds(command, folder)
         (folder / "SHA256SUMS").write_text(checksums.upper())
         assert not succeeds(command, folder)
-        journey.clock.move(seconds=3600)
+        setup_journey.clock.move(seconds=3600)
