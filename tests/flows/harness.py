@@ -118,8 +118,8 @@ class Harness(Journalled):
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
-        self.stick = folder / "stick"
-        self.stick.mkdir()
+        self.drive = folder / "stick"
+        self.drive.mkdir()
         self.keys_folder = folder / "keys"
         self.keys_folder.mkdir(mode=0o700)
         self.clock, self.box = Clock(), MemoryKeyring()
@@ -133,7 +133,7 @@ class Harness(Journalled):
         return ApproveFlow(store, Journal(self.journal.path, self.clock), self.clock)
 
     def lay(self, token: Token | None = None, name: str = "request.json") -> Path:
-        path = self.stick / name
+        path = self.drive / name
         path.write_bytes(a_file(token))
         return path
 
@@ -153,4 +153,4 @@ class Harness(Journalled):
             file.write(b"somebody else's line\n")
 
     def on_stick(self) -> set[str]:
-        return {path.name for path in self.stick.iterdir()}
+        return {path.name for path in self.drive.iterdir()}

@@ -42,7 +42,7 @@ def reject(terminal, pattern="token.json", name="user1"):
     def put():
         (path,) = terminal.folder.glob(pattern)
         file, data = rejected(parse(path.read_bytes()), name)
-        (terminal.stick / file).write_bytes(data)
+        (terminal.drive / file).write_bytes(data)
 
     return put
 
@@ -50,9 +50,9 @@ def reject(terminal, pattern="token.json", name="user1"):
 def test_only_a_new_rejection_image_is_named_outside_an_operation_folder(terminal):
     def put():
         for name in ("rejection.png", "beach.jpg"):
-            (terminal.stick / name).write_bytes(b"blurred")
+            (terminal.drive / name).write_bytes(b"blurred")
 
-    (terminal.stick / "rejection-old.png").write_bytes(b"old")
+    (terminal.drive / "rejection-old.png").write_bytes(b"old")
     ended = terminal.sign(meanwhile=[put, both(terminal)])
     assert re.findall("for a rejection: (.*)", ended.err) == ["rejection.png"]
     assert ended.code == DONE
@@ -61,7 +61,7 @@ def test_only_a_new_rejection_image_is_named_outside_an_operation_folder(termina
 def test_any_image_is_named_in_an_operation_folder(terminal):
     def put():
         op_id = parse(terminal.token.read_bytes()).digest.hex()[:8]
-        (folder := terminal.stick / f"key-usage-payment-{op_id}").mkdir()
+        (folder := terminal.drive / f"key-usage-payment-{op_id}").mkdir()
         (folder / "IMG_1.jpg").write_bytes(b"blurred")
 
     ended = terminal.sign(meanwhile=[put, both(terminal)])
@@ -92,7 +92,7 @@ def test_blocking_rejection_ends_if_its_user_approves_the_next_token(terminal):
 
     def approve():
         sheet = parse_operation(terminal.token.with_suffix(".sheet.json").read_bytes())
-        (terminal.stick / "z.sheet.json").write_bytes(approved_sheet(sheet, "user2", "user3"))
+        (terminal.drive / "z.sheet.json").write_bytes(approved_sheet(sheet, "user2", "user3"))
         both(terminal)()
 
     ended = terminal.sign("--json", meanwhile=[approve])
@@ -124,9 +124,9 @@ def test_rejection_of_one_part_applies_to_the_whole_transaction(tmp_path, reason
 def test_rejection_behind_many_newer_files_is_read_before_signing(terminal):
     def return_drive():
         reject(terminal)()
-        os.utime(terminal.stick / "user1.rejected.json", (0, 0))
+        os.utime(terminal.drive / "user1.rejected.json", (0, 0))
         for number in range(3 * MAX_FILES_A_LOOK):
-            (terminal.stick / f"x{number}.json").write_bytes(b"{}")
+            (terminal.drive / f"x{number}.json").write_bytes(b"{}")
         both(terminal)()
 
     assert len(terminal.sign("--json", meanwhile=[return_drive]).json["rejections"]) == 1
@@ -134,12 +134,12 @@ def test_rejection_behind_many_newer_files_is_read_before_signing(terminal):
 
 def test_execution_waits_for_an_incomplete_file_but_not_for_a_growing_log(terminal):
     def write_log():
-        with (terminal.stick / "log.txt").open("a") as log:
+        with (terminal.drive / "log.txt").open("a") as log:
             log.write("line\n")
 
     def start_writing():
         both(terminal)()
-        (terminal.stick / "user1.rejected.json").write_bytes(b'{"payl')
+        (terminal.drive / "user1.rejected.json").write_bytes(b'{"payl')
 
     script = [start_writing, write_log, reject(terminal), *[write_log] * 20]
     ended = terminal.sign("--json", meanwhile=script)
@@ -149,7 +149,7 @@ def test_execution_waits_for_an_incomplete_file_but_not_for_a_growing_log(termin
 
 @pytest.mark.parametrize("name", ["a.user1.rejected.json", "a.user1.signed.request.json"])
 def test_damaged_reply_is_named(terminal, name):
-    (terminal.stick / name).write_bytes(b'{"payload": 1}')
+    (terminal.drive / name).write_bytes(b'{"payload": 1}')
     ended = terminal.sign(meanwhile=[both(terminal)])
     assert f"{name}: The reply is damaged" in ended.err
 
@@ -190,7 +190,7 @@ def test_error_for_an_unsaved_csr_names_finish_and_a_usable_receipt(terminal):
 def test_missing_stored_payload_is_restored_from_a_renamed_file(terminal):
     request = request_signature(terminal)
     next(terminal.folder.glob("open-requests/*/*.payload")).unlink()
-    (terminal.stick / "payment.json").rename(terminal.stick / "renamed.bin")
+    (terminal.drive / "payment.json").rename(terminal.drive / "renamed.bin")
     options = ("--request", request, "--out", terminal.out)
     assert terminal.run(*options, meanwhile=[both(terminal)]).code == DONE
 
@@ -198,7 +198,7 @@ def test_missing_stored_payload_is_restored_from_a_renamed_file(terminal):
 @pytest.mark.parametrize("place", ["stick/user1", "."])
 def test_rejection_in_a_subfolder_or_next_to_the_token_is_found(terminal, place):
     def put():
-        folder = terminal.stick / "user1" if place != "." else terminal.folder
+        folder = terminal.drive / "user1" if place != "." else terminal.folder
         folder.mkdir(exist_ok=True)
         _file, data = rejected(parse((terminal.folder / "token.json").read_bytes()), "user1")
         (folder / "token.user1.rejected.json").write_bytes(data)
@@ -218,7 +218,7 @@ def test_rejection_that_arrives_as_the_command_is_interrupted_applies_to_the_nex
 
     with pytest.raises(KeyboardInterrupt):
         terminal.sign(meanwhile=[reject_and_interrupt])
-    for path in terminal.stick.glob("*"):
+    for path in terminal.drive.glob("*"):
         path.unlink()
     terminal.next_token()
     assert len(terminal.sign("--json", meanwhile=[both(terminal)]).json["rejections"]) == 1
@@ -226,7 +226,7 @@ def test_rejection_that_arrives_as_the_command_is_interrupted_applies_to_the_nex
 
 def test_damaged_rejection_blocks_execution_if_rejections_do(terminal):
     def put():
-        (terminal.stick / "token.user1.rejected.json").write_bytes(b'{"payload": "ey')
+        (terminal.drive / "token.user1.rejected.json").write_bytes(b'{"payload": "ey')
         both(terminal)()
 
     block_rejections(terminal)

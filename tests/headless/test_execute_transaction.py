@@ -85,7 +85,7 @@ class TransactionTerminal(ExecuteHarness):
                 if parts and file.sheet.part not in parts:
                     continue
                 token = path.with_name(path.name.replace(".sheet", ""))
-                stem = (folder or self.stick) / f"{token.stem}.signed"
+                stem = (folder or self.drive) / f"{token.stem}.signed"
                 Path(f"{stem}.json").write_bytes(approved(token.read_bytes(), *USERS[1:]))
                 Path(f"{stem}.sheet.json").write_bytes(approved_sheet(file, *USERS[1:]))
 
@@ -359,8 +359,8 @@ def test_finish_refuses_a_missing_receipt_a_different_file_and_the_form_option(
 
 def test_request_can_be_used_again_after_its_tokens_expire(terminal):
     request = create(terminal, *terminal.options)
-    assert names_in(terminal.stick) == ["payment.psbt", request.name]
-    options = ("--request", terminal.stick, "--out", terminal.out)
+    assert names_in(terminal.drive) == ["payment.psbt", request.name]
+    options = ("--request", terminal.drive, "--out", terminal.out)
     assert terminal.run(*options, meanwhile=[terminal.approve(1, 2)]).code == TOO_FEW
     terminal.token = terminal.token.with_name("second.json")
     ended = terminal.run(*options, meanwhile=[terminal.approve()])
@@ -394,7 +394,7 @@ def test_options_that_do_not_apply_are_refused_with_a_request(terminal, option):
 def test_approvers_review_a_transaction_once_and_then_confirm_its_reissued_tokens(
     terminal, console
 ):
-    console.clock, drive = terminal.desk.clock, terminal.stick
+    console.clock, drive = terminal.desk.clock, terminal.drive
     approvers = {name: approver_console(terminal, name) for name in USERS[1:]}
 
     def sign(file, ending, *options):

@@ -44,7 +44,7 @@ def sign(terminal, name, data, *options, key="release-key", warning=""):
     def approve():
         sheet = terminal.token.with_suffix(".sheet.json").read_bytes()
         signed = approved_sheet(parse_operation(sheet), "user2", "user3")
-        (terminal.stick / "signed.sheet.json").write_bytes(signed)
+        (terminal.drive / "signed.sheet.json").write_bytes(signed)
         both(terminal)()
 
     terminal.next_token()

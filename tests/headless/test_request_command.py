@@ -43,7 +43,7 @@ def create(terminal: ExecuteHarness, *options: object, who: str = "user1") -> Pa
     ended = run_directly(
         partial(request_command.create, context=context),
         *("request", "create", "--connect", "embedded:x", "--as", who, "--role", role),
-        *(*options, "--out", terminal.stick, "--json"),
+        *(*options, "--out", terminal.drive, "--json"),
         typed=lambda _prompt: f"word of {who}",
     )
     return Path(ended.json["requests"][0]["file"])
@@ -71,7 +71,7 @@ def test_no_token_is_requested_for_a_wrong_payload_wrong_requester_or_expired_re
     tmp_path, fault
 ):
     terminal = ExecuteHarness(tmp_path)
-    request, payload = request_signature(terminal), terminal.stick / "payment.json"
+    request, payload = request_signature(terminal), terminal.drive / "payment.json"
     if fault == "changed":
         payload.write_bytes(payload.read_bytes()[::-1])
     elif fault == "missing":
@@ -117,7 +117,7 @@ def test_payload_is_not_saved_with_the_token_by_default_if_all_approvers_accepte
     request = request_signature(terminal)
     save_replies(request, *USERS)
     terminal.token = tokens if is_folder else tokens / "token.json"
-    source, out = (terminal.stick, tmp_path) if is_folder else (request, terminal.out)
+    source, out = (terminal.drive, tmp_path) if is_folder else (request, terminal.out)
     ended = terminal.run("--request", source, "--out", out, "--wait", 3, *options)
     assert ended.code == TOO_FEW  # replies are not approvals
     assert len(list(tokens.rglob("payment.json"))) == len(options)
@@ -152,7 +152,7 @@ def test_status_applies_the_policy_to_a_request_that_is_not_stored_on_this_compu
     request = request_signature(terminal)
     save_replies(request, *names)
     terminal.roster.write_bytes(dump_roster(replace(a_roster(), policy=policy)))
-    status = ("request", "status", request, "--watch", terminal.stick)
+    status = ("request", "status", request, "--watch", terminal.drive)
     ended = console.run(*status, "--roster", terminal.roster, "--json")
     assert (ended.code, ended.json["stored"]) == (code, False), ended.err
     assert "not stored on this computer" in ended.err
@@ -216,12 +216,12 @@ def test_batch_with_a_large_file_is_signed_from_its_requests(tmp_path):
     def approve() -> None:
         for path in terminal.token.glob("*/*.json"):
             if not path.name.endswith(".sheet.json"):
-                (terminal.stick / path.name).write_bytes(
+                (terminal.drive / path.name).write_bytes(
                     approved(path.read_bytes(), "user2", "user3")
                 )
 
     ended = terminal.run(
-        "--request", terminal.stick, "--out", terminal.out, meanwhile=[approve]
+        "--request", terminal.drive, "--out", terminal.out, meanwhile=[approve]
     )
     assert (ended.code, ended.out.splitlines()[0]) == (DONE, "Signed: 2 of 2 files.")
 
@@ -276,7 +276,7 @@ def run_in_session(terminal, coordinator, run, command, *options):
 
 def test_reviewed_request_is_signed_after_its_token_is_reissued(tmp_path):
     terminal, coordinator = ExecuteHarness(tmp_path), Console(tmp_path / "coordinator")
-    cluster, drive = terminal.desk, terminal.stick
+    cluster, drive = terminal.desk, terminal.drive
     coordinator.clock = cluster.clock
     approvers = {name: approver_console(terminal, name) for name in ("user1", "user2", "user3")}
 
@@ -351,7 +351,7 @@ def test_reviewed_request_is_signed_after_its_token_is_reissued(tmp_path):
 
 def test_status_reports_stored_rejections_and_withdrawal(tmp_path):
     terminal, coordinator = ExecuteHarness(tmp_path), Console(tmp_path / "coordinator")
-    options = ("--unshare", "user3", "--key", "release-key", "--out", terminal.stick)
+    options = ("--unshare", "user3", "--key", "release-key", "--out", terminal.drive)
     created = run_in_session(
         terminal, coordinator, request_command.create, ("request", "create"), *options
     )
@@ -359,7 +359,7 @@ def test_status_reports_stored_rejections_and_withdrawal(tmp_path):
     save_replies(Path(request), "user2")
     save_replies(Path(request), "user3", make=rejection_of)
     status = ("request", "status", request, "--roster", terminal.roster)
-    coordinator.run(*status, "--watch", terminal.stick)
+    coordinator.run(*status, "--watch", terminal.drive)
     ended = coordinator.run(*status)
     assert (ended.code, "user2 accepted the request" in ended.out) == (TOO_FEW, True)
     assert "user3 rejected the request: wrong account" in ended.out
@@ -371,12 +371,12 @@ def test_status_reports_stored_rejections_and_withdrawal(tmp_path):
 
 def test_status_names_a_missing_roster_and_checks_the_rejection_again(tmp_path):
     terminal, coordinator = ExecuteHarness(tmp_path), Console(tmp_path / "coordinator")
-    options = ("--unshare", "user3", "--key", "release-key", "--out", terminal.stick)
+    options = ("--unshare", "user3", "--key", "release-key", "--out", terminal.drive)
     request = run_in_session(
         terminal, coordinator, request_command.create, ("request", "create"), *options
     ).json["requests"][0]["file"]
     (path,) = save_replies(Path(request), "user3", make=rejection_of)
-    ended = coordinator.run("request", "status", request, "--watch", terminal.stick)
+    ended = coordinator.run("request", "status", request, "--watch", terminal.drive)
     assert "user3 cannot be verified. This computer has no roster" in ended.err
     path.unlink()
     ended = coordinator.run("request", "status", request, "--roster", terminal.roster)
@@ -387,7 +387,7 @@ def test_status_names_a_missing_roster_and_checks_the_rejection_again(tmp_path):
 @pytest.mark.parametrize("is_stored", [True, False])
 def test_status_reads_the_operation_folder_in_the_watched_drive(tmp_path, is_stored):
     terminal, coordinator = ExecuteHarness(tmp_path), Console(tmp_path / "coordinator")
-    options = ("--unshare", "user3", "--key", "release-key", "--out", terminal.stick)
+    options = ("--unshare", "user3", "--key", "release-key", "--out", terminal.drive)
     created = run_in_session(
         terminal, coordinator, request_command.create, ("request", "create"), *options
     ).json["requests"][0]
@@ -434,7 +434,7 @@ def test_execute_reports_a_rejection_in_the_folder_of_an_earlier_token(tmp_path)
 def test_execute_names_an_absent_folder_and_continues(tmp_path):
     terminal = ExecuteHarness(tmp_path)
     request = request_signature(terminal).rename(tmp_path / "r.request.json")
-    terminal.stick = terminal.stick.rename(tmp_path / "other")
+    terminal.drive = terminal.drive.rename(tmp_path / "other")
     options = ("--request", request, "--out", terminal.out)
     ended = terminal.run(*options, meanwhile=[terminal.hand_in("user2", "user3")])
     assert (ended.code, "WARNING: A drive or folder named stick" in ended.err) == (DONE, True)

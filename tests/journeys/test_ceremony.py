@@ -58,7 +58,7 @@ def test_new_approver_generates_key_and_signs_first_token(keyless_stage):
     before = path.read_bytes()
     keyless_stage.signs_as = "officer1"
     saved, done = keyless_stage.approve(), keyless_stage.page.done
-    assert saved.path == keyless_stage.stick / "request.officer1.signed.json"
+    assert saved.path == keyless_stage.drive / "request.officer1.signed.json"
     done.details.set_open(True)
     for shown in (
         "Signed. Send this file to user9",
@@ -89,7 +89,7 @@ def test_new_approver_generates_key_and_signs_first_token(keyless_stage):
 def test_registration_shows_the_path_of_the_public_key_file_saved_next_to_the_token(approver):
     approver.open(a_registration_token(entries=3))
     saved = approver.approve()
-    assert saved.public_key_path == approver.stick / "request.user1.public.pem"
+    assert saved.public_key_path == approver.drive / "request.user1.public.pem"
     approver.page.done.details.set_open(True)
     assert str(saved.public_key_path) in visible_text(approver.page.done)
 

@@ -119,7 +119,7 @@ def test_rejection_is_recorded_by_the_executor_and_ends_the_token(coordinator):
     dialog = first.stage.dialog(RejectDialog)
     dialog.reason.setText("The supplier has changed its account")
     first.sign_in(dialog)
-    assert drop_on(coordinator.page, first.stage.stick)
+    assert drop_on(coordinator.page, first.stage.drive)
     coordinator.settle()
     outcome = coordinator.page.outcome
     assert (

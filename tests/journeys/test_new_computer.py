@@ -52,7 +52,7 @@ def rejected_and_closed(stage: Stage) -> Verdict:
 
 @pytest.mark.parametrize("is_key_chosen", [False, True])
 def test_approver_moves_key_and_rejection_with_one_code(stage, bare_elsewhere, is_key_chosen):
-    user, folder = user_of(with_backups(stage)), stage.stick / "backups"
+    user, folder = user_of(with_backups(stage)), stage.drive / "backups"
     stage.turn_to(1)
     user.click(r"Back up\.\.\.")
     code = back_up(user, folder)
@@ -83,11 +83,11 @@ def test_approver_moves_key_and_rejection_with_one_code(stage, bare_elsewhere, i
 
 @pytest.mark.parametrize("is_key_first", [False, True])
 def test_key_backup_with_its_own_code_is_restored_too(stage, bare_elsewhere, is_key_first):
-    user, key = user_of(with_backups(stage)), stage.stick / "user1.key-backup.json"
+    user, key = user_of(with_backups(stage)), stage.drive / "user1.key-backup.json"
     key_code = stage.context.care.back_up("user1", secret(), key).reveal().decode()
     user.choose_from_menu("Back up")
     user.click("Include key")
-    code = back_up(user, stage.stick)
+    code = back_up(user, stage.drive)
     verdict = rejected_and_closed(stage)
 
     def restore_key() -> None:
@@ -97,12 +97,12 @@ def test_key_backup_with_its_own_code_is_restored_too(stage, bare_elsewhere, is_
         user.read("Key user1 restored from backup")
 
     user = user_of(with_backups(bare_elsewhere))
-    user.click_and_choose("Restore a backup", stage.stick)
+    user.click_and_choose("Restore a backup", stage.drive)
     if is_key_first:
         user.click_and_choose("Restore only a key", key)
         restore_key()
         user.read("does not have your earlier rejections")
-        user.click_and_choose("Restore records", stage.stick)
+        user.click_and_choose("Restore records", stage.drive)
     else:
         user.click("Include key")
     restore(user, key_code)

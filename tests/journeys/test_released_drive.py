@@ -30,8 +30,8 @@ def computer(qtbot, tmp_path) -> Iterator[Stage]:
     pem = (RELEASED / "user2.pem").read_bytes()
     stage.store.import_pem("user2", pem, None, secret(), Protection.KEYRING)
     shutil.copytree(RELEASED / "state", stage.places.state, dirs_exist_ok=True)
-    shutil.copytree(RELEASED / "drive", stage.stick, dirs_exist_ok=True)
-    stage.drives = [stage.stick]
+    shutil.copytree(RELEASED / "drive", stage.drive, dirs_exist_ok=True)
+    stage.drives = [stage.drive]
     yield stage.open_window()
     stage.close()
 
@@ -53,7 +53,7 @@ def test_inbox_lists_each_operation_of_a_flat_drive_once(computer):
 def test_token_on_a_flat_drive_is_confirmed_after_a_review_in_the_earlier_version(computer):
     user, before = (
         WindowUser(computer, Effort(), by_keyboard=False),
-        set(computer.stick.iterdir()),
+        set(computer.drive.iterdir()),
     )
     user.click("Confirm march")
     user.type("Passphrase", PASSPHRASE)
@@ -62,7 +62,7 @@ def test_token_on_a_flat_drive_is_confirmed_after_a_review_in_the_earlier_versio
     user.click("Approve")
     user.read("Approval saved")
 
-    assert {path.name for path in set(computer.stick.iterdir()) - before} == {
+    assert {path.name for path in set(computer.drive.iterdir()) - before} == {
         "key-usage-0x220e-be483349.user2.signed.json",
         "key-usage-0x220e-be483349.user2.signed.sheet.json",
     }

@@ -225,13 +225,13 @@ class ByDrive:
     """Transfers files on the approver's own USB drive, which is never cleared."""
 
     def send(self, coordinator: Coordinator, person: Approver) -> None:
-        coordinator.copy_to(person.stage.stick)
-        assert drop_on(person.page, person.stage.stick)
+        coordinator.copy_to(person.stage.drive)
+        assert drop_on(person.page, person.stage.drive)
         person.stage.settle()
 
     def reply(self, person: Approver, coordinator: Coordinator) -> None:
         person.press(person.page.done.next)
-        assert drop_on(coordinator.page, person.stage.stick)
+        assert drop_on(coordinator.page, person.stage.drive)
         coordinator.settle()
 
 
@@ -250,7 +250,7 @@ class ByCode:
                 person.press(done.next_reply)
             coordinator.scan(done.code)
         person.press(done.next)
-        assert not any(person.stage.stick.iterdir())
+        assert not any(person.stage.drive.iterdir())
 
 
 @pytest.mark.long
@@ -357,7 +357,7 @@ def test_signed_rejection_of_a_request_reaches_the_coordinator(coordinator, invi
     if isinstance(transfer, ByCode):
         scan_rejection(person, coordinator)
     else:
-        drop_on(coordinator.page, person.stage.stick)
+        drop_on(coordinator.page, person.stage.drive)
         coordinator.settle()
     coordinator.restart()
     assert_rejected(coordinator)
@@ -369,7 +369,7 @@ def test_rejection_that_cannot_be_saved_still_reaches_the_coordinator(coordinato
     person = invite("user2")
     coordinator.send_for_review(suppliers=FLAGGED)
     ByDrive().send(coordinator, person)
-    other = person.stage.stick.rename(person.stage.folder / "other drive")
+    other = person.stage.drive.rename(person.stage.folder / "other drive")
     person.reject("Wrong account")
     bar = person.page.trouble
     assert "Rejection signed, but not saved" in visible_text(bar)

@@ -40,7 +40,7 @@ def _current_file(approver: Stage) -> str:
 
 
 def test_opening_folder_queues_all_its_tokens(approver):
-    (folder := approver.stick / "tokens").mkdir()
+    (folder := approver.drive / "tokens").mkdir()
     for name in NAMES:
         approver.lay(a_service_token(requester=name[0]), f"tokens/{name}")
     (action,) = (

@@ -79,7 +79,7 @@ def test_review_panels_are_side_by_side_if_wide_and_stacked_if_narrow(approver: 
 
 
 def test_long_path_does_not_widen_window(approver: Stage):
-    deep = approver.stick / ("d" * 200) / ("e" * 200)
+    deep = approver.drive / ("d" * 200) / ("e" * 200)
     deep.mkdir(parents=True)
     path = deep / f"{'x' * 200}.json"
     path.write_bytes(approver.lay(name=LONG_NAME).read_bytes())

@@ -62,7 +62,7 @@ def test_approve_and_reject_dialogs_never_store_mistyped_passphrase(
 
 
 def test_key_dialogs_never_store_mistyped_passphrase(approver_ui: Stage):
-    drive, key_info = approver_ui.stick, approver_ui.store.card("user1")
+    drive, key_info = approver_ui.drive, approver_ui.store.card("user1")
     (drive / "old.pem").write_bytes(pem_of(another_key()))
     (drive / "backup.json").write_bytes(approver_ui.store.backup("user1", secret(HABIT)).data)
     key = GivenKey(drive / "old.pem", is_encrypted=False)

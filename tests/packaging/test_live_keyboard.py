@@ -152,11 +152,11 @@ def lay_token(drive: Path) -> None:
 
 def test_first_key_is_created_backed_up_and_exported(keyless_stage, boot):
     machine = boot()
-    keyless_stage.drives.append(keyless_stage.stick)
+    keyless_stage.drives.append(keyless_stage.drive)
     key_steps.create_key(machine, USER)
     key_steps.back_up_key(machine)
     key_steps.export_public_key(machine)
-    names = sorted(path.name for path in keyless_stage.stick.iterdir())
+    names = sorted(path.name for path in keyless_stage.drive.iterdir())
     assert names[0].startswith("records-")
     assert names[1:] == [f"{USER}.key-backup.json", f"{USER}.public.pem"]
     machine.press("ctrl-q")
@@ -165,11 +165,11 @@ def test_first_key_is_created_backed_up_and_exported(keyless_stage, boot):
 
 def test_key_in_memory_is_backed_up_to_another_drive_than_the_home(keyless_stage, boot):
     machine = boot(keys_in_memory=True)
-    keyless_stage.drives += [keyless_stage.folder / "home", keyless_stage.stick]
+    keyless_stage.drives += [keyless_stage.folder / "home", keyless_stage.drive]
     key_steps.create_key(machine, USER)
     assert keyless_stage.context.keys_at_risk == (USER,)
     key_steps.back_up_key(machine)
-    assert (keyless_stage.stick / f"{USER}.key-backup.json").exists()
+    assert (keyless_stage.drive / f"{USER}.key-backup.json").exists()
     assert keyless_stage.context.keys_at_risk == ()
 
 
@@ -191,10 +191,10 @@ def test_quitting_asks_for_confirmation_before_discarding_a_key_stored_only_in_m
 def test_token_on_an_inserted_drive_is_approved(keyless_stage, boot, size):
     keyless_stage.store.create(USER, Secret(key_steps.PASSPHRASE), Protection.PASSPHRASE_ONLY)
     machine = boot(size)
-    lay_token(keyless_stage.stick)
-    keyless_stage.drives.append(keyless_stage.stick)
+    lay_token(keyless_stage.drive)
+    keyless_stage.drives.append(keyless_stage.drive)
     key_steps.approve_token(machine, USER)
-    reply = keyless_stage.stick / key_steps.OPERATION_FOLDER / f"token.{USER}.signed.json"
+    reply = keyless_stage.drive / key_steps.OPERATION_FOLDER / f"token.{USER}.signed.json"
     assert keyless_stage.page.state.path == reply
     key_steps.open_eject_menu(machine)
     assert keyless_stage.window.menus[0].activeAction().text() == "Ejec&t drive"

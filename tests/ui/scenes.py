@@ -86,7 +86,7 @@ def every_payment_scene(stage: Stage, size: tuple[int, int]) -> Iterator[Scene]:
     """Yield the review of a payment file with findings, its dialogs and its receipt."""
     stage.lay_keys("user1")
     stage.open_window(size=size)
-    stage.take(write_request(stage.stick / "request"))
+    stage.take(write_request(stage.drive / "request"))
     signed = stage.approve().signed
     stage.turn_to(2)
     yield from dialogs_opened_by(stage, stage.controller.journal.show_pending.click)
@@ -98,7 +98,7 @@ def every_payment_scene(stage: Stage, size: tuple[int, int]) -> Iterator[Scene]:
     earlier = stage.lay(payments(rows), "suppliers-of-the-north-east-2026-11.xml")
     rows[3] = (rows[3][0], OTHER_IBAN, "9425000.00", "EUR", "Invoice")  # two findings
     stage.take(
-        write_payload(stage.stick / "suppliers", "suppliers-2026-12.xml", payments(rows))
+        write_payload(stage.drive / "suppliers", "suppliers-2026-12.xml", payments(rows))
     )
     review = stage.page.review
     yield "payments: no history", stage.window
@@ -116,7 +116,7 @@ def every_payment_scene(stage: Stage, size: tuple[int, int]) -> Iterator[Scene]:
     stage.click(review.card.details)
     yield "payments: technical details", stage.window
     for month, text in enumerate((b"limit = 5000", b"limit = 9000"), 1):
-        stage.take(write_payload(stage.stick / f"limits-{month}", "limits.txt", text))
+        stage.take(write_payload(stage.drive / f"limits-{month}", "limits.txt", text))
         if month == 1:
             stage.approve("Confirmed by phone")
     review.content._chips.buttons()[2].click()
@@ -127,7 +127,7 @@ def every_payment_scene(stage: Stage, size: tuple[int, int]) -> Iterator[Scene]:
     whole.show()
     yield "QR code: full screen", whole
     whole.close()
-    stage.drives = [stage.stick]
+    stage.drives = [stage.drive]
     stage.click(stage.page.queue.back)
     poll(stage)
     yield "inbox: drive", stage.window
@@ -143,7 +143,7 @@ def every_payment_scene(stage: Stage, size: tuple[int, int]) -> Iterator[Scene]:
         lambda: RejectionCodeDialog(bytes(range(256)) * 2, window).open(),
         lambda: ReplyCodeDialog(bytes(range(256)) * 2, window).open(),
         lambda: WithdrawAcceptanceDialog(LONG_NAME, window).open(),
-        lambda: OldScansDialog([stage.stick / LONG_NAME] * 30, window).open(),
+        lambda: OldScansDialog([stage.drive / LONG_NAME] * 30, window).open(),
         lambda: DriveDialog(stage.context, "Save the key", file_name, print, window).open(),
     )
 
@@ -155,7 +155,7 @@ def _checksum_scenes(stage: Stage) -> Iterator[Scene]:
     yield "text: checksum", stage.window
     for version in (1, 2):
         image = bytes(range(256)) * version
-        stage.take(write_payload(stage.stick / f"image-{version}", f"{LONG_NAME}.bin", image))
+        stage.take(write_payload(stage.drive / f"image-{version}", f"{LONG_NAME}.bin", image))
         if version == 1:
             stage.approve("Confirmed by phone")
     yield "binary: not compared", stage.window
@@ -287,14 +287,14 @@ def _care(stage: Stage) -> Iterator[Scene]:
 
 
 def _operation(stage: Stage) -> Iterator[Scene]:
-    stage.take(write_token(stage.stick))
+    stage.take(write_token(stage.drive))
     stage.activate()
     yield "review: operation", stage.window
     rejecting = _open(stage, RejectDialog, stage.page.review.reject.click)
     yield "reject: operation", rejecting
     _close(stage, rejecting)
-    (stage.stick / SALARIES).write_bytes(b"another content")
-    stage.take(stage.stick / "request.token.json")
+    (stage.drive / SALARIES).write_bytes(b"another content")
+    stage.take(stage.drive / "request.token.json")
     yield "review: another payload", stage.window
 
 
@@ -337,7 +337,7 @@ def _tokens(stage: Stage) -> Iterator[Scene]:
     asked.path.setText("/nowhere/at/all.json")
     stage.click(asked.primary)
     yield "signed, not saved", stage.window
-    stage.choose(stage.stick / "elsewhere.json")
+    stage.choose(stage.drive / "elsewhere.json")
     stage.click(stage.page.done.save)
     yield "saved", stage.window
 
@@ -379,7 +379,7 @@ def _requests(stage: Stage) -> Iterator[Scene]:
     stage.activate()
     stage.settle()
     yield "requests: list", stage.window
-    stage.take(stage.stick / "april.request.json")
+    stage.take(stage.drive / "april.request.json")
     accept_for_later(stage)
     stage.click(stage.page.queue.back)  # other files are still waiting
     yield "sign accepted requests", _open(stage, SignAllDialog, stage.page.sign_accepted.click)
@@ -425,7 +425,7 @@ def _combining(stage: Stage) -> Iterator[Scene]:
     }
     page.add_files([stage.lay(content, name) for name, content in files.items()])
     stage.settle()
-    stage.choose(stage.stick / f"approved-{LONG_NAME}")
+    stage.choose(stage.drive / f"approved-{LONG_NAME}")
     stage.click(page.save)
     stage.activate()
     yield "combine: saved", stage.window

@@ -396,11 +396,11 @@ def test_bare_token_cannot_be_compared(approver):
 
 
 def test_list_on_the_operations_drive_matches_but_ends_no_mismatch(approver):
-    folder = approver.stick / "key-usage-app-0123abcd"
+    folder = approver.drive / "key-usage-app-0123abcd"
     folder.mkdir()
     opened = receive(approver, folder=folder)
     other = receive(approver, b"other", "b.zip", folder=folder)
-    path = approver.stick / "SHA256SUMS"
+    path = approver.drive / "SHA256SUMS"
     path.write_text(f"{RIGHT}  {NAME}\n{WRONG}  b.zip\n")
     compare(approver, opened, WRONG)
     result = compare(approver, other, path)
@@ -443,18 +443,18 @@ def test_unreadable_list_is_not_a_copy_of_an_archive(approver, text, encoding):
 
 @pytest.mark.parametrize("later", [None, "b.sha256", "SHA256SUMS"])
 def test_confirmation_does_not_cover_a_file_that_is_written_later(approver, later):
-    folder = approver.stick / "key-usage-app-0123abcd"
+    folder = approver.drive / "key-usage-app-0123abcd"
     folder.mkdir()
     opened = receive(approver, folder=folder)
     other = receive(approver, b"other", "b.zip", folder=folder)
-    confirmed = approver.stick / "SHA256SUMS"
+    confirmed = approver.drive / "SHA256SUMS"
     confirmed.write_text(f"{RIGHT}  {NAME}\n")
-    path = approver.stick / "b.zip"
+    path = approver.drive / "b.zip"
     path.write_bytes(b"other")
     result = compare(approver, opened, confirmed, ChecksumOrigin(is_confirmed=True))
     approver.approve(result.opened)
     if later:
-        path = approver.stick / later
+        path = approver.drive / later
         path.write_text(f"{WRONG}  b.zip\n")
     result = compare(approver, other, path, ChecksumOrigin(needs_confirmation=True))
     assert result.outcome is (NOT_COMPARED if later else MATCH)
@@ -479,13 +479,13 @@ def test_operation_in_documents_does_not_make_it_a_shared_folder(
 
 
 def test_stop_for_a_line_ends_only_when_the_author_confirms_every_line(approver):
-    folder = approver.stick / "key-usage-app-0123abcd"
+    folder = approver.drive / "key-usage-app-0123abcd"
     folder.mkdir()
     text = f"{RIGHT}  {NAME}\n{WRONG}  b.zip\n"
     signed_list = receive(approver, text.encode(), "SHA256SUMS", folder=folder)
     opened = receive(approver, folder=folder)
     message = f"The checksums:\n{text}"
-    files = [place / "message.txt" for place in (folder, approver.stick)]
+    files = [place / "message.txt" for place in (folder, approver.drive)]
     for path in files:
         path.write_text(message)
 

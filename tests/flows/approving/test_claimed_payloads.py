@@ -103,7 +103,7 @@ def test_coordinators_preview_of_a_large_file_has_no_warning(tmp_path):
 
 def test_missing_transaction_is_not_compared_as_a_bare_digest(approver):
     approver.approve(open_next(approver), ACKNOWLEDGED)
-    paths = Transaction().write(approver.stick / "transaction", with_payload=False)
+    paths = Transaction().write(approver.drive / "transaction", with_payload=False)
     assert approver.flow.open(paths[0]).enclosed.compared is None
 
 

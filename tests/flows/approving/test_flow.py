@@ -113,9 +113,9 @@ def test_journal_records_token_kind_and_digests(approver):
     ids=["no file", "folder", "too large", "no token"],
 )
 def test_open_refuses_anything_but_a_token_file(approver, put, reason):
-    put(approver.stick / "request.json")
+    put(approver.drive / "request.json")
     with pytest.raises((FileAccessError, TokenFileError), match=reason):
-        approver.flow.open(approver.stick / "request.json")
+        approver.flow.open(approver.drive / "request.json")
     assert approver.acts() == []
 
 
@@ -303,7 +303,7 @@ def test_token_file_too_full_for_another_signature_is_refused_before_unlocking(a
     assert str(refused.value.title) == "Cannot add your signature to this file"
     bare = a_file_of({**fields_of(a_login_token()), "note": ""})
     note = "n" * (MAX_FILE_BYTES - len(bare) - 100)
-    (path := approver.stick / "large.json").write_bytes(
+    (path := approver.drive / "large.json").write_bytes(
         a_file_of({**fields_of(a_login_token()), "note": note})
     )
     with pytest.raises(RefusedError, match="exceeds the 1 MiB limit"):
@@ -461,10 +461,10 @@ REGISTRATION = a_registration_token(entries=2)
 @pytest.mark.not_under_wine("Wine 8 makes no symbolic links")
 def test_proposed_path_is_unused_and_includes_username(approver):
     opened = approver.open()
-    assert approver.flow.propose_path(opened, "user1") == approver.stick / SIGNED
+    assert approver.flow.propose_path(opened, "user1") == approver.drive / SIGNED
     assert approver.flow.propose_path(opened, "../a/b").name == "request.___a_b.signed.json"
-    (approver.stick / SIGNED).symlink_to(approver.stick / "nowhere")
-    (approver.stick / "request.user1.signed-2.sheet.json").mkdir()
+    (approver.drive / SIGNED).symlink_to(approver.drive / "nowhere")
+    (approver.drive / "request.user1.signed-2.sheet.json").mkdir()
     assert approver.flow.propose_path(opened, "user1").name == "request.user1.signed-3.json"
 
 
@@ -474,7 +474,7 @@ def test_proposed_path_is_unused_and_includes_username(approver):
 )
 def test_saved_file_contains_signed_token_and_journal_has_no_secrets(approver, token):
     signed = approver.sign(token, ACKNOWLEDGED)
-    saved = approver.flow.save(signed, approver.stick / SIGNED)
+    saved = approver.flow.save(signed, approver.drive / SIGNED)
     data = saved.path.read_bytes()
     assert parse(data) == signed.token
     assert (saved.signed, saved.public_key_path, saved.sheet_path) == (signed, None, None)
@@ -499,7 +499,7 @@ def test_save_refuses_existing_file_or_passphrase_in_file_name(approver):
         approver.flow.save(signed, signed.opened.path)
     approver.flow.unlock("user1", secret())
     with pytest.raises(RefusedError, match="file name"):
-        approver.flow.save(signed, approver.stick / f"{PASSPHRASE}.json")
+        approver.flow.save(signed, approver.drive / f"{PASSPHRASE}.json")
     assert signed.opened.path.read_bytes() == before
     assert (approver.acts()[-1], approver.on_stick()) == ("token_signed", {"request.json"})
 
@@ -508,8 +508,8 @@ def test_save_raises_if_journal_write_fails_but_keeps_file(approver):
     signed = approver.sign()
     approver.break_journal()
     with pytest.raises(JournalError):
-        approver.flow.save(signed, approver.stick / SIGNED)
-    assert parse((approver.stick / SIGNED).read_bytes()) == signed.token
+        approver.flow.save(signed, approver.drive / SIGNED)
+    assert parse((approver.drive / SIGNED).read_bytes()) == signed.token
 
 
 @pytest.mark.parametrize(
@@ -519,7 +519,7 @@ def test_signature_that_does_not_verify_is_not_saved(approver, token):
     signed = approver.sign(token, DESPITE_FINDINGS)
     key_info = replace(signed.card, public=another_key().public)
     with pytest.raises(BadSignatureError):
-        approver.flow.save(replace(signed, card=key_info), approver.stick / SIGNED)
+        approver.flow.save(replace(signed, card=key_info), approver.drive / SIGNED)
     assert approver.on_stick() == {"request.json"}
 
 
@@ -537,10 +537,10 @@ def test_signature_that_does_not_verify_is_not_saved(approver, token):
 )
 def test_public_key_is_saved_next_to_registration(approver, name, beside):
     if name == SIGNED:  # it may exist from an earlier registration
-        (approver.stick / beside).write_bytes(a_key().public.pem())
+        (approver.drive / beside).write_bytes(a_key().public.pem())
     signed = approver.sign(REGISTRATION)
-    saved = approver.flow.save(signed, approver.stick / name)
-    assert saved.public_key_path == approver.stick / beside
+    saved = approver.flow.save(signed, approver.drive / name)
+    assert saved.public_key_path == approver.drive / beside
     assert saved.public_key_path.read_bytes() == a_key().public.pem()
     assert parse(saved.path.read_bytes()) == signed.token
 
@@ -548,14 +548,14 @@ def test_public_key_is_saved_next_to_registration(approver, name, beside):
 def test_failed_registration_save_leaves_no_public_key_file(approver):
     signed = approver.sign(REGISTRATION)
     with pytest.raises(FileAccessError, match=r"too long|more characters"):
-        approver.flow.save(signed, approver.stick / ("r" * 245 + ".json"))
+        approver.flow.save(signed, approver.drive / ("r" * 245 + ".json"))
     assert approver.on_stick() == {"request.json"}
     other = another_key().public.pem()
-    (approver.stick / PEM).write_bytes(other)
+    (approver.drive / PEM).write_bytes(other)
     with pytest.raises(FileAccessError, match="will not be overwritten"):
-        approver.flow.save(signed, approver.stick / SIGNED)
+        approver.flow.save(signed, approver.drive / SIGNED)
     assert approver.on_stick() == {"request.json", PEM}
-    assert (approver.stick / PEM).read_bytes() == other
+    assert (approver.drive / PEM).read_bytes() == other
 
 
 def signatures_in(token: Token) -> list[tuple[bytes, bytes]]:

@@ -58,7 +58,7 @@ def test_warning_that_was_not_shown_is_refused(approver):
 
 
 def test_unseen_content_needs_consent_in_a_batch_too(approver):
-    opened = approver.flow.open(write_token(approver.stick, payload=None))
+    opened = approver.flow.open(write_token(approver.drive, payload=None))
     assert refusal(approver.flow.require, opened, DESPITE_FINDINGS, UnseenConsent.WITHHELD) == (
         "The content was not shown",
         "The payload is missing or cannot be displayed.",
@@ -141,7 +141,7 @@ def test_batch_records_a_shortened_note_and_can_keep_the_key_unlocked(approver):
 def test_rejection_of_a_request_is_saved_even_if_that_cannot_be_journalled(approver):
     opened = approver.flow.open(send_request(approver))
     approver.flow.unlock("user1", secret())
-    out = approver.stick / f"{PASSPHRASE}.json"
+    out = approver.drive / f"{PASSPHRASE}.json"
     reject = approver.flow.record_rejection
     assert "passphrase" in " ".join(
         refusal(reject, opened, "Wrong", "user1", username="u", out=out)
@@ -168,7 +168,7 @@ def test_practice_opens_only_its_own_tokens_and_no_keys(approver):
         " are deleted on exit.",
         "Open the file in the real Approver GUI window, outside practice.",
     )
-    (path := approver.stick / "key.pem").write_bytes(pem_of(a_key()))
+    (path := approver.drive / "key.pem").write_bytes(pem_of(a_key()))
     assert refusal(flow.open, path) == (
         "Cannot add keys in practice",
         "Practice uses a temporary key, and everything in it is deleted on exit.",
@@ -216,7 +216,7 @@ def test_practice_passes_on_only_its_own_receipts(approver, hsms, error):
     flow = PracticeApproveFlow(
         approver.store, approver.journal, approver.clock, is_own=lambda it: it == own
     )
-    path = approver.stick / "a.receipt.json"
+    path = approver.drive / "a.receipt.json"
     path.write_bytes(receipt_file.dump(a_receipt(token, operation_file.new(a_sheet(token)))))
     with pytest.raises(error):
         flow.open(path)

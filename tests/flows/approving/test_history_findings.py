@@ -125,17 +125,17 @@ def test_too_many_lines_to_compare_are_reported(approver):
 
 
 def test_sheet_over_the_size_limit_is_a_stop(approver):
-    path = write_token(approver.stick)
-    with (approver.stick / "request.sheet.json").open("ab") as sheet:
+    path = write_token(approver.drive)
+    with (approver.drive / "request.sheet.json").open("ab") as sheet:
         sheet.write(b"\n" * 1024 * 1024)
     assert "cannot be read" in texts(approver.flow.open(path), "S1", "stop")
 
 
 @pytest.mark.parametrize("limit", [MOST_READ, MOST_FILES])
 def test_note_is_shown_if_the_request_folder_has_too_many_files(approver, limit):
-    path = write_token(approver.stick)
+    path = write_token(approver.drive)
     for number in range(limit):
-        (approver.stick / f"{number}.txt").touch()
+        (approver.drive / f"{number}.txt").touch()
     assert str(limit) in texts(approver.flow.open(path), "S14", "note")
 
 
@@ -170,7 +170,7 @@ def attach(related, path):
 
 def test_local_payload_copy_is_previewed_but_not_counted_as_a_request_file(approver, tmp_path):
     related, copy = (
-        collect_related_files(write_token(approver.stick, payload=None)),
+        collect_related_files(write_token(approver.drive, payload=None)),
         tmp_path / "mine.csv",
     )
     for other in (PAYLOAD + b"\n", PAYLOAD.replace(b"1", b"2")):

@@ -48,7 +48,7 @@ class Approver(Harness):
 
     def __init__(self, folder):
         super().__init__(folder)
-        self.received, self.operation = folder / "received", self.stick / NAME
+        self.received, self.operation = folder / "received", self.drive / NAME
         self.flow = ApproveFlow(self.store, self.journal, self.clock, received=self.received)
         self.operation.mkdir()
 
@@ -88,7 +88,7 @@ class Approver(Harness):
         )
 
     def unplug(self):
-        return self.stick.rename(self.folder / "away")
+        return self.drive.rename(self.folder / "away")
 
     def stored(self):
         return list(self.journal.path.with_name("replies").glob("*"))
@@ -186,7 +186,7 @@ def test_stored_reply_is_not_saved_on_another_drive_at_the_same_mount_point(appr
     write_token(
         approver.operation, other, a_sheet(other, b"other"), b"other", "0123abcd-token-1"
     )
-    assert ("REPLY", "UNSENT") in approver.notes(approver.stick)
+    assert ("REPLY", "UNSENT") in approver.notes(approver.drive)
     assert not list(approver.operation.glob("*rejected*"))
 
 
@@ -199,7 +199,7 @@ def test_only_a_stored_rejection_is_saved_after_its_token_was_replaced(
     deciding(approver, opened)
     approver.operation.mkdir()
     approver.token(2)
-    approver.inbox(approver.stick)
+    approver.inbox(approver.drive)
     assert len(list(approver.operation.glob("*.user1.*"))) == files
 
 
@@ -225,7 +225,7 @@ def test_reply_for_another_folder_is_not_saved_next_to_its_token(approver):
     approver.flow.approve(
         approver.token(), DESPITE_FINDINGS, secret(), keep_unlocked=False, out=out
     )
-    assert approver.notes(approver.stick) == [("REPLY", "UNSENT")]
+    assert approver.notes(approver.drive) == [("REPLY", "UNSENT")]
 
 
 def test_reply_to_a_scanned_request_is_due_until_its_qr_code_is_shown(approver):
@@ -245,7 +245,7 @@ def test_signed_login_is_neither_stored_nor_listed(approver):
 def test_unsigned_rejection_is_a_reminder_until_a_signed_one_follows(approver):
     opened = approver.request()
     approver.flow.reject(opened, "The account is forged")
-    assert approver.notes() == approver.notes(approver.stick) == [("TELL", "UNTOLD")]
+    assert approver.notes() == approver.notes(approver.drive) == [("TELL", "UNTOLD")]
     approver.reject(opened)
     assert approver.notes() == [("DONE", "REJECTED")]
 
@@ -253,7 +253,7 @@ def test_unsigned_rejection_is_a_reminder_until_a_signed_one_follows(approver):
 def test_token_of_a_rejected_request_is_listed_with_that_rejection(approver):
     approver.reject(approver.request())
     approver.token()
-    assert ("REVIEW", "REJECTED") in approver.notes(approver.stick)
+    assert ("REVIEW", "REJECTED") in approver.notes(approver.drive)
 
 
 def test_every_failure_after_signing_is_reported(approver):
@@ -277,7 +277,7 @@ def test_every_file_that_cannot_be_saved_is_reported(approver):
 def test_receipt_for_a_token_that_only_others_approved_is_recorded_once(approver):
     approver.decide(approver.request())
     approver.receipt(approver.token())
-    for places in ([approver.stick], [approver.stick], []):
+    for places in ([approver.drive], [approver.drive], []):
         assert approver.notes(*places) == [("DONE", "OTHERS")]
     assert approver.acts().count("receipt_noted") == 1
     assert problems(approver.token(2))["V5"] == "doubt"
@@ -286,21 +286,21 @@ def test_receipt_for_a_token_that_only_others_approved_is_recorded_once(approver
 def test_false_receipt_is_a_stop_until_closed_and_questions_the_next_token(approver):
     approver.decide(approver.request())
     approver.receipt(opened := approver.token(), b"900000")
-    assert ("REVIEW", "MISMATCH") in approver.notes(approver.stick)
+    assert ("REVIEW", "MISMATCH") in approver.notes(approver.drive)
     assert problems(approver.token(2))["V5"] == "doubt"
     close_row(approver.inbox().rows[0], approver.journal)
-    assert ("REVIEW", "MISMATCH") not in approver.notes(approver.stick)
+    assert ("REVIEW", "MISMATCH") not in approver.notes(approver.drive)
     approver.receipt(opened, b"800000")
-    assert ("REVIEW", "MISMATCH") in approver.notes(approver.stick)
+    assert ("REVIEW", "MISMATCH") in approver.notes(approver.drive)
 
 
 @pytest.mark.parametrize("changes", [{}, {"cluster": SheetCluster("Renamed")}])
 def test_receipt_for_a_rejected_operation_is_a_warning_until_closed(approver, changes):
     approver.reject(approver.request())
     approver.receipt(approver.token(**changes))
-    assert approver.notes(approver.stick)[0] == approver.notes()[0] == ("REVIEW", "OVERRIDDEN")
+    assert approver.notes(approver.drive)[0] == approver.notes()[0] == ("REVIEW", "OVERRIDDEN")
     close_row(approver.inbox().rows[0], approver.journal)
-    assert {state for state, _note in approver.notes(approver.stick)} == {"DONE"}
+    assert {state for state, _note in approver.notes(approver.drive)} == {"DONE"}
 
 
 @pytest.mark.parametrize("is_rejected_last", [False, True])
@@ -315,7 +315,7 @@ def test_last_decision_determines_whether_a_matching_receipt_is_a_warning(
     path = approver.operation / "0123abcd.receipt.json"
     path.write_bytes(dump(a_receipt(saved.signed.token, saved.signed.sheet)))
     expected = ("REVIEW", "OVERRIDDEN") if is_rejected_last else ("DONE", "MATCHED")
-    assert (approver.notes(approver.stick), approver.acts()[-1]) == (
+    assert (approver.notes(approver.drive), approver.acts()[-1]) == (
         [expected],
         "receipt_matched",
     )
@@ -325,8 +325,8 @@ def test_receipt_from_before_a_request_does_not_end_its_acceptance(approver):
     approver.decide(approver.request())
     token = key_token()
     sheet = a_sheet(token, key=KEY, made_at=approver.clock() - timedelta(days=30))
-    (approver.stick / "old.receipt.json").write_bytes(dump(a_receipt(token, new(sheet))))
-    assert approver.notes(approver.stick) == [("CONFIRM", "NO_TOKEN")]
+    (approver.drive / "old.receipt.json").write_bytes(dump(a_receipt(token, new(sheet))))
+    assert approver.notes(approver.drive) == [("CONFIRM", "NO_TOKEN")]
     assert approver.acts()[-1] == "receipt_noted"
 
 
@@ -355,7 +355,7 @@ def test_entries_of_version_0_3_0_start_no_reminder(approver):
 def test_new_token_adds_a_row_and_leaves_the_state_of_the_approved_one(approver):
     approver.decide(approver.token())
     approver.token(2)
-    assert approver.notes(approver.stick) == [("REVIEW", "NEW"), *approver.notes()]
+    assert approver.notes(approver.drive) == [("REVIEW", "NEW"), *approver.notes()]
 
 
 # --- Earlier decisions and other approvers' rejections ---
@@ -381,7 +381,7 @@ def test_rejection_applies_to_every_token_for_the_same_payload(approver, changes
 def test_decision_applies_to_a_transaction_that_was_saved_again(approver, deciding, check_id):
     deciding(approver, transaction(approver))
     again = Transaction(bitcoin_payment(inputs=2).hex().encode(), attempt=1)
-    opened = approver.flow.open(again.write_request(approver.stick / "again"))
+    opened = approver.flow.open(again.write_request(approver.drive / "again"))
     assert problems(opened)[check_id] == "doubt"
 
 
@@ -436,16 +436,16 @@ def test_payload_with_a_temporary_name_is_found(approver):
 def test_folder_extracted_into_itself_is_listed_and_receives_the_reply(approver):
     (inner := approver.operation / NAME).mkdir()
     approver.request(inner)
-    (row,) = approver.inbox(approver.stick).rows
+    (row,) = approver.inbox(approver.drive).rows
     ((saved,), _error) = approver.decide(approver.flow.open(row.file.path))
     assert saved.path.parent == inner
-    assert inner in with_batch_folders([approver.stick])
+    assert inner in with_batch_folders([approver.drive])
 
 
 def test_zipped_operation_is_named_until_it_is_extracted(approver):
     for name in (f"{NAME}.zip", "key-usage-rent-4567cdef (1).zip", "photos.zip"):
-        (approver.stick / name).write_bytes(b"PK")
-    (problem,) = approver.inbox(approver.stick).problems
+        (approver.drive / name).write_bytes(b"PK")
+    (problem,) = approver.inbox(approver.drive).problems
     assert str(problem).startswith("key-usage-rent-4567cdef (1).zip is not listed")
 
 
@@ -455,11 +455,11 @@ def test_sheet_without_its_token_is_reported_unless_the_token_was_rejected(appro
     rejections = {it: it.read_bytes() for it in approver.operation.glob("*reject*")}
     for path in (opened.path, *rejections):
         path.unlink()
-    (problem,) = approver.inbox(approver.stick).problems
+    (problem,) = approver.inbox(approver.drive).problems
     assert "its token is not in the same folder" in str(problem)
     for path, data in rejections.items():
         path.write_bytes(data)
-    assert approver.inbox(approver.stick).problems == ()
+    assert approver.inbox(approver.drive).problems == ()
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "cp1252"])
@@ -481,13 +481,13 @@ def test_json_without_a_sheet_is_reported_unless_it_is_an_intact_other_file(
     (approver.operation / name).write_text(text, encoding)
     scanner = InboxScanner()
     for _scan in range(9):  # An incomplete file is given time to arrive.
-        list(scanner.scan([approver.stick], approver.received))
+        list(scanner.scan([approver.drive], approver.received))
     assert [name in str(problem) for problem in scanner.files.problems] == [True] * is_reported
 
 
 def test_registration_row_names_its_user(approver):
     registration(approver)
-    (row,) = approver.inbox(approver.stick).rows
+    (row,) = approver.inbox(approver.drive).rows
     assert "as user1" in str(row.name)
 
 

@@ -112,16 +112,16 @@ def test_key_history_is_kept_when_the_journal_is_archived(approver):
 
 
 def test_unrelated_files_in_request_folder_are_listed(approver):
-    path = write_token(approver.stick)
-    (approver.stick / "salaries (new).csv").write_bytes(b"name;amount\nMallory;9999.00\n")
-    (approver.stick / ".hidden").write_bytes(b"x")
-    (approver.stick / "user1.public.pem").write_bytes(b"x")
+    path = write_token(approver.drive)
+    (approver.drive / "salaries (new).csv").write_bytes(b"name;amount\nMallory;9999.00\n")
+    (approver.drive / ".hidden").write_bytes(b"x")
+    (approver.drive / "user1.public.pem").write_bytes(b"x")
     (note,) = (
         finding for finding in approver.flow.open(path).findings if finding.check_id == "S14"
     )
     assert str(note.words) == "Unrelated files in the same folder: salaries (new).csv."
     assert note.mark == "note"
-    (approver.stick / SALARIES).unlink()
+    (approver.drive / SALARIES).unlink()
     assert "salaries (new).csv" in against(approver.flow.open(path))["S14"]
 
 

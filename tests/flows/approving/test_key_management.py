@@ -50,7 +50,7 @@ def key_manager(approver):
 
 @pytest.fixture
 def pem(approver):
-    path = approver.stick / "key.pem"
+    path = approver.drive / "key.pem"
     path.write_bytes(pem_of(another_key()))
     return path
 
@@ -68,7 +68,7 @@ def written(approver: Harness) -> list[tuple[str, dict[str, object]]]:
 
 
 def test_key_operations_are_journalled_without_secrets(approver, key_manager, pem):
-    public, backup = approver.stick / "user1.pem", approver.stick / "user1.json"
+    public, backup = approver.drive / "user1.pem", approver.drive / "user1.json"
     created = key_manager.create("user2", OTHER, PASSPHRASE_ONLY)
     imported = key_manager.import_key("user3", pem, None, OTHER, KEYRING)
     assert (created.protection, imported.protection) == (PASSPHRASE_ONLY, KEYRING)
@@ -149,7 +149,7 @@ FAILING = {
 @pytest.mark.usefixtures("pem")
 def test_failed_key_operation_is_journalled_and_raised(approver, key_manager, event):
     with pytest.raises(ApproverError) as caught:
-        FAILING[event](key_manager, approver.stick)
+        FAILING[event](key_manager, approver.drive)
     assert written(approver) == [
         (f"{event}_begun", {"key": "user1"}),
         (f"{event}_failed", {"key": "user1", "why": str(caught.value.title)}),
@@ -159,7 +159,7 @@ def test_failed_key_operation_is_journalled_and_raised(approver, key_manager, ev
 
 
 def test_oversized_key_file_is_refused(approver, key_manager):
-    large = approver.stick / "large"
+    large = approver.drive / "large"
     large.write_bytes(bytes(MAX_KEY_FILE_BYTES + 1))
     refused(
         "than 65536 bytes",
@@ -170,7 +170,7 @@ def test_oversized_key_file_is_refused(approver, key_manager):
 
 
 def test_key_operations_change_nothing_if_journal_is_broken(approver, key_manager, pem):
-    path = approver.stick / "user1.backup.json"
+    path = approver.drive / "user1.backup.json"
     code = key_manager.back_up("user1", secret(), path)
     files = {p: p.read_bytes() for p in approver.keys_folder.iterdir()}
     approver.break_journal()
@@ -179,8 +179,8 @@ def test_key_operations_change_nothing_if_journal_is_broken(approver, key_manage
         lambda: key_manager.create("user2", OTHER, KEYRING),
         lambda: key_manager.import_key("user2", pem, None, OTHER, KEYRING),
         lambda: key_manager.change_passphrase("user1", secret(), OTHER),
-        lambda: key_manager.export_public("user1", approver.stick / "user1.pem"),
-        lambda: key_manager.back_up("user1", secret(), approver.stick / "second.json"),
+        lambda: key_manager.export_public("user1", approver.drive / "user1.pem"),
+        lambda: key_manager.back_up("user1", secret(), approver.drive / "second.json"),
         lambda: key_manager.restore(path, secret(), code, "user2", KEYRING),
         lambda: key_manager.delete("user1", "user1"),
         error=JournalError,
@@ -192,7 +192,7 @@ def test_key_operations_change_nothing_if_journal_is_broken(approver, key_manage
 def test_backup_is_removed_if_completion_cannot_be_journalled(approver, key_manager):
     approver.journal.fails_at = ("key_backed_up",)
     with pytest.raises(JournalError):
-        key_manager.back_up("user1", secret(), approver.stick / "backup.json")
+        key_manager.back_up("user1", secret(), approver.drive / "backup.json")
     assert approver.acts() == ["backup_begun"]
     assert approver.on_stick() == set()
 

@@ -185,8 +185,8 @@ def test_p1_shows_the_words_of_a_new_changed_or_second_key(name, kept):
 
 def test_policy_change_has_no_countdown_and_expires_in_the_inbox(tmp_path):
     approver = Approver(tmp_path)
-    (approver.stick / "policy.json").write_bytes(policy.dump(a_policy_token()))
-    (row,) = approver.inbox(approver.stick).rows
+    (approver.drive / "policy.json").write_bytes(policy.dump(a_policy_token()))
+    (row,) = approver.inbox(approver.drive).rows
     assert (row.state.name, row.deadline) == ("REVIEW", None)
     approver.clock.now = ISSUED_AT + timedelta(days=7)
-    assert approver.notes(approver.stick) == [("DONE", "EXPIRED")]
+    assert approver.notes(approver.drive) == [("DONE", "EXPIRED")]

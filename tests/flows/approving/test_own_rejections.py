@@ -63,7 +63,7 @@ def test_own_rejection_gives_the_same_warning_as_the_lost_journal_and_is_recorde
 def test_own_rejection_applies_to_the_same_payload_in_another_folder(approver, kind):
     approver.reject(kind(approver))
     lose_records(approver)
-    opened = approver.flow.open(in_new_folder(approver.stick, requester_role="admin"))
+    opened = approver.flow.open(in_new_folder(approver.drive, requester_role="admin"))
     ((mark, words),) = said(opened, "V4")
     assert (mark, words.endswith("The account is forged")) == ("doubt", True)
 
@@ -80,7 +80,7 @@ def test_own_rejection_applies_to_a_transaction_that_was_saved_again(approver):
     approver.reject(transaction(approver))
     lose_records(approver)
     again = Transaction(bitcoin_payment(inputs=2).hex().encode(), attempt=1)
-    path = again.write_request(approver.stick / "key-usage-again-4567cdef")
+    path = again.write_request(approver.drive / "key-usage-again-4567cdef")
     assert problems(approver.flow.open(path))["V4"] == "doubt"
 
 
@@ -88,7 +88,7 @@ def test_own_rejection_applies_to_a_transaction_that_was_saved_again(approver):
 def test_inbox_lists_an_own_rejection_as_done_and_remembers_it(approver, kind):
     approver.reject(kind(approver))
     lose_records(approver)
-    assert approver.notes(approver.stick) == approver.notes() == [("DONE", "REJECTED")]
+    assert approver.notes(approver.drive) == approver.notes() == [("DONE", "REJECTED")]
 
 
 def test_scope_is_added_when_the_sheet_arrives_after_the_rejection(approver):
@@ -97,12 +97,12 @@ def test_scope_is_added_when_the_sheet_arrives_after_the_rejection(approver):
     first.enclosed.path.unlink()
     lose_records(approver)
     for _time in range(2):
-        approver.inbox(approver.stick)
+        approver.inbox(approver.drive)
     first.enclosed.path.write_bytes(sheet)
-    approver.inbox(approver.stick)
+    approver.inbox(approver.drive)
     assert approver.acts().count("rejection_recognised") == 2
     shutil.rmtree(approver.operation)
-    assert problems(approver.flow.open(in_new_folder(approver.stick))) == {"V4": "doubt"}
+    assert problems(approver.flow.open(in_new_folder(approver.drive))) == {"V4": "doubt"}
 
 
 def alter_reason(path):
@@ -116,7 +116,7 @@ def alter_reason(path):
 def test_rejection_in_the_approvers_name_without_their_signature_stays_a_claim(approver, forge):
     forge(approver.reject(first := approver.token()).path)
     lose_records(approver)
-    assert approver.notes(approver.stick) == [("REVIEW", "NEW")]
+    assert approver.notes(approver.drive) == [("REVIEW", "NEW")]
     opened = approver.flow.open(first.path)
     assert (problems(opened), len(said(opened, "V6"))) == ({}, 1)
     assert "rejection_recognised" not in approver.acts()
@@ -126,7 +126,7 @@ def test_later_acceptance_settles_a_recognised_rejection(approver):
     approver.reject(approver.request())
     lose_records(approver)
     approver.decide(approver.request())
-    approver.inbox(approver.stick)
+    approver.inbox(approver.drive)
     opened = approver.token()
     assert opened.is_confirmation
     assert [mark for mark, _words in said(opened, "V4")] == ["note"]

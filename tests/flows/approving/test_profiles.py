@@ -373,14 +373,14 @@ def test_stored_chain_that_is_now_built_in_opens_and_can_be_saved_again(approver
     path.write_text(path.read_text().replace("987654", "137"))
     profiles.set(KEY, ProfileChange(chains=["137=Mine,ABC"], unset=["chain"]))
     transaction = Transaction(ethereum_payment(chain=137), "eip155:137", "payment.txt")
-    opened = approver.flow.open(transaction.write(approver.stick)[0])
+    opened = approver.flow.open(transaction.write(approver.drive)[0])
     assert [chain.name for chain in opened.profile.chains] == ["Mine"]
     assert (marks(opened, "X9"), "1 POL to" in str(opened.question)) == (["good"], True)
 
 
 def test_named_chain_is_known_and_labelled(approver):
     transaction = Transaction(ethereum_payment(chain=56), "eip155:56", "payment.txt")
-    opened = approver.flow.open(transaction.write(approver.stick)[0])
+    opened = approver.flow.open(transaction.write(approver.drive)[0])
     assert marks(opened, "X9") == ["doubt"]
     set_profile(approver, chains=["56=BNB Chain,BNB"])
     opened = approver.flow.refresh(opened)

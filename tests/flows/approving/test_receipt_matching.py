@@ -24,13 +24,13 @@ def approver(tmp_path):
 
 
 def approve(approver, name="request", **options):
-    opened = approver.flow.open(write_request(approver.stick / name, **options))
+    opened = approver.flow.open(write_request(approver.drive / name, **options))
     signed = approver.approve(opened, DESPITE_FINDINGS)
     return a_receipt(signed.token, signed.sheet)
 
 
 def receive(approver, receipt, payload=None):
-    path = approver.stick / "receipt.json"
+    path = approver.drive / "receipt.json"
     path.write_bytes(dump(receipt))
     match = match_receipt(path, approver.journal, approver.store.cards(), payload)
     return record_match(match, approver.journal)
@@ -95,7 +95,7 @@ def test_one_ecdsa_signature_cannot_clear_two_approvals_even_if_its_s_is_negated
 def test_sha384_receipt_is_matched_only_if_the_payload_is_supplied(approver):
     receipt = approve(approver, hash_name="sha384")
     assert problems(receive(approver, receipt)) == {"Q4": "doubt"}
-    (payload := approver.stick / "copy").write_bytes(PAYLOAD)
+    (payload := approver.drive / "copy").write_bytes(PAYLOAD)
     assert receive(approver, receipt, payload).recorded_at
 
 

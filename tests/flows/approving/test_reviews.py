@@ -36,7 +36,7 @@ NAME = "payments.xml"
 
 
 def new_folder(approver):
-    folder = approver.stick / str(len(list(approver.stick.iterdir())))
+    folder = approver.drive / str(len(list(approver.drive.iterdir())))
     folder.mkdir()
     return folder
 

@@ -65,7 +65,7 @@ def test_other_stops_name_their_own_remedy(opened):
 def test_damaged_token_is_not_blamed_on_its_requester(approver):
     token = key_token()
     damaged = replace(token, approval_data=token.approval_data[:-1] + b"!")
-    opened = approver.flow.open(write_token(approver.stick, damaged))
+    opened = approver.flow.open(write_token(approver.drive, damaged))
     stopped = replace(opened, findings=(*opened.findings, stop("T16", say("Not decoded."))))
     assert str(stop_advice(stopped)) == "Ask the coordinator for a new token."
 

@@ -48,7 +48,7 @@ def receipt_for(approver, signed, payload=HONEST):
 
 
 def receive(approver, received, receipt):
-    path = approver.stick / "receipt.json"
+    path = approver.drive / "receipt.json"
     path.write_bytes(dump(receipt))
     match = match_receipt(path, approver.journal, approver.store.cards(), received=received)
     return record_match(match, approver.journal, received)

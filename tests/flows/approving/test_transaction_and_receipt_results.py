@@ -133,7 +133,7 @@ def recorded_facts(approver, act):
 
 def matching_receipt(approver):
     receipt = replace(approve(approver), rejections=(b"x",))
-    (path := approver.stick / "first.json").write_bytes(dump(receipt))
+    (path := approver.drive / "first.json").write_bytes(dump(receipt))
     statuses = [shown(match_receipt(path, it, []))[:3] for it in (None, approver.journal)]
     match = receive(approver, receipt)
     reused = replace(approve(approver, "again", hsms=2), signature=receipt.signature)

@@ -40,8 +40,8 @@ def stops(opened, check_id="X1"):
 
 def open_new(approver, transaction):
     """Write a transaction with new tokens to a new folder, and open it."""
-    attempt = len(list(approver.stick.iterdir())) + 1
-    paths = replace(transaction, attempt=attempt).write(approver.stick / str(attempt))
+    attempt = len(list(approver.drive.iterdir())) + 1
+    paths = replace(transaction, attempt=attempt).write(approver.drive / str(attempt))
     return approver.restart().open(paths[0])
 
 
@@ -55,8 +55,8 @@ def ether(to=PAYEE, chain=1, **options):
 
 
 def test_valid_transaction_opens_from_any_of_its_files_with_only_a_new_payee_warning(approver):
-    THREE.write(approver.stick)
-    for path in approver.stick.iterdir():
+    THREE.write(approver.drive)
+    for path in approver.drive.iterdir():
         opened = approver.flow.open(path)
         assert problems(opened) == NEW_PAYEE
         assert [part.file.sheet.part for part in opened.related.in_order] == [1, 2, 3]
@@ -81,8 +81,8 @@ def test_valid_transaction_opens_from_any_of_its_files_with_only_a_new_payee_war
 def test_one_incorrect_sheet_is_a_stop_for_the_whole_transaction(
     approver, opened_part, sheet, words
 ):
-    paths = THREE.write(approver.stick)
-    THREE.write_part(approver.stick, 2, sheet)
+    paths = THREE.write(approver.drive)
+    THREE.write_part(approver.drive, 2, sheet)
     opened = approver.flow.open(paths[opened_part - 1])
     assert problems(opened)["X1"] == "stop"
     assert words in f"X1 {stops(opened)}"
@@ -92,8 +92,8 @@ def test_one_incorrect_sheet_is_a_stop_for_the_whole_transaction(
 
 
 def test_sheets_that_all_understate_the_number_of_parts_are_a_stop(approver):
-    (approver.stick / THREE.name).write_bytes(THREE.payload)
-    paths = [THREE.write_part(approver.stick, n, THREE.sheet(n, parts="2")) for n in (1, 2)]
+    (approver.drive / THREE.name).write_bytes(THREE.payload)
+    paths = [THREE.write_part(approver.drive, n, THREE.sheet(n, parts="2")) for n in (1, 2)]
     expected = "The sheet gives the number of signatures as 2, but the transaction needs 3."
     assert expected in stops(approver.flow.open(paths[0]))
 
@@ -109,44 +109,44 @@ def test_sheets_that_all_understate_the_number_of_parts_are_a_stop(approver):
 )
 def test_public_key_must_match_the_key_fingerprint(approver, arguments, fingerprint, words):
     transaction = replace(ether(), changes={"key": replace(TREASURY, fingerprint=fingerprint)})
-    (path,) = transaction.write(approver.stick)
-    transaction.write_part(approver.stick, 1, transaction.sheet(**arguments))
+    (path,) = transaction.write(approver.drive)
+    transaction.write_part(approver.drive, 1, transaction.sheet(**arguments))
     assert words in stops(approver.flow.open(path))
 
 
 @pytest.mark.parametrize("ending", [".json", ".sheet.json"])
 def test_missing_token_or_sheet_is_a_stop(approver, ending):
-    paths = THREE.write(approver.stick)
+    paths = THREE.write(approver.drive)
     paths[2].with_suffix(ending).unlink()
     assert "needs 3 tokens, but this folder has only 2" in stops(approver.flow.open(paths[0]))
 
 
 def test_token_from_an_earlier_attempt_is_a_stop_until_it_expires(approver):
     earlier = replace(THREE, attempt=1, issued_at=ISSUED_AT - timedelta(minutes=8))
-    spare = earlier.write(approver.stick)
-    paths = replace(THREE, attempt=2).write(approver.stick)
+    spare = earlier.write(approver.drive)
+    paths = replace(THREE, attempt=2).write(approver.drive)
     opened = approver.flow.open(paths[1])
     assert spare[0].name in stops(opened)
     approver.clock.move(minutes=2)
     for later in (
         approver.flow.refresh(opened),
-        approver.flow.open(approver.stick / THREE.name),
+        approver.flow.open(approver.drive / THREE.name),
     ):
         assert problems(later) == NEW_PAYEE
         assert [part.path for part in later.related.in_order] == paths
 
 
 def test_attempt_that_expired_long_ago_is_not_reported(approver):
-    replace(THREE, attempt=1, issued_at=ISSUED_AT - timedelta(days=1)).write(approver.stick)
-    opened = approver.flow.open(THREE.write(approver.stick)[0])
+    replace(THREE, attempt=1, issued_at=ISSUED_AT - timedelta(days=1)).write(approver.drive)
+    opened = approver.flow.open(THREE.write(approver.drive)[0])
     assert [f.check_id for f in opened.findings if f.mark != "good"] == ["X13"]
 
 
 @pytest.mark.parametrize("replacement", [None, bitcoin_payment(inputs=3, version=2)])
 def test_missing_or_replaced_payload_is_a_stop(approver, replacement):
-    paths = THREE.write(approver.stick, with_payload=False)
+    paths = THREE.write(approver.drive, with_payload=False)
     if replacement:
-        (approver.stick / THREE.name).write_bytes(replacement)
+        (approver.drive / THREE.name).write_bytes(replacement)
     opened = approver.flow.open(paths[0])
     assert problems(opened) == {"X1": "stop", **({"S3": "stop"} if replacement else {})}
     (own_copy := approver.folder / "copy.psbt").write_bytes(THREE.payload)
@@ -155,23 +155,23 @@ def test_missing_or_replaced_payload_is_a_stop(approver, replacement):
 
 
 def test_wrong_digest_in_another_token_of_the_transaction_is_a_stop(approver):
-    paths = THREE.write(approver.stick)
-    THREE.write_part(approver.stick, 3, token=replace(THREE.token(3), digest=bytes(32)))
+    paths = THREE.write(approver.drive)
+    THREE.write_part(approver.drive, 3, token=replace(THREE.token(3), digest=bytes(32)))
     assert stops(approver.flow.open(paths[0]), "T1").startswith(f"In {paths[2].name}, another")
 
 
 def test_expiry_of_another_token_of_the_transaction_is_a_warning(approver):
-    paths = THREE.write(approver.stick)
+    paths = THREE.write(approver.drive)
     older = replace(THREE, issued_at=ISSUED_AT - timedelta(minutes=9, seconds=30))
-    older.write_part(approver.stick, 3)
+    older.write_part(approver.drive, 3)
     assert problems(approver.flow.open(paths[0])) == {**NEW_PAYEE, "T6": "doubt", "S4": "doubt"}
 
 
 @pytest.mark.parametrize("part", [1, 3])
 def test_second_sheet_for_any_token_is_a_stop(approver, part):
-    paths = THREE.write(approver.stick)
+    paths = THREE.write(approver.drive)
     ordinary = operation_file.new(a_sheet(THREE.token(part)))
-    (approver.stick / "z.sheet.json").write_bytes(operation_file.dump(ordinary))
+    (approver.drive / "z.sheet.json").write_bytes(operation_file.dump(ordinary))
     assert "2 different sheets" in stops(approver.flow.open(paths[0]), "S7")
 
 
@@ -219,7 +219,7 @@ def test_bitcoin_output_without_value_does_not_make_a_payee_known(approver):
 
 def test_history_stores_address_hashes_only_after_a_transaction_is_approved(approver):
     token = key_token()
-    ordinary = write_token(approver.stick, token, a_sheet(token, key=TREASURY))
+    ordinary = write_token(approver.drive, token, a_sheet(token, key=TREASURY))
     approver.approve(approver.flow.open(ordinary), DESPITE_FINDINGS)
     (file,) = approver.folder.glob("history/*.jsonl")
     assert "addresses" not in file.read_text()
@@ -260,7 +260,7 @@ def test_signing_an_ordinary_payload_with_a_key_used_for_transactions_is_a_stop(
     token = key_token()
     path = approver.lay(token)
     if changes:
-        path = write_token(approver.stick, token, a_sheet(token, **changes))
+        path = write_token(approver.drive, token, a_sheet(token, **changes))
     assert problems(approver.restart().open(path)).get("X14") == expected
 
 
@@ -270,7 +270,7 @@ def test_transaction_key_still_requires_a_sheet_after_many_approvals_for_other_k
     approver.approve(open_new(approver, THREE), ACKNOWLEDGED)
     approver.journal.set_aside()
     for number in range(1, MOST_ENTRIES + 1):
-        (folder := approver.stick / f"key {number}").mkdir()
+        (folder := approver.drive / f"key {number}").mkdir()
         data = approval_data(service_code=5, key_handle=number, requester="user9")
         token = key_token(data=data, key_reference=f"0x{number:x}")
         path = write_token(folder, token, a_sheet(token, key=SheetKey(f"0x{number:x}")))

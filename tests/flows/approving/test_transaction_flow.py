@@ -47,7 +47,7 @@ def write_signed_copies(paths, username):
 
 
 def rows_of(approver, paths=None):
-    paths = paths or with_folders([approver.stick])
+    paths = paths or with_folders([approver.drive])
     return list_files(paths, approver.journal, approver.clock())
 
 
@@ -60,7 +60,7 @@ def accept(approver, transaction=THREE):
 
 
 def test_one_approval_signs_and_saves_every_token_and_sheet(approver):
-    paths = THREE.write(approver.stick)
+    paths = THREE.write(approver.drive)
     signed = approver.approve(approver.flow.open(paths[1]), ACKNOWLEDGED)
     (folder := approver.folder / "out").mkdir()
     ((saved,), error) = save_all(approver.flow, [signed], folder=folder)
@@ -77,7 +77,7 @@ def test_one_approval_signs_and_saves_every_token_and_sheet(approver):
 
 
 def test_comparison_digest_covers_all_sheets_whichever_token_is_opened(approver):
-    paths = THREE.write(approver.stick)
+    paths = THREE.write(approver.drive)
     bodies = (operation_file.new(THREE.sheet(part)).body for part in (1, 2, 3))
     expected = hashlib.sha256(b"".join(hashlib.sha256(body).digest() for body in bodies))
     assert {approver.flow.open(path).comparison_digest for path in paths} == {expected.digest()}
@@ -91,7 +91,7 @@ def test_no_token_is_approved_if_the_key_fails_midway(approver):
             self.count += 1
             return (a_key() if self.count < 3 else another_key()).sign(digest)
 
-    paths = THREE.write(approver.stick)
+    paths = THREE.write(approver.drive)
     approver.flow.unlock("user1", secret())
     approver.store.keys[-1].use(FailingKey())
     with pytest.raises(BadSignatureError):
@@ -105,7 +105,7 @@ def test_no_token_is_approved_if_the_key_fails_midway(approver):
 def test_reopened_transaction_is_reported_only_as_already_approved(approver, is_reviewed):
     if is_reviewed:
         accept(approver)
-    paths = THREE.write(approver.stick)
+    paths = THREE.write(approver.drive)
     approver.approve(approver.flow.open(paths[0]), ACKNOWLEDGED)
     for path in paths:
         findings = approver.flow.open(path).findings
@@ -116,7 +116,7 @@ def test_reopened_transaction_is_reported_only_as_already_approved(approver, is_
 
 
 def test_earlier_approval_of_another_token_of_the_transaction_is_reported(approver):
-    paths = THREE.write(approver.stick)
+    paths = THREE.write(approver.drive)
     approver.approve(approver.flow.open(write_alone(approver, THREE.token(3))))
     findings = approver.flow.open(paths[0]).findings
     (warning,) = (f for f in findings if (f.check_id, f.mark) == ("T13", "doubt"))
@@ -131,7 +131,7 @@ def write_alone(approver, token):
 
 @pytest.mark.long
 def test_rejecting_one_token_of_a_transaction_rejects_all_100_tokens(approver):
-    paths = HUNDRED.write(approver.stick)
+    paths = HUNDRED.write(approver.drive)
     approver.flow.reject(approver.flow.open(paths[49]), "\U0001f6d1 no " * 1000)
     (entry,) = approver.journal.find(Act.TOKEN_REJECTED)
     assert set(entry.texts("digests")) == {HUNDRED.token(n).digest.hex() for n in range(1, 101)}
@@ -144,7 +144,7 @@ def test_rejecting_one_token_of_a_transaction_rejects_all_100_tokens(approver):
 
 def test_reviewed_transaction_is_confirmed_without_its_payload(approver):
     accept(approver)
-    paths = THREE.write(approver.stick, with_payload=False)
+    paths = THREE.write(approver.drive, with_payload=False)
     assert [row.step for row in rows_of(approver)] == [NextStep.CONFIRM]
     opened = approver.flow.open(paths[2])
     assert (opened.is_confirmation, problems(opened)) == (True, {})
@@ -157,22 +157,22 @@ def test_reviewed_transaction_is_confirmed_without_its_payload(approver):
 )
 def test_changed_transaction_needs_a_full_review(approver, changes):
     accept(approver)
-    opened = approver.flow.open(replace(THREE, **changes).write(approver.stick)[0])
+    opened = approver.flow.open(replace(THREE, **changes).write(approver.drive)[0])
     assert (opened.review, problems(opened)["V2"]) == (None, "doubt")
 
 
 def test_wrong_digest_is_a_stop_even_after_a_review(approver):
     accept(approver)
-    paths = THREE.write(approver.stick, with_payload=False)
-    THREE.write_part(approver.stick, 3, THREE.sheet(3, digest="00" * 32))
+    paths = THREE.write(approver.drive, with_payload=False)
+    THREE.write_part(approver.drive, 3, THREE.sheet(3, digest="00" * 32))
     opened = approver.flow.open(paths[0])
     assert (opened.is_confirmation, problems(opened)) == (False, {"X1": "stop"})
 
 
 def test_reissued_tokens_of_a_reviewed_transaction_get_the_repeat_warning(approver):
     accept(approver)
-    approver.approve(approver.flow.open(THREE.write(approver.stick / "first")[0]))
-    opened = approver.flow.open(replace(THREE, attempt=1).write(approver.stick / "second")[0])
+    approver.approve(approver.flow.open(THREE.write(approver.drive / "first")[0]))
+    opened = approver.flow.open(replace(THREE, attempt=1).write(approver.drive / "second")[0])
     assert (opened.is_confirmation, problems(opened)) == (True, {"V3": "doubt"})
     with pytest.raises(RefusedError):
         approver.approve(opened, USER1)
@@ -182,10 +182,10 @@ def test_each_transaction_is_opened_only_once_if_several_are_confirmed_together(
     other = Transaction(bitcoin_payment(inputs=2), name="other.psbt", attempt=1)
     accept(approver)
     accept(approver, other)
-    paths = [*THREE.write(approver.stick), *other.write(approver.stick)]
+    paths = [*THREE.write(approver.drive), *other.write(approver.drive)]
     write_signed_copies(paths, "user2")
     first, before = approver.flow.open(paths[0]), approver.acts().count(Act.TOKEN_OPENED)
-    copies = sorted(approver.stick.glob("*.signed.json"))
+    copies = sorted(approver.drive.glob("*.signed.json"))
     together = open_confirmable(approver.flow, first, [*paths[1:], *copies])
     assert [[part.path for part in one.parts] for one in together] == [paths[:3], paths[3:]]
     assert approver.acts().count(Act.TOKEN_OPENED) == before + 1
@@ -196,10 +196,10 @@ def test_each_transaction_is_opened_only_once_if_several_are_confirmed_together(
 
 @pytest.mark.long
 def test_transaction_with_100_tokens_and_their_signed_copies_is_listed_as_one_row(approver):
-    paths = HUNDRED.write(approver.stick)
+    paths = HUNDRED.write(approver.drive)
     for username in ("user2", "user3"):
         write_signed_copies(paths, username)
-    for chosen in (None, sorted(approver.stick.iterdir(), reverse=True)):
+    for chosen in (None, sorted(approver.drive.iterdir(), reverse=True)):
         (row,) = rows_of(approver, chosen)
         assert (row.name, row.digest) == ("payment.psbt", HUNDRED.token(1).digest.hex())
     opened = approver.flow.open(paths[70])
@@ -214,7 +214,7 @@ def test_each_attempt_at_a_transaction_has_its_own_row(approver):
         replace(THREE, attempt=age, issued_at=ISSUED_AT - timedelta(minutes=age))
         for age in (30, 2)
     )
-    firsts = [attempt.write(approver.stick)[0] for attempt in (THREE, replaced, expired)]
+    firsts = [attempt.write(approver.drive)[0] for attempt in (THREE, replaced, expired)]
     outcomes = [FileOutcome.WAITING, FileOutcome.WAITING, FileOutcome.EXPIRED]
     assert {row.path: row.outcome for row in rows_of(approver)} == dict(
         zip(firsts, outcomes, strict=True)
@@ -233,8 +233,8 @@ def through_codes(content, version):
 
 @pytest.mark.long
 def test_100_tokens_and_their_approvals_can_be_sent_as_qr_codes(approver):
-    paths = HUNDRED.write(approver.stick, with_payload=False)
-    files = {path.name: path.read_bytes() for path in approver.stick.iterdir()}
+    paths = HUNDRED.write(approver.drive, with_payload=False)
+    files = {path.name: path.read_bytes() for path in approver.drive.iterdir()}
     payloads = [OptionalPayload(HUNDRED.name, path.name, HUNDRED.payload) for path in paths]
     hand_out = pack_with_payloads(files, payloads)
     assert (hand_out.included, hand_out.left_out) == ((HUNDRED.name,), ())

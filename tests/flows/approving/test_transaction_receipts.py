@@ -33,8 +33,8 @@ FORMS = {
 
 def receipts(approver, transaction=THREE, sheet=None):
     """Approve a transaction, optionally with a false first sheet, and return its receipts."""
-    paths = transaction.write(approver.stick)
-    transaction.write_part(approver.stick, 1, sheet)
+    paths = transaction.write(approver.drive)
+    transaction.write_part(approver.drive, 1, sheet)
     signed = approver.approve(approver.flow.open(paths[0]), DESPITE_FINDINGS)
     return [transaction.receipt(part.token, part.sheet) for part in signed.parts]
 
@@ -121,7 +121,7 @@ def test_incorrect_sheet_is_a_stop_even_if_it_was_approved(approver, sheet):
     receipt = receipts(approver, sheet=sheet)[0]
     assert problems(verify(approver, receipt)) == {"Q4": "stop"}
     assert "Q4" in problems(match(approver, receipt))
-    assert problems(match(approver, receipt, approver.stick / THREE.name)) == {"Q4": "stop"}
+    assert problems(match(approver, receipt, approver.drive / THREE.name)) == {"Q4": "stop"}
 
 
 def test_approver_can_match_receipts_without_the_file_if_its_digests_were_verified(approver):

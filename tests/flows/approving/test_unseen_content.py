@@ -21,7 +21,7 @@ def approve(approver, opened, unseen: UnseenConsent) -> dict[str, object]:
 
 def test_unseen_content_is_not_signed_if_consent_is_withheld(approver):
     opened = approver.flow.open(
-        write_payload(approver.stick / "1", "firmware.bin", bytes(range(256)))
+        write_payload(approver.drive / "1", "firmware.bin", bytes(range(256)))
     )
     with pytest.raises(RefusedError, match="content was not shown"):
         approve(approver, opened, UnseenConsent.WITHHELD)
@@ -31,7 +31,7 @@ def test_unseen_content_is_not_signed_if_consent_is_withheld(approver):
 @pytest.mark.parametrize("unseen", [UnseenConsent.GIVEN, UnseenConsent.NOT_ASKED])
 def test_journal_records_that_content_was_unseen(approver, unseen):
     facts = approve(
-        approver, approver.flow.open(write_token(approver.stick, payload=None)), unseen
+        approver, approver.flow.open(write_token(approver.drive, payload=None)), unseen
     )
     assert facts["content_shown"] is False
     assert facts["unseen_confirmed"] is (unseen is UnseenConsent.GIVEN)
@@ -40,10 +40,10 @@ def test_journal_records_that_content_was_unseen(approver, unseen):
 def test_local_payload_copy_is_still_compared_with_the_history_after_a_refresh(approver):
     approver.approve(
         approver.flow.open(
-            write_payload(approver.stick / "1", "a.csv", PAYLOAD + b"Firm 3;1.00\n", hsms=2)
+            write_payload(approver.drive / "1", "a.csv", PAYLOAD + b"Firm 3;1.00\n", hsms=2)
         )
     )
-    (folder := approver.stick / "2").mkdir()
+    (folder := approver.drive / "2").mkdir()
     (copy := approver.folder / "copy.csv").write_bytes(PAYLOAD)
     missing = approver.flow.open(write_token(folder, payload=None))
     assert is_content_unseen(missing)

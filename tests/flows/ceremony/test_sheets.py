@@ -42,8 +42,8 @@ NAME = f"key-usage-0x220d-{TOKEN.digest.hex()[:8]}.json"
 
 
 def test_exported_token_is_byte_identical_and_journalled(approver):
-    out = write_token_files(ORIGINAL, approver.stick, approver.journal, "ab12")
-    assert out.path == approver.stick / NAME
+    out = write_token_files(ORIGINAL, approver.drive, approver.journal, "ab12")
+    assert out.path == approver.drive / NAME
     assert out.path.read_bytes() == ORIGINAL
     assert approver.on_stick() == {NAME}
     assert (out.digest, out.was_there) == (TOKEN.digest, False)
@@ -56,8 +56,8 @@ def test_exported_token_is_byte_identical_and_journalled(approver):
 
 
 def test_repeated_export_reuses_identical_file(approver):
-    first = write_token_files(ORIGINAL, approver.stick, approver.journal, "ab12")
-    again = write_token_files(ORIGINAL, approver.stick, approver.journal, "ab12")
+    first = write_token_files(ORIGINAL, approver.drive, approver.journal, "ab12")
+    again = write_token_files(ORIGINAL, approver.drive, approver.journal, "ab12")
     assert (again.path, again.was_there) == (first.path, True)
     assert "already" in str(again.words())
     assert approver.on_stick() == {NAME}
@@ -67,27 +67,27 @@ def test_repeated_export_reuses_identical_file(approver):
 def test_export_uses_numbered_name_instead_of_overwriting(approver, taken):
     second, third = (NAME.replace(".json", f"-{number}.json") for number in (2, 3))
     (approver.folder / "elsewhere").write_bytes(ORIGINAL)
-    (approver.stick / NAME).write_bytes(taken)
-    (approver.stick / second).symlink_to(approver.folder / "elsewhere")
-    out = write_token_files(ORIGINAL, approver.stick, approver.journal, "ab12")
+    (approver.drive / NAME).write_bytes(taken)
+    (approver.drive / second).symlink_to(approver.folder / "elsewhere")
+    out = write_token_files(ORIGINAL, approver.drive, approver.journal, "ab12")
     assert (out.path.name, out.was_there) == (third, False)
-    assert (approver.stick / NAME).read_bytes() == taken
+    assert (approver.drive / NAME).read_bytes() == taken
     assert out.path.read_bytes() == ORIGINAL
 
 
 def test_export_fails_if_all_numbered_names_are_taken(approver):
     for number in range(1, MAX_NAMES + 1):
         name = NAME if number == 1 else NAME.replace(".json", f"-{number}.json")
-        (approver.stick / name).write_bytes(b"taken")
+        (approver.drive / name).write_bytes(b"taken")
     with pytest.raises(FileAccessError, match="Cannot find an unused file name"):
-        write_token_files(ORIGINAL, approver.stick, approver.journal, "ab12")
+        write_token_files(ORIGINAL, approver.drive, approver.journal, "ab12")
     assert len(approver.on_stick()) == MAX_NAMES
 
 
 def test_export_raises_if_journal_write_fails(approver):
     approver.journal.fails_at = ("token_handed_out",)
     with pytest.raises(JournalError):
-        write_token_files(ORIGINAL, approver.stick, approver.journal, "ab12")
+        write_token_files(ORIGINAL, approver.drive, approver.journal, "ab12")
 
 
 @pytest.mark.parametrize(
@@ -113,7 +113,7 @@ def test_proposed_token_file_name_is_portable(token, whose, start):
 
 
 def test_remove_token_file_deletes_the_exported_file_and_journals_the_deletion(approver):
-    out = write_token_files(ORIGINAL, approver.stick, approver.journal, "ab12")
+    out = write_token_files(ORIGINAL, approver.drive, approver.journal, "ab12")
     assert remove_token_file(out.path, out.file_digest, approver.journal)
     assert approver.on_stick() == set()
     assert approver.entries()[-1].facts["sha256"] == out.file_digest.hex()
@@ -121,13 +121,13 @@ def test_remove_token_file_deletes_the_exported_file_and_journals_the_deletion(a
 
 
 def test_remove_token_file_does_not_delete_a_changed_file_a_symlink_or_a_folder(approver):
-    out = write_token_files(ORIGINAL, approver.stick, approver.journal, "ab12")
+    out = write_token_files(ORIGINAL, approver.drive, approver.journal, "ab12")
     for put in (
         lambda: out.path.write_bytes(ORIGINAL + b" "),
-        lambda: out.path.symlink_to(approver.stick / "moved.json"),
+        lambda: out.path.symlink_to(approver.drive / "moved.json"),
         out.path.mkdir,
     ):
-        out.path.rename(approver.stick / "moved.json")
+        out.path.rename(approver.drive / "moved.json")
         put()
         assert not remove_token_file(out.path, out.file_digest, approver.journal)
         assert os.path.lexists(out.path)
@@ -135,7 +135,7 @@ def test_remove_token_file_does_not_delete_a_changed_file_a_symlink_or_a_folder(
             out.path.rmdir()
         else:
             out.path.unlink()
-        (approver.stick / "moved.json").rename(out.path)
+        (approver.drive / "moved.json").rename(out.path)
 
 
 OTHER = DOCUMENT.replace(b"42", b"99")

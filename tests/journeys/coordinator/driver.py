@@ -41,13 +41,13 @@ class CeremonyDriver(CoordinatorEnv):
         """Save the token to the USB drive, which is then watched; return its path."""
         self.page.hand_over.ask_and_copy()
         dialog = self.stage.dialog(HandOutDialog)
-        dialog.add_folder(self.stage.stick)
+        dialog.add_folder(self.stage.drive)
         dialog.primary.click()
         self.stage.settle()
         assert "checked by reading it back" in visible_text(dialog.result_panel)
         dialog.cancel.click()
         name = f"{self.ceremony.operation_id}-token-{self.ceremony.token_number}.json"
-        (path,) = self.stage.stick.glob(f"*/{name}")
+        (path,) = self.stage.drive.glob(f"*/{name}")
         return path
 
     def look(self) -> None:

@@ -80,10 +80,10 @@ class PolicyStage(CoordinatorStage):
         assert "A change needs 2 approvals" in visible_text(asked)
         asked.sheet.setChecked(False)
         asked.reason.setText("openssl")
-        self.choose(self.stick / name)
+        self.choose(self.drive / name)
         asked.primary.click()
         self.settle()
-        return self.stick / name
+        return self.drive / name
 
     def add(self, *paths: Path) -> PolicyApprovalsDialog:
         self.choose(*paths)

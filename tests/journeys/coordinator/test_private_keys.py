@@ -122,12 +122,12 @@ def test_key_of_the_coordinators_other_account_is_not_named(tmp_path, evidence):
 def test_execute_names_a_key_that_arrives_but_not_one_that_was_in_the_folder(tmp_path):
     terminal = ExecuteHarness(tmp_path)
     sent = pem("user2")
-    (terminal.stick / "earlier.pem").write_bytes(pem("user3"))
-    (terminal.stick / "earlier.json").write_bytes(own_format("user3"))
-    (terminal.stick / "user3.key.sig").write_bytes(pem("user3"))
+    (terminal.drive / "earlier.pem").write_bytes(pem("user3"))
+    (terminal.drive / "earlier.json").write_bytes(own_format("user3"))
+    (terminal.drive / "user3.key.sig").write_bytes(pem("user3"))
 
     def send():
-        (terminal.stick / "private.pem").write_bytes(sent)
+        (terminal.drive / "private.pem").write_bytes(sent)
 
     ended = terminal.sign(meanwhile=[send, both(terminal)])
 

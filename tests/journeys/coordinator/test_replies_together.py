@@ -357,7 +357,7 @@ def test_late_approval_keeps_the_status_line_about_an_image_on_the_drive(ceremon
     ceremony_ui.hand_out()
     expire(ceremony_ui)
     ceremony_ui.look()
-    drive = ceremony_ui.stage.stick
+    drive = ceremony_ui.stage.drive
     _approval, rejection = write_replies(drive, token)
     rejection.unlink()
     (drive / "phone.heic").write_bytes(b"unsupported")

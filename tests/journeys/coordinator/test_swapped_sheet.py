@@ -67,7 +67,7 @@ def test_nothing_is_signed_if_sheet_is_swapped(
     assert request.payload.sha256 == hashlib.sha256(REQUESTED).digest()
     files = attached_files(ceremony)
     token = write_token_files(
-        ceremony.original, coordinator.stick, context.journal, ceremony.id, together=files
+        ceremony.original, coordinator.drive, context.journal, ceremony.id, together=files
     ).path
     # The approvers use a copy, because the window would find the sheets in its own folder.
     token = shutil.copytree(token.parent, coordinator.folder / "mail") / token.name

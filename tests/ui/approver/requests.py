@@ -30,7 +30,7 @@ def _sheet(
 
 def send_request(stage: Stage, name: str, data: bytes = b"") -> Path:
     """Write a request to sign ``NAME.txt``, together with that payload."""
-    (stage.stick / f"{name}.txt").write_bytes(data or _payload(name))
+    (stage.drive / f"{name}.txt").write_bytes(data or _payload(name))
     request = request_file.new(_sheet(stage, key_token(), name, timedelta(days=7), data))
     return stage.lay(request_file.dump(request), f"{name}.request.json")
 
@@ -40,16 +40,16 @@ def send_token(stage: Stage, name: str, stem: str = "", folder: Path | None = No
     stage.clock.move(seconds=1)
     token = key_token(issued_at=stage.clock.now)
     sheet = _sheet(stage, token, name, timedelta(minutes=10))
-    return write_token(folder or stage.stick, token, sheet, payload=None, name=stem or name)
+    return write_token(folder or stage.drive, token, sheet, payload=None, name=stem or name)
 
 
 def send_operation(stage: Stage, name: str) -> Path:
     """Write a request and its payload to their own folder, and return that folder."""
     request = send_request(stage, name)
     label = operation_id(request_file.parse_request(request.read_bytes()).digest)
-    (folder := stage.stick / folder_name("key-usage", name, label)).mkdir()
+    (folder := stage.drive / folder_name("key-usage", name, label)).mkdir()
     request.rename(folder / request_name(label))
-    (stage.stick / f"{name}.txt").rename(folder / f"{name}.txt")
+    (stage.drive / f"{name}.txt").rename(folder / f"{name}.txt")
     return folder
 
 

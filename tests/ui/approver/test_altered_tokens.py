@@ -57,7 +57,7 @@ def assert_only_rejectable(stage):
 
 
 def inbox_rows(stage):
-    stage.drives.append(stage.stick)
+    stage.drives.append(stage.drive)
     poll(stage)
     return stage.page.finder.inbox.rows
 
@@ -65,7 +65,7 @@ def inbox_rows(stage):
 @each_alteration
 def test_altered_token_can_only_be_rejected_and_shows_no_data_or_sheet(approver, alter):
     token = key_token()
-    approver.take(write_token(approver.stick, alter(token), a_sheet(token)))
+    approver.take(write_token(approver.drive, alter(token), a_sheet(token)))
     assert_only_rejectable(approver)
     review = approver.page.review
     assert "Decoded from the signed data" not in visible_text(review)
@@ -84,7 +84,7 @@ def test_altered_token_can_only_be_rejected_and_shows_no_data_or_sheet(approver,
 
 @each_alteration
 def test_rejection_names_the_token_of_the_sheet_and_does_not_blame_it(approver, alter):
-    path = write_token(approver.stick, alter(key_token()), a_sheet(key_token()))
+    path = write_token(approver.drive, alter(key_token()), a_sheet(key_token()))
     flow = approver.context.approving
     opened = flow.open(path)
     assert [(it.check_id, it.mark) for it in opened.findings] == [
@@ -99,9 +99,9 @@ def test_rejection_names_the_token_of_the_sheet_and_does_not_blame_it(approver, 
 
 @each_alteration
 def test_sheet_opens_an_altered_token_only_if_there_is_no_intact_one(approver, alter):
-    intact = write_token(approver.stick, key_token())
+    intact = write_token(approver.drive, key_token())
     altered = approver.lay(alter(key_token()), "request.json")
-    sheet = approver.stick / "request.sheet.json"
+    sheet = approver.drive / "request.sheet.json"
     assert approver.context.approving.open(sheet).path == intact
     intact.unlink()
     assert approver.context.approving.open(sheet).path == altered
@@ -110,7 +110,7 @@ def test_sheet_opens_an_altered_token_only_if_there_is_no_intact_one(approver, a
 def test_sheet_that_names_the_forged_digest_is_not_shown(approver):
     token = with_other_digest(key_token())
     sheet = replace(a_sheet(token), token=token.digest)
-    path = write_token(approver.stick, token, sheet)
+    path = write_token(approver.drive, token, sheet)
     (row,) = inbox_rows(approver)
     assert (row.note, row.sender) == (InboxNote.ALTERED, "")
     assert SALARIES not in str(row.name)
@@ -156,7 +156,7 @@ def test_altered_registration_is_not_decoded_and_asks_for_no_key(keyless_stage):
 @each_alteration
 @pytest.mark.parametrize("part", [0, 2])
 def test_transaction_with_an_altered_part_is_one_marked_row(approver, alter, part):
-    paths = THREE_INPUTS.write(approver.stick)
+    paths = THREE_INPUTS.write(approver.drive)
     alter_file(paths[part], alter)
     (row,) = inbox_rows(approver)
     assert (row.note, approver.page.finder.inbox.problems) == (InboxNote.ALTERED, ())
@@ -173,8 +173,8 @@ def test_transaction_with_an_altered_part_is_one_marked_row(approver, alter, par
 @pytest.mark.long
 @each_alteration
 def test_altered_copy_does_not_block_the_intact_transaction(approver, alter):
-    paths = THREE_INPUTS.write(approver.stick)
-    (approver.stick / "000-copy.json").write_bytes(a_file(alter(THREE_INPUTS.token(2))))
+    paths = THREE_INPUTS.write(approver.drive)
+    (approver.drive / "000-copy.json").write_bytes(a_file(alter(THREE_INPUTS.token(2))))
     assert InboxNote.NEW in [row.note for row in inbox_rows(approver)]
     approver.take(paths[0])
     assert len(approver.approve("Confirmed by telephone").parts) == 3

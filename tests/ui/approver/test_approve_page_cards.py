@@ -33,7 +33,7 @@ def approver(qtbot, tmp_path, odd_card):
     stage.store.on_cards = SmartCardKeys(stage.places.keys_folder, SmartCardClient)
     take_into_use(stage.store, odd_card.module)
     stage.open_window()
-    stage.take(write_token(stage.stick))
+    stage.take(write_token(stage.drive))
     stage.signs_as = "user1"
     yield stage
     stage.close()
@@ -97,7 +97,7 @@ def test_rejection_waits_until_removed_smart_card_is_reinserted(approver, odd_ca
     odd_card.put_in()
     dialog.passphrase.setText(PIN)
     approver.click(dialog.primary)
-    (path,) = approver.stick.glob("*.rejected.json")
+    (path,) = approver.drive.glob("*.rejected.json")
     parsed = parse_rejection(path.read_bytes())
     assert parsed.rejection.reason == "Not agreed"
     assert approver.store.card("mine").public.verify_sheet(parsed.encoding, parsed.signature)

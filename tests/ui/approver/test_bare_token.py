@@ -173,7 +173,7 @@ def test_result_names_the_file_and_the_requester_and_counts_down(approver):
     done = approver.page.done
     assert done.headline.text() == "Signed. Send this file to cus"
     assert "token.user1.signed.json" in visible(done)
-    assert str(approver.stick) in visible(done)
+    assert str(approver.drive) in visible(done)
     assert (done.code.isVisible(), done.manual.entry.isVisible()) == (False, False)
     approver.tick(minutes=10)
     assert "expired" in visible(done.countdown)
@@ -255,7 +255,7 @@ def test_result_names_no_file_if_saving_failed(approver):
     approver.open(a_token())
     dialog = approver.ask_to_approve()
     dialog.passphrase.setText(PASSPHRASE)
-    approver.stick.rename(approver.folder / "away")
+    approver.drive.rename(approver.folder / "away")
     approver.click(dialog.primary)
     done = approver.page.done
     assert done.headline.text() == "Signed, but not saved yet"

@@ -39,7 +39,7 @@ OTHER = sha256(b"other").hexdigest()
 def open_file(stage: Stage, payload=BINARY, name=NAME, number=1, sent_as="data"):
     arguments = tuple({**dict(RSA_ARGUMENTS), "sent_as": sent_as}.items())
     request = Request(payload, name, sheet={"arguments": arguments})
-    stage.take(request.laid(stage.stick / f"{number}", number))
+    stage.take(request.laid(stage.drive / f"{number}", number))
     return stage.page.review
 
 
@@ -167,7 +167,7 @@ def test_digest_is_shown_and_compared_as_itself_even_if_it_looks_like_text(appro
 def test_chosen_list_counts_only_from_outside_the_operations_folder(approver):
     panel = open_file(approver).checksum
     for folder, expected in (
-        (approver.stick / "1", ChecksumOutcome.NOT_COMPARED),
+        (approver.drive / "1", ChecksumOutcome.NOT_COMPARED),
         (approver.folder, ChecksumOutcome.MATCH),
     ):
         (folder / "SHA256SUMS").write_text(f"{DIGEST.hex()}  {NAME}\n")
@@ -183,16 +183,16 @@ def test_one_list_serves_every_file_of_a_batch(approver):
         data = BINARY * number
         payload = SheetPayload(f"{number}.bin", len(data), sha256(data).digest())
         write_token(
-            approver.stick, token, replace(a_sheet(token), payload=payload), data, f"{number}"
+            approver.drive, token, replace(a_sheet(token), payload=payload), data, f"{number}"
         )
-    approver.take(approver.stick / "1.token.json")
+    approver.take(approver.drive / "1.token.json")
     assert paste(approver, f"{DIGEST.hex()}  1.bin\n{OTHER}  2.bin") is ChecksumOutcome.MATCH
-    approver.take(approver.stick / "2.token.json")
+    approver.take(approver.drive / "2.token.json")
     assert approver.page.review.checksum.status.mark == "stop"
 
 
 def test_file_that_differs_from_its_sheet_needs_a_copy_instead_of_a_checksum(approver):
-    approver.take(write_token(approver.stick, sheet=a_sheet(key_token()), payload=BINARY))
+    approver.take(write_token(approver.drive, sheet=a_sheet(key_token()), payload=BINARY))
     review = approver.page.review
     assert not review.checksum.isVisible()
     copy = approver.folder / "copy.csv"
@@ -215,7 +215,7 @@ def test_comparing_a_large_copy_shows_progress_and_can_be_cancelled(approver, qt
     size = 64 * 1024**3
     sheet = a_sheet(key_token(), arguments=RSA_ARGUMENTS)
     sheet = replace(sheet, payload=SheetPayload(NAME, size, DIGEST))
-    approver.take(write_token(approver.stick, sheet=sheet, payload=None))
+    approver.take(write_token(approver.drive, sheet=sheet, payload=None))
     copy = approver.folder / NAME
     with copy.open("wb") as file:
         file.truncate(size)
@@ -255,8 +255,8 @@ def test_dialog_without_a_checksum_card_names_the_file_of_a_request(approver):
 
 def test_copy_on_the_operations_drive_counts_after_one_confirmation(approver):
     review = open_file(approver, number=1)
-    approver.drives = [approver.stick]
-    copy = approver.stick / NAME
+    approver.drives = [approver.drive]
+    copy = approver.drive / NAME
     copy.write_bytes(BINARY)
     for answer in (QMessageBox.StandardButton.No, QMessageBox.StandardButton.Yes):
         review.compare_requested.emit(copy)
@@ -277,7 +277,7 @@ def test_page_of_a_checksum_list_shows_whether_it_was_compared(approver):
 
 @pytest.mark.parametrize("is_batch", [False, True])
 def test_question_about_the_author_mentions_a_batch_only_if_there_is_one(approver, is_batch):
-    folder = approver.stick / "key-usage-app-0123abcd"
+    folder = approver.drive / "key-usage-app-0123abcd"
     token = Request(BINARY, NAME).laid(folder, 1)
     if is_batch:
         other = Request(b"other", "b.bin").laid(approver.folder / "other", 2)

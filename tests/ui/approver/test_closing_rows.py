@@ -13,8 +13,8 @@ TRUSTED = "The payees in this file stay trusted unless you reject it."
 
 
 def approve(approver, payload):
-    approver.drives.append(approver.stick)
-    (folder := approver.stick / "key-usage-payment-0123abcd").mkdir()
+    approver.drives.append(approver.drive)
+    (folder := approver.drive / "key-usage-payment-0123abcd").mkdir()
     token = key_token()
     approver.take(write_token(folder, token, a_sheet(token, payload), payload))
     approver.approve("Checked by phone")

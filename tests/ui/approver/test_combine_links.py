@@ -58,7 +58,7 @@ def save_with_reason(custodian):
 
 def test_link_on_signed_page_adds_token_and_reply_and_sets_the_folder(custodian, tmp_path):
     stage = custodian.stage
-    elsewhere = (stage.stick / "ann.pub").rename(tmp_path / "ann.pub")
+    elsewhere = (stage.drive / "ann.pub").rename(tmp_path / "ann.pub")
     custodian.add("token.json")
     stage.take(elsewhere)
     review(stage)
@@ -77,7 +77,7 @@ def test_link_on_signed_page_adds_token_and_reply_and_sets_the_folder(custodian,
 
     stage.when_modal(QFileDialog, cancel)
     stage.click(custodian.page.add)
-    assert folders == [stage.stick]
+    assert folders == [stage.drive]
 
 
 def test_signing_does_not_fill_combine(custodian):
@@ -147,10 +147,10 @@ def test_pasted_token_is_saved_for_the_review(custodian):
     custodian.page.paste()
     stage.settle()
 
-    stage.choose(stage.stick / "pasted.json")
+    stage.choose(stage.drive / "pasted.json")
     stage.click(custodian.page.review)
 
-    assert stage.page.state.path == stage.stick / "pasted.json"
+    assert stage.page.state.path == stage.drive / "pasted.json"
     assert stage.page.state.token == NEXT
 
 

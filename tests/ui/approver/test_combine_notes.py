@@ -19,7 +19,7 @@ from tests.ui.approver.test_combine_page import NEXT, Custodian, signature
 def custodian(keyless_stage):
     custodian = Custodian(keyless_stage.open_window())
     keyless_stage.lay(NEXT, "next.json")
-    for path in keyless_stage.stick.iterdir():
+    for path in keyless_stage.drive.iterdir():
         set_date(path, NOW)
     return custodian
 
@@ -62,12 +62,12 @@ def test_other_valid_token_is_saved_after_one_click(custodian, age_s):
     switch(custodian, "other.json")
 
     assert not offered(custodian)
-    custodian.out = custodian.stage.stick / "second.json"
+    custodian.out = custodian.stage.drive / "second.json"
     assert custodian.save() == [(user, key_of(user).sign(other.digest)) for user in users]
 
 
 def test_each_of_three_tokens_can_be_reached(custodian):
-    (custodian.stage.stick / "docs").mkdir()
+    (custodian.stage.drive / "docs").mkdir()
     custodian.stage.lay(a_service_token(requester="eve"), "docs/token.json")
     custodian.add("next.json", "token.json")
     custodian.add("docs/token.json")
@@ -148,7 +148,7 @@ def test_signature_with_a_slow_clock_is_named_until_its_key_is_added(custodian):
 
 
 def test_surplus_signature_of_the_saved_token_is_not_named(custodian):
-    set_date(custodian.stage.stick / "cat.sig", NOW - timedelta(seconds=1))
+    set_date(custodian.stage.drive / "cat.sig", NOW - timedelta(seconds=1))
     custodian.add("token.json", "ann.sig", "ben.sig", "cat.sig")
     custodian.save()
 
@@ -173,9 +173,9 @@ def test_yesterdays_files_are_not_named(custodian, slow_hours):
 
 def test_rejection_in_a_subfolder_is_named_only_for_its_own_plain_token(custodian):
     stage = custodian.stage
-    (stage.stick / "mail").mkdir()
+    (stage.drive / "mail").mkdir()
     stage.lay(a_rejection(NEXT.digest).data, "mail/next.ann.rejected.json")
-    stage.take(stage.stick)
+    stage.take(stage.drive)
     assert plain(custodian.page.unread.words.text()).endswith(": mail")
 
     switch(custodian, "token.json")

@@ -39,7 +39,7 @@ class Custodian:
     """A user of the page, with the token and each user's key and signature in a folder."""
 
     def __init__(self, stage):
-        self.stage, self.out = stage, stage.stick / "all approvals.json"
+        self.stage, self.out = stage, stage.drive / "all approvals.json"
         self.page = stage.controller.at_combine()
         stage.lay(TOKEN, "token.json")
         for name in ("ann", "ben", "cat"):
@@ -47,7 +47,7 @@ class Custodian:
             stage.lay(signature(name), f"{name}.sig")
 
     def add(self, *names):
-        self.stage.choose(*(self.stage.stick / name for name in names))
+        self.stage.choose(*(self.stage.drive / name for name in names))
         self.stage.click(self.page.add)
 
     def row(self, name):
@@ -136,7 +136,7 @@ def test_save_is_disabled_until_quorum_value_is_reached(custodian):
         False,
         "Missing: 1",
     )
-    assert drop_on(custodian.page, custodian.stage.stick / "cat.sig")
+    assert drop_on(custodian.page, custodian.stage.drive / "cat.sig")
     custodian.stage.settle()
     assert custodian.page.save.text() == "Save with 3 not verified..."
 
@@ -308,7 +308,7 @@ def test_folder_with_a_hundred_earlier_days_can_be_dropped(custodian):
         stage.lay(key_of("ann").sign(token.digest), f"token-{day}.ann.sig")
     stage.lay(a_rejection(token.digest).data, "no.json")
 
-    assert drop_on(custodian.page, stage.stick)
+    assert drop_on(custodian.page, stage.drive)
     stage.settle()
 
     assert "set aside: 201." in plain(custodian.page.set_aside.words.text())
@@ -336,7 +336,7 @@ def test_ctrl_o_adds_files_and_keys_stay_for_the_next_visit(custodian):
     stage = custodian.stage
     custodian.add("token.json", "ann.sig", "ben.sig")
     stage.activate()
-    stage.choose(stage.stick / "ann.pub")
+    stage.choose(stage.drive / "ann.pub")
     QTest.keyClick(custodian.page.add, Qt.Key.Key_O, Qt.KeyboardModifier.ControlModifier)
     stage.settle()
     custodian.save()
@@ -405,12 +405,12 @@ def test_surplus_unverified_signature_is_marked(custodian):
 
 def test_existing_file_is_not_overwritten(custodian):
     custodian.add("token.json", "ann.sig", "ben.sig")
-    custodian.stage.choose(custodian.stage.stick / "token.json")
+    custodian.stage.choose(custodian.stage.drive / "token.json")
 
     custodian.stage.click(custodian.page.save)
 
     assert (custodian.page.bar.isVisible(), custodian.page.saved.isVisible()) == (True, False)
-    assert parse((custodian.stage.stick / "token.json").read_bytes()) == TOKEN
+    assert parse((custodian.stage.drive / "token.json").read_bytes()) == TOKEN
     custodian.save()
     assert (custodian.page.bar.isVisible(), custodian.page.saved.isVisible()) == (False, True)
 
@@ -428,7 +428,7 @@ def test_page_is_empty_for_next_token_only_after_saving(custodian):
 
 @pytest.mark.parametrize("limit", [MAX_FILES, MAX_READ_FILES])
 def test_too_many_files_are_refused(custodian, limit):
-    custodian.stage.take(*(custodian.stage.stick / str(number) for number in range(limit + 1)))
+    custodian.stage.take(*(custodian.stage.drive / str(number) for number in range(limit + 1)))
 
     assert (custodian.page.bar.isVisible(), custodian.page.rows) == (True, [])
 
@@ -437,7 +437,7 @@ def test_too_many_files_are_refused(custodian, limit):
 def test_keys_from_the_last_visit_give_way_to_new_ones(custodian, has_roster):
     stage = custodian.stage
     for day, token, key in (("mon", TOKEN, key_of("ann")), ("tue", NEXT, key_of("cat"))):
-        (stage.stick / day).mkdir()
+        (stage.drive / day).mkdir()
         stage.lay(token, f"{day}/token.json")
         stage.lay(key.sign(token.digest), f"{day}/ann.sig")
         if has_roster:
@@ -446,10 +446,10 @@ def test_keys_from_the_last_visit_give_way_to_new_ones(custodian, has_roster):
         else:
             stage.lay(key.public.pem(), f"{day}/ann.pub")
         stage.controller.at_combine()
-        stage.take(stage.stick / day)
+        stage.take(stage.drive / day)
         custodian.page.need.setValue(1)
         stage.settle()
-        custodian.out = stage.stick / f"{day}.json"
+        custodian.out = stage.drive / f"{day}.json"
         assert custodian.save() == [("ann", key.sign(token.digest))]
         stage.click(custodian.page.back)
 
@@ -485,7 +485,7 @@ def test_keys_from_the_last_visit_stay_unless_they_conflict(custodian, earlier, 
 
 def test_roster_from_the_last_visit_is_removed_if_its_file_is_missing(custodian):
     finish_visit(custodian, "keys.json")
-    (custodian.stage.stick / "keys.json").unlink()
+    (custodian.stage.drive / "keys.json").unlink()
 
     custodian.add("token.json", "ann.sig", "ben.sig")
 

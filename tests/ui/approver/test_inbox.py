@@ -43,14 +43,14 @@ def first(approver):
 
 @pytest.fixture
 def inbox(approver):
-    approver.choose(approver.stick)
+    approver.choose(approver.drive)
     approver.click(approver.page.blank.choose)
     return approver
 
 
 def approve_from_inbox(inbox):
     """Approve a token that had no review, and return its receipt."""
-    write_request(inbox.stick / "key-usage-payment-0123abcd")
+    write_request(inbox.drive / "key-usage-payment-0123abcd")
     assert states(inbox) == ["To review"]
     inbox.click(first(inbox).open)
     signed = inbox.approve().signed
@@ -69,16 +69,16 @@ def test_operation_keeps_one_row_and_one_id_from_request_to_approval(approver):
     page = approver.page
     folder = send_operation(approver, "march")
     label = folder.name[-8:]
-    approver.drives.append(approver.stick)
+    approver.drives.append(approver.drive)
     assert states(approver) == ["To review"]
     approver.click(first(approver).open)
     assert page.queue.operation_id.text() == f"Operation {label}"
     assert approver.approve().path.parent == folder
-    assert f"on the USB drive {approver.stick.name}" in page.done.what.text()
+    assert f"on the USB drive {approver.drive.name}" in page.done.what.text()
     assert page.done.operation_id.text() == f"Operation {label}"
     approver.click(page.done.next)
     assert states(approver) == ["To confirm"]
-    assert f"eject the drive {approver.stick.name}" in first(approver).detail.text()
+    assert f"eject the drive {approver.drive.name}" in first(approver).detail.text()
     approver.click(first(approver).open)
     assert page.done.headline.text() == "Request accepted"
     approver.click(page.done.next)
@@ -86,7 +86,7 @@ def test_operation_keeps_one_row_and_one_id_from_request_to_approval(approver):
     assert (states(approver), first(approver).open.isEnabled()) == (["To confirm"], False)
     for number in (1, 2):  # The first token is replaced.
         token = send_token(approver, "march", f"{label}-token-{number}", folder)
-    approver.drives.append(approver.stick)
+    approver.drives.append(approver.drive)
     assert (states(approver), first(approver).countdown.text()) == (
         ["To confirm"],
         "10:00 left",
@@ -108,7 +108,7 @@ def test_operation_keeps_one_row_and_one_id_from_request_to_approval(approver):
 
 def test_chosen_folder_is_saved_and_read_after_a_restart(inbox, show):
     send_operation(inbox, "march")
-    assert inbox.saved_settings().inbox_folder == str(inbox.stick)
+    assert inbox.saved_settings().inbox_folder == str(inbox.drive)
     restarted = show(ApprovePage(inbox.context))
     inbox.bot.waitUntil(lambda: len(restarted.blank.requests.rows) == 1)
     assert not inbox.places.journal_file.exists()
@@ -175,7 +175,7 @@ def test_automatic_receipt_check_uses_the_short_time_limit(inbox, silence):
 def test_receipt_for_an_unknown_token_is_reported(inbox):
     receipt = approve_from_inbox(inbox)
     inbox.lay(dump(receipt), "r.json")
-    shutil.rmtree(inbox.stick / "key-usage-payment-0123abcd")
+    shutil.rmtree(inbox.drive / "key-usage-payment-0123abcd")
     assert (states(inbox), inbox.page.finder.inbox.problems) == (["Done"], ())
     files = inbox.page.finder._reader.scanner.files
     other = build_inbox(files, (), OperationRecords(), inbox.clock(), verdicts={}, replies={})
@@ -272,8 +272,8 @@ def test_fresh_token_is_offered_and_can_be_approved_if_the_clock_is_fast(inbox, 
         inbox.click(first(inbox).open)
         inbox.approve()
         inbox.click(inbox.page.done.next)
-        shutil.copy(elsewhere / "march.sheet.json", inbox.stick)
-    shutil.copy(token, inbox.stick)
+        shutil.copy(elsewhere / "march.sheet.json", inbox.drive)
+    shutil.copy(token, inbox.drive)
 
     assert states(inbox) == ["To confirm" if is_accepted else "To review"]
     assert "by this computer's clock, the token expired" in first(inbox).detail.text()
@@ -322,7 +322,7 @@ def test_oversized_file_and_missing_folder_are_reported(inbox):
     inbox.lay(b" " * (MAX_FILE_BYTES + 1), "a.request.json")
     poll(inbox)
     assert "The file is too large" in visible_text(inbox.page.blank.problems)
-    shutil.rmtree(inbox.stick)
+    shutil.rmtree(inbox.drive)
     poll(inbox)
     assert "is not available" in visible_text(inbox.page.blank.problems)
 
@@ -330,9 +330,9 @@ def test_oversized_file_and_missing_folder_are_reported(inbox):
 @pytest.mark.linux_only("creates a symbolic link")
 def test_linked_folder_is_not_followed(inbox):
     elsewhere = send_operation(inbox, "a").rename(inbox.folder / "elsewhere")
-    (inbox.stick / folder_name("key-usage", "a", "0123abcd")).symlink_to(elsewhere)
-    (inbox.stick / "b.request.json").symlink_to(next(elsewhere.glob("*.json")))
-    (inbox.stick / "photos").symlink_to(elsewhere)
+    (inbox.drive / folder_name("key-usage", "a", "0123abcd")).symlink_to(elsewhere)
+    (inbox.drive / "b.request.json").symlink_to(next(elsewhere.glob("*.json")))
+    (inbox.drive / "photos").symlink_to(elsewhere)
     assert states(inbox) == []
     problems = [str(problem) for problem in inbox.page.finder.inbox.problems]
     assert [
@@ -345,7 +345,7 @@ def test_linked_folder_is_not_followed(inbox):
 
 def test_renamed_operation_folder_is_reported_and_an_unrelated_folder_is_not(inbox):
     folder, problems = send_operation(inbox, "a"), inbox.page.blank.problems
-    (inbox.stick / "exports").mkdir()
+    (inbox.drive / "exports").mkdir()
     inbox.lay(b"{}", "exports/20261201.json")
     inbox.lay(b"{}", "exports/20261201.backup.json")
     renamed = folder.rename(f"{folder} - Copy")
@@ -358,34 +358,34 @@ def test_renamed_operation_folder_is_reported_and_an_unrelated_folder_is_not(inb
 @pytest.mark.parametrize("parent", ["Copy of stick", "backup/2026/stick"])
 def test_nested_operation_folders_are_reported_once_until_they_are_moved(inbox, parent):
     folders = [send_operation(inbox, name) for name in "ab"]
-    nested, problems = inbox.stick / parent, inbox.page.blank.problems
+    nested, problems = inbox.drive / parent, inbox.page.blank.problems
     nested.mkdir(parents=True)
     moved = [folder.rename(nested / folder.name) for folder in folders]
     assert states(inbox) == []
     (problem,) = inbox.page.finder.inbox.problems
-    assert f"operations in the folder {nested.relative_to(inbox.stick)} are" in str(problem)
+    assert f"operations in the folder {nested.relative_to(inbox.drive)} are" in str(problem)
     assert problems.isVisible()
     for folder in moved:
-        folder.rename(inbox.stick / folder.name)
+        folder.rename(inbox.drive / folder.name)
     assert (states(inbox), problems.isVisible()) == (["To review"] * 2, False)
 
 
 def test_deleted_operations_and_similarly_named_folders_are_not_reported(inbox):
-    folder, deleted = send_operation(inbox, "a"), inbox.stick / "$RECYCLE.BIN/S-1-5/$R1"
+    folder, deleted = send_operation(inbox, "a"), inbox.drive / "$RECYCLE.BIN/S-1-5/$R1"
     deleted.mkdir(parents=True)
     folder.rename(deleted / folder.name)
-    (inbox.stick / "photos/user-party-20261201").mkdir(parents=True)
+    (inbox.drive / "photos/user-party-20261201").mkdir(parents=True)
     assert (states(inbox), inbox.page.blank.problems.isVisible()) == ([], False)
 
 
 def test_search_for_nested_operations_ends_after_200_folders(inbox):
-    folder, nested = send_operation(inbox, "a"), inbox.stick / "z/copy"
+    folder, nested = send_operation(inbox, "a"), inbox.drive / "z/copy"
     nested.mkdir(parents=True)
     folder.rename(nested / folder.name)
     for number in range(198):
-        (inbox.stick / str(number)).mkdir()
+        (inbox.drive / str(number)).mkdir()
     assert (states(inbox), len(inbox.page.finder.inbox.problems)) == ([], 1)
-    (inbox.stick / "198").mkdir()
+    (inbox.drive / "198").mkdir()
     assert (states(inbox), len(inbox.page.finder.inbox.problems)) == ([], 0)
 
 
@@ -436,13 +436,13 @@ def test_new_request_for_an_operation_that_was_approved_earlier_is_listed(inbox)
 
 
 def test_opening_a_folder_opens_an_awaited_receipt_next_to_its_token(approver):
-    folder = approver.stick / "key-usage-payment-0123abcd"
+    folder = approver.drive / "key-usage-payment-0123abcd"
     approver.take(write_request(folder))
     signed = approver.approve().signed
     (folder / "r.json").write_bytes(dump(a_receipt(signed.token, signed.sheet)))
-    approver.take(approver.stick)
+    approver.take(approver.drive)
     assert approver.page.match.is_match
-    approver.take(approver.stick)
+    approver.take(approver.drive)
     assert approver.page.match is None
 
 
@@ -458,7 +458,7 @@ def test_opened_receipt_with_a_stop_is_recorded_and_stays_in_the_inbox(inbox):
 
 
 def test_warning_about_an_executed_rejection_is_closed_with_the_link_in_its_row(inbox):
-    inbox.take(write_request(inbox.stick / "key-usage-payment-0123abcd"))
+    inbox.take(write_request(inbox.drive / "key-usage-payment-0123abcd"))
     opened = inbox.page.state
     inbox.reject()
     inbox.lay(dump(a_receipt(opened.token, opened.enclosed.file)), "r.json")
@@ -486,7 +486,7 @@ def test_rejecting_needs_the_passphrase_unless_the_approver_chooses_not_to_sign(
     assert (dialog.primary.isEnabled(), dialog.unsigned.isEnabled()) == (True, False)
     dialog.passphrase.clear()
     inbox.click(dialog.unsigned)
-    assert (states(inbox), list(inbox.stick.glob("*rejected*"))) == (
+    assert (states(inbox), list(inbox.drive.glob("*rejected*"))) == (
         ["Tell the coordinator"],
         [],
     )
@@ -526,7 +526,7 @@ def test_rejection_that_could_not_be_saved_is_returned_later(inbox, way):
 @pytest.mark.parametrize("is_rejected", [False, True])
 @pytest.mark.parametrize("is_request", [False, True])
 def test_same_qr_code_can_be_shown_again_until_it_expires(inbox, is_request, is_rejected):
-    inbox.take(send_request(inbox, "a") if is_request else write_request(inbox.stick / "a"))
+    inbox.take(send_request(inbox, "a") if is_request else write_request(inbox.drive / "a"))
     inbox.clock.move(minutes=4)
     if is_rejected:
         dialog = inbox.ask_to_reject()
@@ -585,13 +585,13 @@ def test_rejection_is_not_left_unsigned_if_the_key_locks_while_the_dialog_is_ope
     assert dialog.passphrase.isEnabled()
     dialog.passphrase.setText(PASSPHRASE)
     inbox.click(dialog.primary)
-    assert len(list(inbox.stick.glob("*.rejected.json"))) == 1
+    assert len(list(inbox.drive.glob("*.rejected.json"))) == 1
 
 
 @pytest.mark.parametrize("kind", ["token", "missing file", "empty folder"])
 def test_drives_are_read_only_after_the_file_that_the_window_starts_with(stage, kind):
     send_operation(stage, "march")
-    stage.drives.append(stage.stick)
+    stage.drives.append(stage.drive)
     path = stage.folder / "downloads"
     path.mkdir()
     if kind == "token":

@@ -40,7 +40,7 @@ def _open_window(stage: Stage, open_keyring=no_keyring_portable, **options) -> N
 
 @pytest.fixture
 def drives(keyless_stage):
-    return [keyless_stage.stick]
+    return [keyless_stage.drive]
 
 
 @pytest.fixture
@@ -87,7 +87,7 @@ def test_first_key_is_created_and_backed_up_by_keyboard(live):
     for dialog_type in (NewKeyStepsDialog, DriveDialog, NewKeyStepsDialog):
         _type(live, dialog_type)
     assert live.dialogs(TaskDialog) == []
-    names = sorted(path.name for path in live.stick.iterdir())
+    names = sorted(path.name for path in live.drive.iterdir())
     assert names == ["anna.key-backup.json", "anna.public.pem"]
     assert "No backup" not in visible_text(live.controller.memory_notice)
     assert live.window.close()
@@ -121,11 +121,11 @@ def test_drive_list_updates_and_lists_key_drive_last(live, drives):
         False,
         True,
     )
-    drives += [live.folder / "home", live.stick]
+    drives += [live.folder / "home", live.drive]
     dialog.update_drives()
     names = [dialog.drive.itemText(index) for index in range(2)]
     assert names == ["stick", "home (your keys are on this drive)"]
-    (live.stick / "user1.key-backup.json").write_text("an earlier backup")
+    (live.drive / "user1.key-backup.json").write_text("an earlier backup")
     _type(live, DriveDialog)
     assert "user1-2.key-backup.json" in visible_text(live.dialog(BackupDialog))
 
@@ -140,15 +140,15 @@ def test_unwritable_destination_is_reported_before_the_passphrase_is_requested(
     ):
         pytest.skip("folder permissions do not restrict this account")
     _open_window(
-        keyless_stage, drives=lambda: [] if way == "no drives" else [keyless_stage.stick]
+        keyless_stage, drives=lambda: [] if way == "no drives" else [keyless_stage.drive]
     )
     key = _add_key(keyless_stage)
     if reason == "does not have permission":
-        keyless_stage.stick.chmod(0o500)
+        keyless_stage.drive.chmod(0o500)
     else:
-        keyless_stage.stick.rmdir()
+        keyless_stage.drive.rmdir()
     if way != "drive":
-        keyless_stage.choose(keyless_stage.stick / "backup.json")
+        keyless_stage.choose(keyless_stage.drive / "backup.json")
     keyless_stage.controller.at_keys().back_up(key)
     shown = keyless_stage.window if way == "no drives" else keyless_stage.dialog(DriveDialog)
     if way != "no drives":

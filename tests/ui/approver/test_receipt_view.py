@@ -20,18 +20,18 @@ pytestmark = pytest.mark.long
 
 
 def approve(approver, **options):
-    approver.take(write_request(approver.stick / "request", **options))
+    approver.take(write_request(approver.drive / "request", **options))
     signed = approver.approve().signed
     return a_receipt(signed.token, signed.sheet)
 
 
 def test_review_states_that_a_key_usage_token_can_sign_anything(approver):
-    approver.take(write_request(approver.stick / "request"))
+    approver.take(write_request(approver.drive / "request"))
     limit = approver.page.review.limit
     assert "sign anything" in limit.text()
     assert limit.visibleRegion().boundingRect() == limit.rect()
     assert approver.page.state.verdict is Verdict.GOOD
-    approver.take(CREATE_USER.laid(approver.stick / "user", 1))
+    approver.take(CREATE_USER.laid(approver.drive / "user", 1))
     assert "any operation of this service" in limit.text()
 
 

@@ -78,13 +78,13 @@ def test_opening_a_folder_opens_only_a_token_that_is_unexpired_and_undecided(app
     send_token(approver, "march", "a-old")
     approver.clock.move(minutes=11)
     fresh, page = send_token(approver, "march", "z-new"), approver.page
-    approver.take(approver.stick)
+    approver.take(approver.drive)
     assert (page.state.path, page.confirmation.isVisible()) == (fresh, True)
     words = page.confirmation.entries[0].words.words
     confirm(approver)
     assert page.done.words.words == words
-    assert str(approver.stick) in page.done.what.text().replace("\u200b", "")
-    approver.take(approver.stick)
+    assert str(approver.drive) in page.done.what.text().replace("\u200b", "")
+    approver.take(approver.drive)
     assert isinstance(page.state, NoToken)
     assert listed(page) == [("march.txt", "Waiting for receipt")]
     assert "already been decided, or have expired by this computer's clock" in visible_text(
@@ -95,14 +95,14 @@ def test_opening_a_folder_opens_only_a_token_that_is_unexpired_and_undecided(app
 def test_token_is_opened_instead_of_its_unreviewed_request_if_both_files_are_given(approver):
     send_request(approver, "march")
     token = send_token(approver, "march")
-    approver.take(*sorted(approver.stick.iterdir()))
+    approver.take(*sorted(approver.drive.iterdir()))
     assert (approver.page.state.path, approver.page.review.isVisible()) == (token, True)
     assert approver.outcomes() == ["waiting", "replaced by its token"]
 
 
 def test_connected_drive_is_listed_without_writing_to_the_journal(approver):
     path = send_request(approver, "march")
-    approver.drives.append(approver.stick)
+    approver.drives.append(approver.drive)
     approver.bot.waitUntil(lambda: listed(approver.page) == [("march.txt", "To review")])
     assert not approver.places.journal_file.exists()
     approver.click(approver.page.blank.requests.rows[0].open)
@@ -127,10 +127,10 @@ def test_batch_needs_the_passphrase_once_to_accept_and_once_to_confirm(approver)
     assert [bool(code.answer) for code in codes] == [True, True, False]
     page.done.next_reply.click()
     assert page.done.subject.text() == "c.txt"
-    assert len(list(approver.stick.glob("*.user1.signed.request.json"))) == 2
+    assert len(list(approver.drive.glob("*.user1.signed.request.json"))) == 2
     for name in "ac":
         send_token(approver, name)
-    approver.take(approver.stick)
+    approver.take(approver.drive)
     assert len(page.confirmation.tokens) == 2
     confirm(approver, "wrong wrong wrong")
     assert "Wrong passphrase" in visible_text(page.confirmation)
@@ -155,7 +155,7 @@ def test_batch_that_cannot_be_saved_is_kept_and_saved_in_another_folder(approver
     approver.take(*(send_request(approver, name) for name in "ab"))
     accept_for_later(approver)
     accept_for_later(approver)
-    other = approver.stick.rename(approver.folder / "other")
+    other = approver.drive.rename(approver.folder / "other")
     sign_accepted(approver)
     assert isinstance(approver.page.state, TokenSigned)
     approver.choose(other)
@@ -228,7 +228,7 @@ def test_reply_is_written_once_and_the_warning_stays_if_the_inbox_polls_during_s
     assert "Reply ready to return" not in shown[0]
     assert "Not signed: a.request.json (a.txt)" in visible_text(slow.page.trouble)
     assert "stored reply" not in visible_text(slow.page)
-    assert [path.name for path in slow.stick.glob("*.signed*")] == [
+    assert [path.name for path in slow.drive.glob("*.signed*")] == [
         "b.user1.signed.request.json"
     ]
 
@@ -243,7 +243,7 @@ def test_inbox_does_not_ask_for_the_drive_while_a_rejection_is_being_written(slo
     with _polling_before_saving(slow, "token_rejected"):
         dialog.primary.click()
     assert [row.reminder for row in rows if row.reminder] == []
-    assert (listed(slow.page), len(list(slow.stick.glob("*.rejected*")))) == (
+    assert (listed(slow.page), len(list(slow.drive.glob("*.rejected*")))) == (
         [("a.txt", "Rejected")],
         1,
     )
@@ -251,10 +251,10 @@ def test_inbox_does_not_ask_for_the_drive_while_a_rejection_is_being_written(slo
 
 def test_refusal_remains_when_the_stored_reply_of_its_batch_is_saved(approver):
     dialog = _accept_two_and_let_the_first_expire(approver)
-    away = approver.stick.rename(approver.folder / "away")
+    away = approver.drive.rename(approver.folder / "away")
     approver.click(dialog.primary)
     assert "Cannot write" in visible_text(approver.page.trouble)
-    away.rename(approver.stick)
+    away.rename(approver.drive)
     poll(approver)
     assert "Not signed: a.request.json" in visible_text(approver.page.trouble)
     assert "Cannot write" not in visible_text(approver.page)
@@ -265,10 +265,10 @@ def test_error_about_another_file_remains_when_a_stored_reply_is_saved(approver)
     approver.take(send_request(approver, "a"))
     dialog = approver.ask_to_approve()
     dialog.passphrase.setText(PASSPHRASE)
-    away = approver.stick.rename(approver.folder / "away")
+    away = approver.drive.rename(approver.folder / "away")
     approver.click(dialog.primary)
     approver.take(approver.folder / "gone.json")
-    away.rename(approver.stick)
+    away.rename(approver.drive)
     poll(approver)
     assert "gone.json: Cannot read the file" in visible_text(approver.page.trouble)
     assert "Your stored reply was saved" in visible_text(approver.page)

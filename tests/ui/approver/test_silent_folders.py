@@ -37,7 +37,7 @@ def test_silent_folder_is_named_while_other_files_are_signed(approver, tmp_path,
     poll(approver)
     silence(share)
     send_operation(approver, "march")
-    approver.drives += (share, approver.stick)
+    approver.drives += (share, approver.drive)
     poll(approver)
     assert f"{share} is not responding" in str(page.finder.inbox.problems[0])
     approver.take(share / "token.json")

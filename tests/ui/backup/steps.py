@@ -64,7 +64,7 @@ def greet(closed: BaseWindow, new: BaseWindow) -> None:
 def every_backup_scene(stage: Stage, size: tuple[int, int]) -> Iterator[tuple[str, QWidget]]:
     window = with_backups(stage, size).window
     user, context, banner = user_of(stage), stage.context, banner_of(stage)
-    folder = stage.stick / "backups-of-the-records-of-the-treasury-department"
+    folder = stage.drive / "backups-of-the-records-of-the-treasury-department"
     folder.mkdir()
     yield "backups: welcome", window
     stage.page.other_key_asked.emit()
@@ -72,7 +72,7 @@ def every_backup_scene(stage: Stage, size: tuple[int, int]) -> Iterator[tuple[st
     stage.click(user.front.cancel)
     stage.book.record(Act.TOKEN_REJECTED)
     stage.drives.append(folder)
-    context.change_settings(context.settings.changed(ca_folders=[str(stage.stick / "ca")]))
+    context.change_settings(context.settings.changed(ca_folders=[str(stage.drive / "ca")]))
     context.backup_offered.emit()
     stage.settle()
     yield "backups: offer", window
@@ -95,7 +95,7 @@ def every_backup_scene(stage: Stage, size: tuple[int, int]) -> Iterator[tuple[st
     stage.click(user.front.cancel)
     stage.book.record(Act.TOKEN_REJECTED)
     stage.clock.move(days=8)
-    folder.rename(away := stage.stick / "away")
+    folder.rename(away := stage.drive / "away")
     banner.look()
     stage.settle()
     yield "backups: overdue", window

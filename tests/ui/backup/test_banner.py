@@ -43,7 +43,7 @@ class Computer:
 
     def __init__(self, stage: Stage) -> None:
         self.stage, self.user = with_backups(stage), user_of(stage)
-        self.folder, self.away = stage.stick / "backups", stage.stick / "away"
+        self.folder, self.away = stage.drive / "backups", stage.drive / "away"
         self.decide()
         self.user.choose_from_menu("Back up")
         self.code = back_up(self.user, self.folder)
@@ -213,14 +213,14 @@ def test_reminder_appears_after_seven_days_if_backups_were_never_set_up(stage):
         stage.settle()
         assert banner.isVisible() == is_shown
     user.click("Back up records")
-    back_up(user, stage.stick)
+    back_up(user, stage.drive)
     assert not banner.isVisible()
 
 
 def test_offer_asks_only_for_a_folder_if_there_is_a_code(stage):
     user = user_of(with_backups(stage))
     stage.book.record(Act.TOKEN_REJECTED)
-    create_backup(stage.places, stage.book, stage.clock(), stage.stick, new_recovery_code())
+    create_backup(stage.places, stage.book, stage.clock(), stage.drive, new_recovery_code())
     stage.window.controller.context.backup_offered.emit()
     stage.settle()
     user.read("Choose a folder for automatic backups")
@@ -228,7 +228,7 @@ def test_offer_asks_only_for_a_folder_if_there_is_a_code(stage):
 
 @pytest.mark.long
 def test_code_and_folder_can_be_changed(computer):
-    user, other = computer.user, computer.stage.stick / "other"
+    user, other = computer.user, computer.stage.drive / "other"
     other.mkdir()
     user.choose_from_menu("Back up")
     assert "same drive as your records" in user.text
@@ -256,8 +256,8 @@ def test_code_is_not_saved_if_the_first_backup_fails(stage):
     code = back_up(user, stage.places.data / "inside")
     assert "one of Approver GUI's own folders" in user.text
     assert not backup_status(stage.places).has_code
-    assert back_up(user, stage.stick) == code
-    open_backup(next(stage.stick.glob("*.backup")), Secret(code))
+    assert back_up(user, stage.drive) == code
+    open_backup(next(stage.drive.glob("*.backup")), Secret(code))
 
 
 @pytest.mark.long
@@ -383,7 +383,7 @@ def test_application_opens_a_new_window_after_a_restore(keyless_stage, tmp_path,
         keyless_stage.places,
         keyless_stage.book,
         keyless_stage.clock(),
-        keyless_stage.stick,
+        keyless_stage.drive,
         code,
     )
     child = run_python(
@@ -496,14 +496,14 @@ def test_new_code_includes_the_key(computer):
 
 def test_folder_without_a_backup_is_reported(keyless_stage):
     user = user_of(with_backups(keyless_stage))
-    user.click_and_choose("Restore a backup", keyless_stage.stick)
+    user.click_and_choose("Restore a backup", keyless_stage.drive)
     user.read("No backup in this folder")
 
 
 def test_folder_with_only_a_key_restores_it(stage):
     user = user_of(with_backups(stage))
     stage.lay(stage.store.backup("user1", secret()).data, "user1.key-backup.json")
-    stage.choose(stage.stick)
+    stage.choose(stage.drive)
     user.choose_from_menu(r"Restore\.\.\.")
     user.read("Restore a key from a backup")
 
@@ -600,12 +600,12 @@ def test_reminder_is_hidden_only_while_a_review_is_shown(stage):
 )
 def test_folder_without_records_restores_at_most_one_key(stage, stored, chosen, restored):
     backup = stage.store.backup("user1", secret())
-    paths = {name: stage.stick / f"{name}.key-backup.json" for name in stored}
+    paths = {name: stage.drive / f"{name}.key-backup.json" for name in stored}
     for path in paths.values():
         path.write_bytes(backup.data)
     user = user_of(with_backups(stage))
     stage.choose(*(paths[name] for name in chosen))
-    stage.context.restore_asked.emit(stage.stick)
+    stage.context.restore_asked.emit(stage.drive)
     stage.settle()
     assert len(stage.window.findChildren(RestoreDialog)) == len(restored)
     if restored:
@@ -623,9 +623,9 @@ def test_key_backup_chooser_takes_one_file_and_starts_in_the_folder(stage):
         dialog.reject()
 
     with_backups(stage).when_modal(QFileDialog, cancel)
-    stage.context.restore_asked.emit(stage.stick)
+    stage.context.restore_asked.emit(stage.drive)
     stage.settle()
-    assert choosers == [(QFileDialog.FileMode.ExistingFile, stage.stick)]
+    assert choosers == [(QFileDialog.FileMode.ExistingFile, stage.drive)]
 
 
 def test_no_dialog_opens_if_its_parent_is_closed_early(stage):

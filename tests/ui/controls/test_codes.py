@@ -149,14 +149,14 @@ def test_approval_qr_code_contains_only_own_signature_even_if_others_signed_late
 
 
 def test_qr_image_is_not_saved_in_a_silent_folder(panel, stage, silence):
-    stage.choose(stage.stick / "token.png")
-    silence(stage.stick)
+    stage.choose(stage.drive / "token.png")
+    silence(stage.drive)
     panel.save.click()
     assert stage.dialog(QMessageBox).text() == "A folder is not responding"
 
 
 def test_qr_image_is_saved_without_overwriting(panel, stage):
-    target = stage.stick / "token.png"
+    target = stage.drive / "token.png"
     stage.choose(target)
     panel.save.click()
     assert read_picture(target.read_bytes()) == split(CONTENT).texts

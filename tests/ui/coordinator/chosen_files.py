@@ -21,7 +21,7 @@ class ChosenFileWindow:
         self.work = stage.folder / "work"
         self.work.mkdir()
         self.pay = self.write(OLD)
-        self.page.watch.choose(stage.stick)
+        self.page.watch.choose(stage.drive)
 
     def write(self, data, name="pay.csv"):
         (self.work / name).write_bytes(data)
@@ -62,7 +62,7 @@ class ChosenFileWindow:
             self.page.batch_view.hand_out if self.page.board.batch else self.page.view.hand_out
         )
         self.poll()
-        (folder,) = self.stage.stick.glob(f"*-{ceremony.operation_id}")
+        (folder,) = self.stage.drive.glob(f"*-{ceremony.operation_id}")
         return folder
 
     def cancel(self) -> None:

@@ -60,7 +60,7 @@ class WatchRecorder:
 
     def _media(self):
         self.asked += 1
-        return (self.stage.stick,)
+        return (self.stage.drive,)
 
     def look(self, times: int = 1) -> None:
         for _ in range(times):
@@ -77,20 +77,20 @@ def test_folder_watch_reports_each_file_once_unless_it_is_excluded(recorder, coo
     watch = recorder.watch
     assert watch.watch is None
     watch.leave_out(coordinator_ui.lay(b"{}", "before.json"), b"{}")
-    watch.choose(coordinator_ui.stick)
+    watch.choose(coordinator_ui.drive)
     coordinator_ui.settle()
     watch.leave_out(coordinator_ui.lay(b"[]", "after.json"), b"[]")
     coordinator_ui.lay(b"{}", "a.json")
     recorder.look(3)
     assert recorder.fresh == ["a.json"]
-    watch.choose(coordinator_ui.stick)  # already watched
+    watch.choose(coordinator_ui.drive)  # already watched
     recorder.look(2)
     assert recorder.fresh == ["a.json"]
 
 
 def test_pending_scan_is_discarded_if_folder_is_no_longer_watched(recorder, coordinator_ui):
     coordinator_ui.lay(b"{}", "a.json")
-    recorder.watch.choose(coordinator_ui.stick)
+    recorder.watch.choose(coordinator_ui.drive)
     recorder.look(1)
     recorder.watch.look()
     recorder.watch.choose(None)
@@ -104,7 +104,7 @@ def test_folder_watch_polls_while_it_is_enabled(recorder, coordinator_ui):
     recorder.watch.turn(on=True)
     recorder.watch.look()  # only one scan runs at a time
     coordinator_ui.settle()
-    assert (recorder.asked, recorder.watch.media) == (1, (coordinator_ui.stick,))
+    assert (recorder.asked, recorder.watch.media) == (1, (coordinator_ui.drive,))
     assert recorder.watch._timer.isActive()
     recorder.watch.turn(on=False)
     assert not recorder.watch._timer.isActive()

@@ -202,7 +202,7 @@ def test_transcript_can_be_saved_after_disconnecting(opened):
     act(opened, "Disconnect...").trigger()
     opened.settle()
     assert isinstance(opened.context.state, SignedOut)
-    path = opened.stick / "transcript.txt"
+    path = opened.drive / "transcript.txt"
     for chosen in ((), (path,)):
         opened.choose(*chosen)
         act(opened, "Save the transcript...").trigger()

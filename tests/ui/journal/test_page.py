@@ -206,7 +206,7 @@ def test_journal_export_never_overwrites_a_file(page, book, stage, qtbot):
     stage.choose()
     page.export()  # the file dialog is cancelled
     assert not page.worker.is_busy
-    target = stage.stick / "copy.jsonl"
+    target = stage.drive / "copy.jsonl"
     stage.choose(target)
     with qtbot.waitSignal(page.said) as blocker:
         page.export_button.click()

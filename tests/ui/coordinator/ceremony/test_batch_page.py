@@ -200,7 +200,7 @@ def test_signatures_can_be_saved_together_or_individually(batch_ui, coordinator_
     dialog = coordinator_ui.dialog(SaveBatchDialog)
     dialog.output.setCurrentIndex(2)
     batch_ui.press(dialog.primary)
-    names = sorted(path.name for path in coordinator_ui.stick.glob("*.sig"))
+    names = sorted(path.name for path in coordinator_ui.drive.glob("*.sig"))
     assert names == ["b.json.sig", "c.json.sig"]
     assert batch_ui.page.unsaved() == 0
 
@@ -236,7 +236,7 @@ def test_expired_batch_tokens_cannot_be_sent_to_approvers(batch_ui, coordinator_
     batch_ui.begin_all()
     batch_ui.view.copy_options.trigger()
     dialog = coordinator_ui.dialog(HandOutBatchDialog)
-    dialog.where.add_folder(coordinator_ui.stick)
+    dialog.where.add_folder(coordinator_ui.drive)
     coordinator_ui.pass_time(601)
     batch_ui.page.tick()
     batch_ui.settle()

@@ -73,19 +73,19 @@ def send_ui(coordinator_ui):
 
 
 def test_token_is_copied_unchanged_to_several_drives_and_read_back(send_ui, coordinator_ui):
-    send_ui.see(coordinator_ui.stick)
+    send_ui.see(coordinator_ui.drive)
     dialog = send_ui.open()
     assert dialog.primary.text() == "Copy the token to stick"
     assert send_ui.copy(dialog, coordinator_ui.folder / "gone") == set()
     assert "Cannot write the file" in visible_text(dialog.trouble)
-    assert send_ui.copy(dialog, coordinator_ui.stick) == send_ui.everything
+    assert send_ui.copy(dialog, coordinator_ui.drive) == send_ui.everything
     assert "checked by reading it back" in visible_text(dialog.result_panel)
     compared = comparison_digest(send_ui.ceremony.token, send_ui.ceremony.sheet)
     assert dialog.digest.words == to_pgp_words(compared)[:8]
     assert dialog.cancel.text() == "Close"
     assert "token_handed_out" in coordinator_ui.acts()
-    send_ui.copy(dialog, coordinator_ui.stick)
-    assert len(list(coordinator_ui.stick.glob("*/[!.]*"))) == 3
+    send_ui.copy(dialog, coordinator_ui.drive)
+    assert len(list(coordinator_ui.drive.glob("*/[!.]*"))) == 3
     assert "An identical token file already exists" in visible_text(dialog.result_panel)
     (other := coordinator_ui.folder / "other").mkdir()
     dialog.payload.setChecked(False)  # the payload can be omitted
@@ -98,24 +98,24 @@ def test_drive_list_updates_while_dialog_is_open(send_ui, coordinator_ui):
     dialog = send_ui.open()
     assert not dialog.primary.isEnabled()
     assert dialog.primary.text() == "Copy the token"
-    send_ui.see(coordinator_ui.stick)
-    assert dialog.folder() == coordinator_ui.stick
-    send_ui.see(coordinator_ui.folder / "other", coordinator_ui.stick)
-    assert dialog.folder() == coordinator_ui.stick  # the selection is kept
+    send_ui.see(coordinator_ui.drive)
+    assert dialog.folder() == coordinator_ui.drive
+    send_ui.see(coordinator_ui.folder / "other", coordinator_ui.drive)
+    assert dialog.folder() == coordinator_ui.drive  # the selection is kept
     send_ui.see()
     assert dialog.folder() is None
     assert not dialog.primary.isEnabled()
-    for chosen in ((coordinator_ui.stick,), ()):
+    for chosen in ((coordinator_ui.drive,), ()):
         coordinator_ui.choose(*chosen)
         dialog.choose.click()
-        assert dialog.folder() == coordinator_ui.stick
+        assert dialog.folder() == coordinator_ui.drive
 
 
 def test_send_dialog_is_disabled_when_its_token_is_no_longer_valid(send_ui, coordinator_ui):
-    send_ui.watch.choose(coordinator_ui.stick)
+    send_ui.watch.choose(coordinator_ui.drive)
     coordinator_ui.settle()
     dialog = send_ui.open()
-    assert dialog.folder() == coordinator_ui.stick
+    assert dialog.folder() == coordinator_ui.drive
     dialog.end("another one")
     assert dialog.primary.isEnabled()
     dialog.end(send_ui.ceremony.id)

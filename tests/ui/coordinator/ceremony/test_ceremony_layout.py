@@ -41,7 +41,7 @@ def request_archive(stage) -> CeremonyPage:
     stage.settle()
     stage.choose_key(form.sign)
     stage.press(form.ask)
-    stage.controller.ceremony.watch.choose(stage.stick)
+    stage.controller.ceremony.watch.choose(stage.drive)
     stage.settle()
     return stage.controller.ceremony
 

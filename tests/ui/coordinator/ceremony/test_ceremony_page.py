@@ -170,7 +170,7 @@ def test_event_log_explains_why_each_added_file_was_not_counted(at):
     at.add((f"{HOSTILE_NAME}.json", b"{}"))
     assert SHOWN_NAME in at.happened[0]
     assert "\u202e" not in at.happened[0]
-    refused = unreadable(path := at.stage.stick / "a.json", PermissionError(errno.EACCES, "No"))
+    refused = unreadable(path := at.stage.drive / "a.json", PermissionError(errno.EACCES, "No"))
     at.page.watch.unreadable.emit([(path.name, refused)])
     assert at.happened[0].startswith(f"a.json: {path} ")
 
@@ -205,7 +205,7 @@ def test_list_of_folders_to_watch_is_updated_when_drives_change(at):
         return [watch.itemText(n) for n in range(watch.count())]
 
     assert names() == ["No folder", "Choose a folder..."]
-    at.media = (at.stage.stick,)
+    at.media = (at.stage.drive,)
     at.look()
     watch.activated.emit(1)
     at.settle()
@@ -221,7 +221,7 @@ def test_list_of_folders_to_watch_is_updated_when_drives_change(at):
     assert at.page.watch.watch is None
     assert names() == ["No folder", "Choose a folder..."]
     assert not note.isVisible()
-    for chosen in ((at.stage.stick,), ()):
+    for chosen in ((at.stage.drive,), ()):
         at.stage.choose(*chosen)
         watch.activated.emit(watch.count() - 1)
         at.settle()
@@ -233,7 +233,7 @@ def test_approval_in_watched_folder_is_counted_while_another_ceremony_is_shown(a
     new = at.begin()
     at.do(lambda flow: flow.forget(old.id))
     at.page.show_ceremony(old.id)
-    at.page.watch.choose(at.stage.stick)
+    at.page.watch.choose(at.stage.drive)
     at.settle()
     assert at.page.watch._timer.isActive()
     at.stage.lay(at.stage.signed_by(new, "user2"), "new.json")
@@ -251,9 +251,9 @@ def test_destination_folder_is_watched_after_the_token_is_sent(at):
     at.stage.dialog(ReadAloudDialog).close()
     at.page.view.copy_options.trigger()
     dialog = at.stage.dialog(HandOutDialog)
-    dialog.add_folder(at.stage.stick)
+    dialog.add_folder(at.stage.drive)
     at.press(dialog.primary)
-    assert at.page.watch.watch.folder == at.stage.stick
+    assert at.page.watch.watch.folder == at.stage.drive
     assert at.happened[0].endswith("checked by reading it back.")
     at.look()
     at.look()
@@ -337,7 +337,7 @@ def test_signature_is_shown_in_each_format_and_can_be_saved(signed):
     signed.press(outcome.save)
     assert "Cannot write the file" in visible_text(signed.page.trouble)
     assert taken.read_bytes() == b"older"
-    path = signed.stage.stick / "a.sig"
+    path = signed.stage.drive / "a.sig"
     signed.stage.choose(path)
     signed.press(outcome.save)
     assert path.read_bytes() == forms.raw

@@ -93,7 +93,7 @@ def test_batch_previews_the_changed_file_and_keeps_a_missing_one(window):
 
 def test_form_refuses_two_different_files_with_one_name(window):
     window.choose(window.pay, window.stage.lay(NEW, "PAY.csv"))
-    assert f"{window.pay} and {window.stage.stick / 'PAY.csv'}. Rename" in window.text
+    assert f"{window.pay} and {window.stage.drive / 'PAY.csv'}. Rename" in window.text
     assert not window.form.ask.isEnabled()
     assert not window.form.review.isEnabled()
 
@@ -285,7 +285,7 @@ def test_open_request_and_its_void_token_are_not_replaced(window):
     window.press(window.page.request_view.act)
     (token,) = window.stage.state.live()
     window.poll()
-    (folder,) = window.stage.stick.iterdir()
+    (folder,) = window.stage.drive.iterdir()
     window.cancel()
     files = {*folder.iterdir()}
     window.write(NEW)

@@ -24,7 +24,7 @@ class TwoDrives:
     """A request on two drives that are connected in turn, at the same mount point."""
 
     def __init__(self, stage) -> None:
-        self.window, self.mount, self.connected = CoordinatorEnv(stage), stage.stick, "a"
+        self.window, self.mount, self.connected = CoordinatorEnv(stage), stage.drive, "a"
         store = stage.context.made = SignatureStore(stage.places.signatures_folder)
         self.window.do(lambda flow: setattr(flow, "made", store))
         (stage.folder / "b").mkdir()
@@ -131,11 +131,11 @@ def test_folder_that_was_copied_with_its_id_receives_the_token_and_receipt(drive
 
 def test_removed_drive_needs_no_confirmation_if_it_returned_an_approval(coordinator_ui):
     window = CoordinatorEnv(coordinator_ui)
-    window.media, ceremony = (coordinator_ui.stick,), window.begin()
+    window.media, ceremony = (coordinator_ui.drive,), window.begin()
     poll(window)
     window.press(window.page.view.hand_out)
-    approve(window, next(coordinator_ui.stick.iterdir()), ceremony)
-    coordinator_ui.stick.rename(coordinator_ui.folder / "away")
+    approve(window, next(coordinator_ui.drive.iterdir()), ceremony)
+    coordinator_ui.drive.rename(coordinator_ui.folder / "away")
     window.media = ()
     window.page.view.act.click()
     window.settle()
@@ -186,7 +186,7 @@ def test_placeholder_of_a_rejection_is_named_in_the_confirmation(drives):
 
 @pytest.mark.parametrize("is_connected", [True, False])
 def test_new_request_is_copied_to_the_chosen_folder_if_available(coordinator_ui, is_connected):
-    window, root = CoordinatorEnv(coordinator_ui), coordinator_ui.stick
+    window, root = CoordinatorEnv(coordinator_ui), coordinator_ui.drive
     window.page.watch.choose(root if is_connected else root / "missing")
     (stored,) = send(window)
     copies = [path.name for path in root.glob("**/*.request.json")]

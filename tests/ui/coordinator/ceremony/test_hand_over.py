@@ -23,7 +23,7 @@ pytestmark = pytest.mark.long
 @pytest.fixture
 def window(coordinator_ui) -> CoordinatorEnv:
     window = CoordinatorEnv(coordinator_ui)
-    window.media = (coordinator_ui.stick,)
+    window.media = (coordinator_ui.drive,)
     return window
 
 
@@ -49,12 +49,12 @@ def copy_token(window):
     ceremony = window.begin()
     poll(window)
     window.press(window.page.view.hand_out)
-    (folder,) = window.stage.stick.glob(f"*-{ceremony.operation_id}")
+    (folder,) = window.stage.drive.glob(f"*-{ceremony.operation_id}")
     return ceremony, folder
 
 
 def test_request_tokens_and_receipt_share_one_folder_and_id_across_a_restart(window):
-    (stored,), stick = send(window), window.stage.stick
+    (stored,), stick = send(window), window.stage.drive
     op_id, view = stored.request.digest.hex()[:8], window.page.request_view
     poll(window)
     assert (view.hand_out.text(), view.operation_id.text()) == ("Copy to stick", f"ID {op_id}")
@@ -118,7 +118,7 @@ def test_send_buttons_are_visible_without_scrolling_at_every_width(coordinator_u
 
 
 def test_receipt_waits_for_the_drive_and_finds_it_under_another_mount_point(window):
-    (ceremony, folder), stick, page = copy_token(window), window.stage.stick, window.page
+    (ceremony, folder), stick, page = copy_token(window), window.stage.drive, window.page
     approve(window, folder, ceremony)
     moved, window.media = stick.rename(stick.with_name("stick1")), ()
     poll(window)
@@ -142,7 +142,7 @@ def test_receipt_of_an_unlisted_ceremony_is_saved_when_the_drive_returns(window,
     window.do(lambda flow: setattr(flow, "made", store))
     ceremony, folder = copy_token(window)
     approve(window, folder, ceremony)
-    away, window.media = stage.stick.rename(stage.stick.with_name("away")), ()
+    away, window.media = stage.drive.rename(stage.drive.with_name("away")), ()
     poll(window)
     window.press(window.page.view.act)
     if restarts:
@@ -153,7 +153,7 @@ def test_receipt_of_an_unlisted_ceremony_is_saved_when_the_drive_returns(window,
         window.do(lambda flow: flow.forget(ceremony.id))
     poll(window)
     assert [*waiting_receipts(store, stage.context.journal)] == [ceremony.operation_id]
-    away.rename(stage.stick)
+    away.rename(stage.drive)
     poll(window)
     saved = folder / f"{ceremony.operation_id}.receipt.json"
     assert saved.read_bytes() == store.receipt(ceremony.id)
@@ -163,7 +163,7 @@ def test_receipt_of_an_unlisted_ceremony_is_saved_when_the_drive_returns(window,
 def test_receipt_is_saved_to_another_drive_only_on_request(window):
     (ceremony, folder), page = copy_token(window), window.page
     approve(window, folder, ceremony)
-    shutil.rmtree(window.stage.stick)
+    shutil.rmtree(window.stage.drive)
     (other := window.stage.folder / "other").mkdir()
     window.media = (other,)
     poll(window)
@@ -186,7 +186,7 @@ def test_receipt_is_saved_to_another_drive_only_on_request(window):
 
 
 def test_reissued_token_is_copied_when_the_drive_returns(window):
-    (first, folder), stick, page = copy_token(window), window.stage.stick, window.page
+    (first, folder), stick, page = copy_token(window), window.stage.drive, window.page
     away = stick.rename(stick.with_name("away"))
     window.do(lambda flow: flow.forget(first.id))
     window.press(page.outcome.again)
@@ -202,7 +202,7 @@ def test_replies_are_collected_from_a_second_drive(window):
     ceremony, folder = copy_token(window)
     second = window.stage.folder / "second"
     shutil.copytree(folder, second / folder.name)
-    window.media = (window.stage.stick, second)
+    window.media = (window.stage.drive, second)
     approve(window, second / folder.name, ceremony)
     assert window.page.view.act.isEnabled()
 
@@ -221,7 +221,7 @@ def test_rejection_in_the_operation_folder_is_shown(window):
     poll(window)
     window.press(window.page.request_view.hand_out)
     name, data = rejected(stored, "user2", "user2")
-    (next(window.stage.stick.iterdir()) / name).write_bytes(data)
+    (next(window.stage.drive.iterdir()) / name).write_bytes(data)
     poll(window)
     assert "Wrong account" in visible_text(window.page.request_view.seats)
 
@@ -250,7 +250,7 @@ def test_different_file_with_the_same_name_is_not_overwritten(window):
 def test_link_named_like_the_operation_folder_is_not_followed(window):
     ceremony = window.begin()
     (outside := window.stage.folder / "outside").mkdir()
-    (window.stage.stick / f"key-usage-payment-0042-{ceremony.operation_id}").symlink_to(outside)
+    (window.stage.drive / f"key-usage-payment-0042-{ceremony.operation_id}").symlink_to(outside)
     poll(window)
     window.press(window.page.view.hand_out)
     assert names_in(outside) == set()
@@ -260,11 +260,11 @@ def test_link_named_like_the_operation_folder_is_not_followed(window):
 def test_choosing_an_operation_folder_remembers_its_drive(window):
     _ceremony, folder = copy_token(window)
     window.page.watch.choose(folder)
-    assert window.stage.context.settings.hand_over_folder == str(window.stage.stick)
+    assert window.stage.context.settings.hand_over_folder == str(window.stage.drive)
 
 
 def test_no_drive_is_preselected_if_several_are_connected(window):
-    window.media = (window.stage.stick, window.stage.folder)
+    window.media = (window.stage.drive, window.stage.folder)
     window.begin()
     poll(window)
     assert window.page.view.hand_out.text() == "Copy to USB drive..."
@@ -272,11 +272,11 @@ def test_no_drive_is_preselected_if_several_are_connected(window):
 
 def test_batch_has_one_folder_with_a_receipt_for_each_file(coordinator_ui):
     window = BatchPageDriver(coordinator_ui)
-    window.media = (coordinator_ui.stick,)
+    window.media = (coordinator_ui.drive,)
     window.begin_all()
     poll(window)
     window.press(window.view.hand_out)
-    (folder,), live = coordinator_ui.stick.glob("key-usage-*"), coordinator_ui.state.live()
+    (folder,), live = coordinator_ui.drive.glob("key-usage-*"), coordinator_ui.state.live()
     assert folder.name == f"key-usage-3-files-a-{live[0].operation_id}"
     approve(window, folder, *live)
     poll(window)  # The payloads are named like JSON files, so the watcher waits for the rest.

@@ -101,11 +101,11 @@ def test_background_error_does_not_replace_the_error_of_an_action(drives):
 
 def test_batch_marks_only_the_rejected_file(coordinator_ui):
     window = BatchPageDriver(coordinator_ui)
-    window.media = (coordinator_ui.stick,)
+    window.media = (coordinator_ui.drive,)
     window.begin_all()
     poll(window)
     window.press(window.view.hand_out)
-    (folder,), live = coordinator_ui.stick.glob("key-usage-*"), coordinator_ui.state.live()
+    (folder,), live = coordinator_ui.drive.glob("key-usage-*"), coordinator_ui.state.live()
     approve(window, folder, *live)
     poll(window)
     window.press(window.bar.act)

@@ -175,9 +175,9 @@ def test_execute_counts_signatures_and_still_warns_about_missing_sheets(tmp_path
     def hand_in():
         first, second = (key_of(it).sign(command.asked().digest) for it in ("user2", "user3"))
         for name, data in {"a": first, "b.b64": encodebytes(second), "c.sig": NOISE}.items():
-            (command.stick / name).write_bytes(data)
-        (command.stick / "user1.sig").write_bytes(first[:200])
-        (command.stick / "reply.txt").write_text(first.hex())
+            (command.drive / name).write_bytes(data)
+        (command.drive / "user1.sig").write_bytes(first[:200])
+        (command.drive / "reply.txt").write_text(first.hex())
 
     result = command.sign("--json", meanwhile=[hand_in])
     assert (result.code, result.json["token_only"]) == (0, ["user2", "user3"])

@@ -123,12 +123,12 @@ def test_precomputed_digest_is_signed_unchanged_and_wrong_size_is_refused(
 def test_only_the_most_recently_chosen_file_is_used(operation_ui, coordinator_ui):
     page, sign = operation_ui.page, operation_ui.page.sign
     sign.key.setCurrentIndex(0)
-    sign.take(coordinator_ui.stick / "gone.json")
+    sign.take(coordinator_ui.drive / "gone.json")
     coordinator_ui.settle()
     assert "Cannot read the file" in visible_text(page.trouble)
     assert sign.file.accessibleName() == "No file selected"
     sign.take(coordinator_ui.lay(b"first", "first.json"))
-    sign.take(coordinator_ui.stick / "gone.json")
+    sign.take(coordinator_ui.drive / "gone.json")
     sign.take(coordinator_ui.lay(b"second", "second.json"))
     assert page.missing.text() == "Reading the file..."
     coordinator_ui.settle()

@@ -83,7 +83,7 @@ def test_token_is_not_sent_by_showing_its_qr_code_but_by_a_reply(ceremony_ui):
 
 
 def test_token_is_sent_if_the_journal_has_a_copy(ceremony_ui):
-    send_tokens([ceremony_ui.ceremony], ceremony_ui.stage.stick, ceremony_ui.stage.journal)
+    send_tokens([ceremony_ui.ceremony], ceremony_ui.stage.drive, ceremony_ui.stage.journal)
     ceremony_ui.look()
     assert ceremony_ui.headline == "0 of 2 approvals"
 
@@ -328,7 +328,7 @@ def test_payload_is_recognised_by_its_content_and_is_not_a_problem(coordinator_u
 
 
 def test_missing_file_outlasts_a_new_token_as_a_possible_rejection(ceremony_ui):
-    ceremony_ui.add(ceremony_ui.stage.stick / "missing.json")
+    ceremony_ui.add(ceremony_ui.stage.drive / "missing.json")
     renew(ceremony_ui)
     (problem,) = status(ceremony_ui).problems
     assert str(problem.words).startswith("missing.json")

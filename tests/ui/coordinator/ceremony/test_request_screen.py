@@ -76,10 +76,10 @@ def test_reviews_of_a_request_are_collected_and_kept_after_its_token_expires(win
     assert view.phrase.words == to_pgp_words(stored.request.digest)[:8]
     window.press(view.copy_options)
     dialog = stage.dialog(CopyRequestDialog)
-    dialog.add_folder(stage.stick)
+    dialog.add_folder(stage.drive)
     window.press(dialog.primary)
     dialog.cancel.click()
-    assert len(list(stage.stick.glob("*/[!.]*"))) == 2
+    assert len(list(stage.drive.glob("*/[!.]*"))) == 2
     for name, data in (reply(stored, "user2"), reply(stored, "user3")):
         stage.lay(data, name)
     for _scan in range(3):

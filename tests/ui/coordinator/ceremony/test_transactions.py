@@ -130,7 +130,7 @@ def test_form_reports_unreadable_files_until_the_input_is_corrected(window):
     window.settle()
     assert not form.error.isVisible()
     assert window.operation.ask.isEnabled()
-    form.take(window.stage.stick / "absent.txt")
+    form.take(window.stage.drive / "absent.txt")
     window.settle()
     assert "absent.txt" in visible_text(form.error)
     assert not window.operation.ask.isEnabled()
@@ -475,7 +475,7 @@ def test_unsaved_transaction_can_be_saved_in_full_after_a_restart(
     expected, path = expected_result(window, unsigned, network), recognising_ui.folder / "x"
     notice = recognising_ui.restart().open_window().controller.unsaved
     assert "signed the transaction payment" in visible_text(notice)
-    recognising_ui.choose(recognising_ui.stick / "payment")
+    recognising_ui.choose(recognising_ui.drive / "payment")
     notice.save.click()
     recognising_ui.choose(path)
     recognising_ui.settle()

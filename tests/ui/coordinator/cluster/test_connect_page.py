@@ -316,7 +316,7 @@ def test_mfa_challenge_remains_until_cancelled_or_answered(coordinator_ui, page)
     page.login.choose("user1")
     page.login.second_factor.setChecked(True)
     log_in(coordinator_ui, page, "word of user1")
-    path = coordinator_ui.stick / "login.json"
+    path = coordinator_ui.drive / "login.json"
     coordinator_ui.choose(path)
     with coordinator_ui.bot.waitSignal(page.said):
         page.save.click()

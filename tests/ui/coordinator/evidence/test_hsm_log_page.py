@@ -201,7 +201,7 @@ def test_reading_shows_progress_and_can_be_stopped(coordinator_ui, page):
     assert page.bar.value() == 250
     page._note(ReadingProgress(0, 0, 77))  # the page polls the progress
     coordinator_ui.bot.waitUntil(lambda: visible_text(page._progress) == "77 events read")
-    page.read_files([coordinator_ui.stick / "another.log"])  # only one read at a time
+    page.read_files([coordinator_ui.drive / "another.log"])  # only one read at a time
     page.stop.click()
     with coordinator_ui.bot.waitSignal(page.said) as blocker:
         gate.set()

@@ -133,9 +133,9 @@ def test_lost_roster_stops_only_commands_that_count_approvals_or_change_people(s
         execute_command,
         "execute",
         "--watch",
-        stage.stick,
+        stage.drive,
         "--out-token",
-        stage.stick / "t",
+        stage.drive / "t",
     )
     sign = partial(execute, "--sign", stage.lay(b"x", "a.txt"), "--out", stage.folder / "a.sig")
     export(stage.folder / "first.pem")

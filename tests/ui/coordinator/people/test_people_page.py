@@ -329,7 +329,7 @@ def test_roster_change_needs_no_key_comparison_if_no_key_changes(page):
 
 
 def test_roster_export_never_overwrites_a_file(coordinator_ui, page):
-    target = coordinator_ui.stick / "roster.json"
+    target = coordinator_ui.drive / "roster.json"
     coordinator_ui.choose(target)
     with coordinator_ui.bot.waitSignal(page.said) as blocker:
         page.export.click()

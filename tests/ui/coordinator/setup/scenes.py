@@ -169,11 +169,11 @@ def with_three_cas(stage: SetupStage, size: tuple[int, int] = (1024, 700)) -> Au
     subject = Subject("An issuing CA with a long name in it", organisation="Example")
     ca_manager.make("root", secret(), alone, Subject("Root"), bits=2048)
     for name in ("issuing", "waiting"):
-        path = stage.stick / f"{name}.csr"
+        path = stage.drive / f"{name}.csr"
         ca_manager.below.ask(name, secret(), alone, subject, path, bits=2048)
-    key = inspect_csr((stage.stick / "issuing.csr").read_bytes()).key_fingerprint.hex()
-    chain = stage.stick / "issuing.crt"
-    ca_manager.below.certify("root", secret(), stage.stick / "issuing.csr", key, chain)
+    key = inspect_csr((stage.drive / "issuing.csr").read_bytes()).key_fingerprint.hex()
+    chain = stage.drive / "issuing.crt"
+    ca_manager.below.certify("root", secret(), stage.drive / "issuing.csr", key, chain)
     ca_manager.attach("issuing", chain)
     return opened(stage, size)
 
@@ -189,7 +189,7 @@ def every_ca_dialog(stage: SetupStage, listed: AuthoritiesDialog) -> Iterator[Sc
         stage.settle()
         yield f"CAs: {name}", listed
         yield from dialogs_opened_by(stage, *(button.click for button in buttons))
-    stage.choose(stage.stick / "root.json")
+    stage.choose(stage.drive / "root.json")
     for name, backup in dialogs_opened_by(stage, listed.back_up.click):
         backup.passphrase.setText(PASSPHRASE)
         stage.confirm(backup)
@@ -197,6 +197,6 @@ def every_ca_dialog(stage: SetupStage, listed: AuthoritiesDialog) -> Iterator[Sc
         backup.written.setText(backup.code.text()[-5:])
         stage.confirm(backup)
     yield "CAs: backed up", listed
-    stage.choose(stage.stick / "root.json")
+    stage.choose(stage.drive / "root.json")
     yield from dialogs_opened_by(stage, listed.restore.click)
     yield from dialogs_opened_by(stage, lambda: listed.change_passphrase("root"))

@@ -63,7 +63,7 @@ def below(stage):
 def test_ca_that_lost_its_accents_opens_and_gets_a_new_passphrase(stage, below):
     accented = PASSPHRASE.replace("a", "\xe1")
     make_root(stage, below)
-    stage.choose(stage.stick / "first.json")
+    stage.choose(stage.drive / "first.json")
     below.back_up.click()
     backup = stage.dialog(RecoveryCodeDialog)
     backup.passphrase.setText(accented)
@@ -79,19 +79,19 @@ def test_ca_that_lost_its_accents_opens_and_gets_a_new_passphrase(stage, below):
     type_twice(change.passphrase, accented)
     stage.confirm(change)
     assert "Passphrase of key root changed" in visible_text(listed.said)
-    assert listed.care.begin_backup("root", secret(accented), stage.stick / "second.json")
+    assert listed.care.begin_backup("root", secret(accented), stage.drive / "second.json")
     listed.close()
 
 
 def test_subordinate_ca_is_certified_by_offline_root(offline, stage, below):
     elsewhere, root = offline
-    key, request = ask(stage, below), stage.stick / "issuing.csr"
+    key, request = ask(stage, below), stage.drive / "issuing.csr"
     assert below.request.isVisible()
     assert not below.certify.isVisible()
-    stage.choose(stage.stick / "again.csr")
+    stage.choose(stage.drive / "again.csr")
     below.request.click()
     stage.settle()
-    assert (stage.stick / "again.csr").read_bytes() == request.read_bytes()
+    assert (stage.drive / "again.csr").read_bytes() == request.read_bytes()
 
     certify(elsewhere, root, request, "aardvark " * 12)
     dialog = elsewhere.dialog(SignCaRequestDialog)
@@ -101,9 +101,9 @@ def test_subordinate_ca_is_certified_by_offline_root(offline, stage, below):
     dialog.key.setText(key)
     for typed in ("another one", PASSPHRASE):
         assert not dialog.primary.isEnabled()  # the passphrase must be retyped
-        assert not (stage.stick / "issuing.crt").exists()
+        assert not (stage.drive / "issuing.crt").exists()
         dialog.passphrase.setText(typed)
-        elsewhere.choose(stage.stick / "issuing.crt")
+        elsewhere.choose(stage.drive / "issuing.crt")
         elsewhere.confirm(dialog)
     complete(stage, below)
 
@@ -114,7 +114,7 @@ def test_subordinate_ca_is_certified_by_offline_root(offline, stage, below):
     assert not below.certify.isVisible()  # its path length is 0
 
     root.choose("root")
-    saved = elsewhere.stick / "root.crt"
+    saved = elsewhere.drive / "root.crt"
     for is_there in (False, True):  # nothing is overwritten
         elsewhere.choose(saved)
         root.export.click()
@@ -138,7 +138,7 @@ def test_ca_dialog_handles_an_empty_list_a_duplicate_name_and_a_wrong_file(stage
     dialog.close()
     below.complete.click()
     dialog = stage.dialog(ImportCaCertificateDialog)
-    dialog.certificate.take(stage.stick / "issuing.csr")
+    dialog.certificate.take(stage.drive / "issuing.csr")
     stage.confirm(dialog)
     assert "contains a CSR" in visible_text(dialog.trouble)
     dialog.close()
@@ -165,8 +165,8 @@ def open_import(stage, listed) -> ImportDialog:
     stage.settle()
     fields = {"ca.key": dialog.key, "ca.crt": dialog.certificate}
     for (name, field), data in zip(fields.items(), authority_pair(), strict=True):
-        (stage.stick / name).write_bytes(data)
-        field.take(stage.stick / name)
+        (stage.drive / name).write_bytes(data)
+        field.take(stage.drive / name)
     return dialog
 
 
@@ -237,7 +237,7 @@ def test_discarded_backup_leaves_no_file_and_does_not_count(stage, filled, tmp_p
 
 
 def test_subordinate_ca_signs_on_another_computer_after_restoring(stage, filled, offline):
-    path, (elsewhere, listed) = stage.stick / "issuing.ca-backup.json", offline
+    path, (elsewhere, listed) = stage.drive / "issuing.ca-backup.json", offline
     dialog = show_recovery_code(stage, filled, "issuing", path)
     code = dialog.code.text().replace("\n", "")
     dialog.written.setText(code[-5:])
@@ -245,7 +245,7 @@ def test_subordinate_ca_signs_on_another_computer_after_restoring(stage, filled,
     assert "issuing.ca-backup.json.crt" in visible_text(filled.said)
     assert [row.name for row in filled.list.model.rows if row.backup] == ["issuing"]
 
-    open_backup(elsewhere, listed, stage.stick / "issuing.ca-backup.json.crt")
+    open_backup(elsewhere, listed, stage.drive / "issuing.ca-backup.json.crt")
     assert "This is not a backup" in visible_text(listed.trouble)
     open_backup(elsewhere, listed, path)
     restore = elsewhere.dialog(RestoreAuthorityDialog)
@@ -268,9 +268,9 @@ def test_subordinate_ca_signs_on_another_computer_after_restoring(stage, filled,
 
 
 def test_restore_dialog_reports_a_known_ca_and_a_missing_certificate(stage, filled):
-    path = stage.stick / "root.json"
+    path = stage.drive / "root.json"
     filled.care.back_up("root", secret(), path)
-    (stage.stick / "root.json.crt").unlink()
+    (stage.drive / "root.json.crt").unlink()
     open_backup(stage, filled, path)
     dialog = stage.dialog(RestoreAuthorityDialog)
     assert "already listed as root" in visible_text(dialog)
@@ -294,7 +294,7 @@ def test_ca_dialogs_are_usable_with_a_screen_reader(stage, filled):
 
 def test_ca_list_reports_a_failed_write_if_closed_early(stage, below):
     make_root(stage, below)
-    (path := stage.stick / "root.crt").write_text("kept")
+    (path := stage.drive / "root.crt").write_text("kept")
     stage.choose(path)
     below.export.click()
     (title,) = close_early(stage, below)
@@ -303,7 +303,7 @@ def test_ca_list_reports_a_failed_write_if_closed_early(stage, below):
 
 def test_backup_dialog_cannot_be_closed_early_by_discarding_twice(stage, below):
     make_root(stage, below)
-    stage.choose(stage.stick / "first.json")
+    stage.choose(stage.drive / "first.json")
     below.back_up.click()
     backup = stage.dialog(RecoveryCodeDialog)
     backup.passphrase.setText(PASSPHRASE)

@@ -99,7 +99,7 @@ def test_new_ca_is_created_and_backed_up_with_one_passphrase(stage):
     stage.view.recovery.written.clear()
     type_and_enter(stage, code[-5:])
     assert "authority_backed_up" in stage.acts()
-    assert len(list(stage.stick.iterdir())) == 2
+    assert len(list(stage.drive.iterdir())) == 2
     assert stage.stop.use is stops.PasswordUse.ACTIVATION
     assert authority_manager(stage.context.office).card("ours").protection is Protection.KEYRING
 
@@ -140,23 +140,23 @@ def test_discarded_backup_is_deleted_and_offered_again(backup):
     type_and_enter(backup, PASSPHRASE)
     assert backup.stop.path.exists()
     click(backup, "Discard backup")
-    assert list(backup.stick.iterdir()) == []
+    assert list(backup.drive.iterdir()) == []
     assert isinstance(backup.stop, stops.BackupStop)
 
 
 def test_backup_drive_is_preselected_only_if_it_is_the_only_one(backup):
     backup.view.passphrase.setText(PASSPHRASE)
     (other := backup.folder / "other").mkdir()
-    for drives, folder in (((other, backup.stick), None), ((), None), ((other,), other)):
+    for drives, folder in (((other, backup.drive), None), ((), None), ((other,), other)):
         backup.drives = drives
         backup.poll()
         assert backup.view.drive.folder == folder
         assert can_continue(backup) is (folder is not None)
-    backup.choose(backup.stick)
+    backup.choose(backup.drive)
     click(backup, "Choose a folder...")
     backup.poll()
     backup.press()
-    assert backup.stop.path.parent == backup.stick
+    assert backup.stop.path.parent == backup.drive
 
 
 def test_skipping_the_backup_needs_a_confirmation_and_is_recorded(backup):
@@ -186,7 +186,7 @@ def elsewhere(qtbot, stage, tmp_path):
     fingerprint = stage.facts.request.key_fingerprint.hex()
     assert fingerprint[:4] in visible_text(stage.view)
     stage.press("Save the CSR to stick")
-    assert read_folder(stage.stick).manufacturer_root
+    assert read_folder(stage.drive).manufacturer_root
     (tmp_path / "ca").mkdir()
     other = SetupStage(qtbot, tmp_path / "ca", hsms=None)
     manager = import_ca(other)
@@ -199,7 +199,7 @@ def elsewhere(qtbot, stage, tmp_path):
 
 def test_returned_certificate_is_found_on_the_drive(stage, elsewhere):
     assert "Waiting for the signed certificate" in visible_text(stage.view)
-    wrong = [stage.stick / name for name in (stage.stop.signed_name, stage.stop.issuer_name)]
+    wrong = [stage.drive / name for name in (stage.stop.signed_name, stage.stop.issuer_name)]
     for path in wrong:
         path.write_bytes(authority_pair()[1])
     stage.poll()
@@ -212,14 +212,14 @@ def test_returned_certificate_is_found_on_the_drive(stage, elsewhere):
 
 
 def test_signed_certificate_with_another_name_is_imported_in_a_dialog(stage, elsewhere):
-    elsewhere(stage.stick / "answer.pem")
+    elsewhere(stage.drive / "answer.pem")
     click(stage, "Import the signed certificate...")
     dialog = stage.dialog(ImportSignedDialog)
     dialog.signed.take(stage.stop.saved)
-    dialog.issuer.take(stage.stick / "customerCA.crt")
+    dialog.issuer.take(stage.drive / "customerCA.crt")
     stage.confirm(dialog)
     assert dialog.trouble.isVisible()
-    dialog.signed.take(stage.stick / "answer.pem")
+    dialog.signed.take(stage.drive / "answer.pem")
     stage.confirm(dialog)
     assert stage.facts.is_initialised
 
@@ -283,7 +283,7 @@ def unknown_root(computer, aws) -> SetupStage:
     aws.finish_work()
     wait_for_aws(computer)
     assert computer.stop.missing_roots == tuple(Root)
-    computer.choose(aws.root_file(Root.AWS).rename(computer.stick / "any name.pem"))
+    computer.choose(aws.root_file(Root.AWS).rename(computer.drive / "any name.pem"))
     click(computer, "Choose the AWS root...")
     computer.view.drop.dropped.emit([aws.root_file(Root.MANUFACTURER)])
     computer.settle()
@@ -359,7 +359,7 @@ def test_certificate_warnings_are_accepted_only_with_a_reason(stage):
 
 
 def test_certificate_stop_cannot_be_accepted(computer, aws):
-    wrong = computer.stick / "wrong.crt"
+    wrong = computer.drive / "wrong.crt"
     wrong.write_bytes(authority_pair()[1])
     start_on_aws(computer, aws)
     aws.finish_work()
@@ -446,8 +446,8 @@ def test_manual_setup_shows_commands_and_accepts_files(stage):
         stage.confirm(dialog)
     assert not stage.view.commands.isVisible()
     for root, pem in plane.roots(own_id).items():
-        (stage.stick / ROOT_FILE_NAMES[root]).write_bytes(pem)
-    stage.choose(stage.stick)
+        (stage.drive / ROOT_FILE_NAMES[root]).write_bytes(pem)
+    stage.choose(stage.drive)
     click(stage, "Choose a folder...")
     trust_roots(stage)
     sign_and_skip_backup(stage)
@@ -459,7 +459,7 @@ def test_manual_setup_shows_commands_and_accepts_files(stage):
     stage.press("Check again")
     files = stage.page.controller.flow.files
     plane.initialise(own_id, files.signed_place.read_bytes(), files.issuer_place.read_bytes())
-    path = stage.stick / files.place(CertificateRole.CLUSTER).name
+    path = stage.drive / files.place(CertificateRole.CLUSTER).name
     path.write_bytes(plane.describe(own_id).certificates[CertificateRole.CLUSTER])
     stage.choose(path)
     click(stage, "Choose files...")
@@ -470,7 +470,7 @@ def test_manual_setup_shows_commands_and_accepts_files(stage):
 def test_issuing_certificate_of_an_initialised_cluster_is_imported(stage):
     stage.backstage.initialised()
     issuer = stage.backstage.refreshed_flow().files.issuer_place
-    copy = issuer.rename(stage.stick / "issuer.pem")
+    copy = issuer.rename(stage.drive / "issuer.pem")
     stage.resume(authority=AuthorityConfig("absent", "Absent"))
     stage.choose(copy)
     stage.press("Import certificate...")

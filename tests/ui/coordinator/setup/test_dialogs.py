@@ -122,7 +122,7 @@ def save_csr(cluster: SetupHarness, folder, *, with_certificates: bool = True):
 def test_unproven_csr_is_signed_only_after_its_key_fingerprint_is_typed(
     cluster, ca_computer, with_certificates
 ):
-    drive, flow = ca_computer.stick, cluster.refreshed_flow()
+    drive, flow = ca_computer.drive, cluster.refreshed_flow()
     dialog = open_csr(
         ca_computer, save_csr(cluster, drive, with_certificates=with_certificates)
     )
@@ -143,7 +143,7 @@ def test_unproven_csr_is_signed_only_after_its_key_fingerprint_is_typed(
 
 @pytest.mark.long
 def test_csr_is_refused_if_the_certificates_contradict_it(cluster, ca_computer):
-    path = save_csr(cluster, ca_computer.stick)
+    path = save_csr(cluster, ca_computer.drive)
     certificates = cluster.flow().look().described.certificates
     hsm = path.with_name(f"{cluster.cluster_id}_HsmCertificate.crt")
     hsm.write_bytes(certificates[CertificateRole.AWS_HARDWARE])
@@ -158,7 +158,7 @@ def test_csr_is_refused_if_the_certificates_contradict_it(cluster, ca_computer):
 def test_csr_is_not_signed_if_another_issuing_certificate_is_in_the_folder(
     cluster, ca_computer
 ):
-    drive = ca_computer.stick
+    drive = ca_computer.drive
     dialog = open_csr(ca_computer, save_csr(cluster, drive))
     (drive / "customerCA.crt").write_bytes(b"another CA")
     dialog.key.setText(cluster.flow().look().request.key_fingerprint.hex())
@@ -179,7 +179,7 @@ def test_csr_dialog_explains_how_to_get_a_ca_if_there_is_none(stage):
 
 def test_csr_dialog_drops_its_results_if_closed_early(stage):
     dialog = open_csr(stage)
-    (path := stage.stick / "cluster.csr").write_text("damaged")
+    (path := stage.drive / "cluster.csr").write_text("damaged")
     stage.choose(path)
     dialog.choose.click()
     assert close_early(stage, dialog) == []

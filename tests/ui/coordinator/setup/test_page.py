@@ -116,7 +116,7 @@ def test_pause_during_change_takes_effect_after_it(visiting):
     assert visiting.stop is None
     assert visiting.page.controller.progress.passwords_held == ()
     assert visiting.acts().count("registration_cancelled") == 1
-    assert not list(visiting.stick.iterdir())
+    assert not list(visiting.drive.iterdir())
 
 
 def test_forget_asks_for_admin_password_again(visiting):

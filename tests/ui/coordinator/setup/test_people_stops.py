@@ -139,7 +139,7 @@ def test_token_goes_to_plan_folder_without_drive(visiting):
 
 def test_silent_drive_is_named_until_it_responds(visiting, silence):
     visiting.enter_password()
-    silence(visiting.stick)
+    silence(visiting.drive)
     visiting.poll()
     assert "is not responding" in visible_text(visiting.view.problem)
     silence.end()
@@ -157,9 +157,9 @@ def test_one_of_several_drives_must_be_chosen(visiting):
     visiting.press()
     assert visiting.stop.token.saved.path.parent == other
     choose_from_menu(visiting, "Choose a drive or folder...", "stick")
-    assert visiting.stop.token.saved.path.parent == visiting.stick
-    assert visiting.context.settings.hand_over_folder == str(visiting.stick)
-    assert visiting.page.window().findChild(DriveWatch).destination == visiting.stick
+    assert visiting.stop.token.saved.path.parent == visiting.drive
+    assert visiting.context.settings.hand_over_folder == str(visiting.drive)
+    assert visiting.page.window().findChild(DriveWatch).destination == visiting.drive
 
 
 def test_key_is_registered_only_after_its_words_are_shown(visiting):
@@ -226,7 +226,7 @@ def test_either_answer_ends_the_doubt_about_a_key(visiting, answer):
 def test_reply_is_found_if_drive_returns_under_another_mount_point(visiting):
     visiting.enter_password()
     visiting.write_reply()
-    visiting.drives = (visiting.stick.rename(visiting.folder / "stick1"),)
+    visiting.drives = (visiting.drive.rename(visiting.folder / "stick1"),)
     visiting.poll()
     visiting.poll()
     visiting.press("Register key")
@@ -253,7 +253,7 @@ def test_approvals_of_expired_token_are_not_shown(approving):
 
 def test_rejection_is_shown_and_needs_a_reason_to_execute(approving):
     name, data = rejected(parse(approving.stop.token.saved.path.read_bytes()), "user1")
-    (approving.stick / name).write_bytes(data)
+    (approving.drive / name).write_bytes(data)
     approving.approve("user2")
     approving.approve("user3")
     assert f"user1 rejected this operation: {REASON}" in visible_text(approving.view)
@@ -350,15 +350,15 @@ def test_enter_does_not_confirm_permanent_values(approving):
 
 def test_second_window_keeps_the_open_token_and_its_approval(approving, qtbot):
     approving.approve("user2")
-    files = set(approving.stick.rglob("*"))
+    files = set(approving.drive.rglob("*"))
     second = SetupStage(qtbot, approving.folder)
     second.clock.now = approving.clock.now
     second.resume()
     second.enter_password()
-    during = set(approving.stick.rglob("*"))
+    during = set(approving.drive.rglob("*"))
     second.close()
     assert files < during
-    assert files <= set(approving.stick.rglob("*"))
+    assert files <= set(approving.drive.rglob("*"))
 
 
 def test_user_with_mfa_is_advised_to_remove_it(stage):

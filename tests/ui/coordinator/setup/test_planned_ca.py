@@ -52,8 +52,8 @@ def test_cluster_initialised_elsewhere_uses_the_plans_certificate_if_it_matches(
 
 def test_changed_common_name_is_shown_before_the_initialisation(stage):
     import_ca(stage)
-    target = SetupTarget(ByHandChoice(CLUSTER), Local(str(stage.stick / "cloudhsm-cli")))
-    folder = write_certificates(stage.stick / "papers", hsm_certificates(), CLUSTER)
+    target = SetupTarget(ByHandChoice(CLUSTER), Local(str(stage.drive / "cloudhsm-cli")))
+    folder = write_certificates(stage.drive / "papers", hsm_certificates(), CLUSTER)
     stage.resume(target=target, papers=folder, authority=AuthorityConfig("ours", "New"))
     trust_roots(stage)
     type_and_enter(stage, PASSPHRASE)
@@ -69,10 +69,10 @@ def rehearse(stage) -> None:
 @pytest.mark.parametrize("is_kept", [False, True])
 def test_new_ca_is_proposed_instead_of_a_rehearsals(stage, is_kept):
     rehearse(stage)
-    target = SetupTarget(ByHandChoice(CLUSTER), Local(str(stage.stick / "cloudhsm-cli")))
+    target = SetupTarget(ByHandChoice(CLUSTER), Local(str(stage.drive / "cloudhsm-cli")))
     stage.resume(
         target=target,
-        papers=write_certificates(stage.stick / "papers", hsm_certificates(), CLUSTER),
+        papers=write_certificates(stage.drive / "papers", hsm_certificates(), CLUSTER),
     )
     trust_roots(stage)
     assert "created for a rehearsal" in visible_text(stage.view)
@@ -93,7 +93,7 @@ def test_new_ca_is_proposed_instead_of_a_rehearsals(stage, is_kept):
 
 def test_csr_dialog_needs_a_confirmation_for_a_rehearsals_ca(stage):
     rehearse(stage)
-    (path := stage.stick / "real.csr").write_bytes(hsm_certificates().csr)
+    (path := stage.drive / "real.csr").write_bytes(hsm_certificates().csr)
     stage.open_window(tab=0).sign_cluster_csr()
     stage.settle()
     dialog = stage.dialog(SignCsrDialog)

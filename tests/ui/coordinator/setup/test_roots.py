@@ -17,10 +17,10 @@ pytestmark = pytest.mark.long
 
 def import_certificates(stage: SetupStage, files) -> None:
     stage.clock.now = AFTER_EXPIRY
-    tool = Local(str(stage.stick / "cloudhsm-cli"))
-    stage.resume(target=SetupTarget(ByHandChoice(CLUSTER), tool), papers=stage.stick)
+    tool = Local(str(stage.drive / "cloudhsm-cli"))
+    stage.resume(target=SetupTarget(ByHandChoice(CLUSTER), tool), papers=stage.drive)
     assert f"{HSM2M_ROOT}." in visible_text(stage.view)
-    folder = write_certificates(stage.stick / "papers", files, CLUSTER)
+    folder = write_certificates(stage.drive / "papers", files, CLUSTER)
     (folder / "liquid_security_certificate.crt").rename(folder / HSM2M_ROOT)
     stage.view.drop.dropped.emit(list(folder.iterdir()))
     stage.settle()

@@ -52,7 +52,7 @@ def ask(stage: SetupStage, listed: AuthoritiesDialog) -> str:
     dialog = stage.dialog(RequestCertificateDialog)
     stage.settle()
     fill_in(dialog, "issuing", "Example issuing CA")
-    stage.choose(stage.stick / "issuing.csr")
+    stage.choose(stage.drive / "issuing.csr")
     stage.confirm(dialog)
     listed.choose("issuing")
     return visible_text(listed.shown).partition("first words: ")[2]
@@ -75,5 +75,5 @@ def complete(stage: SetupStage, listed: AuthoritiesDialog) -> None:
     listed.choose("issuing")
     listed.complete.click()
     dialog = stage.dialog(ImportCaCertificateDialog)
-    dialog.certificate.take(stage.stick / "issuing.crt")
+    dialog.certificate.take(stage.drive / "issuing.crt")
     stage.confirm(dialog)
