@@ -31,9 +31,11 @@ OURS = Subject("Our authority", organisation="Example", country="DE")
 class AuthorityHarness:
     def __init__(self, home: Path) -> None:
         self.folder = home / "authorities"
-        self.box = MemoryKeyring()
+        self.keyring = MemoryKeyring()
         self.clock = Clock()
-        self.store = KeyStore(self.folder, lambda: self.box, self.clock, FAST_ARGON2, AUTHORITY)
+        self.store = KeyStore(
+            self.folder, lambda: self.keyring, self.clock, FAST_ARGON2, AUTHORITY
+        )
         self.authorities = CaStore(self.folder, self.store, self.clock)
 
     def made(self, name: str = "ours", **options: int) -> CaInfo:

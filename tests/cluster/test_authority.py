@@ -179,7 +179,7 @@ def test_ca_is_restored_from_backup_and_deleted_without_leftovers(ca_env, tmp_pa
     assert (again.name, again.certificate) == (name or "ours", ca_info.certificate)
     assert read(ca_info.certificate).key.verifies(read(signed(elsewhere, name=again.name)))
     assert elsewhere.authorities.delete(again.name) is None
-    assert (elsewhere.names(), elsewhere.box.secrets) == (set(), {})
+    assert (elsewhere.names(), elsewhere.keyring.secrets) == (set(), {})
     with pytest.raises(KeyStoreError, match="Key not found"):
         elsewhere.authorities.delete(again.name)
 

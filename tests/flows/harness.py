@@ -122,14 +122,14 @@ class Harness(Journalled):
         self.drive.mkdir()
         self.keys_folder = folder / "keys"
         self.keys_folder.mkdir(mode=0o700)
-        self.clock, self.box = Clock(), MemoryKeyring()
-        install_keys(self.keys_folder, self.box, "user1")
-        self.store = WatchedStore(self.keys_folder, self.box, self.clock)
+        self.clock, self.keyring = Clock(), MemoryKeyring()
+        install_keys(self.keys_folder, self.keyring, "user1")
+        self.store = WatchedStore(self.keys_folder, self.keyring, self.clock)
         self.journal = FailingJournal(folder / "journal.jsonl", self.clock)
         self.flow = ApproveFlow(self.store, self.journal, self.clock)
 
     def restart(self) -> ApproveFlow:
-        store = WatchedStore(self.keys_folder, self.box, self.clock)
+        store = WatchedStore(self.keys_folder, self.keyring, self.clock)
         return ApproveFlow(store, Journal(self.journal.path, self.clock), self.clock)
 
     def lay(self, token: Token | None = None, name: str = "request.json") -> Path:

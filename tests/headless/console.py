@@ -49,7 +49,7 @@ class Console:
         self.clock = Clock()
         self.released_at = self.clock()
         self.is_windows = False
-        self.box: SecretStore | None = MemoryKeyring()
+        self.keyring: SecretStore | None = MemoryKeyring()
         self.asked: list[str] = []  # every prompt, in order
 
     def run(
@@ -92,7 +92,7 @@ class Console:
         return [entry["act"] for entry in shown["entries"]]
 
     def _open_box(self) -> SecretStore:
-        return self.box or raise_no_keyring()
+        return self.keyring or raise_no_keyring()
 
 
 def fail_on_prompt(_question):

@@ -155,15 +155,15 @@ def test_new_ca_is_protected_by_keyring_and_passphrase(console):
     assert "RSA-2048, desktop keyring and passphrase" in ended.out
     assert "Back up this CA" in ended.err
     assert console.acts() == ["authority_making_begun", "authority_made"]
-    assert len(console.box.secrets) == 1
-    console.box.is_broken = True
+    assert len(console.keyring.secrets) == 1
+    console.keyring.is_broken = True
     gone = console.run("authority", "delete", "ours", "--confirm", "ours")
     assert (gone.code, "secret was not removed" in gone.err) == (DONE, True)
 
 
 def test_ca_creation_fails_before_prompting_if_country_is_invalid_or_keyring_missing(console):
     named = console.run("authority", "make", "ours", *QUICKLY, "--country", "Germany")
-    console.box = None
+    console.keyring = None
     alone = console.run("authority", "make", "ours", typed=TWICE)
     assert (named.code, alone.code, console.asked) == (REFUSED, LOCKED, [])
     assert "--passphrase-only" in alone.err

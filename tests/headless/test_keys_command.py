@@ -51,15 +51,15 @@ def test_create_protects_key_with_keyring_and_passphrase(console):
         assert text in ended.out
     for text in ("a box in memory", "Strength: weak", "Ctrl+C"):
         assert text in ended.err
-    assert len(console.box.secrets) == 1
-    console.box.is_broken = True
+    assert len(console.keyring.secrets) == 1
+    console.keyring.is_broken = True
     gone = console.run("keys", "delete", "mine", "--confirm", "mine")
     assert gone.code == DONE
     assert any(name in gone.err for name in ("keyring", "Credential Manager"))
 
 
 def test_create_without_keyring_requires_passphrase_only_option(console):
-    console.box = None
+    console.keyring = None
     ended = console.run("keys", "create", "mine", typed=TWICE)
     assert (ended.code, console.asked) == (LOCKED, [])
     assert "--passphrase-only" in ended.err

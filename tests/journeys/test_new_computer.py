@@ -34,7 +34,7 @@ def open_token(stage: Stage, folder: Path) -> dict[str, Verdict]:
 def restarted(old: Stage, folder: Path) -> Stage:
     folder.mkdir()
     new = Stage(old.bot, folder, home=old.places)
-    new.box = old.box
+    new.keyring = old.keyring
     greet(old.window, with_backups(new).window)
     return new
 

@@ -52,13 +52,13 @@ class TeamMember:
             home=home,
         )
         if keyring is not None:
-            self.stage.box = keyring
+            self.stage.keyring = keyring
             self.stage.context.settings = load(home.settings_file).settings
         self.user = WindowUser(self.stage.open_window(), self._effort, by_keyboard=False)
 
     def restart(self):
         self.close()
-        self._start(self.stage.box)
+        self._start(self.stage.keyring)
 
     def close(self):
         self.stage.close()

@@ -239,12 +239,12 @@ def _keys(stage: Stage) -> Iterator[Scene]:
     page = stage.controller.keys
     asked = _open(stage, NewKeyDialog, page.make_key)
     yield "new key: empty", asked
-    stage.box.is_broken = True
+    stage.keyring.is_broken = True
     asked.name.setText("user 1")
     stage.context.keyring.look()
     stage.settle()
     yield "new key: no keyring, no name", asked
-    stage.box.is_broken = False
+    stage.keyring.is_broken = False
     asked.name.setText("user1")
     type_twice(asked.passphrase)
     asked.alone.setChecked(True)

@@ -85,7 +85,7 @@ def test_key_operations_are_journalled_without_secrets(approver, key_manager, pe
     assert (restored.name, restored.protection) == ("user1", PASSPHRASE_ONLY)
     assert approver.store.unlock("user1", secret()).sign(DIGEST)
     assert [info.name for info in key_manager.inventory().cards] == ["user1", "user2", "user3"]
-    assert len(approver.box.secrets) == 1  # only user3's secret remains
+    assert len(approver.keyring.secrets) == 1  # only user3's secret remains
     code_id = records_cipher.code_id(records_cipher.key_of(code))
     key, digest = {"key": "user1"}, {"sha256": hashlib.sha256(backup.read_bytes()).hexdigest()}
     assert written(approver) == [
@@ -112,7 +112,7 @@ def test_key_operations_are_journalled_without_secrets(approver, key_manager, pe
         recovery_code,
         recovery_code.replace(b"-", b""),
     )
-    for kept in (*given, *fragments, *approver.box.secrets.values(), a_key().der()):
+    for kept in (*given, *fragments, *approver.keyring.secrets.values(), a_key().der()):
         for form in (kept, b64encode(kept), kept.hex().encode()):
             assert form not in raw
 

@@ -166,7 +166,7 @@ def cached_step(step):
                 path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
                 path.write_bytes(data)
                 path.chmod(mode)
-            approver.box.secrets |= secrets
+            approver.keyring.secrets |= secrets
             approver.asked += asked
             approver.plane.asked += changes
             return approver.flow().look()
@@ -176,7 +176,11 @@ def cached_step(step):
             for path in approver.folder.rglob("*")
             if path.is_file()
         }
-        left = dict(approver.box.secrets), tuple(approver.asked), tuple(approver.plane.asked)
+        left = (
+            dict(approver.keyring.secrets),
+            tuple(approver.asked),
+            tuple(approver.plane.asked),
+        )
         _SNAPSHOTS[cache_key] = (files, approver.clock.now, *left)
         return facts
 
@@ -190,7 +194,7 @@ class SetupHarness:
         self.folder, self.hsms = folder, hsms
         self.places = AppFolders.under(folder / "home")
         self.state_file = folder / "the.cluster"
-        self.clock, self.box = Clock(), MemoryKeyring()
+        self.clock, self.keyring = Clock(), MemoryKeyring()
         self.troubles: dict[type, InjectedFault] = {}  # faults to inject, by request type
         self.asked: list[Request[object]] = []  # every request sent to cloudhsm-cli
         self.dies_at: tuple[str, ...] = ()  # crash before recording these events
@@ -234,7 +238,7 @@ class SetupHarness:
 
     def _store(self) -> KeyStore:
         folder = self.places.authorities_folder
-        return KeyStore(folder, lambda: self.box, self.clock, FAST_ARGON2, AUTHORITY)
+        return KeyStore(folder, lambda: self.keyring, self.clock, FAST_ARGON2, AUTHORITY)
 
     def connect(self) -> FaultyHsm:
         cluster = Cluster.open(self.state_file, clock=self.clock, safe=ClusterKeys(FAST_ARGON2))

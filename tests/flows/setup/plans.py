@@ -51,7 +51,7 @@ def an_aws_draft(folder: Path, **values: object) -> PlanDraft:
 
 def ports_of(harness: SetupHarness, aws=None) -> SetupPorts:
     def store(folder):
-        return KeyStore(folder, lambda: harness.box, harness.clock, FAST_ARGON2, AUTHORITY)
+        return KeyStore(folder, lambda: harness.keyring, harness.clock, FAST_ARGON2, AUTHORITY)
 
     return SetupPorts(harness.places, harness.clock, lambda _: harness.connect(), store, aws)
 

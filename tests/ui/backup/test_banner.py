@@ -540,7 +540,7 @@ def test_backup_of_a_key_keeps_the_folder_for_automatic_backups(computer):
 @pytest.mark.long
 def test_key_whose_keyring_secret_is_lost_is_restored(computer):
     stage, user = computer.stage, computer.user
-    stage.box.secrets.clear()
+    stage.keyring.secrets.clear()
     stage.choose(computer.folder)
     user.choose_from_menu(r"Restore\.\.\.")
     assert user.controls(QAbstractButton, "Restore only a key")
