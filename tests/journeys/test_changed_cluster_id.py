@@ -142,7 +142,7 @@ def test_window_finishes_with_the_policy_if_it_is_the_same_cluster(stage, site, 
 def test_window_ends_its_session_with_the_former_id(stage, site):
     panel = ask_in_window(stage, site, "AB")
     stage.context.connection = stage.page.controller.plan.target.connection
-    stage.backstage.connect = lambda: site.context().ports.open_hsm(stage.context.connection)
+    stage.harness.connect = lambda: site.context().ports.open_hsm(stage.context.connection)
     stage.context.do(lambda flow: flow.open_session())
     stage.settle()
     assert stage.context.state.face.cluster_id == OLD

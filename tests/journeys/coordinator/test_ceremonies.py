@@ -103,7 +103,7 @@ def test_files_are_routed_to_correct_one_of_two_ceremonies(ceremony_ui):
     ceremony_ui.act()
     assert ceremony_ui.headline == "Signed and verified"
     assert isinstance(stage.state.ceremony(second.id).stage, Collecting)
-    (asked,) = (request for request in stage.backstage.asked if isinstance(request, Sign))
+    (asked,) = (request for request in stage.harness.asked if isinstance(request, Sign))
     assert asked.payload == DOCUMENT
     shown = [
         page.ceremony_list.list.item(at).text() for at in range(page.ceremony_list.list.count())
@@ -125,7 +125,7 @@ def assert_not_executable(table: CeremonyDriver, *ids: str) -> None:
     assert not table.page.view.act.isEnabled()
     table.page.view.act.clicked.emit()  # the flow refuses even if the button is wrongly enabled
     table.settle()
-    assert table.stage.backstage.asked_for(Sign) == 0
+    assert table.stage.harness.asked_for(Sign) == 0
 
 
 @pytest.mark.long
@@ -162,7 +162,7 @@ def test_token_expiring_with_one_of_two_approvals_requires_new_approvals(ceremon
     assert ceremony_ui.headline == "Token expired. Nothing was executed."
     assert ceremony_ui.ending.name == "void"
     assert "All approvals must be given again" in visible_text(page.outcome)
-    assert stage.backstage.asked_for(Sign) == 0
+    assert stage.harness.asked_for(Sign) == 0
     page.outcome.again.click()  # the same operation with a new token
     ceremony_ui.settle()
     assert ceremony_ui.ceremony.id != old.id
@@ -177,7 +177,7 @@ def test_lost_response_shows_outcome_unknown_and_prevents_retry(ceremony_ui):
     stage, page = ceremony_ui.stage, ceremony_ui.page
     ceremony = ceremony_ui.ask_to_sign()
     ceremony_ui.add(("both.json", stage.signed_by(ceremony, "user2", "user3")))
-    stage.backstage.troubles[Sign] = fail_after(unknown_outcome())
+    stage.harness.troubles[Sign] = fail_after(unknown_outcome())
     ceremony_ui.act()
     assert ceremony_ui.headline == "Outcome unknown: sign payment-0042.json"
     shown = visible_text(page.outcome)
@@ -186,7 +186,7 @@ def test_lost_response_shows_outcome_unknown_and_prevents_retry(ceremony_ui):
     assert "Do not request a new token for the same operation until you know" in shown
     for is_logged_in in (False, True):
         if is_logged_in:
-            stage.backstage.troubles.clear()
+            stage.harness.troubles.clear()
             stage.log_in()
             stage.controller.show_ceremonies()
         assert ceremony_ui.ending.name == "unknown"
@@ -195,7 +195,7 @@ def test_lost_response_shows_outcome_unknown_and_prevents_retry(ceremony_ui):
         page.view.act.clicked.emit()
         page.outcome.again.clicked.emit()
         ceremony_ui.settle()
-    assert stage.backstage.asked_for(Sign) == 1
+    assert stage.harness.asked_for(Sign) == 1
     assert len(stage.state.ceremonies) == 1
 
 
@@ -218,7 +218,7 @@ def assert_signed(table: CeremonyDriver) -> None:
     assert stage.name == "executed"
     arguments = ("ecdsa", "sha256", DOCUMENT, stage.receipt.forms.raw)
     assert verifies(table.ceremony.public_pem, *arguments, is_digest=False, salt_bytes=None)
-    (asked,) = (request for request in table.stage.backstage.asked if isinstance(request, Sign))
+    (asked,) = (request for request in table.stage.harness.asked if isinstance(request, Sign))
     assert asked.payload == DOCUMENT
 
 

@@ -220,8 +220,8 @@ def test_rolled_back_policy_is_refused_and_nothing_is_executed(policy_ui):
     policy_ui.context.do(lambda flow: flow.request(wanted), None, failed.append)
     policy_ui.settle()
     assert "(P7)" in str(failed[0])
-    assert policy_ui.backstage.asked_for(GenerateToken) == 0
-    assert policy_ui.backstage.asked_for(Sign) == 0
+    assert policy_ui.harness.asked_for(GenerateToken) == 0
+    assert policy_ui.harness.asked_for(Sign) == 0
     policy_ui.roster_file.write_bytes(strict)
     policy_ui.page.read()
     policy_ui.settle()

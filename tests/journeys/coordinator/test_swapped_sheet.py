@@ -29,7 +29,7 @@ def coordinator(qtbot, tmp_path) -> Iterator[SetupStage]:
     """Return a coordinator whose cluster has registered users, but no key yet."""
     (folder := tmp_path / "coordinator").mkdir()
     coordinator = SetupStage(qtbot, folder)
-    coordinator.backstage.registered()
+    coordinator.harness.registered()
     yield coordinator
     coordinator.close()
 

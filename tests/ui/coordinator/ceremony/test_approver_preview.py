@@ -80,7 +80,7 @@ def test_review_is_the_main_button_if_the_keys_last_operation_had_one(coordinato
 
 
 def test_review_is_the_main_button_after_a_reviewed_admin_operation(coordinator_ui):
-    coordinator_ui.backstage.raise_m()
+    coordinator_ui.harness.raise_m()
     page = OperationPageDriver(coordinator_ui, "admin").page
     page.create_user.username.setText("carol")
     assert "carol still has to register a key" in visible_text(page)
@@ -115,7 +115,7 @@ def test_batch_preview_marks_files_with_warnings(operation_ui, coordinator_ui):
 def test_new_user_password_is_needed_to_request_a_token_but_not_to_request_a_review(
     coordinator_ui,
 ):
-    coordinator_ui.backstage.raise_m()
+    coordinator_ui.harness.raise_m()
     page = OperationPageDriver(coordinator_ui, "admin").page
     page.choose(page.create_user)
     page.create_user.username.setText("carol")

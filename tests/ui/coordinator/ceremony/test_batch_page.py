@@ -96,7 +96,7 @@ def test_batch_tracks_approvals_and_signs_each_file_once(batch_ui, coordinator_u
     assert all(
         ceremony.stage.name == "executed" for ceremony in coordinator_ui.state.ceremonies
     )
-    assert coordinator_ui.backstage.asked_for(Sign) == 3
+    assert coordinator_ui.harness.asked_for(Sign) == 3
     assert not bar.act.isVisible()
     wanted = []
     batch_ui.page.like_asked.connect(wanted.append)
@@ -123,7 +123,7 @@ def test_token_requests_can_be_stopped_and_resumed(batch_ui, coordinator_ui):
     assert bar.again.text() == "Continue with 2 other files"
     batch_ui.press(bar.again)
     assert batch_ui.statuses == ["waiting for approvals"] * 3
-    assert coordinator_ui.backstage.asked_for(GenerateToken) == 3
+    assert coordinator_ui.harness.asked_for(GenerateToken) == 3
 
 
 def test_lost_session_stops_token_requests_and_is_reported(batch_ui, coordinator_ui):
@@ -248,7 +248,7 @@ def test_expired_batch_tokens_cannot_be_sent_to_approvers(batch_ui, coordinator_
 def test_batch_continues_one_file_at_a_time_if_second_token_is_refused(
     batch_ui, coordinator_ui
 ):
-    coordinator_ui.backstage.allow_one_key_token()
+    coordinator_ui.harness.allow_one_key_token()
     batch_ui.begin_all()
     assert batch_ui.statuses[1] == "not requested yet: the cluster allows one token at a time"
     for signed in range(len(NAMES)):
@@ -257,8 +257,8 @@ def test_batch_continues_one_file_at_a_time_if_second_token_is_refused(
         batch_ui.approve(*coordinator_ui.state.live())
         batch_ui.press(batch_ui.bar.act)
     assert batch_ui.view.headline.text() == "Signed: 3 of 3 files"
-    assert coordinator_ui.backstage.asked_for(GenerateToken) == len(NAMES) + 1
-    assert coordinator_ui.backstage.asked_for(Sign) == len(NAMES)
+    assert coordinator_ui.harness.asked_for(GenerateToken) == len(NAMES) + 1
+    assert coordinator_ui.harness.asked_for(Sign) == len(NAMES)
 
 
 def test_error_that_ends_a_batch_does_not_replace_another(coordinator_ui):

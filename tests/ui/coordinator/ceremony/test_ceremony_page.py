@@ -275,7 +275,7 @@ def test_cancelling_needs_confirmation_and_ended_ceremony_can_be_closed(at):
     assert at.ending.name == "void"
     assert at.ending.reason is VoidReason.GIVEN_UP
     assert at.page.outcome.headline.text() == "Cancelled. Nothing was executed."
-    at.stage.backstage.troubles[GenerateToken] = fail_before(hsm_refusal())
+    at.stage.harness.troubles[GenerateToken] = fail_before(hsm_refusal())
     at.press(at.page.outcome.again)
     assert "The cluster refused the request" in visible_text(at.page.trouble)
     at.page.show_ceremony(at.page.board.chosen)
@@ -286,7 +286,7 @@ def test_cancelling_needs_confirmation_and_ended_ceremony_can_be_closed(at):
 
 
 def test_retry_is_not_offered_if_operation_password_was_wiped(coordinator_ui):
-    coordinator_ui.backstage.raise_m()
+    coordinator_ui.harness.raise_m()
     coordinator_ui.log_in("admin")
     page = coordinator_ui.show(CeremonyPage(coordinator_ui.context, tuple))
     for operation, is_offered in (
@@ -313,7 +313,7 @@ def test_buttons_are_disabled_while_waiting_for_cluster(at):
     assert at.stage.reached.wait(60)
     at.stage.context.flow.abort()
     at.settle()
-    assert at.stage.backstage.asked_for(Sign) == 0
+    assert at.stage.harness.asked_for(Sign) == 0
     assert at.ending.name == "void"
     assert at.page.trouble.isVisible()
 
@@ -352,7 +352,7 @@ def test_signature_is_shown_in_each_format_and_can_be_saved(signed):
 
 def test_unverified_signature_is_not_reported_as_success(at):
     at.ready()
-    at.stage.backstage.troubles[Sign] = alter_response(
+    at.stage.harness.troubles[Sign] = alter_response(
         lambda response: Signature(response.key_reference, bytes(len(response.signature)))
     )
     at.press(at.page.view.act)

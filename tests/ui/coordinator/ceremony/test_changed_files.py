@@ -99,7 +99,7 @@ def test_form_refuses_two_different_files_with_one_name(window):
 
 
 def test_order_is_prepared_again_only_if_it_or_its_public_key_has_changed(window):
-    cluster = window.stage.backstage.cluster.state
+    cluster = window.stage.harness.cluster.state
     window.write(public_key_of(cluster, "seal-key"), "root.pub")
     text = b'kind = "root"\npublic_key = "root.pub"\nsubject = "CN=Exmaple"\ndays = 7300\n'
     window.stage.choose(window.write(text, "root.toml"))
@@ -165,7 +165,7 @@ def test_signature_after_a_new_token_verifies_against_the_corrected_file(window,
     else:
         window.stage.lose_at(ListUsers)
         window.stage.do(lambda flow: flow.survey(), ignore, ignore)
-        window.stage.backstage.troubles.clear()
+        window.stage.harness.troubles.clear()
         window.stage.log_in()
         window.stage.controller.show_ceremony(old.id)
     window.write(NEW)

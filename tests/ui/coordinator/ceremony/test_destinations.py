@@ -140,7 +140,7 @@ def test_removed_drive_needs_no_confirmation_if_it_returned_an_approval(coordina
     window.page.view.act.click()
     window.settle()
     assert not coordinator_ui.dialogs(ConfirmExecutionDialog)
-    assert coordinator_ui.backstage.asked_for(Sign) == 1
+    assert coordinator_ui.harness.asked_for(Sign) == 1
 
 
 def test_void_token_is_replaced_on_a_drive_that_returns_later(drives):
@@ -181,7 +181,7 @@ def test_placeholder_of_a_rejection_is_named_in_the_confirmation(drives):
     assert "user4.rejected.json.nextcloud may be a rejection" in visible_text(
         window.page.trouble
     )
-    assert window.stage.backstage.asked_for(Sign) == 0
+    assert window.stage.harness.asked_for(Sign) == 0
 
 
 @pytest.mark.parametrize("is_connected", [True, False])
@@ -200,7 +200,7 @@ def test_closed_session_is_noticed_while_a_token_waits(coordinator_ui):
     window.begin()
     for error in (None, lost_session()):
         if error:
-            coordinator_ui.backstage.troubles[ListKeys] = fail_before(error)
+            coordinator_ui.harness.troubles[ListKeys] = fail_before(error)
         coordinator_ui.pass_time(5)
         window.page.tick()
         window.settle()

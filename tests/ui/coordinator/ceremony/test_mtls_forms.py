@@ -19,7 +19,7 @@ pytestmark = pytest.mark.long
 @pytest.fixture
 def admin(coordinator_ui) -> OperationPageDriver:
     """Provide the page for an admin on hsm2m.medium, with MFA enabled for user2."""
-    cluster = coordinator_ui.backstage.cluster
+    cluster = coordinator_ui.harness.cluster
     accounts = dict(cluster.state.accounts)
     user = accounts["crypto-user/user2"]
     accounts["crypto-user/user2"] = replace(user, mfa_key=user.quorum_key)

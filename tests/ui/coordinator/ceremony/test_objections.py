@@ -72,7 +72,7 @@ def test_execution_needs_confirmation_if_approvers_signed_the_token_but_not_the_
         assert f"Signed only the token. Ask {name} for" in visible_text(window.page.view.seats)
     ask(window, window.page.view.act).cancel.click()
     window.settle()
-    assert coordinator_ui.backstage.asked_for(Sign) == 0
+    assert coordinator_ui.harness.asked_for(Sign) == 0
 
 
 def test_rejection_under_another_name_needs_a_reason(window, coordinator_ui):
@@ -80,7 +80,7 @@ def test_rejection_under_another_name_needs_a_reason(window, coordinator_ui):
     sheet = approved_sheet(ceremony.sheet, "user2", "user3")
     window.add(("a.sheet.json", sheet), rejected(ceremony.token, signer="user2"))
     assert not ask(window, window.page.view.act).primary.isEnabled()
-    assert coordinator_ui.backstage.asked_for(Sign) == 0
+    assert coordinator_ui.harness.asked_for(Sign) == 0
 
 
 def test_rejection_and_reason_are_in_journal_reports_and_receipt(window, coordinator_ui):
@@ -114,7 +114,7 @@ def test_flow_refuses_a_rejected_ceremony_without_a_reason(window, coordinator_u
     for acknowledged in (None, acknowledge([ceremony], " ")):
         with pytest.raises(RefusedError):
             coordinator_ui.context.flow.execute(ceremony.id, acknowledged=acknowledged)
-    assert coordinator_ui.backstage.asked_for(Sign) == 0
+    assert coordinator_ui.harness.asked_for(Sign) == 0
 
 
 def test_rejection_that_arrives_during_confirmation_stops_execution(window, coordinator_ui):
@@ -123,7 +123,7 @@ def test_rejection_that_arrives_during_confirmation_stops_execution(window, coor
     dialog = ask(window, window.page.view.act)
     window.add(rejected(token, "user2"))
     override(window, dialog)
-    assert coordinator_ui.backstage.asked_for(Sign) == 0
+    assert coordinator_ui.harness.asked_for(Sign) == 0
     assert "user2 rejected this operation" in visible_text(window.page.trouble)
 
 
@@ -136,7 +136,7 @@ def test_unread_rejection_in_the_watched_folder_stops_execution(
     window.settle()
     (tmp_path / "drive" / name).write_bytes(data)
     window.press(window.page.view.act)
-    assert coordinator_ui.backstage.asked_for(Sign) == 0
+    assert coordinator_ui.harness.asked_for(Sign) == 0
     assert (
         window.page.view.seats.cards[0].accessibleName() == f"user1 (you): Rejected. {REASON}"
     )
@@ -163,7 +163,7 @@ def test_file_rejected_while_a_batch_is_being_confirmed_needs_a_second_confirmat
     batch.add(rejected(ceremonies[1].token))
     assert batch.view.headline.text() == "Rejected by user1: 1 of 3 files"
     override(batch, dialog)
-    assert coordinator_ui.backstage.asked_for(Sign) == 2
+    assert coordinator_ui.harness.asked_for(Sign) == 2
     override(batch, ask(batch, batch.bar.act))
     assert (
         batch.statuses[1]

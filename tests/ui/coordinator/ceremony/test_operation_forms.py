@@ -28,7 +28,7 @@ pytestmark = pytest.mark.long
 @pytest.fixture
 def admin_ui(coordinator_ui) -> OperationPageDriver:
     """Provide the page for ``admin``, with quorum values of 2."""
-    coordinator_ui.backstage.raise_m()
+    coordinator_ui.harness.raise_m()
     return OperationPageDriver(coordinator_ui, "admin")
 
 
@@ -96,7 +96,7 @@ def test_key_is_generated_immediately_and_offered_for_signing(operation_ui, coor
 
 
 def test_all_key_types_are_offered_if_cluster_supports_them(coordinator_ui):
-    coordinator_ui.backstage.make_key("other-key", KeyKind.ML_DSA_44)
+    coordinator_ui.harness.make_key("other-key", KeyKind.ML_DSA_44)
     page = OperationPageDriver(coordinator_ui).page
     page.choose(page.new_key)
     assert kinds_in(page.new_key) == list(KeyKind)
@@ -192,11 +192,11 @@ def test_crypto_user_changes_own_password_without_approvals(operation_ui, coordi
 
 def test_forms_show_why_the_cluster_did_not_list_the_keys(operation_ui, coordinator_ui):
     page = operation_ui.page
-    coordinator_ui.backstage.troubles[ListKeys] = fail_before(hsm_refusal())
+    coordinator_ui.harness.troubles[ListKeys] = fail_before(hsm_refusal())
     coordinator_ui.context.do(lambda flow: flow.survey())
     coordinator_ui.settle()
     assert page.missing.text() == "The cluster did not list its keys: There is no room"
-    coordinator_ui.backstage.troubles.clear()
+    coordinator_ui.harness.troubles.clear()
     coordinator_ui.context.do(lambda flow: flow.survey())
     coordinator_ui.settle()
     assert page.missing.text() == "Choose the file to sign."

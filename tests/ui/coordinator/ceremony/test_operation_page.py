@@ -166,7 +166,7 @@ def test_form_warns_of_an_extractable_key(coordinator_ui):
         keys = (replace(key, is_extractable=True) for key in key_page.keys)
         return replace(key_page, keys=tuple(keys))
 
-    coordinator_ui.backstage.troubles[ListKeys] = alter_response(extractable)
+    coordinator_ui.harness.troubles[ListKeys] = alter_response(extractable)
     driver = OperationPageDriver(coordinator_ui)
     driver.take(b"{}")
     assert "This private key is extractable" in driver.panel
@@ -269,12 +269,12 @@ def test_supplied_public_key_of_wrong_type_is_refused(operation_ui, coordinator_
     operation_ui.ask()
     # an RSA key cannot verify an ECDSA signature
     assert operation_ui.page.trouble.isVisible()
-    assert coordinator_ui.backstage.asked_for(GenerateToken) == 0
+    assert coordinator_ui.harness.asked_for(GenerateToken) == 0
 
 
 @pytest.mark.parametrize("kind", [KeyKind.RSA_2048, KeyKind.ED25519, KeyKind.ML_DSA_44])
 def test_window_signs_with_mechanisms_of_each_key_type(coordinator_ui, kind):
-    coordinator_ui.backstage.make_key("new-key", kind)
+    coordinator_ui.harness.make_key("new-key", kind)
     operation_ui, data = OperationPageDriver(coordinator_ui), b"release 1.4.2\n"
     sign = operation_ui.page.sign
     choose_key(sign, "new-key")

@@ -203,7 +203,7 @@ def test_request_keeps_a_damaged_reply_until_that_file_is_read(coordinator_ui):
 def test_cancelled_token_blocks_a_new_one_while_it_is_valid(coordinator_ui, end):
     window = CoordinatorEnv(coordinator_ui)
     window.do(lambda flow: flow.log_out())
-    window.stage.backstage.raise_m()
+    window.stage.harness.raise_m()
     window.stage.log_in("admin")
     ceremony = window.begin(DeleteUserOperation("user3", Role.CRYPTO_USER))
     window.do(lambda flow: flow.forget(ceremony.id))

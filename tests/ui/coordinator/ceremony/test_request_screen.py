@@ -182,7 +182,7 @@ def test_approver_counts_as_ready_only_after_accepting_every_file_of_a_batch(win
 def test_new_password_is_asked_for_when_the_token_is_requested(window):
     stage = window.stage
     window.do(lambda flow: flow.log_out())
-    stage.backstage.raise_m()
+    stage.harness.raise_m()
     stage.log_in("admin")
     send(window, CreateUserOperation("erin", Role.CRYPTO_USER, Secret("placeholder")))
     window.press(window.page.request_view.act)

@@ -71,7 +71,7 @@ def test_numbered_names_are_reported_after_saving_the_signatures(window, has_old
 
 
 def choose_cms(window, valid_for):
-    public = public_key_of(window.stage.backstage.cluster.state, "release-key")
+    public = public_key_of(window.stage.harness.cluster.state, "release-key")
     end = window.stage.controller.context.clock() + valid_for
     window.choose()
     window.press(window.form.sign.options.link)

@@ -162,7 +162,7 @@ def test_stop_requires_a_reason_before_signing_even_if_the_key_needs_no_approval
     assert not window.operation.review.isVisible()
     window.press(window.operation.ask)
     window.press(logged_in_ui.dialog(ConfirmStopDialog).cancel)
-    assert logged_in_ui.backstage.asked_for(Sign) == 0
+    assert logged_in_ui.harness.asked_for(Sign) == 0
     window.press(window.operation.ask)
     dialog = logged_in_ui.dialog(ConfirmStopDialog)
     assert not dialog.primary.isEnabled()
@@ -283,7 +283,7 @@ def test_rejection_of_one_token_applies_to_the_whole_transaction(window):
     window.press(view.act)
     dialog = window.stage.dialog(ConfirmExecutionDialog)
     assert len(dialog.findChildren(MessagePanel)) == 1
-    assert window.stage.backstage.asked_for(Sign) == 0
+    assert window.stage.harness.asked_for(Sign) == 0
     dialog.reason.setText("Payee confirmed by telephone")
     window.press(dialog.primary)
     assert window.outcome.headline.text() == "Signed and verified"
@@ -295,7 +295,7 @@ def test_approved_transaction_with_a_stop_needs_a_confirmation(window):
     window.press(window.view.act)
     dialog = window.stage.dialog(ConfirmExecutionDialog)
     assert "The transaction has a stop" in visible_text(dialog)
-    assert window.stage.backstage.asked_for(Sign) == 0
+    assert window.stage.harness.asked_for(Sign) == 0
     window.press(dialog.primary)
     assert window.outcome.headline.text() == "Signed and verified"
 
@@ -314,10 +314,10 @@ def test_transaction_is_cancelled_and_requested_again_as_a_whole(window):
     window.page.tick()
     window.settle()
     assert outcome.headline.text() == "Token expired. Nothing was executed."
-    stage.backstage.troubles[GenerateToken] = fail_before(hsm_refusal())
+    stage.harness.troubles[GenerateToken] = fail_before(hsm_refusal())
     window.press(outcome.again)
     assert window.page.trouble.isVisible()
-    stage.backstage.troubles.clear()
+    stage.harness.troubles.clear()
     window.press(outcome.again)
     assert (len(stage.state.live()), window.page.ceremony_list.list.count()) == (3, 2)
 
@@ -380,7 +380,7 @@ def test_progress_of_token_requests_is_redrawn_by_a_timer(window):
             released.wait(20)
         return hsm.ask(request)
 
-    stage.backstage.troubles[GenerateToken] = hold_last
+    stage.harness.troubles[GenerateToken] = hold_last
     stage.context.state_changed.connect(
         lambda state: drawn_at_once.extend(c.id in view.facts.text() for c in state.live()[-1:])
     )

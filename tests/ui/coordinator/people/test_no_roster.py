@@ -82,7 +82,7 @@ def test_dialog_stays_until_a_roster_is_imported(stage):
 
 def test_command_warns_unless_a_roster_is_given_or_was_waived(stage):
     def create(*options):
-        meeting, cluster = stage.context.meeting, stage.backstage
+        meeting, cluster = stage.context.meeting, stage.harness
         meeting.approach(stage.a_connection())
         roster = stage.places.roster_file
         context = ExecuteContext(
@@ -106,7 +106,7 @@ def test_command_warns_unless_a_roster_is_given_or_was_waived(stage):
 
 
 def test_lost_roster_stops_only_commands_that_count_approvals_or_change_people(stage):
-    meeting, cluster = stage.context.meeting, stage.backstage
+    meeting, cluster = stage.context.meeting, stage.harness
     context = ExecuteContext(
         cluster._connect,
         meeting.journal,
@@ -153,7 +153,7 @@ def test_lost_roster_stops_only_commands_that_count_approvals_or_change_people(s
 
 
 def test_admins_quorum_is_remembered_for_a_policy_change_without_a_session(stage):
-    stage.backstage.raise_m(3)
+    stage.harness.raise_m(3)
     stage.log_in()
     stage.do(lambda flow: flow.close())
     keeper = stage.context.keeper

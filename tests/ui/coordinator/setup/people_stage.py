@@ -16,9 +16,9 @@ class PeopleStage(SetupStage):
 
     def open_people(self, size: tuple[int, int] = (1024, 600)) -> PeoplePage:
         """Set up the cluster, and connect to it without a login."""
-        self.backstage.with_key()
+        self.harness.with_key()
         controller = self.open_window(size=size, tab=0)
-        controller.connecting.connect_to(self.backstage.target.connection)
+        controller.connecting.connect_to(self.harness.target.connection)
         self.settle()
         controller.turn_to(PEOPLE)
         self._page = controller.people

@@ -113,7 +113,7 @@ def _other_stops(stage: SetupStage) -> Iterator[Scene]:
 
 def _dialogs(stage: SetupStage) -> Iterator[Scene]:
     context, controller, window = stage.context, stage.page.controller, stage.page.window()
-    flow = stage.backstage.refreshed_flow()
+    flow = stage.harness.refreshed_flow()
     yield from dialogs_opened_by(
         stage,
         lambda: StepsDialog(controller, window).open(),

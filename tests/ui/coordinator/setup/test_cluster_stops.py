@@ -127,7 +127,7 @@ def test_wrong_ca_passphrase_is_cleared_and_shows_advice(stage):
 @pytest.fixture
 def backup(stage) -> SetupStage:
     """Provide the backup stop after a restart, when the passphrase is not in memory."""
-    stage.backstage.signed()
+    stage.harness.signed()
     stage.store_plan()
     stage.open_window()
     stage.press()
@@ -239,7 +239,7 @@ def aws(computer) -> Iterator[SimulatedAws]:
     with stand_in() as server:
         (folder := computer.folder / "aws").mkdir()
         simulated = SimulatedAws(server, folder, computer.clock)
-        computer.plane, computer.backstage.state_file = (
+        computer.plane, computer.harness.state_file = (
             plane_at(server.url),
             simulated.state_file,
         )
@@ -292,7 +292,7 @@ def unknown_root(computer, aws) -> SetupStage:
 
 def test_waiting_stop_shows_the_hsm_and_ends_without_input(qtbot, tmp_path):
     stage = SetupStage(qtbot, tmp_path, hsms=0)
-    stage.plane = plane = SlowPlane(stage.backstage.state_file)
+    stage.plane = plane = SlowPlane(stage.harness.state_file)
     target = SetupTarget(AwsChoice(REGION), Local(str(tmp_path / "bin/cloudhsm-cli")))
     stage.resume(target=target, subnets=tuple(SUBNETS.values()), hsms=2)
     assert "AWS is creating the first HSM" in visible_text(stage.view)
@@ -410,7 +410,7 @@ def test_host_commands_run_only_with_the_address_that_they_show(unknown_root):
     stage.settle()
     assert "192.0.2.77 --hsm-ca-cert " in view.commands.lines[-1]
     stage.press("Run these commands")
-    assert any(entry.text("address") == "192.0.2.77" for entry in stage.backstage.entries())
+    assert any(entry.text("address") == "192.0.2.77" for entry in stage.harness.entries())
     assert stage.stop.use is stops.PasswordUse.ACTIVATION
 
 
@@ -418,7 +418,7 @@ def test_host_commands_run_only_with_the_address_that_they_show(unknown_root):
 
 
 def test_manual_setup_shows_commands_and_accepts_files(stage):
-    own_id, plane = stage.backstage.cluster_id, stage.backstage.plane
+    own_id, plane = stage.harness.cluster_id, stage.harness.plane
     certificates = plane.describe(own_id).certificates
     import_ca(stage)
     stage.resume(
@@ -468,8 +468,8 @@ def test_manual_setup_shows_commands_and_accepts_files(stage):
 
 
 def test_issuing_certificate_of_an_initialised_cluster_is_imported(stage):
-    stage.backstage.initialised()
-    issuer = stage.backstage.refreshed_flow().files.issuer_place
+    stage.harness.initialised()
+    issuer = stage.harness.refreshed_flow().files.issuer_place
     copy = issuer.rename(stage.drive / "issuer.pem")
     stage.resume(authority=AuthorityConfig("absent", "Absent"))
     stage.choose(copy)

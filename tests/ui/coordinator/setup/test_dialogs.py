@@ -58,17 +58,17 @@ def test_accepted_price_survives_saving_and_loading_settings(stage, tmp_path):
 
 
 def test_deleting_cluster_requires_typing_its_id(stage):
-    flow = stage.backstage.refreshed_flow()
+    flow = stage.harness.refreshed_flow()
     dialog = TearDownDialog(stage.context.worker, flow, flow.tear_down_plan(), None)
     dialog.open()
     for text in ("What will happen", "What will remain", "This cannot be undone."):
         assert text in visible_text(dialog)
     dialog.typed.setText("another")
     assert not dialog.primary.isEnabled()
-    dialog.typed.setText(stage.backstage.cluster_id)
+    dialog.typed.setText(stage.harness.cluster_id)
     confirm(stage, dialog)
-    assert not stage.backstage.state_file.exists()
-    assert stage.backstage.acts()[-1] == "cluster_deleted"
+    assert not stage.harness.state_file.exists()
+    assert stage.harness.acts()[-1] == "cluster_deleted"
 
 
 # --- Signing a CSR on the CA's computer ---
@@ -138,7 +138,7 @@ def test_unproven_csr_is_signed_only_after_its_key_fingerprint_is_typed(
     ca_computer.choose(signed)
     confirm(ca_computer, dialog)
     assert flow.take_signed(signed, drive / "customerCA.crt").signed
-    assert ca_computer.backstage.entries()[-1].text("key_proven_by") == "compared"
+    assert ca_computer.harness.entries()[-1].text("key_proven_by") == "compared"
 
 
 @pytest.mark.long
@@ -166,7 +166,7 @@ def test_csr_is_not_signed_if_another_issuing_certificate_is_in_the_folder(
     confirm(ca_computer, dialog)
     assert "customerCA.crt" in visible_text(dialog.trouble)
     assert (drive / "customerCA.crt").read_bytes() == b"another CA"
-    assert "csr_signed" not in ca_computer.backstage.acts()
+    assert "csr_signed" not in ca_computer.harness.acts()
     dialog.leave()
 
 

@@ -35,7 +35,7 @@ pytestmark = pytest.mark.long
 @pytest.fixture
 def visiting(stage: SetupStage) -> SetupStage:
     """Provide a set-up that has the admin's password and waits for the first person."""
-    stage.backstage.placed()
+    stage.harness.placed()
     stage.resume()
     stage.enter_password()
     assert isinstance(stage.stop, stops.VisitStop)
@@ -73,14 +73,14 @@ def test_stored_plan_reopens_paused_without_changes(stage):
     stage.store_plan()
     stage.open_window()
     assert stage.view.heading.text() == "The set-up is paused"
-    assert stage.page.progress.title.text() == f"Setting up {stage.backstage.cluster_id}"
+    assert stage.page.progress.title.text() == f"Setting up {stage.harness.cluster_id}"
     assert not stage.facts.papers
     assert not stage.page.progress.side.cost.isVisible()
     assert stage.context.settings.setup_target.startswith("embedded\n")
 
 
 def test_setup_from_earlier_version_reopens_paused_and_continues(stage):
-    stage.backstage.with_users()
+    stage.harness.with_users()
     stage.remember()
     stage.open_window()
     assert stage.stop is None
@@ -168,7 +168,7 @@ def test_closing_window_during_change_does_not_repeat_it(qtbot, visiting):
     if isinstance(restarted.stop, stops.PasswordStop):
         restarted.enter_password()
     restarted.visit()
-    assert sum(run.backstage.asked_for(CreateUser) for run in (visiting, restarted)) == 1
+    assert sum(run.harness.asked_for(CreateUser) for run in (visiting, restarted)) == 1
     restarted.close()
 
 
@@ -202,7 +202,7 @@ def test_steps_dialog_shows_evidence_and_saves_report(visiting):
     report, path = visiting.dialog(SetupReportDialog), visiting.folder / "setup.html"
     visiting.choose(path)
     visiting.click(report.save)
-    assert visiting.backstage.cluster_id in path.read_text()
+    assert visiting.harness.cluster_id in path.read_text()
     path.write_text("kept")
     visiting.choose(path)
     visiting.click(report.save)
@@ -210,18 +210,18 @@ def test_steps_dialog_shows_evidence_and_saves_report(visiting):
 
 
 def test_deleting_embedded_cluster_says_so_disconnects_and_does_not_recreate_it(stage):
-    stage.backstage.placed()
+    stage.harness.placed()
     stage.resume()
-    stage.context.connection = stage.backstage.target.connection
+    stage.context.connection = stage.harness.target.connection
     stage.context.do(lambda flow: flow.open_session())
     stage.settle()
     assert not isinstance(stage.context.state, SignedOut)
     stage.click(stage.page.progress.delete)
     dialog = stage.dialog(TearDownDialog)
-    dialog.typed.setText(stage.backstage.cluster_id)
+    dialog.typed.setText(stage.harness.cluster_id)
     stage.confirm(dialog)
     stage.poll()
-    assert not stage.backstage.state_file.exists()
+    assert not stage.harness.state_file.exists()
     assert stage.stop is None
     assert stage.page.progress.new_plan.isVisible()
     assert not stage.page.progress.delete.isVisible()
@@ -243,19 +243,19 @@ def test_cost_reminder_is_shown_on_all_tabs_until_dismissed(stage):
 
 
 def test_finish_connects_window_to_cluster(stage):
-    stage.backstage.with_key()
-    stage.backstage.rehearse()
+    stage.harness.with_key()
+    stage.harness.rehearse()
     stage.store_plan()
     controller = stage.open_window()
     stage.press("Finish")
     assert not isinstance(stage.context.state, SignedOut)
-    assert stage.context.connection == stage.backstage.target.connection
+    assert stage.context.connection == stage.harness.target.connection
     assert controller.window.tabs.currentIndex() == CEREMONY
 
 
 def test_user_lists_of_setup_and_session_stay_in_sync(visiting):
     context, controller = visiting.context, visiting.page.window().controller
-    context.connection = visiting.backstage.target.connection
+    context.connection = visiting.harness.target.connection
     context.do(lambda flow: flow.open_session())
     context.do(lambda flow: flow.log_in("admin", Role.ADMIN, password_of("admin")))
     visiting.settle()
@@ -273,8 +273,8 @@ def test_user_lists_of_setup_and_session_stay_in_sync(visiting):
 
 def test_real_cluster_shows_its_cost_and_causes_reminder(stage):
     cluster_id = "cluster-abc234defgh"
-    stage.plane = plane = stage.backstage.plane
-    described = replace(plane.describe(stage.backstage.cluster_id), cluster_id=cluster_id)
+    stage.plane = plane = stage.harness.plane
+    described = replace(plane.describe(stage.harness.cluster_id), cluster_id=cluster_id)
     plane.describe = lambda _cluster_id: described
     connection = parse_connection(f"local:tool={stage.folder / 'no-cloudhsm-cli'}")
     stage.store_plan(target=SetupTarget(AwsChoice("eu-central-1", cluster_id), connection))

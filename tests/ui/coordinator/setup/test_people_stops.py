@@ -38,7 +38,7 @@ pytestmark = pytest.mark.long
 @pytest.fixture
 def visiting(stage: SetupStage) -> SetupStage:
     """Provide a set-up that has the admin's password and waits for user2."""
-    stage.backstage.placed()
+    stage.harness.placed()
     stage.resume()
     stage.enter_password()
     return stage
@@ -47,7 +47,7 @@ def visiting(stage: SetupStage) -> SetupStage:
 @pytest.fixture
 def approving(stage: SetupStage) -> SetupStage:
     """Provide a set-up that waits for approvals of the test signature."""
-    stage.backstage.with_key()
+    stage.harness.with_key()
     stage.resume()
     stage.enter_password()
     return stage
@@ -68,7 +68,7 @@ def choose_from_menu(stage: SetupStage, label: str, entry: str) -> None:
 
 
 def test_setup_runs_from_activation_to_finish_by_keyboard(stage):
-    stage.backstage.placed()
+    stage.harness.placed()
     stage.resume()
     window, problems = stage.page.window(), []
 
@@ -90,7 +90,7 @@ def test_setup_runs_from_activation_to_finish_by_keyboard(stage):
     stage.approve("user2", "user3")
     assert stage.view.heading.text() == "Set-up is complete"
     press_enter()
-    assert stage.context.connection == stage.backstage.target.connection
+    assert stage.context.connection == stage.harness.target.connection
     assert problems == []
 
 
@@ -114,11 +114,11 @@ def test_visit_explains_password_and_requires_valid_repetition(visiting):
     progress.primary.click()
     assert (first.text(), again.text()) == ("", "")
     visiting.settle()
-    assert visiting.backstage.asked_for(CreateUser) == 1
+    assert visiting.harness.asked_for(CreateUser) == 1
 
 
 def test_wrong_password_is_reported_and_field_keeps_focus(stage):
-    stage.backstage.with_users()
+    stage.harness.with_users()
     stage.resume()
     stage.type_password("not the password")
     stage.press()
@@ -179,7 +179,7 @@ def test_key_is_registered_only_after_its_words_are_shown(visiting):
     assert visiting.stop.key_fingerprint.hex(" ", 2) in visible_text(visiting.view)
     assert "openssl pkey" in visible_text(visiting.view)
     assert not visiting.page.progress.trouble.isVisible()
-    assert visiting.backstage.asked_for(RegisterQuorumKey) == 0
+    assert visiting.harness.asked_for(RegisterQuorumKey) == 0
     visiting.press("Register key")
     assert visiting.page.progress.side.heading.text() == "1 of 3 keys registered"
 
@@ -192,7 +192,7 @@ def test_another_persons_key_can_only_be_refused(visiting):
     assert "belongs to crypto-user/user2" in visible_text(visiting.view)
     visiting.press("Request a new token")
     assert visiting.stop.key_fingerprint is None
-    assert visiting.backstage.asked_for(RegisterQuorumKey) == 1
+    assert visiting.harness.asked_for(RegisterQuorumKey) == 1
 
 
 def test_second_key_replaces_the_comparison_with_a_stop(visiting):
@@ -203,7 +203,7 @@ def test_second_key_replaces_the_comparison_with_a_stop(visiting):
     assert "Different keys signed this registration" in visible_text(visiting.view)
     visiting.press("Request a new token")
     assert visiting.stop.warning is None
-    assert visiting.backstage.asked_for(RegisterQuorumKey) == 0
+    assert visiting.harness.asked_for(RegisterQuorumKey) == 0
 
 
 @pytest.mark.parametrize("answer", ["user2 has the same words", "Register user2 again"])
@@ -298,13 +298,13 @@ def test_choosing_another_person_discards_typed_password(visiting):
 
 def test_unknown_outcome_stops_and_change_is_not_repeated(visiting):
     error = HsmOutcomeUnknownError(say("No response"), say("It timed out."), say("Check it."))
-    visiting.backstage.troubles[RegisterQuorumKey] = fail_after(error)
+    visiting.harness.troubles[RegisterQuorumKey] = fail_after(error)
     visiting.visit()
     visiting.poll()
     assert visible_text(visiting.page.progress).count("It timed out.") == 1
     visiting.press("Check the cluster and continue")
     assert visiting.stop.user.username == "user3"
-    assert visiting.backstage.asked_for(RegisterQuorumKey) == 1
+    assert visiting.harness.asked_for(RegisterQuorumKey) == 1
 
 
 def test_admin_quorum_is_raised_once_enough_admins_approve(stage):
@@ -312,7 +312,7 @@ def test_admin_quorum_is_raised_once_enough_admins_approve(stage):
     config = replace(
         CLUSTER_CONFIG, users=(*admins, *CLUSTER_CONFIG.users), admin_quorum=2, declined=""
     )
-    stage.backstage.registered(config, ("admin", "officer1", *USERS))
+    stage.harness.registered(config, ("admin", "officer1", *USERS))
     stage.resume(config)
     stage.enter_password()
     stage.approve("admin", role="admin")
@@ -362,8 +362,8 @@ def test_second_window_keeps_the_open_token_and_its_approval(approving, qtbot):
 
 
 def test_user_with_mfa_is_advised_to_remove_it(stage):
-    stage.backstage.with_key()
-    session = stage.backstage.flow().at_tool.ceremonies()
+    stage.harness.with_key()
+    session = stage.harness.flow().at_tool.ceremonies()
     session.open_session()
     session.log_in("user1", Role.CRYPTO_USER, password_of("user1"))
     enable_mfa(session, "user1")

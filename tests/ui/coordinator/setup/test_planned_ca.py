@@ -33,7 +33,7 @@ def external(stage) -> AuthorityConfig:
 
 
 def test_switch_to_an_external_ca_stops_the_initialisation(stage):
-    stage.backstage.signed()
+    stage.harness.signed()
     stage.resume(authority=external(stage))
     assert "not the plan's CA" in visible_text(stage.view)
     assert not stage.facts.is_initialised
@@ -41,9 +41,9 @@ def test_switch_to_an_external_ca_stops_the_initialisation(stage):
 
 @pytest.mark.parametrize("key", ["owner", "stranger"])
 def test_cluster_initialised_elsewhere_uses_the_plans_certificate_if_it_matches(stage, key):
-    (cluster,) = stage.backstage.plane.clusters()
+    (cluster,) = stage.harness.plane.clusters()
     signed = owned.signed(cluster.certificates[CertificateRole.CSR])
-    stage.backstage.plane.initialise(cluster.cluster_id, signed, owned.issuer())
+    stage.harness.plane.initialise(cluster.cluster_id, signed, owned.issuer())
     external(stage).certificate.write_bytes(owned.issuer(key=key))
     stage.resume(authority=external(stage))
     assert isinstance(stage.stop, stops.PasswordStop if key == "owner" else stops.IssuerStop)
@@ -62,7 +62,7 @@ def test_changed_common_name_is_shown_before_the_initialisation(stage):
 
 
 def rehearse(stage) -> None:
-    flow = stage.backstage.refreshed_flow()
+    flow = stage.harness.refreshed_flow()
     flow.make_authority("ours", secret(), Protection.KEYRING, Subject("Our authority"))
 
 
