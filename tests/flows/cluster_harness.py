@@ -76,7 +76,7 @@ class FaultyHsm:
 
     def ask(self, request):
         self._tool_host.asked.append(request)
-        fault = self._tool_host.troubles.get(type(request))
+        fault = self._tool_host.faults.get(type(request))
         return fault(self._hsm, request) if fault else self._hsm.ask(request)
 
     def close(self) -> None:
@@ -139,7 +139,7 @@ class CoordinatorHarness(Journalled):
         self.clock = Clock()
         self.journal = FailingJournal(folder / "journal.jsonl", self.clock)
         self.keeper = MemoryKeeper(a_roster())
-        self.troubles: dict[type, InjectedFault] = {}
+        self.faults: dict[type, InjectedFault] = {}
         self.asked: list[requests.Request[object]] = []
         self.sessions: list[FaultyHsm] = []
         self.flow = self.new_flow()

@@ -276,7 +276,7 @@ def test_no_token_file_is_written_if_the_cluster_allows_only_one_token(terminal)
 
 
 def test_error_is_raised_if_the_hsm_refuses_the_first_signature(terminal):
-    terminal.desk.troubles[Sign] = fail_before(hsm_refusal())
+    terminal.desk.faults[Sign] = fail_before(hsm_refusal())
     with pytest.raises(HsmRefusedError):
         terminal.sign(meanwhile=[terminal.approve()])
     assert terminal.desk.asked_for(Sign) == 1
@@ -292,7 +292,7 @@ def test_error_is_raised_if_the_hsm_refuses_the_first_signature(terminal):
     ],
 )
 def test_failure_after_the_first_signature_writes_no_file(terminal, fault, code):
-    terminal.desk.troubles[Sign] = on_request(2, fault)
+    terminal.desk.faults[Sign] = on_request(2, fault)
     ended = terminal.sign(meanwhile=[terminal.approve()])
     assert (ended.code, terminal.desk.asked_for(Sign), terminal.waits) == (code, 2, 2)
     assert ended.out.startswith("Only 1 of 3 signatures were received")

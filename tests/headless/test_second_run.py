@@ -140,7 +140,7 @@ def test_folder_of_tokens_needs_no_new_name(folders):
 
 
 def test_another_attempt_is_not_mentioned_after_an_unknown_outcome(terminal):
-    terminal.desk.troubles[Sign] = fail_after(unknown_outcome())
+    terminal.desk.faults[Sign] = fail_after(unknown_outcome())
     ended = terminal.sign(meanwhile=[both(terminal)])
     assert (ended.code, NEW_NAME in ended.err) == (UNKNOWN, False)
 

@@ -250,7 +250,7 @@ def test_setup_stops_before_initialisation_if_a_root_fingerprint_is_wrong_or_mis
 
 
 def test_step_with_unknown_outcome_is_checked_and_not_repeated(site):
-    site.troubles[Activate] = fail_after(unknown_outcome())
+    site.faults[Activate] = fail_after(unknown_outcome())
     ended = site.run("--wait", 0)
     assert ended.code == UNKNOWN
     assert "FAILED Activate the cluster" in ended.out
@@ -378,12 +378,12 @@ def test_no_token_is_requested_if_the_signing_key_cannot_be_unlocked(tmp_path):
     assert "registration_asked" not in site.acts()
     assert not site.registrations.exists()
 
-    site.troubles[RegisterQuorumKey] = fail_before(refusal("InvalidQuorumSignature"))
+    site.faults[RegisterQuorumKey] = fail_before(refusal("InvalidQuorumSignature"))
     ended = site.run()
     assert ended.code == CLUSTER, ended.err
     assert names(site) == []  # no token, signed file or public key
     assert ended.err.count("Removed; its token is no longer valid") == 3
-    site.troubles[RegisterQuorumKey] = fail_before(unknown_outcome())
+    site.faults[RegisterQuorumKey] = fail_before(unknown_outcome())
     removed = site.acts().count("dead_file_removed")
     assert site.run().code == UNKNOWN  # files are kept if the outcome is unknown
     assert (len(names(site)), site.acts().count("dead_file_removed")) == (3, removed)
@@ -586,7 +586,7 @@ def test_missing_embedded_cluster_is_created_only_if_the_plan_states_its_hsms(si
 
 
 def test_json_result_contains_the_error_after_a_failure(site):
-    site.troubles[Activate] = fail_after(unknown_outcome())
+    site.faults[Activate] = fail_after(unknown_outcome())
     report = site.run("--json").json
     assert (report["exit_code"], report["error"]["title"]) == (
         UNKNOWN,
@@ -605,9 +605,9 @@ def test_json_result_contains_the_error_of_a_stopped_step(site):
 def test_prompts_ask_one_person_at_a_time_and_repeat_a_wrong_password(site):
     site.give_keys(*USERS)
     site.write_plan()
-    site.troubles[CreateUser] = fail_before(refusal("InvalidQuorumSignature"))
+    site.faults[CreateUser] = fail_before(refusal("InvalidQuorumSignature"))
     assert site.run().code == CLUSTER
-    site.troubles.clear()
+    site.faults.clear()
     asked: list[tuple[str, int]] = []
 
     def typed(question: str) -> str:
@@ -644,9 +644,9 @@ def move_to_new_aws_cluster(site, folder):
 
 
 def test_no_user_is_created_if_the_host_still_reaches_an_earlier_cluster(site, tmp_path):
-    site.troubles[CreateUser] = fail_before(refusal("InvalidQuorumSignature"))
+    site.faults[CreateUser] = fail_before(refusal("InvalidQuorumSignature"))
     assert site.run().code == CLUSTER
-    site.troubles.clear()
+    site.faults.clear()
     site.asked.clear()
     site.places = AppFolders.under(tmp_path / "second")
     move_to_new_aws_cluster(site, tmp_path / "host")

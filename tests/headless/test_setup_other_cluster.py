@@ -57,7 +57,7 @@ class TwoClusters(InProcessSite):
 
     def reach(self, cluster_id: str, serials: str) -> None:
         self.state = self.folder / cluster_id
-        self.troubles[DescribeHsms] = alter_response(
+        self.faults[DescribeHsms] = alter_response(
             lambda hsms: tuple(replace(hsms[0], serial_number=it) for it in serials)
         )
 

@@ -56,7 +56,7 @@ class ChangingSite(InProcessSite):
         self.replace_hsms(serials)
 
     def replace_hsms(self, serials: str) -> None:
-        self.troubles[DescribeHsms] = alter_response(
+        self.faults[DescribeHsms] = alter_response(
             lambda hsms: tuple(replace(hsms[0], serial_number=it) for it in serials)
         )
 

@@ -166,7 +166,7 @@ def test_past_operation_shows_the_doubt_until_it_ends(tmp_path, is_unknown):
     hide_an_hsm(site)
     if is_unknown:
         lost = HsmOutcomeUnknownError(say("Lost"), say("No response."), say("Check."))
-        site.troubles[ChangePassword] = fail_after(lost)
+        site.faults[ChangePassword] = fail_after(lost)
     assert doubts_after(site, password("user3")) == 1
     assert str(last_operation(site).words()).count("change the password again") == 1
     flow_of(site).missed_hsms.record_gone("deleted at AWS")
@@ -225,7 +225,7 @@ def test_unsent_change_in_the_setup_neither_adds_nor_ends_a_doubt(tmp_path):
 def test_setup_keeps_the_doubt_if_it_is_interrupted_after_sending(tmp_path):
     site = finished(tmp_path)
     hide_an_hsm(site)
-    site.troubles[CreateUser] = fail_after(KeyboardInterrupt())
+    site.faults[CreateUser] = fail_after(KeyboardInterrupt())
     with pytest.raises(KeyboardInterrupt):
         create_in_setup(site)
     assert len(flow_of(site).missed_hsms.warnings()) == 1
@@ -251,7 +251,7 @@ def test_setup_withdraws_the_doubt_if_it_is_interrupted_before_sending(tmp_path)
     site = finished(tmp_path)
     hide_an_hsm(site)
     flow = flow_of(site)
-    site.troubles[LogIn] = fail_after(KeyboardInterrupt())
+    site.faults[LogIn] = fail_after(KeyboardInterrupt())
     with pytest.raises(KeyboardInterrupt):
         create_in_setup(site)
     assert b'"act":"hsm_missed"' in site.places.journal_file.read_bytes()

@@ -364,7 +364,7 @@ def test_typo_in_a_plan_that_never_ran_is_corrected_without_a_question(open_wind
     site.write()
     store_plan(site)
     unreachable = HsmUnreachableError(say("No connection"), say("Timeout."), say("Try again."))
-    site.troubles[DescribeHsms] = fail_before(unreachable)
+    site.faults[DescribeHsms] = fail_before(unreachable)
     user = open_window(site)
     user.turn_to(SETUP)
     user.click("Change cluster ID")

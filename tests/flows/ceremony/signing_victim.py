@@ -33,7 +33,7 @@ def sign(folder, acknowledge):
         acknowledge(ANSWERED)
         return given
 
-    DESK.troubles[Sign] = answer
+    DESK.faults[Sign] = answer
     stage = DESK.flow.execute(IDENT).ceremonies[-1].stage
     acknowledge(TOLD)
     save(stage.receipt.forms, OutputForm.RAW, out, DESK.journal, IDENT)

@@ -151,18 +151,18 @@ def test_deleted_or_changed_file_does_not_stop_batch(harness):
 
 
 def test_cluster_refusal_does_not_stop_batch(harness):
-    harness.coordinator.troubles[GenerateToken] = fail_before(hsm_refusal())
+    harness.coordinator.faults[GenerateToken] = fail_before(hsm_refusal())
     assert harness.ask() is None
     assert harness.statuses() == ["There is no room."] * 4
-    del harness.coordinator.troubles[GenerateToken]
+    del harness.coordinator.faults[GenerateToken]
     harness.batch = harness.batch.again(harness.summary.undone[:3])
     assert harness.ask() is None
     assert harness.statuses() == ["waiting for approvals"] * 3 + ["There is no room."]
     harness.approve("user2", "user3")
-    harness.coordinator.troubles[Sign] = fail_before(hsm_refusal())
+    harness.coordinator.faults[Sign] = fail_before(hsm_refusal())
     assert harness.execute() is None
     assert harness.statuses() == ["There is no room."] * 4
-    del harness.coordinator.troubles[Sign]
+    del harness.coordinator.faults[Sign]
     assert harness.execute() is None
     assert harness.statuses() == [f"signed; {TOKEN_ONLY}"] * 3 + ["There is no room."]
 
@@ -170,17 +170,17 @@ def test_cluster_refusal_does_not_stop_batch(harness):
 def test_lost_session_halts_batch_and_nothing_is_signed_twice(harness):
     harness.ask()
     harness.approve("user2", "user3")
-    harness.coordinator.troubles[Sign] = fail_before(unknown_outcome())
+    harness.coordinator.faults[Sign] = fail_before(unknown_outcome())
     assert harness.execute() is harness.flow.state.why
     assert harness.coordinator.asked_for(Sign) == 1
     assert harness.summary.undone == (1, 2, 3)
-    harness.coordinator.troubles.clear()
+    harness.coordinator.faults.clear()
     harness.coordinator.log_in()
     harness.batch = harness.batch.again(harness.summary.undone)
-    harness.coordinator.troubles[GenerateToken] = fail_before(lost_session())
+    harness.coordinator.faults[GenerateToken] = fail_before(lost_session())
     assert isinstance(harness.ask(), HsmSessionLostError)
     assert harness.batch.next == 1
-    harness.coordinator.troubles.clear()
+    harness.coordinator.faults.clear()
     harness.coordinator.log_in()
     assert harness.ask() is None
     harness.approve("user2", "user3")
@@ -252,7 +252,7 @@ def test_read_chosen_file_returns_either_the_payload_or_the_read_error(tmp_path)
 
 def test_file_is_deferred_if_its_token_is_refused_while_an_earlier_token_is_active(harness):
     harness.batch = harness.batch.after(request_next_token(harness.flow, harness.batch))
-    harness.coordinator.troubles[GenerateToken] = fail_before(hsm_refusal())
+    harness.coordinator.faults[GenerateToken] = fail_before(hsm_refusal())
     harness.batch = harness.batch.after(request_next_token(harness.flow, harness.batch))
     assert (harness.batch.next, harness.summary.can_request) == (1, False)
     harness.approve("user2", "user3")

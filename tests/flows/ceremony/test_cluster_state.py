@@ -85,12 +85,12 @@ def test_endless_key_listing_stops_at_page_limit():
 
 def test_cluster_state_records_which_listings_the_cluster_refused(coordinator):
     for kind in (requests.ListTokens, requests.ListKeys):
-        coordinator.troubles[kind] = fail_before(refusal("Not supported"))
+        coordinator.faults[kind] = fail_before(refusal("Not supported"))
     cluster_state = coordinator.log_in().survey
     assert (cluster_state.timeouts, cluster_state.keys, cluster_state.tokens) == (None, (), ())
     gaps = [str(gap).partition(":")[0] for gap in cluster_state.unanswered]
     assert gaps == [f"The cluster did not list its {what}" for what in ("keys", "tokens")]
-    coordinator.troubles[requests.ListUsers] = fail_before(lost_session())
+    coordinator.faults[requests.ListUsers] = fail_before(lost_session())
     with pytest.raises(HsmSessionLostError):  # a lost session is not a gap
         coordinator.flow.survey()
 
@@ -330,13 +330,13 @@ def test_admin_drill_voids_its_token_even_if_the_cluster_refuses_to_delete_it(ad
     ceremony = begin_drill(admin, Drill())
     assert known_service(ceremony.token.service) == "user"
     admin.approve(ceremony, "admin", "officer1")
-    admin.troubles[requests.DeleteTokens] = fail_before(refusal("Not now"))
+    admin.faults[requests.DeleteTokens] = fail_before(refusal("Not now"))
     with pytest.raises(HsmRefusedError):
         admin.flow.finish_drill(ceremony.id)
     assert admin.stage_of(ceremony).reason is VoidReason.DRILLED
     assert set(proven(admin)) == {"admin/admin", "admin/officer1"}
     assert str(Drill().button()) == "End the drill and delete its token now"
-    admin.troubles.clear()
+    admin.faults.clear()
     admin.flow.delete_tokens()
     admin.flow.finish_drill(begin_drill(admin, Drill()).id)
     assert admin.acts()[-2:] == ["deletion_asked", "tokens_deleted"]

@@ -218,7 +218,7 @@ def test_waiting_deletion_is_refused_after_an_unshare(coordinator, log_in, is_an
     waiting = coordinator.ready(USER2)
     log_in("user1")
     if not is_answered:
-        coordinator.troubles[requests.UnshareKey] = fail_after(unknown_outcome())
+        coordinator.faults[requests.UnshareKey] = fail_after(unknown_outcome())
     coordinator.execute(coordinator.ready(UnshareKeyFrom(coordinator.key("seal-key"), "user3")))
     with pytest.raises(KeyLossError, match="seal-key"):
         admin.execute(waiting.id)

@@ -68,7 +68,7 @@ def test_hsm1_key_must_be_replaced_and_no_token_is_requested(tmp_path):
 def test_generated_key_with_another_label_is_reported(tmp_path):
     env = CoordinatorHarness(tmp_path)
     env.log_in()
-    env.troubles[GenerateKeyPair] = alter_response(
+    env.faults[GenerateKeyPair] = alter_response(
         lambda pair: replace(pair, public=replace(pair.public, label="'old'"))
     )
     stage = env.flow.run(MakeKey(CONFIG)).runs[-1].stage

@@ -138,7 +138,7 @@ def test_rejection_of_another_requesters_request_for_the_payload_is_late(coordin
 def test_rejection_after_an_unknown_outcome_is_late(coordinator, tmp_path, was_done, statuses):
     stored, journal = coordinator.create(), coordinator.journal
     ceremony = coordinator.approve(coordinator.issue(stored), "user1", "user2")
-    coordinator.troubles[Sign] = fail_after(unknown_outcome())
+    coordinator.faults[Sign] = fail_after(unknown_outcome())
     coordinator.execute(ceremony)
     if was_done is not None:
         journal.record(Act.OUTCOME_SETTLED, ceremony=ceremony.id, was_done=was_done, reason="x")

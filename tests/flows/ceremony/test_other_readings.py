@@ -57,11 +57,11 @@ def test_password_change_reports_a_removed_quorum_key_once(coordinator):
 
 def test_password_change_asks_for_a_check_if_the_session_ends_afterwards(coordinator):
     def change(hsm, request):
-        coordinator.troubles[requests.ListUsers] = fail_before(lost_session())
+        coordinator.faults[requests.ListUsers] = fail_before(lost_session())
         return hsm.ask(request)
 
     coordinator.log_in("admin")
-    coordinator.troubles[requests.ChangePassword] = change
+    coordinator.faults[requests.ChangePassword] = change
     assert "that user2 still has a quorum key" in result_of(coordinator, new_password())
 
 

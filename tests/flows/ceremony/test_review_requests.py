@@ -415,7 +415,7 @@ def test_withdrawn_request_cannot_be_issued_or_executed(custodian, stored):
 
 def test_request_is_closed_if_the_outcome_is_unknown(custodian, stored):
     ceremony = custodian.approve(custodian.issue(stored), "user1", "user2")
-    custodian.troubles[requests.Sign] = fail_after(unknown_outcome())
+    custodian.faults[requests.Sign] = fail_after(unknown_outcome())
     assert isinstance(custodian.execute(ceremony), OutcomeUnknown)
     custodian.flow = custodian.new_flow()
     custodian.log_in()
@@ -427,7 +427,7 @@ def test_request_is_closed_if_the_outcome_is_unknown(custodian, stored):
 @pytest.mark.parametrize("error", [hsm_refusal, lost_session])
 def test_request_stays_open_if_nothing_was_executed(custodian, stored, error):
     ceremony = custodian.approve(custodian.issue(stored), "user1", "user2")
-    custodian.troubles[requests.Sign] = fail_before(error())
+    custodian.faults[requests.Sign] = fail_before(error())
     with pytest.raises((HsmRefusedError, HsmSessionLostError)):
         custodian.execute(ceremony)
     assert custodian.store.payload(custodian.reviews.require_open(stored)).data == DOCUMENT

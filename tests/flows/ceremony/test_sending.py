@@ -53,7 +53,7 @@ def delete(coordinator, name):
 )
 def test_each_entry_of_an_execution_has_the_operation_id(coordinator, fault, event):
     ceremony = coordinator.ready()
-    coordinator.troubles[Sign] = fault
+    coordinator.faults[Sign] = fault
     with suppress(HsmRefusedError):
         coordinator.execute(ceremony)
     assert execution_ids(coordinator) == [
@@ -81,26 +81,26 @@ def test_refusal_names_the_deleted_approver_and_a_new_token_succeeds(coordinator
 def test_deleted_approver_is_named_if_the_refusal_used_up_the_token(coordinator):
     ceremony = coordinator.ready()
     delete(coordinator, "user2")
-    coordinator.troubles[ListTokens] = alter_response(lambda _tokens: ())
+    coordinator.faults[ListTokens] = alter_response(lambda _tokens: ())
     assert str(coordinator.execute(ceremony).words).startswith(DELETED)
 
 
 def test_deleted_approver_is_named_if_an_executor_refuses_first(coordinator):
     ceremony = coordinator.ready()
     delete(coordinator, "user2")
-    coordinator.troubles[Sign] = fail_before(executor_refusal("E5", say("Too few approvals.")))
+    coordinator.faults[Sign] = fail_before(executor_refusal("E5", say("Too few approvals.")))
     with pytest.raises(HsmRefusedError, match=DELETED):
         coordinator.execute(ceremony)
 
 
 def test_refusal_is_unchanged_if_the_users_cannot_be_listed(coordinator):
     def sign_and_fail_later(hsm, request):
-        coordinator.troubles[ListUsers] = fail_before(lost_session())
+        coordinator.faults[ListUsers] = fail_before(lost_session())
         return hsm.ask(request)
 
     ceremony = coordinator.ready()
     delete(coordinator, "user2")
-    coordinator.troubles[Sign] = sign_and_fail_later
+    coordinator.faults[Sign] = sign_and_fail_later
     with pytest.raises(HsmRefusedError) as refusal:
         coordinator.execute(ceremony)
     assert "no longer a user" not in str(refusal.value)

@@ -292,7 +292,7 @@ def test_payload_changed_after_approval_is_never_sent(lenient):
 
 def test_payload_swapped_on_host_makes_result_unproven(lenient):
     lenient.add_token()
-    lenient.troubles[Sign] = lambda hsm, request: hsm.ask(replace(request, payload=OTHER))
+    lenient.faults[Sign] = lambda hsm, request: hsm.ask(replace(request, payload=OTHER))
     done = lenient.flow.execute(lenient.ceremony.id).ceremonies[-1]
     assert done.stage.name == "unproven"
     assert receipt_of(done) is None

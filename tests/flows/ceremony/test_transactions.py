@@ -118,7 +118,7 @@ def test_expiry_of_the_first_token_voids_the_later_tokens(harness):
         harness.coordinator.pass_time(100)
         return hsm.ask(request)
 
-    harness.coordinator.troubles[GenerateToken] = slowly
+    harness.coordinator.faults[GenerateToken] = slowly
     harness.ask()
     harness.coordinator.pass_time(301)
     assert harness.summary.live[2].deadline.at > harness.coordinator.clock()
@@ -131,7 +131,7 @@ def test_no_more_tokens_are_requested_once_the_first_token_has_expired(harness):
         harness.coordinator.pass_time(601)
         return hsm.ask(request)
 
-    harness.coordinator.troubles[GenerateToken] = on_request(2, too_slowly)
+    harness.coordinator.faults[GenerateToken] = on_request(2, too_slowly)
     assert "became invalid before all of them had been requested" in str(harness.ask())
     assert (harness.summary.live, harness.coordinator.asked_for(GenerateToken)) == ((), 2)
 
@@ -165,7 +165,7 @@ def test_first_token_is_voided_if_the_cluster_refuses_a_second(harness):
 def test_transaction_halts_and_saves_nothing_if_the_second_signature_fails(
     harness, fault, error, live
 ):
-    harness.coordinator.troubles[Sign] = on_request(2, fault)
+    harness.coordinator.faults[Sign] = on_request(2, fault)
     harness.ask()
     harness.approve("user2", "user3")
     assert isinstance(harness.execute(), error)

@@ -73,7 +73,7 @@ class Harness(CoordinatorHarness):
     def go_to(self, way: Local, letter: str):
         self.flow.close()
         self.meeting.approach(way)
-        self.troubles[DescribeHsms] = as_cluster(letter)
+        self.faults[DescribeHsms] = as_cluster(letter)
         return self.log_in()
 
     def trust(self, *names: str) -> None:
@@ -133,7 +133,7 @@ def test_nothing_is_sent_if_cluster_changes_during_session(coordinator, when):
     coordinator.trust("user1", "user2")
     ceremony = coordinator.ready() if when == "before the execution" else None
     operation = coordinator.a_signing()
-    coordinator.troubles[DescribeHsms] = as_cluster("B")
+    coordinator.faults[DescribeHsms] = as_cluster("B")
     sent = coordinator.asked_for(GenerateToken)
     with pytest.raises(OtherClusterError):
         coordinator.flow.execute(ceremony.id) if ceremony else coordinator.flow.request(
@@ -150,7 +150,7 @@ def test_changed_public_key_is_refused_until_trusted_again(coordinator):
     operation = ceremony.operation
     other = coordinator.a_signing(label="free-key")
     other_pem = public_key(coordinator.flow.ask, other, coordinator.state.survey)
-    coordinator.troubles[ExportPublicKey] = alter_response(lambda _pem: other_pem)
+    coordinator.faults[ExportPublicKey] = alter_response(lambda _pem: other_pem)
     with pytest.raises(ChangedKeyError, match="public key has changed"):
         coordinator.flow.request(operation)
     coordinator.meeting.trust_anew(operation.key.short)

@@ -42,7 +42,7 @@ class Team(Harness):
         self.meeting.approach(way)
         if are_new:
             self.meeting.expect_new_hsms()
-        self.troubles[DescribeHsms] = alter_response(
+        self.faults[DescribeHsms] = alter_response(
             lambda hsms: tuple(replace(hsms[0], serial_number=it) for it in serials)
         )
         return self.log_in(name)
@@ -50,7 +50,7 @@ class Team(Harness):
     def become_twin(self) -> None:
         """Give the cluster another public key, but the same users, labels and references."""
         other = public_key_of(self.cluster.state, "free-key").replace(b"\n", b"\r\n")
-        self.troubles[ExportPublicKey] = alter_response(lambda _pem: other)
+        self.faults[ExportPublicKey] = alter_response(lambda _pem: other)
 
     def drop_user(self, name: str) -> None:
         accounts = dict(self.cluster.state.accounts)

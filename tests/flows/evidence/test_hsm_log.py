@@ -527,7 +527,7 @@ def test_token_deletion_is_matched_in_audit_log(logged_coordinator):
 )
 def test_unsuccessful_execution_is_looked_up_in_audit_log(logged_coordinator, fault, row):
     logged_coordinator.perform(lambda: logged_coordinator.log_in("admin"))
-    logged_coordinator.troubles[CreateUserRequest] = fault
+    logged_coordinator.faults[CreateUserRequest] = fault
     operation = CreateUserOperation("user9", Role.CRYPTO_USER, password_of("user9"))
     with suppress(HsmRefusedError):
         logged_coordinator.perform(lambda: logged_coordinator.flow.run(operation))

@@ -105,7 +105,7 @@ def test_dry_run_at_terminal_asks_only_for_the_owners_password(host):
 
 
 def test_all_failed_conditions_are_reported_together(host):
-    host.troubles[requests.ListQuorumValues] = alter_response(lambda _: (("user", 1),))
+    host.faults[requests.ListQuorumValues] = alter_response(lambda _: (("user", 1),))
     roster = host.write_roster("other.json", USERS[:2], Policy(needed=2), OTHER_CLUSTER)
     host.ssh_key.write_text(f"no-pty {SSH_KEY}\n")
     secrets = secrets_of(OWNER, "user1", user2="not the password")
@@ -148,7 +148,7 @@ def test_extractable_key_is_named_and_does_not_count(host):
     def extractable(page):
         return replace(page, keys=tuple(replace(k, is_extractable=True) for k in page.keys))
 
-    host.troubles[requests.ListKeys] = alter_response(extractable)
+    host.faults[requests.ListKeys] = alter_response(extractable)
     ended = host.init()
     assert_refused(host, ended, "owner owns no key")
     assert all(text in warnings(ended)[0] for text in ("release-key", "exported", "(E2)"))
@@ -293,7 +293,7 @@ def test_second_run_is_refused_while_the_first_is_locking(host):
         others.append(host.init())
         return hsm.ask(request)
 
-    host.troubles[requests.ChangePassword] = meanwhile
+    host.faults[requests.ChangePassword] = meanwhile
     assert host.init().code == DONE
     assert {(ended.code, "Another command" in ended.err) for ended in others} == {
         (REFUSED, True)

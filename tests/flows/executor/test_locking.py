@@ -62,10 +62,10 @@ def on_change_of(host, name, fault) -> None:
     def once(hsm, request):
         if request.username != name:
             return hsm.ask(request)
-        del host.troubles[requests.ChangePassword]
+        del host.faults[requests.ChangePassword]
         return fault(hsm, request)
 
-    host.troubles[requests.ChangePassword] = once
+    host.faults[requests.ChangePassword] = once
 
 
 @contextmanager
@@ -94,7 +94,7 @@ def test_init_is_resumed_after_a_failure_of_any_write(host, monkeypatch, error):
         page = hsm.ask(request)
         return replace(page, keys=tuple(replace(k, shared_with=("user1",)) for k in page.keys))
 
-    host.troubles[requests.ListKeys] = two_users
+    host.faults[requests.ListKeys] = two_users
     for number in itertools.count():
         with failing_sync(monkeypatch, number, error) as failures:
             ended = host.init()
@@ -174,7 +174,7 @@ def test_old_password_is_tried_after_a_refusal_with_unknown_wording(host):
 
     on_change_of(host, OWNER, fail_before(unknown_outcome()))
     host.init()
-    host.troubles[requests.LogIn] = reworded
+    host.faults[requests.LogIn] = reworded
     assert host.init().code == DONE
 
 
@@ -283,7 +283,7 @@ def test_no_change_is_sent_after_an_hsm_is_lost_between_two_users(host):
             hide_one_hsm(host)
         return hsm.ask(request)
 
-    host.troubles[requests.LogOut] = lose_hsm
+    host.faults[requests.LogOut] = lose_hsm
     assert host.init().code == REFUSED
     assert host.folder.config().locked == {OWNER}
     assert all(map(host.can_log_in, APPROVERS))
@@ -310,11 +310,11 @@ def test_password_is_restored_if_its_change_removes_the_quorum_key(host, first):
 
 def test_new_password_is_kept_if_the_earlier_one_cannot_be_restored(host):
     def change_once(hsm, request):
-        host.troubles[requests.ChangePassword] = fail_before(hsm_refusal())
+        host.faults[requests.ChangePassword] = fail_before(hsm_refusal())
         return hsm.ask(request)
 
     set_faults(host, FaultKind.PASSWORD_DROPS_KEY)
-    host.troubles[requests.ChangePassword] = change_once
+    host.faults[requests.ChangePassword] = change_once
     ended = host.init()
     assert (ended.code, "earlier password again" in ended.err) == (REFUSED, False)
     assert host.can_log_in(OWNER, host.folder.password("password.pending"))

@@ -77,11 +77,11 @@ def test_user_whose_login_shows_in_the_user_list_stays_unlocked(host, change):
     configure(host, registered=dict.fromkeys(USERS, True))
     session = host.connect()
     request = session.propose().approved()
-    host.troubles[requests.ListUsers] = alter_response(
+    host.faults[requests.ListUsers] = alter_response(
         lambda users: tuple(replace(u, **change) if u.username == "user3" else u for u in users)
     )
     assert "user3 has changed" in session.refusal("E2", request)
-    host.troubles.clear()
+    host.faults.clear()
     assert "not locked" in session.refusal("E2", "token", host.key())
 
 

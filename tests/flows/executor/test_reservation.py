@@ -52,11 +52,11 @@ def while_signing(host, act):
     """Call a function once, when the next signing request reaches the cluster."""
 
     def trouble(hsm, request):
-        host.troubles.clear()
+        host.faults.clear()
         act()
         return hsm.ask(request)
 
-    host.troubles[requests.Sign] = trouble
+    host.faults[requests.Sign] = trouble
 
 
 def test_receipt_fits_into_the_space_that_was_reserved_before_signing(host, session):
@@ -81,7 +81,7 @@ def test_nothing_is_signed_without_space_and_the_token_stays_usable(host, sessio
 
 @pytest.mark.parametrize("trouble", [fail_before(hsm_refusal()), fail_after(unknown_outcome())])
 def test_space_is_freed_if_the_cluster_returns_no_signature(host, session, trouble):
-    host.troubles[requests.Sign] = trouble
+    host.faults[requests.Sign] = trouble
     assert not isinstance(session.ask(session.propose().approved()), Signature)
     assert (reserves(host), host.receipts()) == ([], [])
 

@@ -102,7 +102,7 @@ def test_key_created_during_session_can_be_used_after_listing_all_keys(host, ses
 
 
 def test_list_that_the_cluster_lacks_is_refused_without_journal_entry(host):
-    host.troubles = {requests.ListTokens: fail_before(hsm_refusal())}
+    host.faults = {requests.ListTokens: fail_before(hsm_refusal())}
     session = host.connect()
     timeouts, tokens = session.ask("timeouts"), session.ask("tokens")
     assert (timeouts.kind, timeouts.code) == (FailureKind.REFUSED, Refusal.BAD_COMMAND)

@@ -198,14 +198,14 @@ def test_every_part_of_a_transaction_is_signed(host, network, count):
 
 def test_transaction_signature_without_its_leading_zero_is_padded_in_the_receipt(host):
     host.generate(KEY, KeyKind.K256)
-    host.troubles[requests.ExportPublicKey] = alter_response(lambda _pem: wallet.KEY.pem)
+    host.faults[requests.ExportPublicKey] = alter_response(lambda _pem: wallet.KEY.pem)
     files = (of_bytes("payment", wallet.ethereum_payment(nonce=n)) for n in itertools.count())
     parts = (
         transaction_operations(host.key(KEY), f, "eip155:1", wallet.KEY.pem) for f in files
     )
     signed = ((part, wallet.KEY.sign(part.payload.content)) for (part,) in parts)
     part, raw = next(pair for pair in signed if pair[1][0] == 0)
-    host.troubles[requests.Sign] = alter_response(
+    host.faults[requests.Sign] = alter_response(
         lambda answer: replace(answer, signature=raw[1:])
     )
     session = host.connect()

@@ -201,7 +201,7 @@ def test_e2_refuses_missing_roster(host, session):
 
 
 def test_e2_accepts_policy_from_before_all_hsms_were_replaced(host):
-    host.troubles[requests.DescribeHsms] = alter_response(
+    host.faults[requests.DescribeHsms] = alter_response(
         lambda hsms: (replace(hsms[0], serial_number="HSM-9"),)
     )
     session = host.connect()
@@ -239,7 +239,7 @@ def test_e3_refuses_registration_token_from_cluster_or_coordinator(host, session
     proposal, hsm = session.propose(), host.cluster.session().log_in("outsider")
     registration = hsm.ask(requests.GenerateToken(Service.REGISTRATION))
     session.refusal("E3", proposal.approved(token=registration))
-    host.troubles[requests.GenerateToken] = alter_response(lambda _token: registration)
+    host.faults[requests.GenerateToken] = alter_response(lambda _token: registration)
     failure = session.ask("token", host.key())
     assert (failure.code, "requested service" in failure.text) == ("E3", True)
 
@@ -513,7 +513,7 @@ def test_e6_accepts_any_name_and_id_if_the_executor_knows_neither(host, name):
 
 
 def test_e6_accepts_only_sheet_without_hsms_if_cluster_reports_no_serial_numbers(host):
-    host.troubles[requests.DescribeHsms] = alter_response(
+    host.faults[requests.DescribeHsms] = alter_response(
         lambda hsms: tuple(replace(hsm, serial_number=" ") for hsm in hsms)
     )
     session = host.connect()
@@ -527,7 +527,7 @@ def test_e6_accepts_only_sheet_without_hsms_if_cluster_reports_no_serial_numbers
 
 def test_token_stays_usable_after_the_cluster_refuses_to_sign(host, session):
     request = session.propose().approved()
-    host.troubles[requests.Sign] = fail_before(hsm_refusal())
+    host.faults[requests.Sign] = fail_before(hsm_refusal())
     failure = session.ask(request)
     assert (failure.kind, failure.code, failure.text) == (
         "refused",
@@ -537,7 +537,7 @@ def test_token_stays_usable_after_the_cluster_refuses_to_sign(host, session):
     begun, entry = host.entries()[-2:]
     assert (entry.act, entry.text("check")) == (Act.EXECUTION_REFUSED, "")
     assert entry.text("ceremony") == begun.text("ceremony") != ""
-    host.troubles.clear()
+    host.faults.clear()
     session.sign(request)
 
 
@@ -550,7 +550,7 @@ def test_expired_token_is_refused_by_the_cluster(host, session):
 
 def test_session_that_was_lost_before_signing_is_reported_as_lost(host, session):
     request = session.propose().approved()
-    host.troubles[requests.Sign] = fail_before(lost_session())
+    host.faults[requests.Sign] = fail_before(lost_session())
     assert session.ask(request).kind is FailureKind.LOST
     assert host.acts()[-2:] == [Act.EXECUTION_BEGUN, Act.SESSION_LOST]
 
@@ -558,7 +558,7 @@ def test_session_that_was_lost_before_signing_is_reported_as_lost(host, session)
 @pytest.mark.parametrize("fails_at", [(), (Act.EXECUTION_UNKNOWN, Act.SESSION_LOST)])
 def test_unknown_outcome_is_reported_even_if_it_cannot_be_recorded(host, session, fails_at):
     request = session.propose().approved()
-    host.troubles[requests.Sign], session.journal.fails_at = (
+    host.faults[requests.Sign], session.journal.fails_at = (
         fail_after(unknown_outcome()),
         fails_at,
     )
@@ -571,7 +571,7 @@ def test_unknown_outcome_is_reported_even_if_it_cannot_be_recorded(host, session
 
 def test_signature_that_does_not_verify_is_recorded_as_unproven(host, session):
     request = session.propose().approved()
-    host.troubles[requests.Sign] = alter_response(
+    host.faults[requests.Sign] = alter_response(
         lambda a: Signature(a.key_reference, b"\1" * 64)
     )
     assert session.sign(request) == b"\1" * 64

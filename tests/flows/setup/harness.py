@@ -151,10 +151,7 @@ def cached_step(step):
     @wraps(step)
     def run_cached(approver: "SetupHarness", *wanted: object) -> Facts:
         has_trouble = (
-            approver.troubles
-            or approver.dies_at
-            or approver.plane.before
-            or approver.plane.after
+            approver.faults or approver.dies_at or approver.plane.before or approver.plane.after
         )
         if approver.places.journal_file.exists() or has_trouble:
             return step(approver, *wanted)
@@ -195,7 +192,7 @@ class SetupHarness:
         self.places = AppFolders.under(folder / "home")
         self.state_file = folder / "the.cluster"
         self.clock, self.keyring = Clock(), MemoryKeyring()
-        self.troubles: dict[type, InjectedFault] = {}  # faults to inject, by request type
+        self.faults: dict[type, InjectedFault] = {}  # faults to inject, by request type
         self.asked: list[Request[object]] = []  # every request sent to cloudhsm-cli
         self.dies_at: tuple[str, ...] = ()  # crash before recording these events
         self._opened_clusters: list[Cluster] = []

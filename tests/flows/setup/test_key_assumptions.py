@@ -67,7 +67,7 @@ def test_report_states_only_the_attribute_if_the_cluster_ignores_destroyable(tmp
 @pytest.mark.long
 def test_generated_key_with_another_label_stops_the_setup_also_after_a_restart(env):
     env.registered()
-    env.troubles[GenerateKeyPair] = alter_response(
+    env.faults[GenerateKeyPair] = alter_response(
         lambda pair: replace(pair, private=replace(pair.private, label="'other'"))
     )
     with pytest.raises(RefusedError, match="label 'other' instead of release-key"):

@@ -121,10 +121,10 @@ def test_stops_of_an_addition_name_each_person_their_position_and_the_operation(
 def test_change_stops_after_three_attempts_without_a_result_and_can_be_abandoned(tmp_path):
     team = Team(tmp_path)
     site, error = team.setup.site, hsm_refusal()
-    site.troubles[requests.ListUsers] = fail_before(error)
+    site.faults[requests.ListUsers] = fail_before(error)
     progress = team.open(LEAVING).run()
     assert (progress.stop, progress.changes) == (stops.FailureStop(SetupStep.USERS, error), ())
-    site.troubles.clear()
+    site.faults.clear()
     team.open(PeopleChange(leaving=CRYPTO_USERS[1:]))
     stop = until(team, stops.FailureStop)
     title, _detail, hint = texts(stop.error)
@@ -145,7 +145,7 @@ def test_change_stops_after_three_attempts_without_a_result_and_can_be_abandoned
         attempts.append(request.username)
         return hsm.ask(replace(request, username=f"other{len(attempts)}"))
 
-    site.troubles[requests.CreateUser] = create_another_user
+    site.faults[requests.CreateUser] = create_another_user
     runner = team.open(PeopleChange((Newcomer(user("user4")),)))
     assert texts(until(team, stops.FailureStop).error) == (
         NOT_NOW,
@@ -158,7 +158,7 @@ def test_change_stops_after_three_attempts_without_a_result_and_can_be_abandoned
         runner.abort()
         return hsm.ask(request)
 
-    site.troubles[requests.CreateUser] = abort_first
+    site.faults[requests.CreateUser] = abort_first
     runner.retry()
     until(team, stops.FailureStop)
     assert "user4" not in team.users()

@@ -287,7 +287,7 @@ def test_registered_key_is_confirmed_and_its_proof_of_possession_is_stored(
 
 def test_registration_deadline_has_a_fallback_if_tokens_cannot_be_listed(env):
     env.cluster.set_fault(Fault(FaultKind.SEVERAL_ENTRIES))
-    env.troubles[requests.ListTokens] = fail_before(a_refusal())
+    env.faults[requests.ListTokens] = fail_before(a_refusal())
     begun = env.founding.begin_registration(login("user1"))
     assert len(set(begun.digests)) == 2
     covered = hashlib.sha256(b"".join(begun.digests)).digest()
@@ -344,10 +344,10 @@ def test_leavers_key_is_refused_under_any_user_name(env, newcomer):
 def test_failed_registration_can_be_repeated_with_the_same_key(env, error, is_replacement):
     if is_replacement:
         again(env, key="another")
-    env.troubles[requests.RegisterQuorumKey] = fail_before(error)
+    env.faults[requests.RegisterQuorumKey] = fail_before(error)
     with pytest.raises(type(error)):
         again(env)
-    env.troubles.clear()
+    env.faults.clear()
     again(env)
     assert env.member("user1").key == key_of("user1").public
 
@@ -389,14 +389,14 @@ def test_cancelled_or_expired_registration_is_not_sent(env, begun):
 @pytest.mark.parametrize("error", [a_refusal(), lost_session()])
 def test_refused_registration_leaves_roster_unchanged(env, error):
     faults = {requests.RegisterQuorumKey: fail_before(error)}
-    env.troubles |= faults
+    env.faults |= faults
     with pytest.raises(type(error)):
         again(env)
     assert env.member("user1") is None
-    env.troubles.clear()
+    env.faults.clear()
     again(env)
     kept = env.keeper.load()
-    env.troubles |= faults
+    env.faults |= faults
     with pytest.raises(type(error)):
         again(env, key="another")
     assert env.keeper.load() == kept
@@ -404,13 +404,11 @@ def test_refused_registration_leaves_roster_unchanged(env, error):
 
 
 def test_registration_with_unknown_outcome_keeps_key_in_roster(env):
-    env.troubles[requests.LogOut] = fail_before(
-        lost_session()
-    )  # a failed logout undoes nothing
+    env.faults[requests.LogOut] = fail_before(lost_session())  # a failed logout undoes nothing
     again(env, "officer1")
     assert env.users()["officer1"].quorum
     env.asked.clear()
-    env.troubles[requests.RegisterQuorumKey] = fail_after(unknown_outcome())
+    env.faults[requests.RegisterQuorumKey] = fail_after(unknown_outcome())
     with pytest.raises(HsmOutcomeUnknownError):
         again(env)
     assert env.acts()[-1] == "registration_unknown"
@@ -420,13 +418,13 @@ def test_registration_with_unknown_outcome_keeps_key_in_roster(env):
     assert env.asked_for(requests.RegisterQuorumKey) == 1
 
     # the user list cannot show whether an existing key was replaced
-    env.troubles[requests.RegisterQuorumKey] = fail_before(unknown_outcome())
+    env.faults[requests.RegisterQuorumKey] = fail_before(unknown_outcome())
     with pytest.raises(HsmOutcomeUnknownError):
         again(env, key="another")
     assert env.users()["user1"].quorum
     member = env.member("user1")
     assert (member.key, member.proven_at) == (key_of("another").public, None)
-    env.troubles.clear()
+    env.faults.clear()
     again(env, key="another")
     assert env.member("user1").proven_at == env.clock()
 
@@ -435,7 +433,7 @@ def test_registration_with_unknown_outcome_keeps_key_in_roster(env):
     "change", [{"quorum": ()}, {"coverage": "inconsistent"}, {"username": "else"}]
 )
 def test_registration_fails_if_user_list_does_not_confirm_it(env, change):
-    env.troubles[requests.ListUsers] = alter_response(
+    env.faults[requests.ListUsers] = alter_response(
         lambda users: tuple(
             replace(user, **change) if user.username == "user1" else user for user in users
         )
@@ -461,7 +459,7 @@ HIDDEN = an_entry(approval_data(service_code=5, key_handle=KEY_HANDLE, requester
     ],
 )
 def test_registration_refuses_unexpected_token_from_cluster(env, answer, message):
-    env.troubles[requests.GenerateToken] = alter_response(lambda _file: answer)
+    env.faults[requests.GenerateToken] = alter_response(lambda _file: answer)
     with pytest.raises(RefusedError, match=message):
         env.founding.begin_registration(login("user1"))
 
@@ -566,7 +564,7 @@ def test_user_quorum_change_fails_if_the_value_is_too_high_or_the_session_is_los
     for value, message in ((4, "lock out all admins"), (3, "user service is too high")):
         with pytest.raises(RefusedError, match=message):
             quorum_env.founding.begin_user_value(login("admin"), value)
-    quorum_env.troubles[requests.GenerateToken] = fail_before(lost_session())
+    quorum_env.faults[requests.GenerateToken] = fail_before(lost_session())
     for begin in (
         lambda: quorum_env.founding.begin_user_value(login("admin"), 2),
         lambda: quorum_env.founding.begin_registration(login("admin")),
@@ -637,7 +635,7 @@ def test_first_signature_is_made_immediately_if_the_key_needs_no_approvals(
 ):
     result = begin_signature(coordinator, tmp_path, "free-key", KeyKind.P384)
     assert isinstance(result, Sentence)
-    coordinator.troubles[requests.Sign] = fail_after(
+    coordinator.faults[requests.Sign] = fail_after(
         HsmSessionLostError(*[unknown_outcome().title] * 3)
     )
     with pytest.raises(HsmSessionLostError):
@@ -647,7 +645,7 @@ def test_first_signature_is_made_immediately_if_the_key_needs_no_approvals(
 def test_first_signature_raises_an_error_without_retrying_if_the_outcome_is_unknown(
     coordinator, tmp_path
 ):
-    coordinator.troubles[requests.Sign] = fail_after(unknown_outcome())
+    coordinator.faults[requests.Sign] = fail_after(unknown_outcome())
     begun = begin_signature(coordinator, tmp_path)
     begun.add([("both.json", approved(begun.ceremony.original, "user1", "user2"))])
     with pytest.raises(HsmOutcomeUnknownError):

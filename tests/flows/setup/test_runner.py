@@ -548,14 +548,14 @@ def test_pause_cancels_the_token_and_removes_its_file(run):
 
 
 def test_unknown_outcome_stops_the_run_and_is_checked_but_not_repeated(run):
-    run.site.troubles[CreateUser] = fail_after(unknown_outcome())
-    run.site.troubles[GenerateKeyPair] = fail_after(unknown_outcome())
+    run.site.faults[CreateUser] = fail_after(unknown_outcome())
+    run.site.faults[GenerateKeyPair] = fail_after(unknown_outcome())
     with pytest.raises(HsmOutcomeUnknownError):
         run.until(stops.RegistrationStop)
     with pytest.raises(RefusedError, match="no longer waiting"):
         run.runner.begin_visit(password_of("user2"))
     assert run.runner.poll().stop.is_outcome_unknown
-    del run.site.troubles[CreateUser]
+    del run.site.faults[CreateUser]
     run.runner.retry()
     assert run.until(stops.FailureStop).stop.step is SetupStep.KEY
     run.runner.retry()

@@ -77,14 +77,14 @@ def test_cluster_check_distinguishes_known_states_and_raises_other_errors(env):
         (error_messages.NO_ISSUER, ToolState.ISSUER_MISSING),
         (error_messages.OTHER_ISSUER, ToolState.OTHER_ISSUER),
     ):
-        env.troubles[requests.ListUsers] = fail_before(refusal(message))
+        env.faults[requests.ListUsers] = fail_before(refusal(message))
         look = env.founding.look()
         assert (look.stand, look.survey, look.trouble.sentence) == (state, None, message)
-    env.troubles[requests.ListUsers] = fail_before(refusal("The moon is full"))
+    env.faults[requests.ListUsers] = fail_before(refusal("The moon is full"))
     with pytest.raises(HsmRefusedError, match="moon"):
         env.founding.look()
     env.cluster.set_fault(Fault(FaultKind.HSM_MISSING, 2))
-    env.troubles.clear()
+    env.faults.clear()
     with pytest.raises(HsmUnreachableError):
         env.founding.look()
 
@@ -110,9 +110,7 @@ def test_activation_and_user_creation_are_idempotent(env):
     assert "already activated" in str(again.words)
     assert "not changed" in str(user.words)
     assert (env.asked_for(requests.Activate), env.asked_for(requests.CreateUser)) == (1, 1)
-    env.troubles[requests.LogOut] = fail_before(
-        lost_session()
-    )  # a failed logout undoes nothing
+    env.faults[requests.LogOut] = fail_before(lost_session())  # a failed logout undoes nothing
     other = create(env.founding, "user1", Role.ADMIN)
     assert not other.was_there  # the same name with another role is a different user
     written = env.journal.path.read_bytes()
@@ -174,7 +172,7 @@ def test_only_the_first_change_of_the_quorum_value_needs_no_approvals(env):
         ((("user", 2),), "now requires approvals"),
         ((), "Unknown quorum value"),
     ):
-        env.troubles[requests.ListQuorumValues] = alter_response(
+        env.faults[requests.ListQuorumValues] = alter_response(
             lambda _response, listed=values: listed
         )
         with pytest.raises(RefusedError, match=message):
@@ -208,12 +206,12 @@ def test_step_is_retried_only_if_its_request_did_not_take_effect(env, kind, even
     assert env.asked_for(kind) == 0
 
     env.journal.fails_at = ()
-    env.troubles[kind] = fail_before(lost_session())
+    env.faults[kind] = fail_before(lost_session())
     with pytest.raises(HsmSessionLostError):
         do(env.founding)
     assert env.acts()[-1] == f"{event}_refused"
 
-    env.troubles[kind] = fail_after(unknown_outcome())
+    env.faults[kind] = fail_after(unknown_outcome())
     with pytest.raises(HsmOutcomeUnknownError):
         do(env.founding)
     assert env.acts()[-2:] == [f"{event}_begun", f"{event}_unknown"]
@@ -227,7 +225,7 @@ def test_abort_ends_running_step(env):
         assert env.all_sessions_closed()
         raise lost_session()
 
-    env.troubles[requests.Activate] = abort
+    env.faults[requests.Activate] = abort
     with pytest.raises(HsmSessionLostError):
         env.founding.activate(password_of("admin"))
     env.founding.abort()

@@ -177,7 +177,7 @@ def test_lost_response_shows_outcome_unknown_and_prevents_retry(ceremony_ui):
     stage, page = ceremony_ui.stage, ceremony_ui.page
     ceremony = ceremony_ui.ask_to_sign()
     ceremony_ui.add(("both.json", stage.signed_by(ceremony, "user2", "user3")))
-    stage.harness.troubles[Sign] = fail_after(unknown_outcome())
+    stage.harness.faults[Sign] = fail_after(unknown_outcome())
     ceremony_ui.act()
     assert ceremony_ui.headline == "Outcome unknown: sign payment-0042.json"
     shown = visible_text(page.outcome)
@@ -186,7 +186,7 @@ def test_lost_response_shows_outcome_unknown_and_prevents_retry(ceremony_ui):
     assert "Do not request a new token for the same operation until you know" in shown
     for is_logged_in in (False, True):
         if is_logged_in:
-            stage.harness.troubles.clear()
+            stage.harness.faults.clear()
             stage.log_in()
             stage.controller.show_ceremonies()
         assert ceremony_ui.ending.name == "unknown"

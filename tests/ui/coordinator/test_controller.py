@@ -222,7 +222,7 @@ def test_lost_session_notice_is_shown_on_every_page_until_handled(logged_in_ui):
     assert logged_in_ui.window.cluster.accessibleName() == "no session"
     logged_in_ui.turn_to(CEREMONY)
     assert controller.ceremony.isVisible()  # the ended ceremony stays visible
-    logged_in_ui.harness.troubles.clear()
+    logged_in_ui.harness.faults.clear()
     logged_in_ui.press(controller.lost.again)
     logged_in_ui.log_in()
     assert controller.ceremony.isVisible()
@@ -234,7 +234,7 @@ def test_lost_session_notice_is_shown_on_every_page_until_handled(logged_in_ui):
     assert controller.connecting.trouble.isVisible()
     assert not controller.lost.isVisible()
     assert controller.connecting.isVisible()
-    logged_in_ui.harness.troubles.clear()
+    logged_in_ui.harness.faults.clear()
     logged_in_ui.log_in()
     logged_in_ui.request()
     lose(logged_in_ui)

@@ -30,7 +30,7 @@ def as_cluster(letter: str):
 @pytest.fixture
 def stage(recognising_ui):
     recognising_ui.a_connection = lambda: WAY
-    recognising_ui.harness.troubles[DescribeHsms] = as_cluster("A")
+    recognising_ui.harness.faults[DescribeHsms] = as_cluster("A")
     return recognising_ui
 
 
@@ -58,7 +58,7 @@ def test_chosen_cluster_name_and_colour_appear_on_pages_and_dialogs(stage):
 def test_different_cluster_is_accepted_only_after_confirmation(stage):
     stage.open_window(WAY)
     stage.do(lambda flow: flow.close())
-    stage.harness.troubles[DescribeHsms] = as_cluster("B")
+    stage.harness.faults[DescribeHsms] = as_cluster("B")
     page = stage.controller.connecting
     page.connect_to(WAY)
     stage.settle()
@@ -72,7 +72,7 @@ def test_different_cluster_is_accepted_only_after_confirmation(stage):
 def test_same_cluster_with_new_hsms_keeps_its_record(stage):
     first = stage.open_window().log_in().face
     stage.do(lambda flow: flow.close())
-    stage.harness.troubles[DescribeHsms] = as_cluster("B")
+    stage.harness.faults[DescribeHsms] = as_cluster("B")
     page = stage.controller.connecting
     page.connect_to(WAY)
     stage.settle()
@@ -122,7 +122,7 @@ def test_changed_public_key_is_trusted_only_after_confirmation(stage):
     stage.settle()
     page = stage.controller.operation
     other = public_key(stage.context.flow.ask, stage.a_signing("free-key"), stage.state.survey)
-    stage.harness.troubles[ExportPublicKey] = alter_response(lambda _pem: other)
+    stage.harness.faults[ExportPublicKey] = alter_response(lambda _pem: other)
     stage.controller.new_operation()
     page.sign.key.setCurrentIndex(0)
     page.sign.take(stage.lay(b"data", "a.json"))

@@ -134,7 +134,7 @@ def test_lost_session_has_one_message_and_one_button_until_the_login(logged_in_u
         buttons = [it for it in logged_in_ui.window.findChildren(QPushButton) if it.isVisible()]
         logins = [it for it in buttons if it.text().startswith(("Log in", "Connect"))]
         assert logins == [controller.lost.again]
-    logged_in_ui.harness.troubles.clear()
+    logged_in_ui.harness.faults.clear()
     logged_in_ui.press(controller.lost.again)
     assert isinstance(logged_in_ui.context.state, Connected)
     logged_in_ui.log_in()

@@ -275,7 +275,7 @@ def test_cancelling_needs_confirmation_and_ended_ceremony_can_be_closed(at):
     assert at.ending.name == "void"
     assert at.ending.reason is VoidReason.GIVEN_UP
     assert at.page.outcome.headline.text() == "Cancelled. Nothing was executed."
-    at.stage.harness.troubles[GenerateToken] = fail_before(hsm_refusal())
+    at.stage.harness.faults[GenerateToken] = fail_before(hsm_refusal())
     at.press(at.page.outcome.again)
     assert "The cluster refused the request" in visible_text(at.page.trouble)
     at.page.show_ceremony(at.page.board.chosen)
@@ -352,7 +352,7 @@ def test_signature_is_shown_in_each_format_and_can_be_saved(signed):
 
 def test_unverified_signature_is_not_reported_as_success(at):
     at.ready()
-    at.stage.harness.troubles[Sign] = alter_response(
+    at.stage.harness.faults[Sign] = alter_response(
         lambda response: Signature(response.key_reference, bytes(len(response.signature)))
     )
     at.press(at.page.view.act)

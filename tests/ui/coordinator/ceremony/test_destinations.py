@@ -200,7 +200,7 @@ def test_closed_session_is_noticed_while_a_token_waits(coordinator_ui):
     window.begin()
     for error in (None, lost_session()):
         if error:
-            coordinator_ui.harness.troubles[ListKeys] = fail_before(error)
+            coordinator_ui.harness.faults[ListKeys] = fail_before(error)
         coordinator_ui.pass_time(5)
         window.page.tick()
         window.settle()

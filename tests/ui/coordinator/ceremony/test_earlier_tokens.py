@@ -156,7 +156,7 @@ def test_rejection_after_an_unreviewed_token_expired_is_on_its_page(env, is_batc
 
 def test_batch_names_an_unknown_outcome(env):
     env.approve(*env.begin_all())
-    env.stage.harness.troubles[Sign] = fail_after(unknown_outcome())
+    env.stage.harness.faults[Sign] = fail_after(unknown_outcome())
     env.press(env.bar.act)
     env.stage.log_in()
     assert env.view.headline.text().endswith("outcome unknown: 1")
@@ -175,7 +175,7 @@ def test_transaction_with_an_unknown_outcome_offers_no_new_tokens(logged_in_ui):
     window = TransactionWindow(logged_in_ui)
     window.begin()
     window.approve("user2", "user3")
-    logged_in_ui.harness.troubles[Sign] = fail_after(unknown_outcome())
+    logged_in_ui.harness.faults[Sign] = fail_after(unknown_outcome())
     window.press(window.view.act)
     logged_in_ui.log_in()
     assert "Outcome unknown" in visible_text(window.outcome)

@@ -166,7 +166,7 @@ def test_form_warns_of_an_extractable_key(coordinator_ui):
         keys = (replace(key, is_extractable=True) for key in key_page.keys)
         return replace(key_page, keys=tuple(keys))
 
-    coordinator_ui.harness.troubles[ListKeys] = alter_response(extractable)
+    coordinator_ui.harness.faults[ListKeys] = alter_response(extractable)
     driver = OperationPageDriver(coordinator_ui)
     driver.take(b"{}")
     assert "This private key is extractable" in driver.panel

@@ -314,10 +314,10 @@ def test_transaction_is_cancelled_and_requested_again_as_a_whole(window):
     window.page.tick()
     window.settle()
     assert outcome.headline.text() == "Token expired. Nothing was executed."
-    stage.harness.troubles[GenerateToken] = fail_before(hsm_refusal())
+    stage.harness.faults[GenerateToken] = fail_before(hsm_refusal())
     window.press(outcome.again)
     assert window.page.trouble.isVisible()
-    stage.harness.troubles.clear()
+    stage.harness.faults.clear()
     window.press(outcome.again)
     assert (len(stage.state.live()), window.page.ceremony_list.list.count()) == (3, 2)
 
@@ -380,7 +380,7 @@ def test_progress_of_token_requests_is_redrawn_by_a_timer(window):
             released.wait(20)
         return hsm.ask(request)
 
-    stage.harness.troubles[GenerateToken] = hold_last
+    stage.harness.faults[GenerateToken] = hold_last
     stage.context.state_changed.connect(
         lambda state: drawn_at_once.extend(c.id in view.facts.text() for c in state.live()[-1:])
     )

@@ -99,7 +99,7 @@ def test_inconsistent_users_are_reported_with_repair_advice(coordinator_ui, page
         "officer1": {"role": "inconsistent", "quorum": ("inconsistent",)},
         "user3": {"is_locked": True, "quorum": ()},
     }
-    coordinator_ui.harness.troubles[ListUsers] = alter_response(
+    coordinator_ui.harness.faults[ListUsers] = alter_response(
         lambda users: tuple(
             replace(user, **torn.get(user.username, {"is_locked": False, "quorum": ()}))
             for user in users
@@ -122,14 +122,14 @@ def test_cluster_page_lists_active_tokens_or_explains_why_it_cannot(coordinator_
         LiveToken("admin", "quorum", None, None, None, "inconsistent"),
         LiveToken("user2", "key-usage", None, None, None, "unknown", "0x000000000000f00d"),
     )
-    coordinator_ui.harness.troubles[ListTokens] = alter_response(lambda _none: tokens)
+    coordinator_ui.harness.faults[ListTokens] = alter_response(lambda _none: tokens)
     coordinator_ui.log_in()
     assert rows(page.tokens.model) == [
         ["key-usage", "", "user1", "1", "2", "7:05", "consistent"],
         ["quorum", "", "admin", "1", "1", "not reported", "inconsistent"],
         ["key-usage", "0xf00d", "user2", "1", "not reported", "not reported", "not reported"],
     ]
-    coordinator_ui.harness.troubles[ListTokens] = fail_before(hsm_refusal())
+    coordinator_ui.harness.faults[ListTokens] = fail_before(hsm_refusal())
     coordinator_ui.press(page.refresh)
     assert "The cluster did not list its tokens: There is no room" in visible_text(page)
 
@@ -182,7 +182,7 @@ def test_extractable_keys_are_reported_with_advice(coordinator_ui, page):
 
     coordinator_ui.log_in()
     assert "are extractable" not in visible_text(page)
-    coordinator_ui.harness.troubles[ListKeys] = alter_response(leaky)
+    coordinator_ui.harness.faults[ListKeys] = alter_response(leaky)
     coordinator_ui.press(page.refresh)
     assert "are extractable: seal-key." in visible_text(page)
     assert "Generate new keys" in visible_text(page)
@@ -197,7 +197,7 @@ def test_key_that_was_extractable_is_not_shown_as_simply_non_extractable(coordin
         return replace(key_page, keys=tuple(keys))
 
     coordinator_ui.log_in()
-    coordinator_ui.harness.troubles[ListKeys] = alter_response(changed)
+    coordinator_ui.harness.faults[ListKeys] = alter_response(changed)
     coordinator_ui.press(page.refresh)
     assert "were extractable earlier" in visible_text(page)
     assert "now, but not always" in {row[4] for row in rows(page.keys.model)}
@@ -253,7 +253,7 @@ def test_key_pair_has_one_row_and_unmatched_halves_keep_theirs(coordinator_ui, p
         )
         return KeyPage(keys, len(keys))
 
-    coordinator_ui.harness.troubles[ListKeys] = alter_response(listed)
+    coordinator_ui.harness.faults[ListKeys] = alter_response(listed)
     coordinator_ui.log_in()
     shown = rows(page.keys.model)
     assert [row[:3] for row in shown if "pair" in row[2]] == [
@@ -269,7 +269,7 @@ def test_number_of_lockout_panels_is_limited_with_many_keys(coordinator_ui, page
         keys = [replace(key, reference=f"0x{at:x}", label=f"key {at}") for at in range(1, 41)]
         return KeyPage(tuple(keys), len(keys))
 
-    coordinator_ui.harness.troubles[ListKeys] = alter_response(many)
+    coordinator_ui.harness.faults[ListKeys] = alter_response(many)
     coordinator_ui.log_in()
     assert visible_text(page).count("Use of key") == MOST_PANELS
     assert f"And {40 - MOST_PANELS} more like these." in visible_text(page)
@@ -293,6 +293,6 @@ def test_key_list_shows_whether_a_key_can_be_deleted(coordinator_ui, page, value
         keys = (replace(key, attributes=(("destroyable", value),)) for key in key_page.keys)
         return replace(key_page, keys=tuple(keys))
 
-    coordinator_ui.harness.troubles[ListKeys] = alter_response(with_attribute)
+    coordinator_ui.harness.faults[ListKeys] = alter_response(with_attribute)
     coordinator_ui.log_in()
     assert {row[-1] for row in rows(page.keys.model)} == {expected}

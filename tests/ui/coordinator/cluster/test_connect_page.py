@@ -74,7 +74,7 @@ def test_connect_page_opens_an_embedded_cluster_only_if_it_exists(coordinator_ui
     assert page.trouble.isVisible()
     assert page.way.isVisible()
     assert isinstance(coordinator_ui.context.state, SignedOut)
-    coordinator_ui.harness.troubles.clear()
+    coordinator_ui.harness.faults.clear()
 
     path = coordinator_ui.lay(b"a cluster", "b.cluster")
     for chosen, shown in (((), "a.cluster"), ((path,), "b.cluster")):
@@ -230,7 +230,7 @@ def test_unlisted_user_name_can_be_typed(coordinator_ui, page):
 
 def test_locked_and_mfa_users_are_marked(coordinator_ui, page):
     user = User("user1", "crypto-user", True, True, (), "full")
-    coordinator_ui.harness.troubles[ListUsers] = alter_response(lambda _users: (user,))
+    coordinator_ui.harness.faults[ListUsers] = alter_response(lambda _users: (user,))
     connected(coordinator_ui, page)
     page.login.choose("user1")
     assert page.login.user.currentText() == "user1, crypto-user (locked)"
@@ -238,7 +238,7 @@ def test_locked_and_mfa_users_are_marked(coordinator_ui, page):
 
 
 def test_cluster_without_users_shows_activation_advice(coordinator_ui, page):
-    coordinator_ui.harness.troubles[ListUsers] = alter_response(lambda _users: ())
+    coordinator_ui.harness.faults[ListUsers] = alter_response(lambda _users: ())
     connected(coordinator_ui, page)
     assert "not activated" in page.headline.text()
     assert "cluster console --state" in page.words.text().replace("\u200b", "")
@@ -251,7 +251,7 @@ def test_cluster_without_users_shows_activation_advice(coordinator_ui, page):
 def test_mfa_is_selected_if_login_requires_it(coordinator_ui, page):
     messages = say("No"), say("It needs one."), say("Use it.")
     wanted = HsmRefusedError(*messages, code="mfa-needed")
-    coordinator_ui.harness.troubles[LogIn] = fail_before(wanted)
+    coordinator_ui.harness.faults[LogIn] = fail_before(wanted)
     connected(coordinator_ui, page)
     log_in(coordinator_ui, page, "word of user1")
     assert page.login.second_factor.isChecked()
@@ -264,7 +264,7 @@ def test_mfa_login_shows_words_and_sends_only_the_signed_challenge(coordinator_u
         replace(token.entries[0], digest=bytes([n]) * 32, signature=None) for n in (1, 2)
     ]
     challenge = replace(token, entries=tuple(entries))
-    troubles = coordinator_ui.harness.troubles
+    troubles = coordinator_ui.harness.faults
     troubles[LogInWithMfa] = lambda _hsm, _request: Challenge(dump(challenge))
     troubles[AnswerLogIn] = lambda _hsm, _request: UserRef("user1", "crypto-user")
     connected(coordinator_ui, page)
@@ -290,7 +290,7 @@ def test_mfa_login_shows_words_and_sends_only_the_signed_challenge(coordinator_u
 
 
 def test_mfa_challenge_remains_until_cancelled_or_answered(coordinator_ui, page):
-    coordinator_ui.harness.troubles[LogInWithMfa] = lambda _hsm, _request: Challenge(
+    coordinator_ui.harness.faults[LogInWithMfa] = lambda _hsm, _request: Challenge(
         b"a challenge"
     )
     connected(coordinator_ui, page)
@@ -322,7 +322,7 @@ def test_mfa_challenge_remains_until_cancelled_or_answered(coordinator_ui, page)
         page.save.click()
     assert path.read_bytes() == b"a challenge"
     who = UserRef("user1", "crypto-user")
-    coordinator_ui.harness.troubles[AnswerLogIn] = lambda _hsm, _request: who
+    coordinator_ui.harness.faults[AnswerLogIn] = lambda _hsm, _request: who
     coordinator_ui.choose(coordinator_ui.lay(sample("mfa-login.json"), "signed.json"))
     coordinator_ui.press(page.open)
     assert coordinator_ui.state.who == who

@@ -298,7 +298,7 @@ def test_choosing_another_person_discards_typed_password(visiting):
 
 def test_unknown_outcome_stops_and_change_is_not_repeated(visiting):
     error = HsmOutcomeUnknownError(say("No response"), say("It timed out."), say("Check it."))
-    visiting.harness.troubles[RegisterQuorumKey] = fail_after(error)
+    visiting.harness.faults[RegisterQuorumKey] = fail_after(error)
     visiting.visit()
     visiting.poll()
     assert visible_text(visiting.page.progress).count("It timed out.") == 1
