@@ -132,13 +132,13 @@ class Harness(Journalled):
         store = WatchedStore(self.keys_folder, self.keyring, self.clock)
         return ApproveFlow(store, Journal(self.journal.path, self.clock), self.clock)
 
-    def lay(self, token: Token | None = None, name: str = "request.json") -> Path:
+    def write_file(self, token: Token | None = None, name: str = "request.json") -> Path:
         path = self.drive / name
         path.write_bytes(a_file(token))
         return path
 
     def open(self, token: Token | None = None, name: str = "request.json") -> TokenOpened:
-        return self.flow.open(self.lay(token, name))
+        return self.flow.open(self.write_file(token, name))
 
     def approve(self, opened: TokenOpened, decision: Decision = USER1) -> TokenSigned:
         return self.flow.approve(opened, decision, secret(), keep_unlocked=False)

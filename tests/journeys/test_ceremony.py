@@ -38,7 +38,7 @@ def _make_key(bare: Stage) -> None:
 
 
 def test_new_approver_generates_key_and_signs_first_token(keyless_stage):
-    path = keyless_stage.lay(a_service_token(service="key-usage", requester="user9"))
+    path = keyless_stage.write_file(a_service_token(service="key-usage", requester="user9"))
     keyless_stage.open_window()
     assert keyless_stage.window.key.accessibleName() == "No key yet"
     keyless_stage.page.blank.make_key.click()
@@ -262,7 +262,7 @@ def test_discarding_a_signature_that_is_not_stored_needs_confirmation(approver, 
         if is_closing:
             QTest.keyClick(approver.window, Qt.Key.Key_Q, Qt.KeyboardModifier.ControlModifier)
         else:
-            approver.take(approver.lay(name="next.json"))
+            approver.take(approver.write_file(name="next.json"))
 
     def press_return(message_box: QMessageBox) -> None:
         expected = "The signed file has not been saved. Continue and discard the signature?"

@@ -87,7 +87,7 @@ SCALED = "APPROVER_TEST_SCALED"
 
 
 def _approve_by_keyboard(approver: Stage) -> None:
-    open_by_shortcut(approver, approver.lay())
+    open_by_shortcut(approver, approver.write_file())
     window, review = approver.window, approver.page.review
     decisions = (review.reject, review.approve, review.countdown)
     assert out_of_sight(*decisions, here(window)) == []

@@ -21,7 +21,7 @@ NAMES = ("a.json", "b.json", "c.json")
 def queued(approver: Stage) -> Stage:
     """Open three token files together and return the approver's harness."""
     paths = [
-        approver.lay(a_service_token(requester=f"user{n}"), name)
+        approver.write_file(a_service_token(requester=f"user{n}"), name)
         for n, name in enumerate(NAMES)
     ]
     approver.window.open_files(paths)
@@ -42,7 +42,7 @@ def _current_file(approver: Stage) -> str:
 def test_opening_folder_queues_all_its_tokens(approver):
     (folder := approver.drive / "tokens").mkdir()
     for name in NAMES:
-        approver.lay(a_service_token(requester=name[0]), f"tokens/{name}")
+        approver.write_file(a_service_token(requester=name[0]), f"tokens/{name}")
     (action,) = (
         candidate for candidate in acts_of(approver.window) if "&folder" in candidate.text()
     )
@@ -102,9 +102,9 @@ def test_queued_file_can_be_opened_by_mouse_or_keyboard(queued):
 
 def test_unreadable_file_is_marked_and_other_files_continue(approver):
     paths = [
-        approver.lay(b"{", "a.json"),
-        approver.lay(None, "b.json"),
-        approver.lay(a_service_token(requester="other"), "c.json"),
+        approver.write_file(b"{", "a.json"),
+        approver.write_file(None, "b.json"),
+        approver.write_file(a_service_token(requester="other"), "c.json"),
     ]
     approver.window.open_files(paths)
     approver.settle()
@@ -122,8 +122,8 @@ def test_unreadable_file_is_marked_and_other_files_continue(approver):
 
 
 def test_queue_shows_file_names_as_escaped_plain_text(approver):
-    hostile = approver.lay(b"{", "a\u202e<img src=x>&amp;.json")
-    approver.take(hostile, approver.lay(None, "b.json"))
+    hostile = approver.write_file(b"{", "a\u202e<img src=x>&amp;.json")
+    approver.take(hostile, approver.write_file(None, "b.json"))
     name = "a\\u{202e}<img src=x>&amp;.json"
     assert _shown(approver)[0] == f"{name}: Unreadable"
     label = approver.page.blank.requests.rows[-1].name

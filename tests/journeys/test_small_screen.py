@@ -82,7 +82,7 @@ def test_long_path_does_not_widen_window(approver: Stage):
     deep = approver.drive / ("d" * 200) / ("e" * 200)
     deep.mkdir(parents=True)
     path = deep / f"{'x' * 200}.json"
-    path.write_bytes(approver.lay(name=LONG_NAME).read_bytes())
+    path.write_bytes(approver.write_file(name=LONG_NAME).read_bytes())
     approver.window.open_files([path])
     approver.settle()
     approver.signs_as = "user1"

@@ -90,12 +90,12 @@ def every_payment_scene(stage: Stage, size: tuple[int, int]) -> Iterator[Scene]:
     signed = stage.approve().signed
     stage.turn_to(2)
     yield from dialogs_opened_by(stage, stage.controller.journal.show_pending.click)
-    stage.take(stage.lay(dump(a_receipt(signed.token, signed.sheet)), "receipt.json"))
+    stage.take(stage.write_file(dump(a_receipt(signed.token, signed.sheet)), "receipt.json"))
     stage.turn_to(0)
     yield "receipt", stage.window
     name = "Placeholder Maschinenbau und Anlagentechnik {} GmbH & Co. KG"
     rows = [(name.format(n), iban(n), f"{n}2500.00", "EUR", "Invoice") for n in range(1, 9)]
-    earlier = stage.lay(payments(rows), "suppliers-of-the-north-east-2026-11.xml")
+    earlier = stage.write_file(payments(rows), "suppliers-of-the-north-east-2026-11.xml")
     rows[3] = (rows[3][0], OTHER_IBAN, "9425000.00", "EUR", "Invoice")  # two findings
     stage.take(
         write_payload(stage.drive / "suppliers", "suppliers-2026-12.xml", payments(rows))
@@ -105,7 +105,9 @@ def every_payment_scene(stage: Stage, size: tuple[int, int]) -> Iterator[Scene]:
     yield from dialogs_opened_by(stage, review.content.raw.click, review.card.profile.click)
     for scene, baseline in dialogs_opened_by(stage, review.load_baseline.click):
         listed = f"Supplier;IBAN\n{rows[0][0]};{rows[0][1]}\n{name.format(20)};\n"
-        baseline.add([earlier, stage.lay(listed.encode(), "suppliers-of-the-north-east.csv")])
+        baseline.add(
+            [earlier, stage.write_file(listed.encode(), "suppliers-of-the-north-east.csv")]
+        )
         stage.settle()
         yield scene, baseline
         stage.click(baseline.primary)
@@ -344,8 +346,10 @@ def _tokens(stage: Stage) -> Iterator[Scene]:
 
 def _sitting(stage: Stage) -> Iterator[Scene]:
     names = ("first.json", LONG_NAME.replace("one", "another"), "third.json")
-    paths = [stage.lay(a_service_token(requester=f"user{n}"), x) for n, x in enumerate(names)]
-    paths.insert(0, stage.lay(b"no token", "holiday picture.json"))
+    paths = [
+        stage.write_file(a_service_token(requester=f"user{n}"), x) for n, x in enumerate(names)
+    ]
+    paths.insert(0, stage.write_file(b"no token", "holiday picture.json"))
     stage.take(*paths)
     yield "sitting: one cannot be read", stage.window
     listed = [item.path for item in stage.page.sitting.items]
@@ -423,25 +427,25 @@ def _combining(stage: Stage) -> Iterator[Scene]:
         "user1.sig": key_of("user1").sign(token.digest),
         "user2.sig": key_of("user2").sign(token.digest),
     }
-    page.add_files([stage.lay(content, name) for name, content in files.items()])
+    page.add_files([stage.write_file(content, name) for name, content in files.items()])
     stage.settle()
     stage.choose(stage.drive / f"approved-{LONG_NAME}")
     stage.click(page.save)
     stage.activate()
     yield "combine: saved", stage.window
-    stage.lay(public_pem("user2"), "user2.pub")
-    roster = stage.lay(b'{"user1": "user1.pub", "user2": "user2.pub"}', "keys.json")
+    stage.write_file(public_pem("user2"), "user2.pub")
+    roster = stage.write_file(b'{"user1": "user1.pub", "user2": "user2.pub"}', "keys.json")
     page.add_files(
-        [roster, stage.lay(a_rejection(token.digest, reason=LONG_NAME).data, "no.json")]
+        [roster, stage.write_file(a_rejection(token.digest, reason=LONG_NAME).data, "no.json")]
     )
     stage.settle()
     dialog = _open(stage, SaveRejectedDialog, page.save.click)
     yield "combine: rejected", dialog
     _close(stage, dialog)
-    page.add_files([stage.lay(a_service_token(), "another.json")])
+    page.add_files([stage.write_file(a_service_token(), "another.json")])
     stage.settle()
     yield "combine: stop", stage.window
-    page.add_files([stage.lay(a_service_token(requester="ann"), f"2-{LONG_NAME}")])
+    page.add_files([stage.write_file(a_service_token(requester="ann"), f"2-{LONG_NAME}")])
     stage.settle()
     stage.click(page.other_tokens.links[-1])
     yield "combine: switched", stage.window

@@ -159,13 +159,13 @@ def test_reopening_a_signed_token_warns_with_the_time_of_the_latest_approval(app
     own = "The approval listed as user1 was made with your own key user1."
     assert words_of(approver.open(signed.token), "T11") == own
     approver.approve(opened, replace(ACKNOWLEDGED, username="user2"))
-    again = words_of(approver.restart().open(approver.lay()), "T13")
+    again = words_of(approver.restart().open(approver.write_file()), "T13")
     assert "2026-03-14T12:01:40Z, as user2" in again
 
 
 def test_earlier_approval_is_called_yours_only_for_the_key_that_made_it(approver):
     approver.sign()
-    own, other = (approver.flow.open(approver.lay(), key) for key in ("user1", "user2"))
+    own, other = (approver.flow.open(approver.write_file(), key) for key in ("user1", "user2"))
     assert words_of(own, "T13").startswith("You already approved")
     assert words_of(other, "T13").startswith("Key user1 on this computer already approved")
     assert own.verdict is other.verdict is Verdict.DOUBT

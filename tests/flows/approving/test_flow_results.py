@@ -117,7 +117,7 @@ def test_signature_is_journalled_with_the_network_and_only_a_reply_is_stored(
     approver, is_login
 ):
     flow = ApproveFlow(approver.store, approver.journal, approver.clock, lambda: "offline")
-    opened = flow.open(approver.lay(a_login_token() if is_login else None))
+    opened = flow.open(approver.write_file(a_login_token() if is_login else None))
     signed = flow.approve(opened, DESPITE_FINDINGS, secret(), keep_unlocked=False)
     facts = approver.journal.find(Act.TOKEN_SIGNED)[0].facts
     assert (facts["network"], facts.get("has_reply")) == ("offline", None if is_login else True)
@@ -160,9 +160,9 @@ def test_practice_opens_only_its_own_tokens_and_no_keys(approver):
     flow = PracticeApproveFlow(
         approver.store, approver.journal, approver.clock, is_own=lambda it: it == own
     )
-    opened = flow.open(approver.lay(own), "user1")
+    opened = flow.open(approver.write_file(own), "user1")
     assert (opened.token, opened.key_name) == (own, "user1")
-    assert refusal(flow.open, approver.lay(name="real.json")) == (
+    assert refusal(flow.open, approver.write_file(name="real.json")) == (
         "This file is not part of the practice",
         "Practice opens only its own requests, tokens and receipts, because its key and journal"
         " are deleted on exit.",

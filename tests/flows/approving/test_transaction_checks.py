@@ -258,7 +258,7 @@ def test_signing_an_ordinary_payload_with_a_key_used_for_transactions_is_a_stop(
     if is_set_aside:
         approver.journal.set_aside()
     token = key_token()
-    path = approver.lay(token)
+    path = approver.write_file(token)
     if changes:
         path = write_token(approver.drive, token, a_sheet(token, **changes))
     assert problems(approver.restart().open(path)).get("X14") == expected

@@ -416,7 +416,7 @@ def test_key_list_sets_the_key_of_every_user_with_that_name(env):
     )
     key = key_of("user1").public
     (env.folder / "a.pem").write_bytes(key.pem())
-    members = env.keeper.review(env.lay(b'{"ann": "a.pem", "bob": "a.pem"}')).new.members
+    members = env.keeper.review(env.write_file(b'{"ann": "a.pem", "bob": "a.pem"}')).new.members
     assert [(it.ident, it.key) for it in members] == [
         *(("admin/ann", key), ("crypto-user/ann", key), ("/bob", key)),
         ("crypto-user/new", key_of("new").public),
@@ -426,7 +426,7 @@ def test_key_list_sets_the_key_of_every_user_with_that_name(env):
 def test_import_keeps_only_local_proofs_of_the_same_key(env):
     keyless = RosterUser("user3", "crypto-user", proven_at=NOW)
     env.keep(Roster((user("user1", proven_at=NOW), user("user2", proven_at=NOW), keyless)))
-    path = env.lay(Roster((user("user1"), user("user2", "new", proven_at=NOW), keyless)))
+    path = env.write_file(Roster((user("user1"), user("user2", "new", proven_at=NOW), keyless)))
     assert [it.proven_at for it in env.keeper.review(path).new.members] == [NOW, None, None]
 
 
@@ -456,7 +456,7 @@ def test_policy_is_checked_on_review_and_on_saving(env, cluster, old, new, code)
     env.keeper.cluster = cluster
     env.keep(old())
     if code:
-        assert code in refusal(env.keeper.review, env.lay(new()))
+        assert code in refusal(env.keeper.review, env.write_file(new()))
         assert code in refusal(env.keeper.save, new())
     else:
         env.keeper.save(new())
@@ -479,7 +479,7 @@ def test_saved_policy_continues_the_history_of_the_known_cluster(env):
 
 
 def reset(env, roster) -> Path:
-    path = env.lay(roster)
+    path = env.write_file(roster)
     proposed = env.keeper.review(path, resets_policy=True)
     assert env.keeper.reset_policy(proposed, IDENTS, path, "Keys lost") == roster
     return path
@@ -512,7 +512,7 @@ def test_reset_can_remove_the_history_and_needs_new_keys_to_be_confirmed(env, me
 
 
 def test_reset_refuses_the_roster_of_another_cluster(env):
-    proposed = env.keeper.review(path := env.lay(fork(OTHER)), resets_policy=True)
+    proposed = env.keeper.review(path := env.write_file(fork(OTHER)), resets_policy=True)
     env.keeper.cluster = PAYMENTS
     assert refusal(env.keeper.review, path, resets_policy=True) == FOREIGN
     assert refusal(env.keeper.reset_policy, proposed, IDENTS, path, "Keys lost") == FOREIGN
@@ -533,7 +533,7 @@ def test_reset_refuses_the_roster_of_another_cluster(env):
 def test_only_roster_belongs_to_the_cluster_of_the_last_policy(env, entries, is_refused):
     for act, cluster, rules in entries:
         env.journal.record(act, rules_number=len(rules), rules_sha256=rules, **cluster)
-    path = env.lay(fork(OTHER))
+    path = env.write_file(fork(OTHER))
     only = FileRosterKeeper(path, env.journal, is_only=True)
     if is_refused:
         assert "this cluster is cluster-abc234 (P9)" in refusal(only.load)
@@ -543,7 +543,7 @@ def test_only_roster_belongs_to_the_cluster_of_the_last_policy(env, entries, is_
 
 
 def test_import_and_export_are_recorded_with_their_files(env):
-    path, out = env.lay(version(0)), env.folder / "out.json"
+    path, out = env.write_file(version(0)), env.folder / "out.json"
     assert env.keeper.take(env.keeper.review(path), IDENTS, path) == version(0)
     (imported,) = facts_of(env, Act.ROSTER_IMPORTED)
     assert (imported["file"], imported["old_sha256"]) == (str(path), "")

@@ -125,7 +125,7 @@ def test_damaged_roster_is_reported_and_left_unchanged(coordinator, broken, mess
 
 def test_import_needs_review_and_confirmation_of_each_new_key(coordinator):
     coordinator.keep(ROSTER)
-    path = coordinator.lay(ROSTER.with_key(USER2, NEW, "Person 2"))
+    path = coordinator.write_file(ROSTER.with_key(USER2, NEW, "Person 2"))
     proposed = coordinator.keeper.review(path)
     assert proposed.to_be_named == {USER2}
     assert coordinator.another_keeper().load() == ROSTER
@@ -148,7 +148,7 @@ def test_import_ignores_the_times_of_key_possession_proofs_in_the_imported_file(
     coordinator.keep(ROSTER.proved([USER1], coordinator.clock()))
     coordinator.clock.move(days=9)
     later = proved.proved([USER1, USER2], coordinator.clock())
-    members = coordinator.keeper.review(coordinator.lay(later)).new.members
+    members = coordinator.keeper.review(coordinator.write_file(later)).new.members
     assert members[0].proven_at == coordinator.keeper.load().members[0].proven_at
     assert members[1].proven_at is None
 
@@ -157,7 +157,9 @@ def test_plain_key_list_adds_keys_and_removes_no_users(coordinator):
     coordinator.keep(ROSTER)
     (coordinator.folder / "user2.pem").write_bytes(NEW.pem())
     (coordinator.folder / "user9.pem").write_bytes(OLD.pem())
-    path = coordinator.lay(json.dumps({"user2": "user2.pem", "User9": "user9.pem"}).encode())
+    path = coordinator.write_file(
+        json.dumps({"user2": "user2.pem", "User9": "user9.pem"}).encode()
+    )
     proposed = coordinator.keeper.review(path)
     kinds = {(change.kind, change.ident) for change in proposed.items}
     assert kinds == {
@@ -181,7 +183,7 @@ def test_key_list_with_invalid_or_missing_key_is_refused(coordinator, content, e
     if content is not None:
         (coordinator.folder / "user2.pem").write_bytes(content)
     with pytest.raises(error, match=r"user2\.pem"):
-        coordinator.keeper.review(coordinator.lay(b'{"user2": "user2.pem"}'))
+        coordinator.keeper.review(coordinator.write_file(b'{"user2": "user2.pem"}'))
 
 
 def test_exported_roster_is_identical_and_never_overwrites(coordinator):

@@ -24,7 +24,7 @@ class CoordinatorEnv:
         self.keeper.load()
         self.keeper.save(roster, [member.ident for member in roster.members])
 
-    def lay(self, content: Roster | bytes, name: str = "other.json"):
+    def write_file(self, content: Roster | bytes, name: str = "other.json"):
         path = self.folder / name
         path.write_bytes(dump(content) if isinstance(content, Roster) else content)
         return path

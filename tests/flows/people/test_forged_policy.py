@@ -63,12 +63,12 @@ def in_effect(folder, kind) -> PolicyEnv:
 
 
 def imported(env, roster) -> Roster:
-    review = env.keeper.review(path := env.lay(roster))
+    review = env.keeper.review(path := env.write_file(roster))
     return env.keeper.take(review, review.to_be_named, path)
 
 
 def named_in_command(env, roster) -> Roster:
-    return read_roster(env.lay(roster), PolicyMemory(env.journal), PAYMENTS)
+    return read_roster(env.write_file(roster), PolicyMemory(env.journal), PAYMENTS)
 
 
 def edited_in_place(env, roster) -> Roster:
@@ -153,7 +153,7 @@ def test_policy_seen_under_a_new_hsm_does_not_replace_the_one_in_effect(tmp_path
     env.keeper.cluster = replace(PAYMENTS, hsms=(*PAYMENTS.hsms, "new"))
     alias = replace(PAYMENTS, name="Other", ident="", hsms=("new",))
     forged = extended(a_roster(), FREE, terms(STRICT), number=9, cluster=alias)
-    read_roster(env.lay(forged), PolicyMemory(env.journal))
+    read_roster(env.write_file(forged), PolicyMemory(env.journal))
     assert env.keeper.load().policy == STRICTER
     with pytest.raises(RefusedError, match="P8"):
         edited_in_place(env, forged)

@@ -39,7 +39,7 @@ def test_every_way_of_adding_a_key_by_hand_refuses_another_users_key(env):
     pem = env.pem_of("user3")
     with pytest.raises(RefusedError, match=f"belongs to {USER3}"):
         env.people.review_key(env.member(USER2), pem)
-    plain_list = env.lay(json.dumps({"user2": pem.name}).encode())
+    plain_list = env.write_file(json.dumps({"user2": pem.name}).encode())
     with pytest.raises(RefusedError, match=f"belongs to {USER3}"):
         env.people.review_file(env.flow.state, plain_list)
     keys = review_keys([KeyFile("a.pem", KEY, USER2)], env.flow.state, a_roster(), env.journal)
@@ -51,7 +51,7 @@ def test_every_way_of_adding_a_key_by_hand_refuses_another_users_key(env):
 
 def test_importing_a_roster_warns_only_about_a_key_that_was_held_before(env):
     def warnings(roster):
-        review = env.people.review_file(env.flow.state, env.lay(dump(roster)))
+        review = env.people.review_file(env.flow.state, env.write_file(dump(roster)))
         return [str(it) for it in review.warnings if "belongs to" in str(it)]
 
     env.keep(a_roster().proved({USER3}, env.clock()))

@@ -194,7 +194,7 @@ def test_absent_folder_is_reported_unless_the_change_is_found_nearby(env):
     message = f"{env.folder / 'drive'} is not connected, so a rejection there cannot be seen."
     findings = env.findings(("a", dump(signed(env.token, "user2"))))
     assert findings[1:] == [("M29", Verdict.DOUBT, message, None, None)]
-    env.lay(b"", "change.json")
+    env.write_file(b"", "change.json")
     assert env.check(nearby=[env.folder]).absent == ()
 
 
@@ -318,7 +318,7 @@ def test_signature_that_does_not_count_is_reported_and_dropped(tmp_path):
 def test_rejection_is_found_in_the_folder_of_earlier_approvals(env):
     file, files = rejected(env.token), [("a", dump(env.token))]
     env.changing.collect(files, [env.folder])
-    env.lay(file.data, "a.rejected.json")
+    env.write_file(file.data, "a.rejected.json")
     assert env.findings(*files)[-1] == ("M28", Verdict.DOUBT, REJECTED, None, "user1")
 
 
@@ -337,7 +337,7 @@ def test_request_is_refused_without_a_requester_or_a_cluster(env):
 
 
 def test_only_a_forked_roster_is_joined(env):
-    path = env.lay(env.roster)
+    path = env.write_file(env.roster)
     assert refusal(env.changing.draft_join, path, "user1", "") == (
         "The approval policy has not forked",
         f"{path} can be imported without approvals.",

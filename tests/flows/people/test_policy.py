@@ -128,7 +128,7 @@ def test_policy_history_is_capped_and_tampering_is_detected(coordinator):
 def test_latest_roster_can_be_imported_after_rollback_to_old_copy(coordinator):
     old = dump(coordinator.keeper.load())
     coordinator.change(STRICT)
-    latest = coordinator.lay(coordinator.keeper.load())
+    latest = coordinator.write_file(coordinator.keeper.load())
     coordinator.path.write_bytes(old)
     with pytest.raises(RefusedError, match="P7"):
         coordinator.keeper.load()
@@ -146,7 +146,7 @@ def test_latest_roster_can_be_imported_after_rollback_to_old_copy(coordinator):
 def test_review_refuses_a_roster_that_is_outdated_diverged_or_for_another_cluster(
     coordinator, tmp_path
 ):
-    old = coordinator.lay(coordinator.keeper.load())
+    old = coordinator.write_file(coordinator.keeper.load())
     coordinator.change(STRICT)
     with pytest.raises(RefusedError, match="P7"):
         coordinator.keeper.review(old)
@@ -207,7 +207,7 @@ def test_required_person_cannot_be_impersonated_by_renaming_another_user(
 
 def test_reset_starts_the_policy_history_again_and_records_why(coordinator, tmp_path):
     coordinator.change(STRICTER)
-    earlier = coordinator.lay(coordinator.change(STRICT, "user1", "user2", "user3"))
+    earlier = coordinator.write_file(coordinator.change(STRICT, "user1", "user2", "user3"))
     other, keeper = PolicyEnv(tmp_path / "other"), coordinator.keeper
     fresh = other.change(STRICT)
     with pytest.raises(RefusedError, match="P9"):

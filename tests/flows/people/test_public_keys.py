@@ -46,7 +46,7 @@ def test_file_name_selects_a_user_if_it_is_unambiguous(name, user_id):
 
 
 def test_files_that_are_not_public_keys_are_reported_or_skipped(env):
-    files = [env.folder / "missing", ("junk", b"?"), env.lay(KEY.pem(), "di.pem")]
+    files = [env.folder / "missing", ("junk", b"?"), env.write_file(KEY.pem(), "di.pem")]
     keys, errors = read_keys(files, USERS)
     assert keys == [KeyFile("di.pem", KEY, "admin/di")]
     assert [name for name, _error in errors] == ["missing", "junk"]
@@ -57,7 +57,7 @@ def test_files_that_are_not_public_keys_are_reported_or_skipped(env):
 
 def test_is_roster_accepts_rosters_and_plain_lists(env):
     contents = (Roster(), b'{"ann": "ann.pem"}', b"junk", KEY.pem())
-    assert [is_roster(env.lay(it)) for it in contents] == [True, True, False, False]
+    assert [is_roster(env.write_file(it)) for it in contents] == [True, True, False, False]
     assert is_roster(env.folder / "missing") is False
 
 

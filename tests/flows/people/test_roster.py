@@ -37,7 +37,7 @@ class RosterEnv(CoordinatorEnv):
         self.people = RosterChanges(self.keeper)
 
     def pem_of(self, name: str):
-        return self.lay(key_of(name).public.pem(), f"{name}.pem")
+        return self.write_file(key_of(name).public.pem(), f"{name}.pem")
 
     def member(self, ident: str) -> RosterUser:
         roster = shown(self.flow.state, self.keeper.load())
@@ -65,7 +65,7 @@ def test_key_is_not_added_if_it_is_invalid_a_duplicate_or_its_fingerprint_is_unc
         coordinator.people.review_key(coordinator.member(USER3), coordinator.pem_of("user3"))
     with pytest.raises(KeyStoreError):
         coordinator.people.review_key(
-            coordinator.member(USER3), coordinator.lay(b"nothing", "a.pem")
+            coordinator.member(USER3), coordinator.write_file(b"nothing", "a.pem")
         )
 
 
@@ -95,7 +95,7 @@ def test_imported_key_list_takes_roles_from_cluster(coordinator):
     coordinator.desk.log_in()
     coordinator.pem_of("user2")
     coordinator.pem_of("user88")
-    path = coordinator.lay(
+    path = coordinator.write_file(
         json.dumps({"user2": "user2.pem", "user88": "user88.pem"}).encode(), "p"
     )
     review = coordinator.people.review_file(coordinator.flow.state, path)
@@ -193,7 +193,7 @@ def test_duplicate_key_error_names_the_file_and_the_user(coordinator):
 
 
 def test_import_is_recorded_and_refused_if_the_roster_changed_after_the_review(coordinator):
-    people, path = coordinator.people, coordinator.lay(a_roster())
+    people, path = coordinator.people, coordinator.write_file(a_roster())
     review = people.review_file(SignedOut(), path)
     assert (review.old, review.source) == (Roster(), path)
     named = review.proposed.to_be_named
@@ -209,7 +209,7 @@ def test_review_warns_if_a_required_approver_would_lose_their_key(coordinator):
     coordinator.path.parent.mkdir(exist_ok=True)
     coordinator.path.write_bytes(dump(roster))
     coordinator.desk.log_in()
-    path = coordinator.lay(roster.with_key(USER3, None))
+    path = coordinator.write_file(roster.with_key(USER3, None))
     for state in (coordinator.flow.state, SignedOut()):
         assert "Person user3" in str(coordinator.people.review_file(state, path).warnings[0])
 

@@ -92,7 +92,7 @@ def test_files_are_routed_to_correct_one_of_two_ceremonies(ceremony_ui):
     first = ceremony_ui.ask_to_sign()
     second = ceremony_ui.ask_to_sign("payment-0043.json", b"43")
     for ceremony in (first, second):
-        stage.lay(stage.signed_by(ceremony, "user2"), f"{ceremony.id}.json")
+        stage.write_file(stage.signed_by(ceremony, "user2"), f"{ceremony.id}.json")
     ceremony_ui.add(*stage.drive.iterdir())
     ceremony_ui.add(("first.user3.json", stage.signed_by(first, "user3")))
     assert stage.state.ceremony(first.id).tally.is_complete

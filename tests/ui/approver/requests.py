@@ -32,7 +32,7 @@ def send_request(stage: Stage, name: str, data: bytes = b"") -> Path:
     """Write a request to sign ``NAME.txt``, together with that payload."""
     (stage.drive / f"{name}.txt").write_bytes(data or _payload(name))
     request = request_file.new(_sheet(stage, key_token(), name, timedelta(days=7), data))
-    return stage.lay(request_file.dump(request), f"{name}.request.json")
+    return stage.write_file(request_file.dump(request), f"{name}.request.json")
 
 
 def send_token(stage: Stage, name: str, stem: str = "", folder: Path | None = None) -> Path:

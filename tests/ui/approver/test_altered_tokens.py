@@ -100,7 +100,7 @@ def test_rejection_names_the_token_of_the_sheet_and_does_not_blame_it(approver, 
 @each_alteration
 def test_sheet_opens_an_altered_token_only_if_there_is_no_intact_one(approver, alter):
     intact = write_token(approver.drive, key_token())
-    altered = approver.lay(alter(key_token()), "request.json")
+    altered = approver.write_file(alter(key_token()), "request.json")
     sheet = approver.drive / "request.sheet.json"
     assert approver.context.approving.open(sheet).path == intact
     intact.unlink()

@@ -284,7 +284,7 @@ def test_row_does_not_open_a_newer_file_of_the_same_name(approver, is_signed):
     approver.settle()
     (row,) = page.finder.inbox.rows
     newer = a_token(requester="eve")
-    path = approver.lay(newer)
+    path = approver.write_file(newer)
     page.blank.requests.chosen.emit(row)
     approver.settle()
     assert "The file has been replaced" in visible(page)
@@ -302,7 +302,7 @@ def test_todays_token_opens_under_yesterdays_name(approver, way, is_signed):
     if is_signed:
         approver.approve()
     newer = a_token(requester="eve")
-    path = approver.lay(newer)
+    path = approver.write_file(newer)
     if way == "row":
         page.use_folder(path.parent)
         page.show_list()

@@ -285,7 +285,7 @@ def test_question_about_the_author_mentions_a_batch_only_if_there_is_one(approve
             file.rename(folder / f"b-{file.name}")
     approver.take(token)
 
-    path = approver.lay(f"{DIGEST.hex()}  {NAME}\n".encode(), "SHA256SUMS")
+    path = approver.write_file(f"{DIGEST.hex()}  {NAME}\n".encode(), "SHA256SUMS")
     approver.page.review.checksum.compare_requested.emit(path)
     approver.settle()
 

@@ -107,7 +107,7 @@ def test_signed_page_reports_expiry_and_keeps_the_file(approver):
 def test_neither_page_has_a_link_unless_the_token_is_valid_and_plain(custodian, case):
     stage = custodian.stage
     if case == "sheet":
-        stage.lay(SHEET, "token.sheet.json")
+        stage.write_file(SHEET, "token.sheet.json")
     else:
         stage.tick(minutes=10)
     custodian.add("token.json")
@@ -133,7 +133,7 @@ def test_review_link_opens_the_review_and_signs_nothing(custodian):
 def test_review_link_refuses_a_file_that_was_replaced(custodian):
     stage = custodian.stage
     custodian.add("token.json")
-    stage.lay(NEXT, "token.json")
+    stage.write_file(NEXT, "token.json")
 
     stage.click(custodian.page.review)
 
@@ -210,7 +210,7 @@ def test_rejection_by_another_process_stops_the_save(custodian):
 
 def test_rejection_without_a_roster_keeps_count_and_countdown(keyless_stage):
     custodian = Custodian(keyless_stage.open_window())
-    keyless_stage.lay(a_rejection(TOKEN.digest).data, "no.json")
+    keyless_stage.write_file(a_rejection(TOKEN.digest).data, "no.json")
 
     custodian.add("token.json", "ann.sig", "ben.sig", "ann.pub", "ben.pub", "no.json")
 
@@ -218,7 +218,7 @@ def test_rejection_without_a_roster_keeps_count_and_countdown(keyless_stage):
     assert custodian.page.countdown.isVisible()
     assert "roster" not in custodian.note
     assert "Wrong account" in save_with_reason(custodian)[0]
-    keyless_stage.lay(SHEET, "token.sheet.json")
+    keyless_stage.write_file(SHEET, "token.sheet.json")
     custodian.add("token.json")
     assert "Add your team's roster" in custodian.note
 
@@ -240,7 +240,9 @@ def test_only_new_tokens_open_in_the_review_after_saving(custodian, contents, is
     custodian.add("token.json", "ann.sig", "ben.sig")
     custodian.save()
 
-    stage.take(*(stage.lay(it, f"new{number}.json") for number, it in enumerate(contents)))
+    stage.take(
+        *(stage.write_file(it, f"new{number}.json") for number, it in enumerate(contents))
+    )
 
     assert isinstance(stage.page.state, TokenOpened) == is_reviewed
     assert custodian.page.isVisible() != is_reviewed
@@ -249,7 +251,7 @@ def test_only_new_tokens_open_in_the_review_after_saving(custodian, contents, is
 def test_new_token_joins_unsaved_work(custodian):
     custodian.add("token.json", "ann.sig")
 
-    custodian.stage.take(custodian.stage.lay(NEXT, "next.json"))
+    custodian.stage.take(custodian.stage.write_file(NEXT, "next.json"))
 
     assert custodian.row("next.json").isVisible()
 
@@ -259,14 +261,16 @@ def test_new_token_stays_in_combine_without_a_key(keyless_stage):
     custodian.add("token.json", "ann.sig", "ben.sig")
     custodian.save()
 
-    keyless_stage.take(keyless_stage.lay(NEXT, "next.json"))
+    keyless_stage.take(keyless_stage.write_file(NEXT, "next.json"))
 
     assert custodian.row("next.json").isVisible()
     assert not custodian.page.review.isVisible()
 
 
 def test_image_of_a_rejection_on_the_signed_page_is_named_like_one(approver):
-    approver.take(approver.lay(TOKEN, "token.json"), approver.lay(NEXT, "next.json"))
+    approver.take(
+        approver.write_file(TOKEN, "token.json"), approver.write_file(NEXT, "next.json")
+    )
     reject_with_signature(approver)
     approver.approve()
     view = approver.page.done
@@ -292,7 +296,7 @@ def decide_and_combine(custodian, token, name, *, approves=True):
 
 @pytest.mark.parametrize("approves", [True, False])
 def test_link_shows_the_decided_token_although_a_newer_one_is_listed(custodian, approves):
-    custodian.stage.lay(NEXT, "next.json")
+    custodian.stage.write_file(NEXT, "next.json")
     custodian.add("next.json")
 
     state = decide_and_combine(custodian, TOKEN, "token.json", approves=approves)
@@ -316,7 +320,7 @@ def test_link_does_not_complete_the_next_token_with_a_spare_signature(custodian)
 
 def test_link_keeps_an_early_signature_if_the_listed_token_expired_long_ago(custodian):
     old = a_service_token(service="key-usage", issued_at=NOW - timedelta(hours=1))
-    custodian.stage.lay(old, "old.json")
+    custodian.stage.write_file(old, "old.json")
     custodian.add("old.json", "ben.sig")
 
     decide_and_combine(custodian, TOKEN, "token.json")

@@ -18,7 +18,7 @@ from tests.ui.approver.test_combine_page import NEXT, Custodian, signature
 @pytest.fixture
 def custodian(keyless_stage):
     custodian = Custodian(keyless_stage.open_window())
-    keyless_stage.lay(NEXT, "next.json")
+    keyless_stage.write_file(NEXT, "next.json")
     for path in keyless_stage.drive.iterdir():
         set_date(path, NOW)
     return custodian
@@ -29,7 +29,7 @@ def set_date(path, time):
 
 
 def sign(custodian, user, token, name, time=NOW):
-    set_date(custodian.stage.lay(key_of(user).sign(token.digest), name), time)
+    set_date(custodian.stage.write_file(key_of(user).sign(token.digest), name), time)
     return name
 
 
@@ -53,7 +53,7 @@ def test_other_valid_token_is_saved_after_one_click(custodian, age_s):
     custodian.add("next.json", *first, "ann.pub", "ben.pub")
     custodian.save()
     other = a_service_token(service="key-usage", issued_at=NOW - timedelta(seconds=age_s))
-    custodian.stage.lay(other, "other.json")
+    custodian.stage.write_file(other, "other.json")
     custodian.add(
         "other.json", *(sign(custodian, it, other, f"other.{it}.sig") for it in users)
     )
@@ -68,7 +68,7 @@ def test_other_valid_token_is_saved_after_one_click(custodian, age_s):
 
 def test_each_of_three_tokens_can_be_reached(custodian):
     (custodian.stage.drive / "docs").mkdir()
-    custodian.stage.lay(a_service_token(requester="eve"), "docs/token.json")
+    custodian.stage.write_file(a_service_token(requester="eve"), "docs/token.json")
     custodian.add("next.json", "token.json")
     custodian.add("docs/token.json")
     assert len(offered(custodian)) == 2
@@ -97,7 +97,7 @@ def test_unverified_signature_does_not_follow_a_switch_by_itself(custodian, advi
 
 @pytest.mark.parametrize("action", ["link", "add", "remove"])
 def test_rejection_returns_with_its_token_but_unverified_signatures_do_not(custodian, action):
-    custodian.stage.lay(a_rejection(NEXT.digest).data, "no.json")
+    custodian.stage.write_file(a_rejection(NEXT.digest).data, "no.json")
     custodian.add("next.json", "no.json", "token.json")
     switch(custodian, "token.json")
     assert "Wrong account" not in custodian.note
@@ -162,7 +162,7 @@ def test_surplus_signature_of_the_saved_token_is_not_named(custodian):
 def test_yesterdays_files_are_not_named(custodian, slow_hours):
     then = NOW - timedelta(hours=15)
     old = a_service_token(issued_at=then)
-    custodian.stage.lay(old, "old.json")
+    custodian.stage.write_file(old, "old.json")
     custodian.stage.clock.move(hours=-slow_hours)
 
     custodian.add("old.json", sign(custodian, "cat", old, "cat.sig", then), "next.json")
@@ -174,7 +174,7 @@ def test_yesterdays_files_are_not_named(custodian, slow_hours):
 def test_rejection_in_a_subfolder_is_named_only_for_its_own_plain_token(custodian):
     stage = custodian.stage
     (stage.drive / "mail").mkdir()
-    stage.lay(a_rejection(NEXT.digest).data, "mail/next.ann.rejected.json")
+    stage.write_file(a_rejection(NEXT.digest).data, "mail/next.ann.rejected.json")
     stage.take(stage.drive)
     assert plain(custodian.page.unread.words.text()).endswith(": mail")
 
@@ -197,7 +197,7 @@ def add_expired(custodian, *, minutes=12, **fields):
     """Add a token that expired before the current one, and Ann's and Ben's public keys."""
     fields = {"service": "key-usage", **fields}
     expired = a_service_token(issued_at=NOW - timedelta(minutes=minutes), **fields)
-    set_date(custodian.stage.lay(expired, "expired.json"), NOW)
+    set_date(custodian.stage.write_file(expired, "expired.json"), NOW)
     custodian.add("expired.json", "next.json", "ann.pub", "ben.pub")
     return expired
 
@@ -220,7 +220,7 @@ def test_late_reply_to_an_expired_token_is_named_while_it_is_needed(
     if is_bare:
         sign(custodian, "ben", expired, "late", signed_at)
     else:
-        set_date(custodian.stage.lay(signed_copy(expired, "ben"), "late"), signed_at)
+        set_date(custodian.stage.write_file(signed_copy(expired, "ben"), "late"), signed_at)
 
     custodian.add("late")
     assert "a token that has expired: late. Ask" in set_aside(custodian)
@@ -236,7 +236,9 @@ def test_reply_that_is_added_with_the_expired_token_is_judged_by_its_date(
     custodian, token_age, reply_age, is_named
 ):
     expired = a_service_token(issued_at=NOW - timedelta(minutes=12), service="key-usage")
-    set_date(custodian.stage.lay(expired, "expired.json"), NOW - timedelta(minutes=token_age))
+    set_date(
+        custodian.stage.write_file(expired, "expired.json"), NOW - timedelta(minutes=token_age)
+    )
     sign(custodian, "ben", expired, "ben.old.sig", NOW - timedelta(minutes=reply_age))
 
     custodian.add("expired.json", "next.json", "ben.pub", "ben.old.sig")
@@ -253,7 +255,9 @@ def test_signature_that_is_not_a_late_reply_is_not_named(custodian, case):
     }
     expired = add_expired(custodian, **fields.get(case, {}))
     if case == "combined":
-        set_date(custodian.stage.lay(signed_copy(expired, "ann", "ben"), "all.json"), NOW)
+        set_date(
+            custodian.stage.write_file(signed_copy(expired, "ann", "ben"), "all.json"), NOW
+        )
         custodian.add("all.json")
 
     custodian.add(sign(custodian, "ben", expired, "ben.old.sig"))

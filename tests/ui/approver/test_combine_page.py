@@ -41,10 +41,10 @@ class Custodian:
     def __init__(self, stage):
         self.stage, self.out = stage, stage.drive / "all approvals.json"
         self.page = stage.controller.at_combine()
-        stage.lay(TOKEN, "token.json")
+        stage.write_file(TOKEN, "token.json")
         for name in ("ann", "ben", "cat"):
-            stage.lay(key_of(name).public.pem(), f"{name}.pub")
-            stage.lay(signature(name), f"{name}.sig")
+            stage.write_file(key_of(name).public.pem(), f"{name}.pub")
+            stage.write_file(signature(name), f"{name}.sig")
 
     def add(self, *names):
         self.stage.choose(*(self.stage.drive / name for name in names))
@@ -100,7 +100,7 @@ def test_token_and_keys_are_folded_only_while_every_signature_matches(custodian)
     assert page.counted.text() == "2 of 2 approvals"
     assert [row.line.mark for row in page.rows if row.isVisibleTo(page)] == ["good", "good"]
 
-    custodian.stage.lay(b"not a signature", "note.txt")
+    custodian.stage.write_file(b"not a signature", "note.txt")
     custodian.add("note.txt")
     assert all(row.isVisibleTo(page) for row in page.rows)
 
@@ -117,7 +117,7 @@ def test_bare_token_shows_its_start_and_has_its_words_in_the_details(custodian):
 
 def test_signed_token_serves_as_original(custodian):
     signed = TOKEN.with_approval(an_approval("ann", signature=signature("ann")))
-    custodian.stage.lay(signed, "token.ann.signed.json")
+    custodian.stage.write_file(signed, "token.ann.signed.json")
 
     custodian.add("token.ann.signed.json", "ann.pub", "ben.sig")
 
@@ -149,7 +149,7 @@ def test_page_asks_for_token_if_there_is_none(custodian):
 
 
 def test_correcting_name_of_key_moves_its_signature(custodian):
-    custodian.stage.lay(key_of("ann").public.pem(), "public.pem")
+    custodian.stage.write_file(key_of("ann").public.pem(), "public.pem")
     custodian.add("token.json", "ann.sig", "ben.sig", "public.pem")
     assert "unclear whose key public.pem is" in custodian.note
 
@@ -160,7 +160,7 @@ def test_correcting_name_of_key_moves_its_signature(custodian):
 
 
 def test_shortened_name_is_pointed_out_and_can_be_corrected(custodian):
-    custodian.stage.lay(key_of("ann").public.pem(), "john_key.pub")
+    custodian.stage.write_file(key_of("ann").public.pem(), "john_key.pub")
     custodian.add("token.json", "ann.sig", "john_key.pub", "ben.sig", "ben.pub")
     assert "john was shortened from john_key" in custodian.status("john_key.pub")[1]
     assert custodian.row("john_key.pub").isVisibleTo(custodian.page)
@@ -172,8 +172,8 @@ def test_shortened_name_is_pointed_out_and_can_be_corrected(custodian):
 
 
 def test_key_shows_the_name_of_its_signature_and_can_be_given_the_shorter_one(custodian):
-    custodian.stage.lay(key_of("ann").public.pem(), "ann_bin.pub")
-    custodian.stage.lay(signature("ann"), "ann_bin.sig")
+    custodian.stage.write_file(key_of("ann").public.pem(), "ann_bin.pub")
+    custodian.stage.write_file(signature("ann"), "ann_bin.sig")
     custodian.add("token.json", "ann_bin.sig", "ann_bin.pub", "ben.sig")
     assert custodian.status("ann_bin.pub") == ("ann_bin", "Public key")
 
@@ -200,7 +200,7 @@ def test_pasted_signature_is_written_once_it_has_a_name(custodian):
 
 def test_file_of_another_token_blocks_saving_until_it_is_removed(custodian):
     other = a_service_token(approvals=[an_approval("ann")])
-    custodian.stage.lay(a_file(other), "old.json")
+    custodian.stage.write_file(a_file(other), "old.json")
     custodian.add("old.json", "token.json", "ann.sig", "ben.sig")
     assert (custodian.row("old.json").status.mark, custodian.page.save.isEnabled()) == (
         "stop",
@@ -215,8 +215,8 @@ def test_file_of_another_token_blocks_saving_until_it_is_removed(custodian):
 def test_rejection_needs_no_roster_but_an_added_policy_applies(custodian):
     stage, page = custodian.stage, custodian.page
     users = tuple(RosterUser(name, key=key_of(name).public) for name in ("ann", "ben"))
-    stage.lay(dump(Roster(users, policy=Policy(needed=3))), "roster.json")
-    stage.lay(json.dumps({"payloadType": REJECTION_TYPE}).encode(), "no.json")
+    stage.write_file(dump(Roster(users, policy=Policy(needed=3))), "roster.json")
+    stage.write_file(json.dumps({"payloadType": REJECTION_TYPE}).encode(), "no.json")
     custodian.add("token.json", "ann.sig", "ben.sig", "cat.sig", "cat.pub", "no.json")
     assert ("may be a rejection" in custodian.note, page.save.isEnabled()) == (True, True)
 
@@ -235,8 +235,8 @@ def test_rejection_needs_no_roster_but_an_added_policy_applies(custodian):
 def test_saving_despite_rejection_needs_a_reason_and_records_both(custodian, blocks, removes):
     stage, policy = custodian.stage, Policy(rejection_blocks=blocks)
     users = tuple(RosterUser(name, key=key_of(name).public) for name in ("ann", "ben"))
-    stage.lay(dump(Roster(users, policy=policy)), "roster.json")
-    stage.lay(a_rejection(TOKEN.digest).data, "no.json")
+    stage.write_file(dump(Roster(users, policy=policy)), "roster.json")
+    stage.write_file(a_rejection(TOKEN.digest).data, "no.json")
     custodian.add("token.json", "ann.sig", "ben.sig", "no.json", "roster.json")
     if removes:
         stage.click(custodian.row("no.json").remove)
@@ -260,7 +260,7 @@ def test_next_token_sets_earlier_signatures_aside_until_it_is_removed(custodian)
     page = custodian.page
     custodian.add("token.json", "ann.sig", "ben.sig", "ann.pub")
     custodian.save()
-    custodian.stage.lay(NEXT, "token.json")
+    custodian.stage.write_file(NEXT, "token.json")
 
     custodian.add("token.json")
 
@@ -284,7 +284,7 @@ def test_result_does_not_depend_on_the_order_of_the_files(custodian, dice, cases
         "no.json": a_rejection(rejected.digest).data,
         "keys.json": b'{"ann": "ann.pub", "ben": "ben.pub"}',
     }
-    paths = [stage.lay(content, name) for name, content in files.items()]
+    paths = [stage.write_file(content, name) for name, content in files.items()]
     results = set()
     for _ in range(cases(200, 12)):
         page = CombinePage(stage.context, stage.book)
@@ -304,9 +304,9 @@ def test_folder_with_a_hundred_earlier_days_can_be_dropped(custodian):
     stage = custodian.stage
     for day in range(1, 101):
         token = a_service_token(issued_at=NOW - timedelta(days=day))
-        stage.lay(token.with_approval(an_approval()), f"token-{day}.approved.json")
-        stage.lay(key_of("ann").sign(token.digest), f"token-{day}.ann.sig")
-    stage.lay(a_rejection(token.digest).data, "no.json")
+        stage.write_file(token.with_approval(an_approval()), f"token-{day}.approved.json")
+        stage.write_file(key_of("ann").sign(token.digest), f"token-{day}.ann.sig")
+    stage.write_file(a_rejection(token.digest).data, "no.json")
 
     assert drop_on(custodian.page, stage.drive)
     stage.settle()
@@ -317,7 +317,7 @@ def test_folder_with_a_hundred_earlier_days_can_be_dropped(custodian):
 
 
 def test_rejection_that_was_removed_without_a_roster_still_applies(custodian):
-    custodian.stage.lay(a_rejection(TOKEN.digest).data, "no.json")
+    custodian.stage.write_file(a_rejection(TOKEN.digest).data, "no.json")
     custodian.add("token.json", "ann.sig", "ben.sig", "no.json")
     assert "Wrong account" in custodian.status("no.json")[1]
     custodian.stage.click(custodian.row("no.json").remove)
@@ -327,7 +327,7 @@ def test_rejection_that_was_removed_without_a_roster_still_applies(custodian):
 def test_quorum_value_is_remembered_for_each_service(custodian):
     custodian.page.need.setValue(3)
     for token, need in ((TOKEN, 3), (a_service_token(), 2), (NEXT, 3)):
-        custodian.stage.lay(token, "token.json")
+        custodian.stage.write_file(token, "token.json")
         custodian.add("token.json")
         assert custodian.page.need.value() == need
 
@@ -350,7 +350,7 @@ def test_approvals_that_arrive_at_one_path_are_all_kept(custodian, file):
     custodian.add("token.json", "ann.pub", "ben.pub", "cat.pub")
     for name in ("ann", "ben", "cat", "cat"):
         edited = TOKEN.with_approval(an_approval(name, signature=signature(name)))
-        custodian.stage.lay(edited if file == "token.json" else signature(name), file)
+        custodian.stage.write_file(edited if file == "token.json" else signature(name), file)
         custodian.add(file)
 
     assert custodian.status(f"{file} (earlier version 1)") == ("ann", "Matches ann.pub")
@@ -358,9 +358,9 @@ def test_approvals_that_arrive_at_one_path_are_all_kept(custodian, file):
 
 
 def test_corrected_signature_replaces_the_earlier_one(custodian):
-    custodian.stage.lay(signature("cat"), "ann.sig")
+    custodian.stage.write_file(signature("cat"), "ann.sig")
     custodian.add("token.json", "ann.sig")
-    custodian.stage.lay(signature("ann"), "ann.sig")
+    custodian.stage.write_file(signature("ann"), "ann.sig")
 
     custodian.add("ann.sig", "ben.sig")
 
@@ -370,8 +370,8 @@ def test_corrected_signature_replaces_the_earlier_one(custodian):
 def test_roster_sets_quorum_value_and_second_roster_is_refused(custodian):
     stage, page = custodian.stage, custodian.page
     users = tuple(RosterUser(name, key=key_of(name).public) for name in ("ann", "ben"))
-    stage.lay(dump(Roster(users, policy=Policy(needed=3))), "roster.json")
-    stage.lay(json.dumps({"ann": "ann.pub", "ben": "ben.pub"}).encode(), "keys.json")
+    stage.write_file(dump(Roster(users, policy=Policy(needed=3))), "roster.json")
+    stage.write_file(json.dumps({"ann": "ann.pub", "ben": "ben.pub"}).encode(), "keys.json")
     page.need.setValue(1)
     custodian.add("token.json", "ann.sig", "ben.sig", "keys.json", "roster.json")
     assert (page.bar.isVisible(), page.save.isEnabled()) == (True, False)
@@ -382,7 +382,7 @@ def test_roster_sets_quorum_value_and_second_roster_is_refused(custodian):
 
 
 def test_unreadable_token_shows_its_error(custodian):
-    custodian.stage.lay(a_file(TOKEN).replace(b'"2.0",', b'"2.0",,'), "edited.json")
+    custodian.stage.write_file(a_file(TOKEN).replace(b'"2.0",', b'"2.0",,'), "edited.json")
 
     custodian.add("edited.json")
 
@@ -391,7 +391,7 @@ def test_unreadable_token_shows_its_error(custodian):
 
 @pytest.mark.parametrize("others", [(), ("token.json", "ann.sig")])
 def test_private_key_gets_the_advice_to_replace_it(custodian, others):
-    custodian.stage.lay(pem_of(key_of("ben")), "ben.key")
+    custodian.stage.write_file(pem_of(key_of("ben")), "ben.key")
     custodian.add(*others, "ben.key")
     assert custodian.status("ben.key")[1].endswith("replace the key, and delete every copy.")
 
@@ -438,13 +438,13 @@ def test_keys_from_the_last_visit_give_way_to_new_ones(custodian, has_roster):
     stage = custodian.stage
     for day, token, key in (("mon", TOKEN, key_of("ann")), ("tue", NEXT, key_of("cat"))):
         (stage.drive / day).mkdir()
-        stage.lay(token, f"{day}/token.json")
-        stage.lay(key.sign(token.digest), f"{day}/ann.sig")
+        stage.write_file(token, f"{day}/token.json")
+        stage.write_file(key.sign(token.digest), f"{day}/ann.sig")
         if has_roster:
             roster = Roster((RosterUser("ann", key=key.public),))
-            stage.lay(dump(roster), f"{day}/roster.json")
+            stage.write_file(dump(roster), f"{day}/roster.json")
         else:
-            stage.lay(key.public.pem(), f"{day}/ann.pub")
+            stage.write_file(key.public.pem(), f"{day}/ann.pub")
         stage.controller.at_combine()
         stage.take(stage.drive / day)
         custodian.page.need.setValue(1)
@@ -457,7 +457,7 @@ def test_keys_from_the_last_visit_give_way_to_new_ones(custodian, has_roster):
 def finish_visit(custodian, *key_files):
     """Save the first token, leave the page, and return to it."""
     stage = custodian.stage
-    stage.lay(b'{"ann": "ann.pub", "ben": "ben.pub"}', "keys.json")
+    stage.write_file(b'{"ann": "ann.pub", "ben": "ben.pub"}', "keys.json")
     custodian.add("token.json", "ann.sig", "ben.sig", *key_files)
     custodian.save()
     stage.click(custodian.page.back)
@@ -475,7 +475,7 @@ def finish_visit(custodian, *key_files):
     ],
 )
 def test_keys_from_the_last_visit_stay_unless_they_conflict(custodian, earlier, new, listed):
-    custodian.stage.lay(key_of("ann").public.pem(), "boss.pub")
+    custodian.stage.write_file(key_of("ann").public.pem(), "boss.pub")
     finish_visit(custodian, earlier)
 
     custodian.add(new)
@@ -496,7 +496,7 @@ def test_roster_from_the_last_visit_is_removed_if_its_file_is_missing(custodian)
 def test_roster_from_the_last_visit_stays_if_it_has_a_policy(custodian, is_missing):
     users = tuple(RosterUser(name, key=key_of(name).public) for name in ("ann", "ben"))
     roster = Roster(users, policy=Policy(needed=2))
-    path = custodian.stage.lay(dump(roster), "roster.json")
+    path = custodian.stage.write_file(dump(roster), "roster.json")
     finish_visit(custodian, "roster.json")
     if is_missing:
         path.unlink()

@@ -6,7 +6,7 @@ from tests.ui.findings import visible_text
 
 
 def test_rejection_after_an_approval_says_that_it_stays_valid(approver):
-    path = approver.lay()
+    path = approver.write_file()
     approver.take(path)
     approver.approve()
     approver.take(path)

@@ -43,7 +43,7 @@ def test_key_is_imported_from_the_welcome_page_in_four_clicks_and_a_file_choice(
     user.click("Use a key I already have")
     words += words_of(user)
     user.click_and_choose(
-        "PEM file or backup", keyless_stage.lay(pem_of(another_key()), "ann.key")
+        "PEM file or backup", keyless_stage.write_file(pem_of(another_key()), "ann.key")
     )
     words += words_of(user)
     user.read(r"anyone who copies it .* Keep .*ann\.key locked away")
@@ -63,7 +63,7 @@ def test_key_is_imported_from_the_welcome_page_in_four_clicks_and_a_file_choice(
 def test_import_returns_to_the_open_token(keyless_stage, start):
     user, pem = (
         user_of(keyless_stage.open_window()),
-        keyless_stage.lay(pem_of(another_key()), "ann.key"),
+        keyless_stage.write_file(pem_of(another_key()), "ann.key"),
     )
     opened = keyless_stage.open()
     if start == "token":
@@ -89,17 +89,19 @@ def test_import_returns_to_the_open_token(keyless_stage, start):
 def test_suggested_name_comes_from_the_file_name(keyless_stage, file, name):
     user = user_of(keyless_stage.open_window())
     user.click("Use a key I already have")
-    user.click_and_choose("PEM file or backup", keyless_stage.lay(pem_of(another_key()), file))
+    user.click_and_choose(
+        "PEM file or backup", keyless_stage.write_file(pem_of(another_key()), file)
+    )
     assert keyless_stage.dialog(ImportKeyDialog).name.text() == name
 
 
 def test_wrong_file_is_explained_and_a_backup_or_smart_card_can_be_chosen(stage):
     user = user_of(with_backups(stage))
     stage.page.other_key_asked.emit()
-    public = stage.lay(stage.store.card("user1").public.pem(), "ann.pub")
+    public = stage.write_file(stage.store.card("user1").public.pem(), "ann.pub")
     user.click_and_choose("PEM file or backup", public)
     assert "public key" in user.text
-    backup = stage.lay(stage.store.backup("user1", secret()).data, "copy")
+    backup = stage.write_file(stage.store.backup("user1", secret()).data, "copy")
     user.click_and_choose("PEM file or backup", backup)
     stage.dialog(RestoreDialog).close()
     stage.page.other_key_asked.emit()
@@ -108,7 +110,9 @@ def test_wrong_file_is_explained_and_a_backup_or_smart_card_can_be_chosen(stage)
 
 
 def test_welcome_page_opens_a_token(keyless_stage):
-    user_of(keyless_stage.open_window()).click_and_choose("Open a file", keyless_stage.lay())
+    user_of(keyless_stage.open_window()).click_and_choose(
+        "Open a file", keyless_stage.write_file()
+    )
     assert isinstance(keyless_stage.page.state, TokenOpened)
 
 
@@ -117,7 +121,7 @@ def test_welcome_page_opens_a_token(keyless_stage):
 def test_combine_page_receives_files_until_it_is_closed(keyless_stage, by_menu):
     user = user_of(keyless_stage.open_window())
     (user.choose_from_menu if by_menu else user.click)("Combine signatures")
-    page, token = keyless_stage.controller.combine, keyless_stage.lay()
+    page, token = keyless_stage.controller.combine, keyless_stage.write_file()
     before = visible_text(page)
     keyless_stage.take(token)
     assert (page.isVisible(), keyless_stage.window.tabs.currentIndex()) == (True, 0)
@@ -128,7 +132,7 @@ def test_combine_page_receives_files_until_it_is_closed(keyless_stage, by_menu):
 
 
 def test_start_page_opens_a_file_if_there_is_a_key(stage):
-    user_of(stage.open_window()).click_and_choose("Open a file", stage.lay())
+    user_of(stage.open_window()).click_and_choose("Open a file", stage.write_file())
     assert isinstance(stage.page.state, TokenOpened)
 
 
@@ -141,7 +145,7 @@ def test_start_page_combines_signatures_if_there_is_a_key(stage):
 @pytest.mark.parametrize("cipher", ["aes256", "aria256"])
 def test_key_with_an_empty_passphrase_is_imported_or_gets_a_command(keyless_stage, cipher):
     encrypt = ("pkcs8", "-topk8", "-v2", cipher, "-passout", "pass:")
-    path = keyless_stage.lay(openssl(*encrypt, data=pem_of(another_key())), "ann.key")
+    path = keyless_stage.write_file(openssl(*encrypt, data=pem_of(another_key())), "ann.key")
     user = user_of(keyless_stage.open_window())
     user.click("Use a key I already have")
     user.click_and_choose("PEM file or backup", path)

@@ -8,7 +8,7 @@ from tests.ui.approver.test_combine_page import Custodian, signature
 
 def test_combine_names_hex_in_a_file_and_in_pasted_text(keyless_stage):
     custodian = Custodian(keyless_stage.open_window())
-    keyless_stage.lay(signature("ben").hex("\n", -30).encode("utf-16"), "ben.txt")
+    keyless_stage.write_file(signature("ben").hex("\n", -30).encode("utf-16"), "ben.txt")
     custodian.add("token.json", "ben.txt")
     QApplication.clipboard().setText(signature("ann").hex(":"))
     custodian.page.paste()

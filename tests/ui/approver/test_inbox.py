@@ -117,7 +117,7 @@ def test_chosen_folder_is_saved_and_read_after_a_restart(inbox, show):
 def test_matching_receipt_is_recorded_once_without_being_opened(inbox):
     receipt = approve_from_inbox(inbox)
     assert states(inbox) == ["Waiting for receipt"]
-    inbox.lay(dump(receipt), "key-usage-payment-0123abcd/0123abcd.receipt.json")
+    inbox.write_file(dump(receipt), "key-usage-payment-0123abcd/0123abcd.receipt.json")
     assert states(inbox) == ["Done"]
     inbox.click(first(inbox).open)
     assert inbox.page.queue.operation_id.text() == "Operation 0123abcd"
@@ -128,9 +128,9 @@ def test_matching_receipt_is_recorded_once_without_being_opened(inbox):
 def test_mismatching_receipt_returns_the_row_to_review_with_a_stop(inbox, has_match):
     receipt = approve_from_inbox(inbox)
     if has_match:
-        inbox.lay(dump(receipt), "good.json")
+        inbox.write_file(dump(receipt), "good.json")
         assert states(inbox) == ["Done"]
-    inbox.lay(dump(a_receipt(receipt.token, receipt.sheet, b"900000")), "r.json")
+    inbox.write_file(dump(a_receipt(receipt.token, receipt.sheet, b"900000")), "r.json")
     assert (states(inbox), first(inbox).state.property("role")) == (["To review"], "stop")
     assert ("receipt_matched" in inbox.acts()) is has_match
     inbox.click(first(inbox).open)
@@ -141,7 +141,7 @@ def test_mismatching_receipt_returns_the_row_to_review_with_a_stop(inbox, has_ma
 def test_stop_remains_until_it_is_closed_even_without_its_receipt(inbox, has_match):
     receipt = approve_from_inbox(inbox)
     forged = dump(a_receipt(receipt.token, receipt.sheet, b"900000"))
-    paths = [inbox.lay(forged, name) for name in ("r.json", "copy.json")]
+    paths = [inbox.write_file(forged, name) for name in ("r.json", "copy.json")]
     assert states(inbox) == ["To review"]
     for path in paths:
         path.unlink()
@@ -152,7 +152,7 @@ def test_stop_remains_until_it_is_closed_even_without_its_receipt(inbox, has_mat
     assert "mismatching receipt is no longer available" in visible_text(dialog)
     if has_match:
         dialog.reject()
-        inbox.lay(dump(receipt), "r.json")
+        inbox.write_file(dump(receipt), "r.json")
         assert (states(inbox), "receipt_matched" in inbox.acts()) == (["To review"], True)
         inbox.click(first(inbox).open)
         dialog = inbox.dialog(OperationDialog)
@@ -163,7 +163,7 @@ def test_stop_remains_until_it_is_closed_even_without_its_receipt(inbox, has_mat
 
 @pytest.mark.long
 def test_automatic_receipt_check_uses_the_short_time_limit(inbox, silence):
-    path = inbox.lay(dump(approve_from_inbox(inbox)), "r.json")
+    path = inbox.write_file(dump(approve_from_inbox(inbox)), "r.json")
     finder = inbox.page.finder
     finder.changed.connect(lambda: finder.inbox.unchecked and silence(path))
     with time_limit(20):
@@ -174,7 +174,7 @@ def test_automatic_receipt_check_uses_the_short_time_limit(inbox, silence):
 
 def test_receipt_for_an_unknown_token_is_reported(inbox):
     receipt = approve_from_inbox(inbox)
-    inbox.lay(dump(receipt), "r.json")
+    inbox.write_file(dump(receipt), "r.json")
     shutil.rmtree(inbox.drive / "key-usage-payment-0123abcd")
     assert (states(inbox), inbox.page.finder.inbox.problems) == (["Done"], ())
     files = inbox.page.finder._reader.scanner.files
@@ -193,7 +193,7 @@ def test_closing_without_receipt_is_recorded_and_a_late_receipt_is_still_checked
         inbox.click(dialog.primary)
     assert (states(inbox), inbox.acts()[-1]) == (["Done"], "approval_closed")
     assert not records_of(inbox.book).pending()
-    inbox.lay(dump(a_receipt(receipt.token, receipt.sheet, b"900000")), "r.json")
+    inbox.write_file(dump(a_receipt(receipt.token, receipt.sheet, b"900000")), "r.json")
     assert states(inbox) == ["To review"]
 
 
@@ -244,7 +244,7 @@ def test_countdowns_come_first_and_expired_tokens_leave_the_open_rows(inbox):
 
 def test_signed_bare_token_is_finished_but_its_receipt_is_still_checked(inbox, tmp_path):
     path = write_request(tmp_path / "coordinator")
-    inbox.lay(path.read_bytes(), "token.json")
+    inbox.write_file(path.read_bytes(), "token.json")
     assert states(inbox) == ["To review"]
     inbox.click(first(inbox).open)
     token = inbox.approve().signed.token
@@ -255,7 +255,7 @@ def test_signed_bare_token_is_finished_but_its_receipt_is_still_checked(inbox, t
     assert not records_of(inbox.book).pending(only_expected=True)
 
     sheet = parse_operation(path.with_name("request.sheet.json").read_bytes())
-    inbox.lay(dump(a_receipt(token, sheet)), "token.receipt.json")
+    inbox.write_file(dump(a_receipt(token, sheet)), "token.receipt.json")
     assert states(inbox) == ["To review"]
     assert "does not prove how your approval was used" in first(inbox).detail.text()
 
@@ -292,8 +292,8 @@ def test_fresh_token_is_offered_and_can_be_approved_if_the_clock_is_fast(inbox, 
 
 
 def test_registration_is_listed_but_never_queued_with_other_files(inbox):
-    registration = inbox.lay(a_registration_token(), "registration.json")
-    inbox.lay(a_login_token(), "login.json")
+    registration = inbox.write_file(a_registration_token(), "registration.json")
+    inbox.write_file(a_login_token(), "login.json")
     send_request(inbox, "a")
     assert states(inbox) == ["To review", "To review"]
     for index in range(2):
@@ -308,7 +308,7 @@ def test_incomplete_file_is_skipped_at_first_and_reported_if_it_stays_incomplete
     path, problems = send_request(inbox, "a"), inbox.page.blank.problems
     data = path.read_bytes()
     path.write_bytes(data[:-30])
-    inbox.lay(b'{"name": "unrelated"', "package.json")
+    inbox.write_file(b'{"name": "unrelated"', "package.json")
     assert (states(inbox), problems.isVisible()) == ([], False)
     for _scan in range(PATIENCE_LOOKS):
         poll(inbox)
@@ -319,7 +319,7 @@ def test_incomplete_file_is_skipped_at_first_and_reported_if_it_stays_incomplete
 
 
 def test_oversized_file_and_missing_folder_are_reported(inbox):
-    inbox.lay(b" " * (MAX_FILE_BYTES + 1), "a.request.json")
+    inbox.write_file(b" " * (MAX_FILE_BYTES + 1), "a.request.json")
     poll(inbox)
     assert "The file is too large" in visible_text(inbox.page.blank.problems)
     shutil.rmtree(inbox.drive)
@@ -346,8 +346,8 @@ def test_linked_folder_is_not_followed(inbox):
 def test_renamed_operation_folder_is_reported_and_an_unrelated_folder_is_not(inbox):
     folder, problems = send_operation(inbox, "a"), inbox.page.blank.problems
     (inbox.drive / "exports").mkdir()
-    inbox.lay(b"{}", "exports/20261201.json")
-    inbox.lay(b"{}", "exports/20261201.backup.json")
+    inbox.write_file(b"{}", "exports/20261201.json")
+    inbox.write_file(b"{}", "exports/20261201.backup.json")
     renamed = folder.rename(f"{folder} - Copy")
     assert states(inbox) == []
     assert f"The folder {renamed.name} is not listed" in visible_text(problems)
@@ -391,11 +391,11 @@ def test_search_for_nested_operations_ends_after_200_folders(inbox):
 
 def test_matched_receipt_that_is_replaced_is_checked_again(inbox):
     receipt = approve_from_inbox(inbox)
-    inbox.lay(dump(receipt), "r.json")
+    inbox.write_file(dump(receipt), "r.json")
     assert states(inbox) == ["Done"]
-    inbox.lay(dump(a_receipt(receipt.token, receipt.sheet, b"900000")), "r.json")
+    inbox.write_file(dump(a_receipt(receipt.token, receipt.sheet, b"900000")), "r.json")
     assert (states(inbox), first(inbox).state.property("role")) == (["To review"], "stop")
-    inbox.lay(dump(receipt), "r.json")
+    inbox.write_file(dump(receipt), "r.json")
     assert (states(inbox), inbox.acts().count("receipt_matched")) == (["To review"], 1)
 
 
@@ -461,7 +461,7 @@ def test_warning_about_an_executed_rejection_is_closed_with_the_link_in_its_row(
     inbox.take(write_request(inbox.drive / "key-usage-payment-0123abcd"))
     opened = inbox.page.state
     inbox.reject()
-    inbox.lay(dump(a_receipt(opened.token, opened.enclosed.file)), "r.json")
+    inbox.write_file(dump(a_receipt(opened.token, opened.enclosed.file)), "r.json")
     assert states(inbox) == ["To review", "Tell the coordinator"]
     assert "executed although you rejected it" in first(inbox).detail.text()
     inbox.click(first(inbox).open)
@@ -619,7 +619,7 @@ def test_finished_row_names_an_earlier_token_until_it_is_closed(inbox):
     earlier = {"digests": ("ab" * 32,), "issued_at": "2020-01-01T00:00:00Z"}
     inbox.book.record(Act.TOKEN_SIGNED, **{**approval.facts, **earlier})
     inbox.book.record(Act.REPLY_SHOWN, digests=earlier["digests"])
-    inbox.lay(dump(receipt), "r.json")
+    inbox.write_file(dump(receipt), "r.json")
     assert states(inbox) == ["Done"]
     assert "earlier tokens that you approved without a receipt: 1" in first(inbox).detail.text()
 

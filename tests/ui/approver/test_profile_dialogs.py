@@ -27,7 +27,7 @@ def open_salaries(stage) -> bytes:
 def offer_baseline(stage, *files: tuple[bytes, str]) -> BaselineDialog:
     stage.click(stage.page.review.load_baseline)
     dialog = stage.dialog(BaselineDialog)
-    dialog.add([stage.lay(*file) for file in files])
+    dialog.add([stage.write_file(*file) for file in files])
     stage.settle()
     return dialog
 
@@ -52,7 +52,12 @@ def test_baseline_refuses_the_reviewed_payload_and_other_files_by_name(approver)
     payload = open_salaries(approver)
     dialog = offer_baseline(approver, (payload + b"\n", "copy.xml"))
     assert "copy.xml has the same payments" in visible_text(dialog.trouble)
-    dialog.add([approver.lay(payments(staff(2)), "good.xml"), approver.lay(b"Hi", "bad.txt")])
+    dialog.add(
+        [
+            approver.write_file(payments(staff(2)), "good.xml"),
+            approver.write_file(b"Hi", "bad.txt"),
+        ]
+    )
     approver.settle()
     assert "bad.txt" in visible_text(dialog.trouble)
     assert not dialog.primary.isEnabled()
@@ -159,7 +164,7 @@ def test_removing_a_profile_needs_confirmation_and_keeps_the_history(approver):
     open_salaries(approver)
     approver.approve()
     profiles = approver.context.approving.profiles
-    files = read_baseline_files([approver.lay(payments(staff(2)), "last month.xml")])
+    files = read_baseline_files([approver.write_file(payments(staff(2)), "last month.xml")])
     profiles.learn(profiles.all()[0][0].key, files, approver.context.clock())
     approver.page.edit_profile()
     dialog = approver.dialog(KeyProfileDialog)

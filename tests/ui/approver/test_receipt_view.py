@@ -50,7 +50,7 @@ def test_matching_receipt_is_recorded_and_clears_pending_approval(approver, sour
         approver.dialog(ReadCodeDialog).take_texts(split(pack_files({"r.json": data})).texts)
         approver.settle()
     else:
-        path = approver.lay(data, "r.json")
+        path = approver.write_file(data, "r.json")
         approver.take(path if source == "file" else path.parent)
     assert "The approved key signed what you approved" in visible_text(approver.page.receipt)
     assert (approver.acts()[-1], approver.page.sitting.waiting) == ("receipt_matched", 0)
@@ -63,25 +63,25 @@ def test_matching_receipt_is_recorded_and_clears_pending_approval(approver, sour
 def test_receipt_for_another_payload_causes_a_stop(approver):
     receipt = approve(approver)
     approver.take(
-        approver.lay(dump(a_receipt(receipt.token, receipt.sheet, b"900000")), "r.json")
+        approver.write_file(dump(a_receipt(receipt.token, receipt.sheet, b"900000")), "r.json")
     )
     assert (
         approver.page.receipt.headline.text() == "This receipt does not match what you approved"
     )
     assert "receipt_matched" not in approver.acts()
-    approver.take(approver.lay(dump(receipt)[:-40], "damaged.json"))
+    approver.take(approver.write_file(dump(receipt)[:-40], "damaged.json"))
     assert "Invalid receipt" in visible_text(approver.page.trouble)
     assert not approver.page.receipt.isVisible()
 
 
 def test_sha384_receipt_is_recorded_only_after_comparison_with_the_payload(approver):
-    approver.take(approver.lay(dump(approve(approver, hash_name="sha384")), "r.json"))
+    approver.take(approver.write_file(dump(approve(approver, hash_name="sha384")), "r.json"))
     assert approver.page.match.verdict is Verdict.DOUBT
-    approver.choose(approver.lay(b"another file", "wrong.csv"))
+    approver.choose(approver.write_file(b"another file", "wrong.csv"))
     approver.click(approver.page.receipt.compare)
     assert "This is not the approved file" in visible_text(approver.page.trouble)
     assert approver.page.match.verdict is Verdict.DOUBT
-    approver.choose(approver.lay(PAYLOAD, "copy.csv"))
+    approver.choose(approver.write_file(PAYLOAD, "copy.csv"))
     approver.click(approver.page.receipt.compare)
     assert approver.page.match.recorded_at
 

@@ -502,7 +502,7 @@ def test_folder_without_a_backup_is_reported(keyless_stage):
 
 def test_folder_with_only_a_key_restores_it(stage):
     user = user_of(with_backups(stage))
-    stage.lay(stage.store.backup("user1", secret()).data, "user1.key-backup.json")
+    stage.write_file(stage.store.backup("user1", secret()).data, "user1.key-backup.json")
     stage.choose(stage.drive)
     user.choose_from_menu(r"Restore\.\.\.")
     user.read("Restore a key from a backup")
@@ -615,7 +615,7 @@ def test_folder_without_records_restores_at_most_one_key(stage, stored, chosen, 
 def test_key_backup_chooser_takes_one_file_and_starts_in_the_folder(stage):
     backup = stage.store.backup("user1", secret())
     for name in ("a", "b"):
-        stage.lay(backup.data, f"{name}.key-backup.json")
+        stage.write_file(backup.data, f"{name}.key-backup.json")
     choosers = []
 
     def cancel(dialog):
@@ -632,6 +632,6 @@ def test_no_dialog_opens_if_its_parent_is_closed_early(stage):
     parent = TaskDialog("Question", "Continue", with_backups(stage).window)
     parent.open()
     banner_of(stage).back_up("user1", parent)
-    stage.context.restore_asked.emit(stage.lay(b"", "records.backup"))
+    stage.context.restore_asked.emit(stage.write_file(b"", "records.backup"))
     assert close_early(stage, parent) == []
     assert not stage.dialogs(TaskDialog)

@@ -87,7 +87,7 @@ class OperationPageDriver:
 
     def take(self, data: bytes, name: str = "payment-0042.json") -> None:
         """Select a file and, if no key is preselected, the first key."""
-        self.page.sign.take(self.stage.lay(data, name))
+        self.page.sign.take(self.stage.write_file(data, name))
         self.stage.settle()
         self.stage.choose_key(self.page.sign)
 

@@ -76,11 +76,11 @@ def recorder(coordinator_ui) -> WatchRecorder:
 def test_folder_watch_reports_each_file_once_unless_it_is_excluded(recorder, coordinator_ui):
     watch = recorder.watch
     assert watch.watch is None
-    watch.leave_out(coordinator_ui.lay(b"{}", "before.json"), b"{}")
+    watch.leave_out(coordinator_ui.write_file(b"{}", "before.json"), b"{}")
     watch.choose(coordinator_ui.drive)
     coordinator_ui.settle()
-    watch.leave_out(coordinator_ui.lay(b"[]", "after.json"), b"[]")
-    coordinator_ui.lay(b"{}", "a.json")
+    watch.leave_out(coordinator_ui.write_file(b"[]", "after.json"), b"[]")
+    coordinator_ui.write_file(b"{}", "a.json")
     recorder.look(3)
     assert recorder.fresh == ["a.json"]
     watch.choose(coordinator_ui.drive)  # already watched
@@ -89,7 +89,7 @@ def test_folder_watch_reports_each_file_once_unless_it_is_excluded(recorder, coo
 
 
 def test_pending_scan_is_discarded_if_folder_is_no_longer_watched(recorder, coordinator_ui):
-    coordinator_ui.lay(b"{}", "a.json")
+    coordinator_ui.write_file(b"{}", "a.json")
     recorder.watch.choose(coordinator_ui.drive)
     recorder.look(1)
     recorder.watch.look()

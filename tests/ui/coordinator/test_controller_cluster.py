@@ -125,7 +125,7 @@ def test_changed_public_key_is_trusted_only_after_confirmation(stage):
     stage.harness.faults[ExportPublicKey] = alter_response(lambda _pem: other)
     stage.controller.new_operation()
     page.sign.key.setCurrentIndex(0)
-    page.sign.take(stage.lay(b"data", "a.json"))
+    page.sign.take(stage.write_file(b"data", "a.json"))
     stage.settle()
     stage.press(page.ask)
     assert "The public key has changed" in page.trouble.accessibleName()

@@ -27,7 +27,7 @@ class TransactionWindow:
         """Fill in the form, by default with a PSBT that has three inputs."""
         self.stage.controller.new_operation()
         self.operation.choose(self.form)
-        self.form.take(self.stage.lay(data or bitcoin_payment(self.point, 3), name))
+        self.form.take(self.stage.write_file(data or bitcoin_payment(self.point, 3), name))
         self.form.network.list.choose(network)
         self.settle()
 

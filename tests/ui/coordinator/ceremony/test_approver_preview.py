@@ -63,7 +63,7 @@ def test_review_is_the_main_button_if_the_keys_last_operation_had_one(coordinato
         coordinator_ui.controller.new_operation()
         page = coordinator_ui.controller.operation
         page.sign.key.setCurrentIndex(key_index)
-        page.sign.take(coordinator_ui.lay(b"{}", "a.json"))
+        page.sign.take(coordinator_ui.write_file(b"{}", "a.json"))
         coordinator_ui.settle()
         return [it.text() for it in (page.ask, page.review) if it.property("role") == "primary"]
 
@@ -99,7 +99,10 @@ def test_preview_shows_a_digest_in_hex_even_if_it_is_valid_text(operation_ui):
 
 def test_batch_preview_marks_files_with_warnings(operation_ui, coordinator_ui):
     page, preview = operation_ui.page, operation_ui.page.approver_preview
-    files = [coordinator_ui.lay(b"{}", "a.json"), coordinator_ui.lay(AMBIGUOUS, "b.json")]
+    files = [
+        coordinator_ui.write_file(b"{}", "a.json"),
+        coordinator_ui.write_file(AMBIGUOUS, "b.json"),
+    ]
     page.sign.key.setCurrentIndex(0)
     page.sign.take_all(files)
     coordinator_ui.settle()
@@ -141,7 +144,7 @@ def test_request_is_stored_without_a_token_and_shown_after_the_next_login(logged
     controller = logged_in_ui.controller
     page = controller.operation
     page.sign.key.setCurrentIndex(0)
-    page.sign.take(logged_in_ui.lay(b'{"pay": 42}', "pay.json"))
+    page.sign.take(logged_in_ui.write_file(b'{"pay": 42}', "pay.json"))
     logged_in_ui.settle()
     page.panel.reason.setText("March salaries")
     page.panel.period.setCurrentText("14 days")

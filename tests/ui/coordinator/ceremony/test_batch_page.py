@@ -43,7 +43,7 @@ class BatchPageDriver(CoordinatorEnv):
         key, hashed = self.stage.a_signing(label).key, Hash.SHA384 if at_once else Hash.SHA256
         items = tuple(
             BatchFile(
-                self.stage.lay(name.encode(), name),
+                self.stage.write_file(name.encode(), name),
                 SignPayload(key, ecdsa(name.encode(), name, hashed)),
             )
             for name in NAMES
@@ -212,7 +212,7 @@ def test_saved_crls_that_share_a_number_are_reported(batch_ui, coordinator_ui):
     for entries, name in enumerate(("a.der", "b.der")):
         draft, root = crl_draft(public[0], entries, number=4), certificate_of(public[0])
         operation = SignPayload(key, ecdsa(draft, name), OutputForm.PEM, certificate=root)
-        items.append(BatchFile(coordinator_ui.lay(draft, name), operation))
+        items.append(BatchFile(coordinator_ui.write_file(draft, name), operation))
     batch_ui.page.execution.batches.add(Batch("", tuple(items)))
     batch_ui.settle()
     batch_ui.approve(*coordinator_ui.state.ceremonies)

@@ -138,12 +138,12 @@ def test_countdown_updates_and_names_source_of_deadline(at):
 @pytest.mark.long
 def test_last_approval_is_shown_once_and_enables_signing(at):
     ceremony, view = at.begin(), at.page.view
-    path = at.stage.lay(at.stage.signed_by(ceremony, "user2"), "a.json")
+    path = at.stage.write_file(at.stage.signed_by(ceremony, "user2"), "a.json")
     drop_on(at.page, path)
     at.settle()
     assert view.headline.text() == "1 of 2 approvals"
     assert at.said == []
-    at.stage.choose(at.stage.lay(at.stage.signed_by(ceremony, "user3"), "b.json"))
+    at.stage.choose(at.stage.write_file(at.stage.signed_by(ceremony, "user3"), "b.json"))
     at.press(view.add_files)
     assert view.headline.text() == "2 of 2 approvals"
     assert at.said == []  # The status line does not repeat the page.
@@ -236,7 +236,7 @@ def test_approval_in_watched_folder_is_counted_while_another_ceremony_is_shown(a
     at.page.watch.choose(at.stage.drive)
     at.settle()
     assert at.page.watch._timer.isActive()
-    at.stage.lay(at.stage.signed_by(new, "user2"), "new.json")
+    at.stage.write_file(at.stage.signed_by(new, "user2"), "new.json")
     at.look()
     at.look()
     assert len(at.stage.state.ceremony(new.id).tally.votes) == 1
@@ -325,7 +325,7 @@ def test_signature_is_shown_in_each_format_and_can_be_saved(signed):
         outcome.form.actions()[at].trigger()
         assert "".join(outcome.signature.toPlainText().split()) == shown
     outcome.copy.trigger()
-    taken = signed.stage.lay(b"older", "taken.sig")
+    taken = signed.stage.write_file(b"older", "taken.sig")
 
     def insist(dialog: QFileDialog) -> None:
         dialog.selectFile(str(taken))

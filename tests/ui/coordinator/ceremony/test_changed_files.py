@@ -92,7 +92,7 @@ def test_batch_previews_the_changed_file_and_keeps_a_missing_one(window):
 
 
 def test_form_refuses_two_different_files_with_one_name(window):
-    window.choose(window.pay, window.stage.lay(NEW, "PAY.csv"))
+    window.choose(window.pay, window.stage.write_file(NEW, "PAY.csv"))
     assert f"{window.pay} and {window.stage.drive / 'PAY.csv'}. Rename" in window.text
     assert not window.form.ask.isEnabled()
     assert not window.form.review.isEnabled()

@@ -40,7 +40,9 @@ def key(page, label):
 
 def take(stage, *files):
     stage.controller.new_operation()
-    stage.controller.operation.sign.take_all([stage.lay(data, name) for name, data in files])
+    stage.controller.operation.sign.take_all(
+        [stage.write_file(data, name) for name, data in files]
+    )
     stage.settle()
 
 
@@ -53,13 +55,13 @@ def test_key_of_the_last_payment_file_is_preselected_after_a_restart(logged_in_u
     logged_in_ui.press(page.review)
     form = logged_in_ui.show(OperationPage(logged_in_ui.context)).sign  # knows only the journal
     files = [
-        logged_in_ui.lay(SALARIES, "february.xml"),
-        logged_in_ui.lay(SALARIES + b" ", "march.xml"),
+        logged_in_ui.write_file(SALARIES, "february.xml"),
+        logged_in_ui.write_file(SALARIES + b" ", "march.xml"),
     ]
     form.take_all(files)
     logged_in_ui.settle()
     assert form.key.name().label == "pay"
-    form.take_all([*files, logged_in_ui.lay(b"Release notes", "notes.txt")])
+    form.take_all([*files, logged_in_ui.write_file(b"Release notes", "notes.txt")])
     logged_in_ui.settle()
     assert form.key.name() is None
 

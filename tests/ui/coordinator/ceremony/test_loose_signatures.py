@@ -60,7 +60,7 @@ def ceremony_ui(logged_in_ui):
 def test_signature_counts_for_its_key_whatever_the_file_name(ceremony_ui, form, way):
     data = form(signature_of("user2", ceremony_ui.ceremony))
     if way == "added":
-        ceremony_ui.add(ceremony_ui.stage.lay(data, "user3.dat"))
+        ceremony_ui.add(ceremony_ui.stage.write_file(data, "user3.dat"))
     else:
         ceremony_ui.hand_out().with_name("user3.dat").write_bytes(data)
         ceremony_ui.look()
@@ -124,7 +124,7 @@ def test_signature_counts_once_its_public_key_is_dropped(logged_in_ui, name, way
         table.hand_out().with_name(name).write_bytes(data)
         table.look()
     assert approvers(table.ceremony) == []
-    drop_on(table.page, logged_in_ui.lay(public_pem("user2"), "user2.pub"))
+    drop_on(table.page, logged_in_ui.write_file(public_pem("user2"), "user2.pub"))
     table.settle()
     dialog = logged_in_ui.dialog(PublicKeysDialog)
     dialog.compared.click()
@@ -148,7 +148,7 @@ def test_missing_key_warning_ends_only_for_the_file_that_now_counts(logged_in_ui
     warning = "No public key is known for user2" if way == "added" else "user2.sig"
     assert visible_text(table.page.view).count(warning) == 1
 
-    drop_on(table.page, logged_in_ui.lay(public_pem("user2"), "user2.pub"))
+    drop_on(table.page, logged_in_ui.write_file(public_pem("user2"), "user2.pub"))
     table.settle()
     dialog = logged_in_ui.dialog(PublicKeysDialog)
     dialog.compared.click()

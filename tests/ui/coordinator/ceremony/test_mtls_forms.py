@@ -40,7 +40,7 @@ def test_mtls_can_be_enforced_only_after_a_trust_anchor_is_registered(admin, coo
     page.choose(page.enforcement)
     assert "The cluster has no trust anchor." in admin.panel
     page.choose(page.register_anchor)
-    page.register_anchor.take(coordinator_ui.lay(CA_PEM, "ca.pem"))
+    page.register_anchor.take(coordinator_ui.write_file(CA_PEM, "ca.pem"))
     assert "Register CN=Client CA as an mTLS trust anchor." in admin.panel
     admin.ask()
     page.choose(page.enforcement)
@@ -56,7 +56,7 @@ def test_choosing_an_unreadable_file_clears_the_previous_certificate(admin, coor
     page = admin.page
     page.choose(page.register_anchor)
     for content in (CA_PEM, b"text"):
-        page.register_anchor.take(coordinator_ui.lay(content, f"{len(content)}.pem"))
+        page.register_anchor.take(coordinator_ui.write_file(content, f"{len(content)}.pem"))
         coordinator_ui.settle()
     assert page.trouble.isVisible()
     assert not page.ask.isEnabled()

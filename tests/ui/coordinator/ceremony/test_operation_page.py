@@ -47,7 +47,9 @@ def test_changed_file_is_shown_again_before_it_is_sent(operation_ui, coordinator
     assert " once with key release-key (0x220e)." in operation_ui.panel
     assert "2 approvals are needed; 3 users can approve." in operation_ui.panel
     assert page.ask.text() == "Request token"
-    coordinator_ui.lay(b'{"pay": 1000000}', "payment-0042.json")  # changed after it was read
+    coordinator_ui.write_file(
+        b'{"pay": 1000000}', "payment-0042.json"
+    )  # changed after it was read
     page.sign.hash.setCurrentIndex(1)
     coordinator_ui.settle()
     operation_ui.ask()
@@ -127,9 +129,9 @@ def test_only_the_most_recently_chosen_file_is_used(operation_ui, coordinator_ui
     coordinator_ui.settle()
     assert "Cannot read the file" in visible_text(page.trouble)
     assert sign.file.accessibleName() == "No file selected"
-    sign.take(coordinator_ui.lay(b"first", "first.json"))
+    sign.take(coordinator_ui.write_file(b"first", "first.json"))
     sign.take(coordinator_ui.drive / "gone.json")
-    sign.take(coordinator_ui.lay(b"second", "second.json"))
+    sign.take(coordinator_ui.write_file(b"second", "second.json"))
     assert page.missing.text() == "Reading the file..."
     coordinator_ui.settle()
     assert not page.trouble.isVisible()
@@ -138,7 +140,7 @@ def test_only_the_most_recently_chosen_file_is_used(operation_ui, coordinator_ui
 
 
 def test_files_can_be_chosen_by_dialog_or_dropped(operation_ui, coordinator_ui):
-    coordinator_ui.choose(coordinator_ui.lay(b"data", "chosen.json"))
+    coordinator_ui.choose(coordinator_ui.write_file(b"data", "chosen.json"))
     operation_ui.page.sign.options.set_open(True)
     operation_ui.page.sign.key.setCurrentIndex(0)
     operation_ui.page.sign.choose.click()
@@ -153,7 +155,7 @@ def test_files_can_be_chosen_by_dialog_or_dropped(operation_ui, coordinator_ui):
             "Enter a reason that the approvers will understand"
             in operation_ui.page.missing.text()
         ) is not is_valid
-    path = coordinator_ui.lay(b"dropped", f"{HOSTILE_NAME}.json")
+    path = coordinator_ui.write_file(b"dropped", f"{HOSTILE_NAME}.json")
     assert drop_on(operation_ui.page, path)
     assert SHOWN_NAME in operation_ui.panel
     assert "\u202e" not in visible_text(operation_ui.page)
@@ -243,7 +245,7 @@ def test_operation_without_quorum_runs_immediately_and_button_says_so(
     assert run.stage.name == "executed"
     assert not coordinator_ui.state.ceremonies
     coordinator_ui.choose(
-        coordinator_ui.lay(b"1", "a.json"), coordinator_ui.lay(b"2", "b.json")
+        coordinator_ui.write_file(b"1", "a.json"), coordinator_ui.write_file(b"2", "b.json")
     )
     coordinator_ui.press(sign.choose)
     assert page.ask.text() == "Sign 2 files with key free-key (0x2212) now"
@@ -261,7 +263,7 @@ def test_operation_without_quorum_runs_immediately_and_button_says_so(
 def test_supplied_public_key_of_wrong_type_is_refused(operation_ui, coordinator_ui):
     sign = operation_ui.page.sign
     operation_ui.take(b"data")
-    for chosen in ((), (coordinator_ui.lay(public_pem("user1"), "public.pem"),)):
+    for chosen in ((), (coordinator_ui.write_file(public_pem("user1"), "public.pem"),)):
         coordinator_ui.choose(*chosen)
         sign.choose_pem.click()
     coordinator_ui.settle()
@@ -329,7 +331,7 @@ def test_summary_and_button_are_visible_on_small_screen(coordinator_ui):
     page.start()
     assert page.focusWidget() is page.kind
     page.sign.key.setCurrentIndex(0)
-    page.sign.take(coordinator_ui.lay(b"data", "payment-0042.json"))
+    page.sign.take(coordinator_ui.write_file(b"data", "payment-0042.json"))
     coordinator_ui.settle()
     coordinator_ui.window.resize(800, 560)
     coordinator_ui.application().processEvents()

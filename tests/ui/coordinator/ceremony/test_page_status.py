@@ -320,10 +320,10 @@ def test_unsigned_reply_with_a_numbered_name_in_a_folder_stays(ceremony_ui):
 def test_payload_is_recognised_by_its_content_and_is_not_a_problem(coordinator_ui, size):
     window = CoordinatorEnv(coordinator_ui)
     window.begin(SignPayload(window.stage.a_signing().key, ecdsa(bytes(size), "app.bin")))
-    window.add(window.stage.lay(bytes(size), "copy.bin"))
+    window.add(window.stage.write_file(bytes(size), "copy.bin"))
     assert problems(window) == []
     assert window.happened[0] == "copy.bin is the file to be signed, not a reply."
-    window.add(window.stage.lay(b"{" * size, "app.bin"))
+    window.add(window.stage.write_file(b"{" * size, "app.bin"))
     assert len(problems(window)) == 1
 
 

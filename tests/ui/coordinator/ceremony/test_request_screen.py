@@ -81,7 +81,7 @@ def test_reviews_of_a_request_are_collected_and_kept_after_its_token_expires(win
     dialog.cancel.click()
     assert len(list(stage.drive.glob("*/[!.]*"))) == 2
     for name, data in (reply(stored, "user2"), reply(stored, "user3")):
-        stage.lay(data, name)
+        stage.write_file(data, name)
     for _scan in range(3):
         window.look()
     assert view.headline.text() == "2 of 2 ready"

@@ -145,7 +145,7 @@ def test_signing_form_offers_to_switch_to_the_transaction_form(window, data):
     assert not sign.as_transaction.isVisible()
     sign.key.choose(window.key)
     assert "This key is for Bitcoin and Ethereum" in visible_text(sign)
-    sign.take(window.stage.lay(data, "unsigned"))
+    sign.take(window.stage.write_file(data, "unsigned"))
     window.settle()
     assert "This file looks like a transaction" in visible_text(sign)
     window.press(sign.as_transaction)

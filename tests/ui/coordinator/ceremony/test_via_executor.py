@@ -53,7 +53,7 @@ class ExecutorWindow(ExecutorStage):
     def prepare(self, *names: str, key: str = LABEL) -> None:
         self.controller.new_operation()
         page = self.controller.operation
-        page.take_files([self.lay(name.encode(), name) for name in names])
+        page.take_files([self.write_file(name.encode(), name) for name in names])
         page.sign.key.setCurrentIndex(page.sign.key.findText(key, Qt.MatchFlag.MatchStartsWith))
         self.settle()
 
@@ -220,7 +220,7 @@ def test_rejected_transaction_is_signed_only_after_the_same_person_approves(wind
     pages.operation.choose(form)
     (key,) = form.key.names
     window.do(lambda flow: flow.export_public_key(key), exported.append)
-    form.take(window.lay(bitcoin_payment(public_key_of(exported[0]), 2), "payment.psbt"))
+    form.take(window.write_file(bitcoin_payment(public_key_of(exported[0]), 2), "payment.psbt"))
     form.network.list.choose("bitcoin")
     window.settle()
     window.press(pages.operation.ask)

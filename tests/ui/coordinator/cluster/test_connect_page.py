@@ -30,7 +30,7 @@ def page(coordinator_ui: CoordinatorStage) -> ConnectPage:
 
 def connected(coordinator_ui: CoordinatorStage, page: ConnectPage) -> ConnectPage:
     """Connect to an existing embedded cluster."""
-    page.way.state_file.setText(str(coordinator_ui.lay(b"a cluster", "a.cluster")))
+    page.way.state_file.setText(str(coordinator_ui.write_file(b"a cluster", "a.cluster")))
     coordinator_ui.press(page.connect_button)
     return page
 
@@ -76,7 +76,7 @@ def test_connect_page_opens_an_embedded_cluster_only_if_it_exists(coordinator_ui
     assert isinstance(coordinator_ui.context.state, SignedOut)
     coordinator_ui.harness.faults.clear()
 
-    path = coordinator_ui.lay(b"a cluster", "b.cluster")
+    path = coordinator_ui.write_file(b"a cluster", "b.cluster")
     for chosen, shown in (((), "a.cluster"), ((path,), "b.cluster")):
         coordinator_ui.choose(*chosen)
         page.way.choose.click()
@@ -150,7 +150,7 @@ def test_last_connection_is_prefilled(coordinator_ui, remembered):
 
 def test_form_is_disabled_while_connecting(coordinator_ui, page):
     coordinator_ui.hold(ListUsers)
-    path = coordinator_ui.lay(b"a cluster", "a.cluster")
+    path = coordinator_ui.write_file(b"a cluster", "a.cluster")
     page.connect_to(Embedded(path))
     assert coordinator_ui.reached.wait(60)
     assert not page.way.isEnabled()
@@ -278,11 +278,11 @@ def test_mfa_login_shows_words_and_sends_only_the_signed_challenge(coordinator_u
         "partial.json": dump(with_signatures(challenge, [bytes(256), None])),
         "earlier.json": signed(dump(token), "user1"),
     }.items():
-        page.answer(coordinator_ui.lay(data, name))
+        page.answer(coordinator_ui.write_file(data, name))
         coordinator_ui.settle()
         assert page.trouble.isVisible()
         assert isinstance(coordinator_ui.context.state, Challenged)
-    page.answer(coordinator_ui.lay(signed(dump(challenge), "user1"), "signed.json"))
+    page.answer(coordinator_ui.write_file(signed(dump(challenge), "user1"), "signed.json"))
     coordinator_ui.settle()
     assert coordinator_ui.state.who.username == "user1"
     assert not page.phrase.isVisible()
@@ -299,7 +299,7 @@ def test_mfa_challenge_remains_until_cancelled_or_answered(coordinator_ui, page)
     log_in(coordinator_ui, page, "word of user1")
     assert "user1" in page.headline.text()
     assert not page.phrase.isVisible()
-    coordinator_ui.choose(coordinator_ui.lay(b"taken", "taken.json"))
+    coordinator_ui.choose(coordinator_ui.write_file(b"taken", "taken.json"))
     coordinator_ui.press(page.save)
     assert page.trouble.isVisible()
     page.answer(coordinator_ui.folder / "none.json")
@@ -323,6 +323,6 @@ def test_mfa_challenge_remains_until_cancelled_or_answered(coordinator_ui, page)
     assert path.read_bytes() == b"a challenge"
     who = UserRef("user1", "crypto-user")
     coordinator_ui.harness.faults[AnswerLogIn] = lambda _hsm, _request: who
-    coordinator_ui.choose(coordinator_ui.lay(sample("mfa-login.json"), "signed.json"))
+    coordinator_ui.choose(coordinator_ui.write_file(sample("mfa-login.json"), "signed.json"))
     coordinator_ui.press(page.open)
     assert coordinator_ui.state.who == who

@@ -49,7 +49,7 @@ def open_log(
     coordinator_ui, page: TimelinePage, *texts: str, name: str = "hsm"
 ) -> TimelinePage:
     logs = [
-        coordinator_ui.lay(text.encode(), f"{name}-{at}.log")
+        coordinator_ui.write_file(text.encode(), f"{name}-{at}.log")
         for at, text in enumerate(texts, 1)
     ]
     page.read_files(logs)
@@ -123,8 +123,12 @@ def test_log_with_a_missing_action_or_no_common_period_is_not_clean(coordinator_
 
 
 def test_one_log_file_per_hsm_can_be_opened(coordinator_ui, page):
-    first = coordinator_ui.lay(event(coordinator_ui, 0, LOGIN, "user1").encode(), "one.log")
-    two = coordinator_ui.lay(event(coordinator_ui, 0, LOGIN, "user2").encode(), "two.log")
+    first = coordinator_ui.write_file(
+        event(coordinator_ui, 0, LOGIN, "user1").encode(), "one.log"
+    )
+    two = coordinator_ui.write_file(
+        event(coordinator_ui, 0, LOGIN, "user2").encode(), "two.log"
+    )
     coordinator_ui.choose(first, two)
     with coordinator_ui.bot.waitSignal(page.said):
         page.open.click()
@@ -191,7 +195,7 @@ def test_reading_shows_progress_and_can_be_stopped(coordinator_ui, page):
     gate = threading.Event()
     page.worker.run(gate.wait, lambda _value: None, lambda _error: None)
     page.read_files(
-        [coordinator_ui.lay("".join(an_event(n) for n in range(3000)).encode(), "a.log")]
+        [coordinator_ui.write_file("".join(an_event(n) for n in range(3000)).encode(), "a.log")]
     )
     assert page.stop.isVisible()
     assert not page.open.isEnabled()

@@ -58,7 +58,7 @@ def answers(stage):
 
 @pytest.mark.parametrize("names", [USERS[4:], USERS])
 def test_first_login_takes_seven_clicks_for_any_number_of_keys(stage, names):
-    files = [stage.lay(public_pem(name), f"{name}.pub") for name in names]
+    files = [stage.write_file(public_pem(name), f"{name}.pub") for name in names]
     assert log_in(stage)
     user = WindowUser(stage, effort := Effort(), by_keyboard=False)
     assert not user.controls(type(user.front.primary), "Continue")
@@ -139,7 +139,8 @@ def test_dropped_key_replaces_another_only_after_the_name_is_typed(logged_in_ui)
     )
     logged_in_ui.turn_to(PEOPLE)
     assert drop_on(
-        logged_in_ui.controller.people, logged_in_ui.lay(public_pem("user3"), "user3.pub")
+        logged_in_ui.controller.people,
+        logged_in_ui.write_file(public_pem("user3"), "user3.pub"),
     )
     logged_in_ui.settle()
     dialog = logged_in_ui.dialog(PublicKeysDialog)
@@ -173,6 +174,6 @@ def test_people_tab_reopens_the_key_dialog_and_imports_a_dropped_roster(stage):
     user.click("Add public keys")
     assert "-in PRIVATE_KEY " in stage.dialog(PublicKeysDialog).command.text()
     user.click("Later")
-    drop_on(stage.controller.people, stage.lay(dump(a_roster()), "team.json"))
+    drop_on(stage.controller.people, stage.write_file(dump(a_roster()), "team.json"))
     stage.settle()
     assert isinstance(user.front, ReviewDialog)

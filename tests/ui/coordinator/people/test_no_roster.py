@@ -64,12 +64,12 @@ def test_dialog_stays_until_a_roster_is_imported(stage):
     stage.open_window().log_in()
     dialog = answer_yes(stage)
     assert dialog.restore.isVisible()
-    stage.choose(stage.lay(b"{", "damaged.json"))
+    stage.choose(stage.write_file(b"{", "damaged.json"))
     stage.press(dialog.load)
     assert dialog.trouble.isVisible()
     for is_confirmed in (False, True):
         assert is_asked(stage)
-        stage.choose(stage.lay(dump(a_roster()), "roster.json"))
+        stage.choose(stage.write_file(dump(a_roster()), "roster.json"))
         stage.press(dialog.load)
         review = stage.dialog(ReviewDialog)
         for key in review.keys.values():
@@ -91,7 +91,7 @@ def test_command_warns_unless_a_roster_is_given_or_was_waived(stage):
         ended = run_directly(
             partial(request_command.create, context=context),
             *("request", "create", "--connect", "embedded:x", "--as", "user1", "--json"),
-            *("--role", "crypto-user", "--sign", stage.lay(b"x", "a.txt")),
+            *("--role", "crypto-user", "--sign", stage.write_file(b"x", "a.txt")),
             *("--key", "release-key", "--out", stage.folder / "out", *options),
             typed=lambda _prompt: "word of user1",
         )
@@ -99,7 +99,7 @@ def test_command_warns_unless_a_roster_is_given_or_was_waived(stage):
         return ["no roster" in text for text in (ended.err, *ended.json["warnings"])]
 
     assert create() == [True, True]
-    assert create("--roster", stage.lay(dump(a_roster()), "given.json")) == [False]
+    assert create("--roster", stage.write_file(dump(a_roster()), "given.json")) == [False]
     assert log_in(stage)
     stage.press(answer_yes(stage).primary)
     assert create() == [False]
@@ -137,7 +137,9 @@ def test_lost_roster_stops_only_commands_that_count_approvals_or_change_people(s
         "--out-token",
         stage.drive / "t",
     )
-    sign = partial(execute, "--sign", stage.lay(b"x", "a.txt"), "--out", stage.folder / "a.sig")
+    sign = partial(
+        execute, "--sign", stage.write_file(b"x", "a.txt"), "--out", stage.folder / "a.sig"
+    )
     export(stage.folder / "first.pem")
     meeting.keeper.save(a_roster(), [it.ident for it in a_roster().members])
     PolicyChanging(meeting.keeper, meeting.journal, stage.clock).require_sheets("user1", 2)
@@ -165,7 +167,7 @@ def test_admins_quorum_is_remembered_for_a_policy_change_without_a_session(stage
 def test_roster_is_not_reviewed_if_closed_early(stage):
     log_in(stage)
     dialog = answer_yes(stage)
-    stage.choose(stage.lay(dump(a_roster()), "roster.json"))
+    stage.choose(stage.write_file(dump(a_roster()), "roster.json"))
     dialog.load.click()
     assert close_early(stage, dialog) == []
     assert not stage.dialogs(ReviewDialog)

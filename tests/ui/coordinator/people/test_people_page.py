@@ -62,7 +62,7 @@ def add(
 ) -> ReviewDialog:
     """Add a key from a PEM file for a user, and return the review dialog."""
     choose(page, user_id)
-    coordinator_ui.choose(coordinator_ui.lay(key_of(key).public.pem(), f"{key}.pem"))
+    coordinator_ui.choose(coordinator_ui.write_file(key_of(key).public.pem(), f"{key}.pem"))
     coordinator_ui.press(page.panel.add)
     return coordinator_ui.dialog(ReviewDialog)
 
@@ -231,7 +231,7 @@ def test_invalid_key_file_is_reported_without_review_dialog(coordinator_ui, page
         click()
     assert not coordinator_ui.context.worker.is_busy
     choose(page, USER3)
-    coordinator_ui.choose(coordinator_ui.lay(b"no key", "a.pem"))
+    coordinator_ui.choose(coordinator_ui.write_file(b"no key", "a.pem"))
     coordinator_ui.press(page.panel.add)
     assert page.trouble.isVisible()
     assert not coordinator_ui.dialogs(ReviewDialog)
@@ -298,7 +298,7 @@ def test_policy_dialog_saves_additional_requirements(coordinator_ui, page):
 def test_roster_is_imported_after_each_key_is_compared(coordinator_ui, page):
     forget(coordinator_ui, "user2", "user3")
     page.read()
-    coordinator_ui.choose(coordinator_ui.lay(dump(a_roster()), "their.json"))
+    coordinator_ui.choose(coordinator_ui.write_file(dump(a_roster()), "their.json"))
     coordinator_ui.press(page.load)
     asked = coordinator_ui.dialog(ReviewDialog)
     assert "Import roster their.json?" in visible_text(asked)
@@ -310,7 +310,7 @@ def test_roster_is_imported_after_each_key_is_compared(coordinator_ui, page):
     coordinator_ui.press(asked.primary)
     assert kept(coordinator_ui) == a_roster()
     assert "roster_imported" in coordinator_ui.acts()
-    coordinator_ui.choose(coordinator_ui.lay(dump(a_roster()), "same.json"))
+    coordinator_ui.choose(coordinator_ui.write_file(dump(a_roster()), "same.json"))
     with coordinator_ui.bot.waitSignal(page.said) as blocker:
         page.load.click()
     assert blocker.args == ["The file contains no changes to the roster"]

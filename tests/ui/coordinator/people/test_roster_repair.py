@@ -62,7 +62,7 @@ def saved_change(stage):
 def test_importing_a_forked_roster_offers_to_join_the_policies(stage):
     page = page_with(stage, with_policy(stage, Policy(needed=3)))
     theirs = with_policy(stage, Policy(needed=2))
-    stage.choose(stage.lay(dump(theirs), "theirs.json"))
+    stage.choose(stage.write_file(dump(theirs), "theirs.json"))
     stage.press(page.load)
     assert "LOOSEN" in visible_text(stage.dialog(RosterRepairDialog))
     assert saved_change(stage).after == present_terms(theirs)
