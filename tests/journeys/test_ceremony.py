@@ -262,7 +262,7 @@ def test_discarding_a_signature_that_is_not_stored_needs_confirmation(approver, 
         if is_closing:
             QTest.keyClick(approver.window, Qt.Key.Key_Q, Qt.KeyboardModifier.ControlModifier)
         else:
-            approver.take(approver.write_file(name="next.json"))
+            approver.open_files(approver.write_file(name="next.json"))
 
     def press_return(message_box: QMessageBox) -> None:
         expected = "The signed file has not been saved. Continue and discard the signature?"

@@ -26,7 +26,7 @@ if not IS_WINDOWS:
 def open_token(stage: Stage, folder: Path) -> dict[str, Verdict]:
     """Open a fresh copy of the same token, with no reply next to it."""
     folder.mkdir(parents=True)
-    stage.take(write_token(folder))
+    stage.open_files(write_token(folder))
     assert isinstance(stage.page.state, TokenOpened)
     return {finding.check_id: finding.verdict for finding in stage.page.state.findings}
 

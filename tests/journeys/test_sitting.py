@@ -123,7 +123,7 @@ def test_unreadable_file_is_marked_and_other_files_continue(approver):
 
 def test_queue_shows_file_names_as_escaped_plain_text(approver):
     hostile = approver.write_file(b"{", "a\u202e<img src=x>&amp;.json")
-    approver.take(hostile, approver.write_file(None, "b.json"))
+    approver.open_files(hostile, approver.write_file(None, "b.json"))
     name = "a\\u{202e}<img src=x>&amp;.json"
     assert _shown(approver)[0] == f"{name}: Unreadable"
     label = approver.page.blank.requests.rows[-1].name

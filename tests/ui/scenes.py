@@ -86,18 +86,20 @@ def every_payment_scene(stage: Stage, size: tuple[int, int]) -> Iterator[Scene]:
     """Yield the review of a payment file with findings, its dialogs and its receipt."""
     stage.lay_keys("user1")
     stage.open_window(size=size)
-    stage.take(write_request(stage.drive / "request"))
+    stage.open_files(write_request(stage.drive / "request"))
     signed = stage.approve().signed
     stage.turn_to(2)
     yield from dialogs_opened_by(stage, stage.controller.journal.show_pending.click)
-    stage.take(stage.write_file(dump(a_receipt(signed.token, signed.sheet)), "receipt.json"))
+    stage.open_files(
+        stage.write_file(dump(a_receipt(signed.token, signed.sheet)), "receipt.json")
+    )
     stage.turn_to(0)
     yield "receipt", stage.window
     name = "Placeholder Maschinenbau und Anlagentechnik {} GmbH & Co. KG"
     rows = [(name.format(n), iban(n), f"{n}2500.00", "EUR", "Invoice") for n in range(1, 9)]
     earlier = stage.write_file(payments(rows), "suppliers-of-the-north-east-2026-11.xml")
     rows[3] = (rows[3][0], OTHER_IBAN, "9425000.00", "EUR", "Invoice")  # two findings
-    stage.take(
+    stage.open_files(
         write_payload(stage.drive / "suppliers", "suppliers-2026-12.xml", payments(rows))
     )
     review = stage.page.review
@@ -118,7 +120,7 @@ def every_payment_scene(stage: Stage, size: tuple[int, int]) -> Iterator[Scene]:
     stage.click(review.card.details)
     yield "payments: technical details", stage.window
     for month, text in enumerate((b"limit = 5000", b"limit = 9000"), 1):
-        stage.take(write_payload(stage.drive / f"limits-{month}", "limits.txt", text))
+        stage.open_files(write_payload(stage.drive / f"limits-{month}", "limits.txt", text))
         if month == 1:
             stage.approve("Confirmed by phone")
     review.content._chips.buttons()[2].click()
@@ -157,7 +159,9 @@ def _checksum_scenes(stage: Stage) -> Iterator[Scene]:
     yield "text: checksum", stage.window
     for version in (1, 2):
         image = bytes(range(256)) * version
-        stage.take(write_payload(stage.drive / f"image-{version}", f"{LONG_NAME}.bin", image))
+        stage.open_files(
+            write_payload(stage.drive / f"image-{version}", f"{LONG_NAME}.bin", image)
+        )
         if version == 1:
             stage.approve("Confirmed by phone")
     yield "binary: not compared", stage.window
@@ -289,14 +293,14 @@ def _care(stage: Stage) -> Iterator[Scene]:
 
 
 def _operation(stage: Stage) -> Iterator[Scene]:
-    stage.take(write_token(stage.drive))
+    stage.open_files(write_token(stage.drive))
     stage.activate()
     yield "review: operation", stage.window
     rejecting = _open(stage, RejectDialog, stage.page.review.reject.click)
     yield "reject: operation", rejecting
     _close(stage, rejecting)
     (stage.drive / SALARIES).write_bytes(b"another content")
-    stage.take(stage.drive / "request.token.json")
+    stage.open_files(stage.drive / "request.token.json")
     yield "review: another payload", stage.window
 
 
@@ -350,7 +354,7 @@ def _sitting(stage: Stage) -> Iterator[Scene]:
         stage.write_file(a_service_token(requester=f"user{n}"), x) for n, x in enumerate(names)
     ]
     paths.insert(0, stage.write_file(b"no token", "holiday picture.json"))
-    stage.take(*paths)
+    stage.open_files(*paths)
     yield "sitting: one cannot be read", stage.window
     listed = [item.path for item in stage.page.sitting.items]
     stage.page.queue.chosen.emit(listed.index(paths[1]))
@@ -375,7 +379,7 @@ def _sitting(stage: Stage) -> Iterator[Scene]:
 
 def _requests(stage: Stage) -> Iterator[Scene]:
     stage.context.lock()
-    stage.take(*(send_request(stage, name) for name in ("march", "april")))
+    stage.open_files(*(send_request(stage, name) for name in ("march", "april")))
     stage.activate()  # a dialog was open
     yield "review: request", stage.window
     accept_for_later(stage)
@@ -383,7 +387,7 @@ def _requests(stage: Stage) -> Iterator[Scene]:
     stage.activate()
     stage.settle()
     yield "requests: list", stage.window
-    stage.take(stage.drive / "april.request.json")
+    stage.open_files(stage.drive / "april.request.json")
     accept_for_later(stage)
     stage.click(stage.page.queue.back)  # other files are still waiting
     yield "sign accepted requests", _open(stage, SignAllDialog, stage.page.sign_accepted.click)
@@ -391,10 +395,10 @@ def _requests(stage: Stage) -> Iterator[Scene]:
     stage.activate()
     yield "saved: two requests", stage.window
     tokens = [send_token(stage, name) for name in ("march", "april")]
-    stage.take(tokens[0])
+    stage.open_files(tokens[0])
     assert stage.page.confirming, stage.page.state.findings
     yield "confirmation", stage.window
-    stage.take(*tokens)
+    stage.open_files(*tokens)
     yield "confirmation: two tokens", stage.window
     confirm(stage)
 

@@ -65,7 +65,7 @@ def inbox_rows(stage):
 @each_alteration
 def test_altered_token_can_only_be_rejected_and_shows_no_data_or_sheet(approver, alter):
     token = key_token()
-    approver.take(write_token(approver.drive, alter(token), a_sheet(token)))
+    approver.open_files(write_token(approver.drive, alter(token), a_sheet(token)))
     assert_only_rejectable(approver)
     review = approver.page.review
     assert "Decoded from the signed data" not in visible_text(review)
@@ -114,29 +114,29 @@ def test_sheet_that_names_the_forged_digest_is_not_shown(approver):
     (row,) = inbox_rows(approver)
     assert (row.note, row.sender) == (InboxNote.ALTERED, "")
     assert SALARIES not in str(row.name)
-    approver.take(path)
+    approver.open_files(path)
     assert approver.page.state.enclosed is None
 
 
 @each_alteration
 def test_altered_token_for_an_accepted_request_is_not_a_confirmation(approver, alter):
-    approver.take(send_request(approver, "notes"))
+    approver.open_files(send_request(approver, "notes"))
     approver.approve("Confirmed by telephone")
     alter_file(path := send_token(approver, "notes"), alter)
     (row,) = (it for it in inbox_rows(approver) if it.file and it.file.path == path)
     assert row.note is InboxNote.ALTERED
-    approver.take(path)
+    approver.open_files(path)
     assert_only_rejectable(approver)
     assert "identical" not in visible_text(approver.page)
 
 
 def test_altered_token_is_left_out_of_a_batch_of_confirmations(approver):
     for name in ("first", "second"):
-        approver.take(send_request(approver, name))
+        approver.open_files(send_request(approver, name))
         approver.approve("Confirmed by telephone")
     intact, altered = send_token(approver, "first"), send_token(approver, "second")
     alter_file(altered, with_other_digest)
-    approver.take(intact, altered)
+    approver.open_files(intact, altered)
     assert [it.path for it in approver.page.confirming] == [intact]
     choices = approver.page.queue.line
     assert choices.itemText(choices.count() - 1).endswith(": Altered")
@@ -161,11 +161,11 @@ def test_transaction_with_an_altered_part_is_one_marked_row(approver, alter, par
     (row,) = inbox_rows(approver)
     assert (row.note, approver.page.finder.inbox.problems) == (InboxNote.ALTERED, ())
     for path in (paths[part], row.file.path):
-        approver.take(path)
+        approver.open_files(path)
         assert_only_rejectable(approver)
     approver.page.show_list()
     assert [it.note for it in inbox_rows(approver)] == [InboxNote.ALTERED]
-    approver.take(row.file.path)
+    approver.open_files(row.file.path)
     approver.reject()
     assert InboxNote.ALTERED not in [it.note for it in inbox_rows(approver)]
 
@@ -176,7 +176,7 @@ def test_altered_copy_does_not_block_the_intact_transaction(approver, alter):
     paths = THREE_INPUTS.write(approver.drive)
     (approver.drive / "000-copy.json").write_bytes(a_file(alter(THREE_INPUTS.token(2))))
     assert InboxNote.NEW in [row.note for row in inbox_rows(approver)]
-    approver.take(paths[0])
+    approver.open_files(paths[0])
     assert len(approver.approve("Confirmed by telephone").parts) == 3
 
 

@@ -346,7 +346,7 @@ FIRMWARE = bytes(range(256))
 
 
 def test_dialogs_identify_a_binary_file_by_its_hash(approver):
-    approver.take(write_payload(approver.drive / "a", "app-1.0.bin", FIRMWARE))
+    approver.open_files(write_payload(approver.drive / "a", "app-1.0.bin", FIRMWARE))
     for ask in (approver.ask_to_approve, approver.ask_to_reject):
         dialog = ask()
         assert dialog.checksum.summary.digest.text() == grouped_hex(
@@ -355,12 +355,12 @@ def test_dialogs_identify_a_binary_file_by_its_hash(approver):
         assert visible_text(dialog).count("app-1.0.bin") == 1
         assert ("Not compared" in visible_text(dialog)) == isinstance(dialog, ApproveDialog)
         dialog.leave()
-    approver.take(write_payload(approver.drive / "b", "notes.txt", b"Notes\n", hsms=2))
+    approver.open_files(write_payload(approver.drive / "b", "notes.txt", b"Notes\n", hsms=2))
     assert approver.ask_to_approve().checksum is None
 
 
 def test_mismatch_is_stated_once_and_a_match_replaces_the_tick(approver):
-    approver.take(write_payload(approver.drive / "a", "app-1.0.bin", FIRMWARE))
+    approver.open_files(write_payload(approver.drive / "a", "app-1.0.bin", FIRMWARE))
     dialog = approver.ask_to_approve()
     dialog.passphrase.setText(PASSPHRASE)
     QTest.keyClick(dialog.passphrase, Qt.Key.Key_Return)

@@ -33,7 +33,7 @@ def approver(qtbot, tmp_path, odd_card):
     stage.store.on_cards = SmartCardKeys(stage.places.keys_folder, SmartCardClient)
     take_into_use(stage.store, odd_card.module)
     stage.open_window()
-    stage.take(write_token(stage.drive))
+    stage.open_files(write_token(stage.drive))
     stage.signs_as = "user1"
     yield stage
     stage.close()

@@ -114,7 +114,7 @@ def test_claim_that_does_not_repeat_the_signed_data_stays_on_the_first_screen(
 
 def test_token_with_a_sheet_keeps_its_operation_id_and_key_profile(approver):
     send_request(approver, "march").unlink()  # leaves the payload
-    approver.take(send_token(approver, "march"))
+    approver.open_files(send_token(approver, "march"))
     page = approver.page
     assert f"Operation {page.operation_id(page.state)}" in visible(page.queue)
     assert (page.review.card.profile.isVisible(), 'start of "token"' in visible(page)) == (
@@ -234,7 +234,7 @@ def test_qr_code_is_shown_on_request_or_at_once_for_a_scanned_token(approver):
 
 
 def test_result_with_a_sheet_names_both_files_and_what_the_entry_lacks(approver):
-    approver.take(send_token(approver, "march"))
+    approver.open_files(send_token(approver, "march"))
     saved, done = approver.approve("The payload follows by post"), approver.page.done
     done.manual.link.click()
     for text in (saved.path.name, saved.sheet_path.name, "Requested by", "on the sheet"):
@@ -246,7 +246,7 @@ def test_results_of_a_registration_and_a_request_have_no_entry(approver):
     saved, done = approver.approve(), approver.page.done
     assert saved.public_key_path.name in visible(done)
     assert (done.manual.isVisible(), done.key_words.isVisible()) == (False, True)
-    approver.take(send_request(approver, "march"))
+    approver.open_files(send_request(approver, "march"))
     assert approver.approve().path.name in visible(done)
     assert (done.manual.isVisible(), done.countdown.isVisible()) == (False, False)
 
@@ -290,7 +290,7 @@ def test_row_does_not_open_a_newer_file_of_the_same_name(approver, is_signed):
     assert "The file has been replaced" in visible(page)
     assert approver.acts().count("token_opened") == 1
     assert [str(it.name) for it in page.finder.inbox.rows] == [str(row.name)] * is_signed
-    approver.take(path)
+    approver.open_files(path)
     assert page.state.token.digest == newer.digest
 
 
@@ -311,6 +311,6 @@ def test_todays_token_opens_under_yesterdays_name(approver, way, is_signed):
         page.blank.requests.chosen.emit(rows[newer.digest.hex()])
         approver.settle()
     else:
-        approver.take(path if way == "file" else path.parent)
+        approver.open_files(path if way == "file" else path.parent)
     assert "replaced" not in visible(page)
     assert page.state.token.digest == newer.digest

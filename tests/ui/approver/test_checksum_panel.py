@@ -39,7 +39,7 @@ OTHER = sha256(b"other").hexdigest()
 def open_file(stage: Stage, payload=BINARY, name=NAME, number=1, sent_as="data"):
     arguments = tuple({**dict(RSA_ARGUMENTS), "sent_as": sent_as}.items())
     request = Request(payload, name, sheet={"arguments": arguments})
-    stage.take(request.laid(stage.drive / f"{number}", number))
+    stage.open_files(request.laid(stage.drive / f"{number}", number))
     return stage.page.review
 
 
@@ -104,7 +104,7 @@ def test_mismatch_is_one_stop_that_survives_reopening_until_a_match(approver, pa
     assert paste(approver, OTHER) is ChecksumOutcome.MISMATCH
     path = approver.page.state.path
     approver.page.show_list()
-    approver.take(path)
+    approver.open_files(path)
     assert paste(approver, "not a checksum") is ChecksumOutcome.MISMATCH
     assert review.checksum.notice.isVisible()
     assert review.approve.text() == "Approve anyway..."
@@ -185,14 +185,14 @@ def test_one_list_serves_every_file_of_a_batch(approver):
         write_token(
             approver.drive, token, replace(a_sheet(token), payload=payload), data, f"{number}"
         )
-    approver.take(approver.drive / "1.token.json")
+    approver.open_files(approver.drive / "1.token.json")
     assert paste(approver, f"{DIGEST.hex()}  1.bin\n{OTHER}  2.bin") is ChecksumOutcome.MATCH
-    approver.take(approver.drive / "2.token.json")
+    approver.open_files(approver.drive / "2.token.json")
     assert approver.page.review.checksum.status.mark == "stop"
 
 
 def test_file_that_differs_from_its_sheet_needs_a_copy_instead_of_a_checksum(approver):
-    approver.take(write_token(approver.drive, sheet=a_sheet(key_token()), payload=BINARY))
+    approver.open_files(write_token(approver.drive, sheet=a_sheet(key_token()), payload=BINARY))
     review = approver.page.review
     assert not review.checksum.isVisible()
     copy = approver.folder / "copy.csv"
@@ -215,7 +215,7 @@ def test_comparing_a_large_copy_shows_progress_and_can_be_cancelled(approver, qt
     size = 64 * 1024**3
     sheet = a_sheet(key_token(), arguments=RSA_ARGUMENTS)
     sheet = replace(sheet, payload=SheetPayload(NAME, size, DIGEST))
-    approver.take(write_token(approver.drive, sheet=sheet, payload=None))
+    approver.open_files(write_token(approver.drive, sheet=sheet, payload=None))
     copy = approver.folder / NAME
     with copy.open("wb") as file:
         file.truncate(size)
@@ -232,7 +232,7 @@ def test_comparing_a_large_copy_shows_progress_and_can_be_cancelled(approver, qt
 
 
 def test_confirmation_shows_the_match_from_the_review(approver):
-    approver.take(send_request(approver, BINARY, arguments=RSA_ARGUMENTS))
+    approver.open_files(send_request(approver, BINARY, arguments=RSA_ARGUMENTS))
     assert approver.page.review.headline.text() == "Accept signing this file?"
     paste(approver, DIGEST.hex())
     approver.approve("The name is as agreed")
@@ -240,7 +240,7 @@ def test_confirmation_shows_the_match_from_the_review(approver):
     sheet = described(
         approver, token, BINARY, timedelta(minutes=10), {"arguments": RSA_ARGUMENTS}
     )
-    approver.take(write_token(new_folder(approver), token, sheet, payload=None))
+    approver.open_files(write_token(new_folder(approver), token, sheet, payload=None))
     summary = approver.page.confirmation.findChild(ChecksumSummary)
     assert grouped_hex(DIGEST, 8) in visible_text(summary)
     assert summary.status.mark == "good"
@@ -248,7 +248,7 @@ def test_confirmation_shows_the_match_from_the_review(approver):
 
 
 def test_dialog_without_a_checksum_card_names_the_file_of_a_request(approver):
-    approver.take(send_request(approver, b"Notes\n", arguments=RSA_ARGUMENTS))
+    approver.open_files(send_request(approver, b"Notes\n", arguments=RSA_ARGUMENTS))
     name = approver.page.state.enclosed.file.sheet.payload.name
     assert visible_text(approver.ask_to_approve()).count(name) == 1
 
@@ -283,7 +283,7 @@ def test_question_about_the_author_mentions_a_batch_only_if_there_is_one(approve
         other = Request(b"other", "b.bin").laid(approver.folder / "other", 2)
         for file in other.parent.iterdir():
             file.rename(folder / f"b-{file.name}")
-    approver.take(token)
+    approver.open_files(token)
 
     path = approver.write_file(f"{DIGEST.hex()}  {NAME}\n".encode(), "SHA256SUMS")
     approver.page.review.checksum.compare_requested.emit(path)

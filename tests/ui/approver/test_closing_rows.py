@@ -16,7 +16,7 @@ def approve(approver, payload):
     approver.drives.append(approver.drive)
     (folder := approver.drive / "key-usage-payment-0123abcd").mkdir()
     token = key_token()
-    approver.take(write_token(folder, token, a_sheet(token, payload), payload))
+    approver.open_files(write_token(folder, token, a_sheet(token, payload), payload))
     approver.approve("Checked by phone")
     approver.click(approver.page.done.next)
     approver.clock.move(minutes=11)  # Until then, the row offers to return the reply.

@@ -60,7 +60,7 @@ def test_link_on_signed_page_adds_token_and_reply_and_sets_the_folder(custodian,
     stage = custodian.stage
     elsewhere = (stage.drive / "ann.pub").rename(tmp_path / "ann.pub")
     custodian.add("token.json")
-    stage.take(elsewhere)
+    stage.open_files(elsewhere)
     review(stage)
     saved = stage.approve()
 
@@ -240,7 +240,7 @@ def test_only_new_tokens_open_in_the_review_after_saving(custodian, contents, is
     custodian.add("token.json", "ann.sig", "ben.sig")
     custodian.save()
 
-    stage.take(
+    stage.open_files(
         *(stage.write_file(it, f"new{number}.json") for number, it in enumerate(contents))
     )
 
@@ -251,7 +251,7 @@ def test_only_new_tokens_open_in_the_review_after_saving(custodian, contents, is
 def test_new_token_joins_unsaved_work(custodian):
     custodian.add("token.json", "ann.sig")
 
-    custodian.stage.take(custodian.stage.write_file(NEXT, "next.json"))
+    custodian.stage.open_files(custodian.stage.write_file(NEXT, "next.json"))
 
     assert custodian.row("next.json").isVisible()
 
@@ -261,14 +261,14 @@ def test_new_token_stays_in_combine_without_a_key(keyless_stage):
     custodian.add("token.json", "ann.sig", "ben.sig")
     custodian.save()
 
-    keyless_stage.take(keyless_stage.write_file(NEXT, "next.json"))
+    keyless_stage.open_files(keyless_stage.write_file(NEXT, "next.json"))
 
     assert custodian.row("next.json").isVisible()
     assert not custodian.page.review.isVisible()
 
 
 def test_image_of_a_rejection_on_the_signed_page_is_named_like_one(approver):
-    approver.take(
+    approver.open_files(
         approver.write_file(TOKEN, "token.json"), approver.write_file(NEXT, "next.json")
     )
     reject_with_signature(approver)

@@ -175,7 +175,7 @@ def test_rejection_in_a_subfolder_is_named_only_for_its_own_plain_token(custodia
     stage = custodian.stage
     (stage.drive / "mail").mkdir()
     stage.write_file(a_rejection(NEXT.digest).data, "mail/next.ann.rejected.json")
-    stage.take(stage.drive)
+    stage.open_files(stage.drive)
     assert plain(custodian.page.unread.words.text()).endswith(": mail")
 
     switch(custodian, "token.json")

@@ -428,7 +428,9 @@ def test_page_is_empty_for_next_token_only_after_saving(custodian):
 
 @pytest.mark.parametrize("limit", [MAX_FILES, MAX_READ_FILES])
 def test_too_many_files_are_refused(custodian, limit):
-    custodian.stage.take(*(custodian.stage.drive / str(number) for number in range(limit + 1)))
+    custodian.stage.open_files(
+        *(custodian.stage.drive / str(number) for number in range(limit + 1))
+    )
 
     assert (custodian.page.bar.isVisible(), custodian.page.rows) == (True, [])
 
@@ -446,7 +448,7 @@ def test_keys_from_the_last_visit_give_way_to_new_ones(custodian, has_roster):
         else:
             stage.write_file(key.public.pem(), f"{day}/ann.pub")
         stage.controller.at_combine()
-        stage.take(stage.drive / day)
+        stage.open_files(stage.drive / day)
         custodian.page.need.setValue(1)
         stage.settle()
         custodian.out = stage.drive / f"{day}.json"

@@ -7,9 +7,9 @@ from tests.ui.findings import visible_text
 
 def test_rejection_after_an_approval_says_that_it_stays_valid(approver):
     path = approver.write_file()
-    approver.take(path)
+    approver.open_files(path)
     approver.approve()
-    approver.take(path)
+    approver.open_files(path)
     dialog = approver.ask_to_reject()
     assert "stays valid for the cluster" in visible_text(dialog)
     approver.click(dialog.cancel)

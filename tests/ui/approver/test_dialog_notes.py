@@ -33,7 +33,7 @@ def says(dialog, text):
 
 
 def test_limit_is_stated_unless_the_signer_requested_the_token(approver):
-    approver.take(write_token(approver.drive))
+    approver.open_files(write_token(approver.drive))
     dialog = approver.ask_to_approve()
     assert says(dialog, LIMIT)
     dialog.username.setText("USER9")
@@ -44,14 +44,14 @@ def test_limit_is_stated_unless_the_signer_requested_the_token(approver):
 
 def test_limit_does_not_name_a_requester_whom_only_the_sheet_claims(approver):
     token = key_token(data=b"unknown layout")
-    approver.take(write_token(approver.drive, token, a_sheet(token, requester="user1")))
+    approver.open_files(write_token(approver.drive, token, a_sheet(token, requester="user1")))
     assert says(approver.ask_to_approve(), "you are trusting the requester")
 
 
 @pytest.mark.parametrize("kind", ["request", "bare", "admin"])
 def test_limit_is_not_stated_for_other_files(approver, kind):
     if kind == "request":
-        approver.take(send_request(approver, "notes"))
+        approver.open_files(send_request(approver, "notes"))
     elif kind == "bare":
         approver.open(key_token())
     else:
@@ -59,7 +59,7 @@ def test_limit_is_not_stated_for_other_files(approver, kind):
         arguments = (("username", "user4"), ("role", "crypto-user"))
         fields = {"service": "user", "operation": "delete-user", "arguments": arguments}
         sheet = a_sheet(token, requester="admin", requester_role="admin", key=None, **fields)
-        approver.take(write_token(approver.drive, token, replace(sheet, payload=None)))
+        approver.open_files(write_token(approver.drive, token, replace(sheet, payload=None)))
         assert approver.page.state.enclosed
     assert not says(approver.ask_to_approve(), "any data")
 

@@ -123,11 +123,11 @@ def test_combine_page_receives_files_until_it_is_closed(keyless_stage, by_menu):
     (user.choose_from_menu if by_menu else user.click)("Combine signatures")
     page, token = keyless_stage.controller.combine, keyless_stage.write_file()
     before = visible_text(page)
-    keyless_stage.take(token)
+    keyless_stage.open_files(token)
     assert (page.isVisible(), keyless_stage.window.tabs.currentIndex()) == (True, 0)
     assert visible_text(page) != before
     page.closed.emit()
-    keyless_stage.take(token)
+    keyless_stage.open_files(token)
     assert (page.isVisible(), keyless_stage.page.review.isVisible()) == (False, True)
 
 

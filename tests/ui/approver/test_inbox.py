@@ -437,12 +437,12 @@ def test_new_request_for_an_operation_that_was_approved_earlier_is_listed(inbox)
 
 def test_opening_a_folder_opens_an_awaited_receipt_next_to_its_token(approver):
     folder = approver.drive / "key-usage-payment-0123abcd"
-    approver.take(write_request(folder))
+    approver.open_files(write_request(folder))
     signed = approver.approve().signed
     (folder / "r.json").write_bytes(dump(a_receipt(signed.token, signed.sheet)))
-    approver.take(approver.drive)
+    approver.open_files(approver.drive)
     assert approver.page.match.is_match
-    approver.take(approver.drive)
+    approver.open_files(approver.drive)
     assert approver.page.match is None
 
 
@@ -451,14 +451,14 @@ def test_opened_receipt_with_a_stop_is_recorded_and_stays_in_the_inbox(inbox):
     (path := inbox.folder / "mail.json").write_bytes(
         dump(a_receipt(receipt.token, receipt.sheet, b"9"))
     )
-    inbox.take(path)
+    inbox.open_files(path)
     inbox.click(inbox.page.receipt.next)
     assert (states(inbox), first(inbox).state.property("role")) == (["To review"], "stop")
     assert inbox.acts().count("receipt_mismatched") == 1
 
 
 def test_warning_about_an_executed_rejection_is_closed_with_the_link_in_its_row(inbox):
-    inbox.take(write_request(inbox.drive / "key-usage-payment-0123abcd"))
+    inbox.open_files(write_request(inbox.drive / "key-usage-payment-0123abcd"))
     opened = inbox.page.state
     inbox.reject()
     inbox.write_file(dump(a_receipt(opened.token, opened.enclosed.file)), "r.json")
@@ -474,7 +474,7 @@ def test_warning_about_an_executed_rejection_is_closed_with_the_link_in_its_row(
 
 
 def test_rejecting_needs_the_passphrase_unless_the_approver_chooses_not_to_sign(inbox):
-    inbox.take(send_request(inbox, "a"))
+    inbox.open_files(send_request(inbox, "a"))
     dialog = inbox.ask_to_reject()
     assert not dialog.unsigned.isVisible()
     inbox.click(dialog.no_key.link)
@@ -499,7 +499,7 @@ def test_rejecting_needs_the_passphrase_unless_the_approver_chooses_not_to_sign(
 @pytest.mark.parametrize("way", ["drive", "other folder", "QR code"])
 def test_rejection_that_could_not_be_saved_is_returned_later(inbox, way):
     folder = send_operation(inbox, "a")
-    inbox.take(folder)
+    inbox.open_files(folder)
     dialog = inbox.ask_to_reject()
     dialog.reason.setText("Nobody told me")
     dialog.passphrase.setText(PASSPHRASE)
@@ -526,7 +526,9 @@ def test_rejection_that_could_not_be_saved_is_returned_later(inbox, way):
 @pytest.mark.parametrize("is_rejected", [False, True])
 @pytest.mark.parametrize("is_request", [False, True])
 def test_same_qr_code_can_be_shown_again_until_it_expires(inbox, is_request, is_rejected):
-    inbox.take(send_request(inbox, "a") if is_request else write_request(inbox.drive / "a"))
+    inbox.open_files(
+        send_request(inbox, "a") if is_request else write_request(inbox.drive / "a")
+    )
     inbox.clock.move(minutes=4)
     if is_rejected:
         dialog = inbox.ask_to_reject()
@@ -561,7 +563,7 @@ def test_same_qr_code_can_be_shown_again_until_it_expires(inbox, is_request, is_
 
 def test_unsaved_acceptance_is_saved_when_its_drive_returns_to_the_result_view(inbox):
     folder = send_operation(inbox, "a")
-    inbox.take(folder)
+    inbox.open_files(folder)
     dialog = inbox.ask_to_approve()
     dialog.passphrase.setText(PASSPHRASE)
     away = folder.rename(inbox.folder / "away")
@@ -574,7 +576,7 @@ def test_unsaved_acceptance_is_saved_when_its_drive_returns_to_the_result_view(i
 
 
 def test_rejection_is_not_left_unsigned_if_the_key_locks_while_the_dialog_is_open(inbox):
-    inbox.take(send_request(inbox, "a"))
+    inbox.open_files(send_request(inbox, "a"))
     inbox.context.approving.unlock("user1", secret())
     inbox.context.look_at_lock()
     dialog = inbox.ask_to_reject()
@@ -633,7 +635,7 @@ def test_finished_row_names_an_earlier_token_until_it_is_closed(inbox):
 @pytest.mark.parametrize("is_saved", [True, False])
 def test_stored_reply_is_saved_but_not_shown_if_closed_early(inbox, is_saved):
     folder = send_operation(inbox, "a")
-    inbox.take(folder)
+    inbox.open_files(folder)
     dialog = inbox.ask_to_reject()
     dialog.reason.setText("Not agreed")
     dialog.passphrase.setText(PASSPHRASE)

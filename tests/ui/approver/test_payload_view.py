@@ -32,7 +32,7 @@ BINARY = bytes(range(256)) * 40
 
 
 def open_payload(stage: Stage, name: str, payload: bytes) -> ContentView:
-    stage.take(write_payload(stage.drive / "request", name, payload))
+    stage.open_files(write_payload(stage.drive / "request", name, payload))
     panel = stage.page.review.content
     stage.bot.waitUntil(lambda: not panel.is_building)
     return panel
@@ -152,7 +152,7 @@ def test_approval_requires_confirmation_if_the_payload_cannot_be_shown(approver)
 
 @pytest.mark.long
 def test_local_copy_of_a_missing_payload_is_accepted_only_if_it_matches(approver):
-    approver.take(write_token(approver.drive, payload=None))
+    approver.open_files(write_token(approver.drive, payload=None))
     review, copy = approver.page.review, approver.folder / "copy.csv"
     assert review.summary.headline.text() == "Approve signing this digest?"
     copy.write_bytes(PAYLOAD.replace(b"2", b"9"))

@@ -20,7 +20,7 @@ pytestmark = pytest.mark.long
 def open_salaries(stage) -> bytes:
     rows = [*staff(8), ("Mira Sandoval", iban(99), "120.00", "EUR", "")]
     rows[3] = (rows[3][0], OTHER_IBAN, *rows[3][2:])
-    stage.take(write_payload(stage.drive / "request", "salaries.xml", payments(rows)))
+    stage.open_files(write_payload(stage.drive / "request", "salaries.xml", payments(rows)))
     return payments(rows)
 
 
@@ -132,7 +132,7 @@ def test_ticked_requester_is_saved_only_with_a_signature_and_can_be_removed(appr
     ((profile,), _damaged) = profiles.all()
     assert (profile.requester, profile.purpose) == ("user9", Purpose.PAYMENTS)
 
-    approver.take(write_payload(approver.drive / "next", "notes.txt", b"Notes\n", hsms=2))
+    approver.open_files(write_payload(approver.drive / "next", "notes.txt", b"Notes\n", hsms=2))
     dialog = approver.ask_to_approve()
     dialog.location.set_open(True)
     assert not dialog.only_requester.isVisible()
@@ -173,7 +173,7 @@ def test_removing_a_profile_needs_confirmation_and_keeps_the_history(approver):
         asked = approver.answer(answer)
         approver.click(dialog.remove)
         assert (len(asked), len(profiles.all()[0]), profiles.all()[1]) == (1, count, ())
-    approver.take(write_payload(approver.drive / "next", "next.xml", payments(staff(8))))
+    approver.open_files(write_payload(approver.drive / "next", "next.xml", payments(staff(8))))
     assert approver.page.state.profile is None
     assert approver.page.review.warning.title == "Account changed: Person 4"
     approver.page.edit_profile()

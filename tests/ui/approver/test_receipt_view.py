@@ -20,18 +20,18 @@ pytestmark = pytest.mark.long
 
 
 def approve(approver, **options):
-    approver.take(write_request(approver.drive / "request", **options))
+    approver.open_files(write_request(approver.drive / "request", **options))
     signed = approver.approve().signed
     return a_receipt(signed.token, signed.sheet)
 
 
 def test_review_states_that_a_key_usage_token_can_sign_anything(approver):
-    approver.take(write_request(approver.drive / "request"))
+    approver.open_files(write_request(approver.drive / "request"))
     limit = approver.page.review.limit
     assert "sign anything" in limit.text()
     assert limit.visibleRegion().boundingRect() == limit.rect()
     assert approver.page.state.verdict is Verdict.GOOD
-    approver.take(CREATE_USER.laid(approver.drive / "user", 1))
+    approver.open_files(CREATE_USER.laid(approver.drive / "user", 1))
     assert "any operation of this service" in limit.text()
 
 
@@ -51,7 +51,7 @@ def test_matching_receipt_is_recorded_and_clears_pending_approval(approver, sour
         approver.settle()
     else:
         path = approver.write_file(data, "r.json")
-        approver.take(path if source == "file" else path.parent)
+        approver.open_files(path if source == "file" else path.parent)
     assert "The approved key signed what you approved" in visible_text(approver.page.receipt)
     assert (approver.acts()[-1], approver.page.sitting.waiting) == ("receipt_matched", 0)
     approver.click(approver.page.receipt.next)
@@ -62,20 +62,22 @@ def test_matching_receipt_is_recorded_and_clears_pending_approval(approver, sour
 
 def test_receipt_for_another_payload_causes_a_stop(approver):
     receipt = approve(approver)
-    approver.take(
+    approver.open_files(
         approver.write_file(dump(a_receipt(receipt.token, receipt.sheet, b"900000")), "r.json")
     )
     assert (
         approver.page.receipt.headline.text() == "This receipt does not match what you approved"
     )
     assert "receipt_matched" not in approver.acts()
-    approver.take(approver.write_file(dump(receipt)[:-40], "damaged.json"))
+    approver.open_files(approver.write_file(dump(receipt)[:-40], "damaged.json"))
     assert "Invalid receipt" in visible_text(approver.page.trouble)
     assert not approver.page.receipt.isVisible()
 
 
 def test_sha384_receipt_is_recorded_only_after_comparison_with_the_payload(approver):
-    approver.take(approver.write_file(dump(approve(approver, hash_name="sha384")), "r.json"))
+    approver.open_files(
+        approver.write_file(dump(approve(approver, hash_name="sha384")), "r.json")
+    )
     assert approver.page.match.verdict is Verdict.DOUBT
     approver.choose(approver.write_file(b"another file", "wrong.csv"))
     approver.click(approver.page.receipt.compare)

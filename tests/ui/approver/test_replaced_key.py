@@ -23,7 +23,9 @@ def add_key(approver):
 
 
 def open_token(approver, number):
-    approver.take(write_token(approver.drive, key_token(hsms=number), name=f"token-{number}"))
+    approver.open_files(
+        write_token(approver.drive, key_token(hsms=number), name=f"token-{number}")
+    )
 
 
 @pytest.mark.parametrize("action", ["ask_to_approve", "ask_to_reject"])

@@ -58,7 +58,7 @@ def listed(page):
 
 def review(approver, *names):
     for name in names:
-        approver.take(send_request(approver, name))
+        approver.open_files(send_request(approver, name))
         approver.approve()
         approver.click(approver.page.done.next)
 
@@ -78,13 +78,13 @@ def test_opening_a_folder_opens_only_a_token_that_is_unexpired_and_undecided(app
     send_token(approver, "march", "a-old")
     approver.clock.move(minutes=11)
     fresh, page = send_token(approver, "march", "z-new"), approver.page
-    approver.take(approver.drive)
+    approver.open_files(approver.drive)
     assert (page.state.path, page.confirmation.isVisible()) == (fresh, True)
     words = page.confirmation.entries[0].words.words
     confirm(approver)
     assert page.done.words.words == words
     assert str(approver.drive) in page.done.what.text().replace("\u200b", "")
-    approver.take(approver.drive)
+    approver.open_files(approver.drive)
     assert isinstance(page.state, NoToken)
     assert listed(page) == [("march.txt", "Waiting for receipt")]
     assert "already been decided, or have expired by this computer's clock" in visible_text(
@@ -95,7 +95,7 @@ def test_opening_a_folder_opens_only_a_token_that_is_unexpired_and_undecided(app
 def test_token_is_opened_instead_of_its_unreviewed_request_if_both_files_are_given(approver):
     send_request(approver, "march")
     token = send_token(approver, "march")
-    approver.take(*sorted(approver.drive.iterdir()))
+    approver.open_files(*sorted(approver.drive.iterdir()))
     assert (approver.page.state.path, approver.page.review.isVisible()) == (token, True)
     assert approver.outcomes() == ["waiting", "replaced by its token"]
 
@@ -111,7 +111,7 @@ def test_connected_drive_is_listed_without_writing_to_the_journal(approver):
 
 def test_batch_needs_the_passphrase_once_to_accept_and_once_to_confirm(approver):
     page = approver.page
-    approver.take(*(send_request(approver, name) for name in "abc"))
+    approver.open_files(*(send_request(approver, name) for name in "abc"))
     accept_for_later(approver)
     rejecting = approver.ask_to_reject()
     rejecting.passphrase.setText(PASSPHRASE)
@@ -130,7 +130,7 @@ def test_batch_needs_the_passphrase_once_to_accept_and_once_to_confirm(approver)
     assert len(list(approver.drive.glob("*.user1.signed.request.json"))) == 2
     for name in "ac":
         send_token(approver, name)
-    approver.take(approver.drive)
+    approver.open_files(approver.drive)
     assert len(page.confirmation.tokens) == 2
     confirm(approver, "wrong wrong wrong")
     assert "Wrong passphrase" in visible_text(page.confirmation)
@@ -140,7 +140,7 @@ def test_batch_needs_the_passphrase_once_to_accept_and_once_to_confirm(approver)
 
 
 def test_closing_asks_for_confirmation_if_accepted_requests_are_not_signed_yet(approver):
-    approver.take(*(send_request(approver, name) for name in "ab"))
+    approver.open_files(*(send_request(approver, name) for name in "ab"))
     accept_for_later(approver)
     approver.click(approver.page.queue.back)
     assert "accepted, not signed yet" in visible_text(approver.page.blank.requests)
@@ -152,7 +152,7 @@ def test_closing_asks_for_confirmation_if_accepted_requests_are_not_signed_yet(a
 
 
 def test_batch_that_cannot_be_saved_is_kept_and_saved_in_another_folder(approver):
-    approver.take(*(send_request(approver, name) for name in "ab"))
+    approver.open_files(*(send_request(approver, name) for name in "ab"))
     accept_for_later(approver)
     accept_for_later(approver)
     other = approver.drive.rename(approver.folder / "other")
@@ -167,7 +167,7 @@ def test_batch_that_cannot_be_saved_is_kept_and_saved_in_another_folder(approver
 def test_requests_that_expire_before_signing_are_named_and_not_signed(approver):
     first = send_request(approver, "a")
     approver.clock.move(days=6)
-    approver.take(first, send_request(approver, "b"))
+    approver.open_files(first, send_request(approver, "b"))
     accept_for_later(approver)
     accept_for_later(approver)
     approver.clock.move(days=2)
@@ -210,7 +210,7 @@ def _polling_before_saving(approver: Stage, act: str) -> Iterator[list[str]]:
 def _accept_two_and_let_the_first_expire(approver: Stage) -> SignAllDialog:
     first = send_request(approver, "a")
     approver.clock.move(days=6)
-    approver.take(first, send_request(approver, "b"))
+    approver.open_files(first, send_request(approver, "b"))
     accept_for_later(approver)
     accept_for_later(approver)
     approver.clock.move(days=2)
@@ -234,7 +234,7 @@ def test_reply_is_written_once_and_the_warning_stays_if_the_inbox_polls_during_s
 
 
 def test_inbox_does_not_ask_for_the_drive_while_a_rejection_is_being_written(slow):
-    slow.take(send_request(slow, "a"))
+    slow.open_files(send_request(slow, "a"))
     dialog = slow.ask_to_reject()
     dialog.reason.setText("Nobody told me")
     dialog.passphrase.setText(PASSPHRASE)
@@ -262,12 +262,12 @@ def test_refusal_remains_when_the_stored_reply_of_its_batch_is_saved(approver):
 
 
 def test_error_about_another_file_remains_when_a_stored_reply_is_saved(approver):
-    approver.take(send_request(approver, "a"))
+    approver.open_files(send_request(approver, "a"))
     dialog = approver.ask_to_approve()
     dialog.passphrase.setText(PASSPHRASE)
     away = approver.drive.rename(approver.folder / "away")
     approver.click(dialog.primary)
-    approver.take(approver.folder / "gone.json")
+    approver.open_files(approver.folder / "gone.json")
     away.rename(approver.drive)
     poll(approver)
     assert "gone.json: Cannot read the file" in visible_text(approver.page.trouble)
@@ -277,19 +277,19 @@ def test_error_about_another_file_remains_when_a_stored_reply_is_saved(approver)
 def test_full_review_replaces_the_confirmation_if_chosen_or_if_a_new_warning_appears(approver):
     review(approver, "march")
     token, page = send_token(approver, "march"), approver.page
-    approver.take(token)
+    approver.open_files(token)
     approver.click(page.confirmation.reject)
     approver.dialog(RejectDialog).close()
     approver.click(page.confirmation.review_again)
     assert page.review.isVisible()
-    approver.take(token)
+    approver.open_files(token)
     assert page.confirmation.isVisible()
     approver.tick(minutes=10)
     assert (page.review.isVisible(), page.state.is_confirmation) == (True, False)
 
 
 def test_scanning_a_qr_code_keeps_the_open_request_and_unsigned_accepted_requests(approver):
-    approver.take(*(send_request(approver, name) for name in "ab"))
+    approver.open_files(*(send_request(approver, name) for name in "ab"))
     accept_for_later(approver)
     assert approver.page.queue.read_code.isVisible()
     approver.page.queue.read_code.click()
@@ -300,9 +300,9 @@ def test_scanning_a_qr_code_keeps_the_open_request_and_unsigned_accepted_request
 
 def test_approved_token_is_still_listed_as_approved_after_it_is_opened_again(approver):
     token = send_token(approver, "march")
-    approver.take(token)
+    approver.open_files(token)
     approver.approve("The payload follows by post")
-    approver.take(token)
+    approver.open_files(token)
     approver.click(approver.page.queue.back)
     assert listed(approver.page) == [("march.txt", "Waiting for receipt")]
 
@@ -322,7 +322,7 @@ def test_acceptance_is_withdrawn_from_the_list_only_after_confirmation(approver)
         assert ("acceptance_withdrawn" in approver.acts()) is is_confirmed
     assert "You withdrew your acceptance of march.txt" in visible_text(page)
     assert "To confirm" not in dict(listed(page)).values()
-    approver.take(send_token(approver, "march"))
+    approver.open_files(send_token(approver, "march"))
     assert not page.state.is_confirmation
 
 
@@ -331,7 +331,7 @@ def test_corrected_request_replaces_the_waiting_one_only_if_the_box_is_ticked(
     approver, replaces
 ):
     review(approver, "march")
-    approver.take(send_request(approver, "march", b"Corrected release notes\n"))
+    approver.open_files(send_request(approver, "march", b"Corrected release notes\n"))
     dialog = approver.ask_to_approve()
     assert (dialog.replaces.isVisible(), dialog.replaces.isChecked()) == (True, False)
     dialog.replaces.setChecked(replaces)

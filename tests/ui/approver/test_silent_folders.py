@@ -40,7 +40,7 @@ def test_silent_folder_is_named_while_other_files_are_signed(approver, tmp_path,
     approver.drives += (share, approver.drive)
     poll(approver)
     assert f"{share} is not responding" in str(page.finder.inbox.problems[0])
-    approver.take(share / "token.json")
+    approver.open_files(share / "token.json")
     assert isinstance(page.error, SilentFolderError)
     approver.click(page.blank.requests.rows[0].open)
     approver.approve()

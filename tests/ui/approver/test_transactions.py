@@ -58,7 +58,7 @@ def first_screen(view):
 
 
 def open_transaction(stage, transaction, size=DEFAULT):
-    stage.open_window(size).take(transaction.write(stage.drive)[0])
+    stage.open_window(size).open_files(transaction.write(stage.drive)[0])
     stage.bot.waitUntil(lambda: not stage.page.review.content.is_building)
     stage.window.grab()  # completes the layout
     stage.settle()
@@ -204,7 +204,7 @@ def test_row_with_a_look_alike_address_is_marked_as_a_stop_and_cannot_be_ticked(
     open_transaction(stage, on_ethereum(ethereum_payment()))
     stage.approve("Confirmed by telephone")
     look_alike = f"{PAYEE[:6]}{'7' * 32}{PAYEE[-4:]}"
-    stage.take(*on_ethereum(ethereum_payment(look_alike, nonce=8), 1).write(stage.drive))
+    stage.open_files(*on_ethereum(ethereum_payment(look_alike, nonce=8), 1).write(stage.drive))
     content = stage.page.review.content
     rows = content.table.rows
     assert joined(visible_cells(content.table)[-1]) == "Look-alikeaddress"
@@ -219,7 +219,7 @@ def test_row_with_a_look_alike_address_is_marked_as_a_stop_and_cannot_be_ticked(
 def test_folder_of_tokens_is_approved_with_one_decision_and_one_passphrase(approver):
     page = approver.page
     THREE_INPUTS.write(approver.drive)
-    approver.take(approver.drive)
+    approver.open_files(approver.drive)
     assert approver.outcomes() == ["waiting"]
     dialog = approver.ask_to_approve()
     assert "Your approval allows 3 signatures of any data" in visible_text(dialog)
@@ -241,7 +241,7 @@ def test_drive_with_three_signing_attempts_of_100_tokens_each_lists_three_items(
     for attempt in range(3):
         folder = approver.drive / f"key-usage-payment-{attempt:08x}"
         Transaction(payload, attempt=attempt).write(folder)
-    approver.take(approver.drive)
+    approver.open_files(approver.drive)
     assert approver.outcomes() == ["waiting"] * 3
     assert len(approver.page.state.parts) == 100
 
@@ -251,13 +251,13 @@ def test_folder_with_too_many_separate_tokens_is_refused(approver, count):
     for attempt in range(count):
         token = replace(THREE_INPUTS, attempt=attempt).token()
         (approver.drive / f"{attempt}.json").write_bytes(a_file(token))
-    approver.take(approver.drive)
+    approver.open_files(approver.drive)
     assert f"There are {count} files, but at most 200" in visible_text(approver.page.trouble)
     assert approver.outcomes() == []
 
 
 def test_result_page_abbreviates_a_long_list_of_signed_files(approver):
-    approver.take(Transaction(wallet.bitcoin_payment(inputs=5)).write(approver.drive)[2])
+    approver.open_files(Transaction(wallet.bitcoin_payment(inputs=5)).write(approver.drive)[2])
     approver.approve("Confirmed by telephone")
     assert approver.page.done.files.text().replace("\u200b", "") == (
         "5 signed tokens, each with its sheet:\n"
@@ -270,7 +270,7 @@ def test_countdown_and_expiry_check_use_the_token_that_was_issued_first(approver
     paths = THREE_INPUTS.write(approver.drive)
     earlier = replace(THREE_INPUTS, issued_at=ISSUED_AT - timedelta(minutes=1))
     earlier.write_part(approver.drive, 3)
-    approver.take(paths[0])
+    approver.open_files(paths[0])
     assert approver.page.review.countdown.text() == "8:00"
     before = approver.page.state.findings
     approver.tick(minutes=8, seconds=1)
@@ -284,19 +284,19 @@ def test_countdown_and_expiry_check_use_the_token_that_was_issued_first(approver
 def test_missing_transaction_token_causes_a_stop_with_advice_to_ask_the_coordinator(approver):
     paths = THREE_INPUTS.write(approver.drive)
     paths[1].unlink()
-    approver.take(paths[0])
+    approver.open_files(paths[0])
     assert "needs 3 tokens" in approver.page.review.warning.title
     assert "Ask the coordinator for a new token" in visible_text(approver.page.review.warning)
 
 
 def test_confirmation_of_a_reviewed_transaction_shows_the_number_of_signatures(stage, qapp):
     page = stage.open_window(SMALL).page
-    stage.take(THREE_INPUTS.write_request(stage.drive))
+    stage.open_files(THREE_INPUTS.write_request(stage.drive))
     stage.approve("Confirmed by telephone")
     stage.click(page.done.next)
     THREE_INPUTS.write(stage.drive, with_payload=False)
     with scaled_font(qapp, 1.5):
-        stage.take(stage.drive)
+        stage.open_files(stage.drive)
         assert len(page.confirming) == 1
         stage.window.grab()
         shown = first_screen(page.confirmation)
@@ -309,7 +309,7 @@ def test_confirmation_of_a_reviewed_transaction_shows_the_number_of_signatures(s
 
 def test_failed_save_keeps_the_signatures_of_all_tokens(approver):
     page = approver.page
-    approver.take(THREE_INPUTS.write(approver.drive)[0])
+    approver.open_files(THREE_INPUTS.write(approver.drive)[0])
     dialog = approver.ask_to_approve()
     dialog.reason.setText("Confirmed by telephone")
     dialog.passphrase.setText(PASSPHRASE)
@@ -327,9 +327,9 @@ def test_failed_save_keeps_the_signatures_of_all_tokens(approver):
 
 def test_rejection_applies_to_all_tokens(approver):
     THREE_INPUTS.write(approver.drive)
-    approver.take(approver.drive)
+    approver.open_files(approver.drive)
     approver.reject()
     assert isinstance(approver.page.state, NoToken)
     assert approver.outcomes() == ["rejected"]
-    approver.take(approver.drive)
+    approver.open_files(approver.drive)
     assert isinstance(approver.page.state, NoToken)

@@ -85,7 +85,7 @@ class OperationPageDriver:
         self.begun: list[str] = []
         self.page.begun.connect(self.begun.append)
 
-    def take(self, data: bytes, name: str = "payment-0042.json") -> None:
+    def open_files(self, data: bytes, name: str = "payment-0042.json") -> None:
         """Select a file and, if no key is preselected, the first key."""
         self.page.sign.take(self.stage.write_file(data, name))
         self.stage.settle()

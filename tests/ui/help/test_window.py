@@ -299,5 +299,5 @@ def test_topic_of_a_review_depends_on_its_sheet(approver, tmp_path):
     assert current_topic(approver.window) == "approver#sign-a-token"
     approver.reject()
     (folder := tmp_path / "operation").mkdir()
-    approver.take(write_token(folder))
+    approver.open_files(write_token(folder))
     assert current_topic(approver.window) == "approver#what-a-sheet-adds"

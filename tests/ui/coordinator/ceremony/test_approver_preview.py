@@ -18,23 +18,23 @@ AMBIGUOUS = b'{"pay": 1, "pay": 1000000}'
 def test_preview_shows_payload_warnings_before_sending(operation_ui):
     preview = operation_ui.page.approver_preview
     assert not preview.isVisible()
-    operation_ui.take(AMBIGUOUS, "pay.json")
+    operation_ui.open_files(AMBIGUOUS, "pay.json")
     assert "pay.json" in preview.headline.kicker.text()
     assert preview.status.words.text() == "Warnings: 1"
-    operation_ui.take(b'{"pay": 1}', "pay.json")
+    operation_ui.open_files(b'{"pay": 1}', "pay.json")
     assert preview.status.words.text().startswith("Not yet compared with earlier")
 
 
 def test_preview_says_what_approvers_need_for_a_large_file(operation_ui):
     preview = operation_ui.page.approver_preview
-    operation_ui.take(bytes(MAX_KEPT_BYTES + 1), "disk.img")
+    operation_ui.open_files(bytes(MAX_KEPT_BYTES + 1), "disk.img")
     assert "not sent with a token: disk.img. Approvers need the author's" in visible_text(
         preview
     )
     assert visible_text(operation_ui.page).count("16 MiB") == 1
     assert preview.checksum.isVisible()
     assert "missing" not in visible_text(preview)
-    operation_ui.take(b"{}", "small.json")
+    operation_ui.open_files(b"{}", "small.json")
     assert "not sent" not in visible_text(preview)
 
 
@@ -42,7 +42,7 @@ def test_binary_file_is_shown_as_its_checksum_until_more_is_requested(operation_
     page = operation_ui.page
     preview = page.approver_preview
     data = bytes(range(256))
-    operation_ui.take(data, "firmware.bin")
+    operation_ui.open_files(data, "firmware.bin")
     assert "".join(preview.checksum.digest.text().split()) == hashlib.sha256(data).hexdigest()
     folded = (page.panel, page.panel.period, preview.content)
     assert not any(part.isVisible() for part in folded)
@@ -53,7 +53,7 @@ def test_binary_file_is_shown_as_its_checksum_until_more_is_requested(operation_
 
 
 def test_checksum_does_not_hide_a_warning(operation_ui):
-    operation_ui.take(bytes(range(256)), "payments.xml")
+    operation_ui.open_files(bytes(range(256)), "payments.xml")
     assert operation_ui.page.approver_preview.checksum.isVisible()
     assert "its content is of a different type" in visible_text(operation_ui.page)
 
@@ -92,7 +92,7 @@ def test_review_is_the_main_button_after_a_reviewed_admin_operation(coordinator_
 def test_preview_shows_a_digest_in_hex_even_if_it_is_valid_text(operation_ui):
     preview = operation_ui.page.approver_preview
     operation_ui.page.sign.is_digest.setChecked(True)
-    operation_ui.take(b"abcd" * 8, "digest.bin")
+    operation_ui.open_files(b"abcd" * 8, "digest.bin")
     assert "6162 6364" in visible_text(preview)
     assert preview.preview.enclosed.picture.coverage is Coverage.NONE
 

@@ -39,7 +39,7 @@ def test_changed_file_is_shown_again_before_it_is_sent(operation_ui, coordinator
     assert "2 approvals" in page.sign.key.itemText(0)
     assert page.missing.text() == "Choose the file to sign."
     assert not any(widget.isVisible() for widget in (page.panel, page.back))
-    operation_ui.take(b'{"pay": 42}')
+    operation_ui.open_files(b'{"pay": 42}')
     assert "payment-0042.json, 11 bytes" in page.sign.file.accessibleName()
     page.sign.options.link.click()
     assert page.sign.digest.isVisible()
@@ -70,7 +70,7 @@ def test_changed_file_is_shown_again_before_it_is_sent(operation_ui, coordinator
 
 def test_available_mechanisms_and_hashes_depend_on_the_key_type(operation_ui, coordinator_ui):
     sign, everything = operation_ui.page.sign, ["SHA-256", "SHA-384", "SHA-512"]
-    operation_ui.take(b"data")
+    operation_ui.open_files(b"data")
     for label, offered in (
         ("free-key", everything[1:]),  # on P-384
         ("release-key", everything),  # on P-256
@@ -95,7 +95,7 @@ def test_available_mechanisms_and_hashes_depend_on_the_key_type(operation_ui, co
     sign.key.setCurrentIndex(0)
     operation_ui.page.start_like(before)
     assert operation_ui.page.missing.text() == "Choose the file to sign."
-    operation_ui.take(b"data")
+    operation_ui.open_files(b"data")
     assert sign.build_operation(Secret("")) == before
 
 
@@ -103,7 +103,7 @@ def test_precomputed_digest_is_signed_unchanged_and_wrong_size_is_refused(
     operation_ui, coordinator_ui
 ):
     page, sign = operation_ui.page, operation_ui.page.sign
-    operation_ui.take(b"data")
+    operation_ui.open_files(b"data")
     sign.is_digest.setChecked(True)
     coordinator_ui.settle()
     assert "A sha256 digest has 32 bytes" in visible_text(page.trouble)
@@ -114,7 +114,7 @@ def test_precomputed_digest_is_signed_unchanged_and_wrong_size_is_refused(
     assert page.ask.isEnabled()
     digest = hashlib.sha256(b"data").digest()
     sign.is_digest.setChecked(True)
-    operation_ui.take(digest, "digest.bin")
+    operation_ui.open_files(digest, "digest.bin")
     assert sign._digest_title.text() == "Digest"
     operation_ui.ask()
     payload = operation_ui.asked_for.payload
@@ -170,7 +170,7 @@ def test_form_warns_of_an_extractable_key(coordinator_ui):
 
     coordinator_ui.harness.faults[ListKeys] = alter_response(extractable)
     driver = OperationPageDriver(coordinator_ui)
-    driver.take(b"{}")
+    driver.open_files(b"{}")
     assert "This private key is extractable" in driver.panel
 
 
@@ -235,7 +235,7 @@ def test_operation_without_quorum_runs_immediately_and_button_says_so(
     operation_ui, coordinator_ui
 ):
     page, sign = operation_ui.page, operation_ui.page.sign
-    operation_ui.take(b"data")
+    operation_ui.open_files(b"data")
     choose_key(sign, "free-key")
     assert "it runs immediately" in operation_ui.panel
     assert page.ask.text() == "Sign payment-0042.json with key free-key (0x2212) now"
@@ -252,7 +252,7 @@ def test_operation_without_quorum_runs_immediately_and_button_says_so(
     with coordinator_ui.bot.waitSignal(page.many_begun) as begun:
         operation_ui.ask()
     assert begun.args[0].at_once
-    operation_ui.take(b"data", f"{'long ' * 30}.json")
+    operation_ui.open_files(b"data", f"{'long ' * 30}.json")
     shown = page.ask.text()
     assert shown.startswith("Sign long long")
     assert "\u2026" in shown
@@ -262,7 +262,7 @@ def test_operation_without_quorum_runs_immediately_and_button_says_so(
 
 def test_supplied_public_key_of_wrong_type_is_refused(operation_ui, coordinator_ui):
     sign = operation_ui.page.sign
-    operation_ui.take(b"data")
+    operation_ui.open_files(b"data")
     for chosen in ((), (coordinator_ui.write_file(public_pem("user1"), "public.pem"),)):
         coordinator_ui.choose(*chosen)
         sign.choose_pem.click()
@@ -280,7 +280,7 @@ def test_window_signs_with_mechanisms_of_each_key_type(coordinator_ui, kind):
     operation_ui, data = OperationPageDriver(coordinator_ui), b"release 1.4.2\n"
     sign = operation_ui.page.sign
     choose_key(sign, "new-key")
-    operation_ui.take(data)
+    operation_ui.open_files(data)
     assert texts(sign.mechanism) == [mechanism.words for mechanism in kind.mechanisms]
     assert sign.hash.currentText() == kind.fitting.words
     operation_ui.ask()
@@ -295,7 +295,7 @@ def test_missing_public_keys_and_too_few_approvers_are_reported_early(coordinato
     roster = a_roster().with_key("crypto-user/user3", None)
     coordinator_ui.places.roster_file.write_bytes(dump(roster))
     operation_ui = OperationPageDriver(coordinator_ui)
-    operation_ui.take(b"data")
+    operation_ui.open_files(b"data")
     assert "The roster has no public key for user3" in operation_ui.panel
     strict = replace(roster, policy=replace(roster.policy, needed=4))
     coordinator_ui.places.roster_file.write_bytes(dump(strict))
@@ -308,7 +308,7 @@ def test_missing_public_keys_and_too_few_approvers_are_reported_early(coordinato
 
 def test_session_lost_during_token_request_is_reported(operation_ui, coordinator_ui):
     page = operation_ui.page
-    operation_ui.take(b"data")
+    operation_ui.open_files(b"data")
     coordinator_ui.hold(GenerateToken)
     page.ask.click()
     coordinator_ui.bot.waitUntil(coordinator_ui.reached.is_set)
