@@ -47,7 +47,7 @@ class AdminTerminal(ExecuteHarness):
     def execute(self, *options: object, who: str = "admin"):
         """Execute an approved operation, and return the sheet that the approvers received."""
         self.next_token()
-        ended = self.run(*options, who=who, meanwhile=[self.hand_in(*ADMINS)])
+        ended = self.run(*options, who=who, meanwhile=[self.add_approvals(*ADMINS)])
         assert ended.code == DONE, ended.out + ended.err
         assert "Receipt: " in ended.err
         sheet = self.token.with_name(self.token.stem + SHEET_ENDING)
@@ -179,7 +179,7 @@ def test_change_password_sets_the_new_password(terminal):
 
 def test_change_password_reports_a_removed_quorum_key(terminal):
     terminal.cluster.set_fault(Fault(FaultKind.PASSWORD_DROPS_KEY))
-    approvals = [terminal.hand_in(*ADMINS)]
+    approvals = [terminal.add_approvals(*ADMINS)]
     ended = terminal.run("--change-password", "user2", who="admin", meanwhile=approvals)
     assert ended.code == DONE
     assert "removed the quorum key of user2" in ended.out + ended.err
@@ -205,5 +205,8 @@ def test_remove_mfa_is_refused_if_too_few_admins_could_approve_afterwards(termin
 
 def test_set_attribute_keeps_equals_signs_in_the_value(terminal):
     options = ("--set-attribute", "label=a=b", "--key", "seal-key")
-    assert terminal.run(*options, meanwhile=[terminal.hand_in("user1", "user2")]).code == DONE
+    assert (
+        terminal.run(*options, meanwhile=[terminal.add_approvals("user1", "user2")]).code
+        == DONE
+    )
     assert "a=b" in {key.label for key in terminal.cluster.state.keys.values()}

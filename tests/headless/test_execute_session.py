@@ -239,7 +239,7 @@ def test_damaged_rejection_blocks_execution_if_rejections_do(terminal):
 def test_open_late_warning_is_repeated_until_the_report_command_closes_it(tmp_path, name):
     terminal = ExecuteHarness(tmp_path)
     (first := tmp_path / "first").mkdir()
-    terminal.token, replies = first / "token.json", [terminal.hand_in("user1", "user2")]
+    terminal.token, replies = first / "token.json", [terminal.add_approvals("user1", "user2")]
     request = request_signature(terminal)
     assert (
         terminal.run("--request", request, "--out", terminal.out, meanwhile=replies).code

@@ -149,7 +149,7 @@ def test_json_output_has_the_usual_result_fields_and_an_extra_transaction_field(
     output = terminal.sign("--json", meanwhile=[terminal.approve()]).json
     (tmp_path / "other").mkdir()
     other = ExecuteHarness(tmp_path / "other")
-    single = other.sign("--json", meanwhile=[other.hand_in("user2", "user3")]).json
+    single = other.sign("--json", meanwhile=[other.add_approvals("user2", "user3")]).json
     assert output.keys() == {*single, "transaction"}
     assert (output["stage"], output["signature"]) == ("executed", str(terminal.out))
     assert (output["needed"], output["approvers"]) == (2, ["user2", "user3"])

@@ -57,9 +57,9 @@ def test_request_stays_open_after_too_few_approvals_and_is_closed_once_executed(
     terminal = ExecuteHarness(tmp_path)
     options = ("--request", request_signature(terminal), "--out", terminal.out)
     terminal.desk.pass_time(24 * 60 * 60)
-    assert terminal.run(*options, meanwhile=[terminal.hand_in("user2")]).code == TOO_FEW
+    assert terminal.run(*options, meanwhile=[terminal.add_approvals("user2")]).code == TOO_FEW
     terminal.token = tmp_path / "second.json"
-    ended = terminal.run(*options, meanwhile=[terminal.hand_in("user2", "user3")])
+    ended = terminal.run(*options, meanwhile=[terminal.add_approvals("user2", "user3")])
     assert ended.code == DONE
     assert "Comparison words: " in ended.err
     with pytest.raises(RefusedError, match="no longer open"):
@@ -128,7 +128,7 @@ def test_execute_reports_a_rejection_of_the_request(tmp_path):
     request = request_signature(terminal)
     save_replies(request, "user3", make=rejection_of)
     options = ("--request", request, "--out", terminal.out)
-    ended = terminal.run(*options, meanwhile=[terminal.hand_in("user1", "user2")])
+    ended = terminal.run(*options, meanwhile=[terminal.add_approvals("user1", "user2")])
     assert "*** REJECTED *** user3 rejected this operation: wrong account" in ended.err
     assert "different token" not in ended.err
 
@@ -199,7 +199,7 @@ def test_admin_operation_is_executed_from_a_request(tmp_path, option):
     value = "newcomer" if option == "--create-user" else terminal.anchor_file(root_pem(FIRST))
     request = create(terminal, option, value, who="admin")
     ended = terminal.run(
-        "--request", request, who="admin", meanwhile=[terminal.hand_in(*ADMINS)]
+        "--request", request, who="admin", meanwhile=[terminal.add_approvals(*ADMINS)]
     )
     assert ended.code == DONE
     assert ("can replace the user's approval key" in ended.err) is (option == "--create-user")
@@ -410,7 +410,10 @@ def test_execute_reports_a_late_rejection_in_the_folder_of_a_recent_operation(tm
     (first := tmp_path / "first").mkdir()
     terminal.token = first / "token.json"
     options = ("--request", request_signature(terminal), "--out", terminal.out)
-    assert terminal.run(*options, meanwhile=[terminal.hand_in("user1", "user2")]).code == DONE
+    assert (
+        terminal.run(*options, meanwhile=[terminal.add_approvals("user1", "user2")]).code
+        == DONE
+    )
     name, data = rejected(terminal.asked(), "user3")
     (first / name).write_bytes(data)
     terminal.token = tmp_path / "second.json"
@@ -427,7 +430,7 @@ def test_execute_reports_a_rejection_in_the_folder_of_an_earlier_token(tmp_path)
     first = parse((tmp_path / "first" / "token.json").read_bytes())
     (tmp_path / "first" / "no.txt").write_bytes(rejected(first, "user1")[1])
     terminal.token = tmp_path / "token.json"
-    ended = terminal.sign(meanwhile=[terminal.hand_in("user2", "user3")])
+    ended = terminal.sign(meanwhile=[terminal.add_approvals("user2", "user3")])
     assert (ended.code, "*** REJECTED *** user1" in ended.err) == (DONE, True)
 
 
@@ -436,5 +439,5 @@ def test_execute_names_an_absent_folder_and_continues(tmp_path):
     request = request_signature(terminal).rename(tmp_path / "r.request.json")
     terminal.drive = terminal.drive.rename(tmp_path / "other")
     options = ("--request", request, "--out", terminal.out)
-    ended = terminal.run(*options, meanwhile=[terminal.hand_in("user2", "user3")])
+    ended = terminal.run(*options, meanwhile=[terminal.add_approvals("user2", "user3")])
     assert (ended.code, "WARNING: A drive or folder named stick" in ended.err) == (DONE, True)

@@ -83,7 +83,7 @@ class Authority:
         ended = self.terminal.run(
             *("--sign", self.record / payload, "--key", key, "--form", form, *chain),
             *("--out", self.record / name),
-            meanwhile=[self.terminal.hand_in("user2", "user3")],
+            meanwhile=[self.terminal.add_approvals("user2", "user3")],
         )
         assert ended.code == DONE, ended.err
 

@@ -86,7 +86,7 @@ def test_window_offers_to_save_the_signature_of_a_closed_ceremony_until_it_is_sa
     stage, tmp_path
 ):
     stage.open_window().log_in()
-    ceremony = stage.hand_in(stage.request(), "user2", "user3")
+    ceremony = stage.add_approvals(stage.request(), "user2", "user3")
     stage.do(lambda flow: flow.execute(ceremony.id))
     assert stage.controller.ceremony.unsaved() == 1
     assert not stage.controller.unsaved.isVisible()  # the page itself shows it

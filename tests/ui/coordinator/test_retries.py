@@ -115,7 +115,7 @@ def test_evidence_keeps_every_token_and_opens_on_the_newest(logged_in_ui):
 def test_lost_session_has_one_message_and_one_button_until_the_login(logged_in_ui, step):
     controller = logged_in_ui.controller
     if step != "without token":
-        token = logged_in_ui.hand_in(logged_in_ui.request(), "user2", "user3")
+        token = logged_in_ui.add_approvals(logged_in_ui.request(), "user2", "user3")
         controller.show_ceremony(token.id)
     logged_in_ui.lose_at(Sign if step == "execute" else ListUsers)
     if step == "refresh":

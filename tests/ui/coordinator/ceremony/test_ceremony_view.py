@@ -91,7 +91,7 @@ def test_approval_card_shows_time_and_whether_sheet_was_signed(
     seats, lines_of, coordinator_ui, ceremony
 ):
     coordinator_ui.journal.record(Act.FILES_ADDED, sheet_signers=("user2",))
-    ceremony = coordinator_ui.hand_in(ceremony, "user2", "user3")
+    ceremony = coordinator_ui.add_approvals(ceremony, "user2", "user3")
     sheet = replace(ceremony.tally.sheet, names=frozenset({"user3"}))
     ceremony = replace(ceremony, tally=replace(ceremony.tally, sheet=sheet))
     at = ceremony.requested_at + timedelta(seconds=149)
@@ -146,7 +146,7 @@ def test_approver_cards_escape_names_and_are_limited_in_number(seats, lines_of, 
 def test_reasons_why_users_cannot_approve_are_omitted_once_approvals_suffice(
     lines_of, coordinator_ui, ceremony
 ):
-    ceremony = coordinator_ui.hand_in(ceremony, "user2", "user3")
+    ceremony = coordinator_ui.add_approvals(ceremony, "user2", "user3")
     policy = Policy(needed=2, excludes_requester=True)
     voters = (keyless("aaa"), *ceremony.tally.voters)
     tally = count(ceremony.token, ceremony.files, voters, policy, lambda *_any: None)

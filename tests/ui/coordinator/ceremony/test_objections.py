@@ -178,7 +178,7 @@ def test_execute_command_prints_a_rejection_and_still_runs_the_operation(tmp_pat
     def hand_in():
         name, data = rejected(command.asked())
         (command.drive / name).write_bytes(data)
-        command.hand_in("user2", "user3")()
+        command.add_approvals("user2", "user3")()
 
     result = command.sign(*options, meanwhile=[hand_in])
     assert result.code == 0

@@ -285,7 +285,7 @@ def test_window_signs_with_mechanisms_of_each_key_type(coordinator_ui, kind):
     assert sign.hash.currentText() == kind.fitting.words
     operation_ui.ask()
     ceremony = coordinator_ui.state.ceremonies[-1]
-    coordinator_ui.hand_in(ceremony, "user2", "user3")
+    coordinator_ui.add_approvals(ceremony, "user2", "user3")
     done = coordinator_ui.context.flow.execute(ceremony.id).ceremony(ceremony.id)
     how = (kind.mechanisms[0], kind.fitting, data, done.stage.receipt.forms.raw)
     assert verifies(ceremony.public_pem, *how, is_digest=False, salt_bytes=None)

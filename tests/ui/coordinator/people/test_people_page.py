@@ -183,7 +183,7 @@ def test_new_key_is_trusted_after_comparison_and_counts_immediately(coordinator_
     forget(coordinator_ui, "user3")
     coordinator_ui.do(lambda flow: flow.reload_roster())
     ceremony = coordinator_ui.request()
-    assert coordinator_ui.hand_in(ceremony, "user2", "user3").tally.missing == 1
+    assert coordinator_ui.add_approvals(ceremony, "user2", "user3").tally.missing == 1
     asked = add(coordinator_ui, page, USER3, "user3")
     assert "Trust this key?" in visible_text(asked)
     words = to_pgp_words(key_of("user3").public.fingerprint())
