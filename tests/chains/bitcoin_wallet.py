@@ -4,7 +4,8 @@
 from embit import ec, script
 from embit.networks import NETWORKS
 from embit.psbt import PSBT
-from embit.transaction import Transaction
+from embit.script import Script, Witness
+from embit.transaction import Transaction, TransactionInput, TransactionOutput
 
 ORDER = 0xFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFFEBAAEDCE6AF48A03BBFD25E8CD0364141  # of secp256k1
 SINGLE_KEY_FORMS = ("p2wpkh", "p2sh-p2wpkh", "p2pkh")
@@ -71,3 +72,28 @@ def foreign_script(dice) -> script.Script:
     zeros = dice.choice((0, 0, 0, 1, 3))  # Base58 encodes leading zeros separately.
     content = bytes(zeros) + dice.randbytes(size - zeros)
     return script.Script(bytes.fromhex(start) + content + bytes.fromhex(end))
+
+
+def random_satoshis(dice) -> int:
+    return dice.randrange(1, 10 ** dice.randint(1, 13))
+
+
+def funding_transaction(dice, script: Script) -> tuple[Transaction, int]:
+    """Return a transaction that pays to a script, and the index of that output."""
+    count = dice.choice((0, 1, 2, 3)) if dice.random() < 0.98 else 260  # needs a longer count
+    outputs = [
+        TransactionOutput(random_satoshis(dice), foreign_script(dice)) for _ in range(count)
+    ]
+    index = dice.randint(0, count)
+    outputs.insert(index, TransactionOutput(1000 + random_satoshis(dice), script))
+    witness = Witness([dice.randbytes(71), dice.randbytes(33)] if dice.random() < 0.5 else [])
+    script_sig = Script(dice.randbytes(dice.choice((0, 23, 107, 253))))
+    source = TransactionInput(dice.randbytes(32), 0, script_sig, witness=witness)
+    return Transaction(vin=[source], vout=outputs), index
+
+
+def cluster_signature(key: ec.PrivateKey, digest: bytes, *, is_high: bool) -> bytes:
+    """Return embit's signature as r and s, optionally with the other valid s."""
+    der = key.sign(digest).serialize()
+    r, s = int.from_bytes(der[4 : 4 + der[3]]), int.from_bytes(der[6 + der[3] :])
+    return r.to_bytes(32) + (ORDER - s if is_high else s).to_bytes(32)

@@ -92,3 +92,25 @@ def safe_transaction(
 
 def typed_data_file(document: dict) -> bytes:
     return json.dumps(document, default=lambda data: f"0x{data.hex()}").encode()
+
+
+def random_number(dice, bits: int) -> int:
+    """Return a number of up to ``bits`` bits, often one at which its encoding changes."""
+    edges = (0, 1, 127, 128, 255, 256, 2**bits - 1)
+    if dice.random() < 0.3:
+        return min(dice.choice(edges), 2**bits - 1)
+    return dice.getrandbits(dice.randint(1, bits))
+
+
+def random_call(dice) -> tuple[str, int, bytes, list[tuple[str, int]]]:
+    """Return a call's recipient, value and data, and the payments that it makes."""
+    to, payee, units = random_address(dice), random_address(dice), random_number(dice, 256)
+    unknown = b"\xfe" + dice.randbytes(dice.choice((0, 3, 54, 55, 255, 1000)))
+    return dice.choice(
+        [
+            (to, units, b"", [(to, units)]),
+            (to, 0, call_data("transfer(address,uint256)", payee, units), [(payee, units)]),
+            (to, 0, call_data("approve(address,uint256)", payee, units), []),
+            (to, units, unknown, [(to, units)] if units else []),
+        ]
+    )

@@ -6,17 +6,18 @@ from decimal import Decimal
 import pytest
 from embit import ec
 from embit.psbt import PSBT
-from embit.script import Script, Witness
+from embit.script import Script
 from embit.transaction import Transaction, TransactionInput, TransactionOutput
 
 from approver_gui.coins.transactions import finish_transaction, key_addresses, read_transaction
 from tests.chains.bitcoin_wallet import (
     EMBIT_NETWORKS,
     MULTISIG,
-    ORDER,
     SINGLE_KEY_FORMS,
     BitcoinWallet,
+    cluster_signature,
     foreign_script,
+    funding_transaction,
 )
 
 PSBTS, KEYS = 250, 200  # for each test
@@ -31,22 +32,6 @@ ENCODINGS = {
         lambda data: PSBT.parse(bytes.fromhex(data.decode())),
     ),
 }
-
-
-def satoshis(dice) -> int:
-    return dice.randrange(1, 10 ** dice.randint(1, 13))
-
-
-def funding_transaction(dice, script: Script) -> tuple[Transaction, int]:
-    """Return a transaction that pays to a script, and the index of that output."""
-    count = dice.choice((0, 1, 2, 3)) if dice.random() < 0.98 else 260  # needs a longer count
-    outputs = [TransactionOutput(satoshis(dice), foreign_script(dice)) for _ in range(count)]
-    index = dice.randint(0, count)
-    outputs.insert(index, TransactionOutput(1000 + satoshis(dice), script))
-    witness = Witness([dice.randbytes(71), dice.randbytes(33)] if dice.random() < 0.5 else [])
-    script_sig = Script(dice.randbytes(dice.choice((0, 23, 107, 253))))
-    source = TransactionInput(dice.randbytes(32), 0, script_sig, witness=witness)
-    return Transaction(vin=[source], vout=outputs), index
 
 
 def random_psbt(dice, wallet: BitcoinWallet, forms, version: int) -> tuple[PSBT, list[int]]:
@@ -72,13 +57,6 @@ def random_psbt(dice, wallet: BitcoinWallet, forms, version: int) -> tuple[PSBT,
     transaction = Transaction(dice.randint(1, 3), inputs, outputs, lock_time)
     psbt = wallet.psbt(transaction, [funding for funding, _index in fundings], version)
     return psbt, [index for index, script in enumerate(scripts) if script in own]
-
-
-def cluster_signature(key: ec.PrivateKey, digest: bytes, *, is_high: bool) -> bytes:
-    """Return embit's signature as r and s, optionally with the other valid s."""
-    der = key.sign(digest).serialize()
-    r, s = int.from_bytes(der[4 : 4 + der[3]]), int.from_bytes(der[6 + der[3] :])
-    return r.to_bytes(32) + (ORDER - s if is_high else s).to_bytes(32)
 
 
 @pytest.mark.parametrize("version", [0, 2])

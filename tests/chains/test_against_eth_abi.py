@@ -1,8 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Compares the batch reader with eth-abi, and the table of contracts with Safe's list."""
 
-import json
-import tarfile
 from dataclasses import astuple
 
 from eth_keys.datatypes import PrivateKey
@@ -12,26 +10,17 @@ from approver_gui.coins.refusals import TransactionError
 from approver_gui.coins.safe_batches import parse_batch
 from approver_gui.coins.transactions import read_transaction
 from tests.chains import ethereum_wallet as wallet
-from tests.chains.test_against_eth_account import random_call
+from tests.chains.ethereum_wallet import random_call
+from tests.chains.safe_deployments import read_deployments
 from tests.coins.mutations import mutate_bytes
 
 BATCHES = 300  # for each test
 CONTRACTS = sorted(safe_deployments.batch_contracts(1))
 
 
-def published(tools) -> dict[str, dict]:
-    """Return Safe's lists of MultiSend deployments, by names such as ``v1.3.0/multi_send``."""
-    with tarfile.open(tools / "safe-deployments.tgz") as archive:
-        return {
-            member.name.partition("/assets/")[2][:-5]: json.load(archive.extractfile(member))
-            for member in archive
-            if "/assets/" in member.name and "/multi_send" in member.name
-        }
-
-
 def test_table_of_batch_contracts_equals_the_list_that_safe_publishes(tools):
     expected = {}
-    for entry in published(tools).values():
+    for entry in read_deployments(tools).values():
         contract = safe_deployments.BatchContract(entry["contractName"], entry["version"])
         for chain, kinds in entry["networkAddresses"].items():
             for kind in [kinds] if isinstance(kinds, str) else kinds:

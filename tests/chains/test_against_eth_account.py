@@ -14,7 +14,12 @@ from approver_gui.coins.transactions import finish_transaction, key_addresses, r
 from approver_gui.incoming.json_text import is_shallow
 from tests.chains import ethereum_wallet as wallet
 from tests.chains.bitcoin_wallet import ORDER
-from tests.chains.ethereum_wallet import call_data, members, random_address
+from tests.chains.ethereum_wallet import (
+    members,
+    random_address,
+    random_call,
+    random_number,
+)
 
 TRANSACTIONS, MESSAGES, KEYS = 200, 200, 200  # for each test
 DOMAIN_FIELDS = {
@@ -27,30 +32,8 @@ DOMAIN_FIELDS = {
 STRUCT_NAMES = ("Order", "asset", "Item", "Item2", "_Leg", "Zone", "B", "a")
 
 
-def number(dice, bits: int) -> int:
-    """Return a number of up to ``bits`` bits, often one at which its encoding changes."""
-    edges = (0, 1, 127, 128, 255, 256, 2**bits - 1)
-    if dice.random() < 0.3:
-        return min(dice.choice(edges), 2**bits - 1)
-    return dice.getrandbits(dice.randint(1, bits))
-
-
 def random_chain(dice) -> int:
-    return dice.choice((1, 11155111, 110, 111, 1 + number(dice, 48)))
-
-
-def random_call(dice) -> tuple[str, int, bytes, list[tuple[str, int]]]:
-    """Return a call's recipient, value and data, and the payments that it makes."""
-    to, payee, units = random_address(dice), random_address(dice), number(dice, 256)
-    unknown = b"\xfe" + dice.randbytes(dice.choice((0, 3, 54, 55, 255, 1000)))
-    return dice.choice(
-        [
-            (to, units, b"", [(to, units)]),
-            (to, 0, call_data("transfer(address,uint256)", payee, units), [(payee, units)]),
-            (to, 0, call_data("approve(address,uint256)", payee, units), []),
-            (to, units, unknown, [(to, units)] if units else []),
-        ]
-    )
+    return dice.choice((1, 11155111, 110, 111, 1 + random_number(dice, 48)))
 
 
 def random_transaction(dice, kind: int) -> tuple[dict, list[tuple[str, int]]]:
@@ -60,18 +43,24 @@ def random_transaction(dice, kind: int) -> tuple[dict, list[tuple[str, int]]]:
     accesses = [
         {
             "address": random_address(dice),
-            "storageKeys": [f"0x{number(dice, 256):064x}" for _ in range(dice.randint(0, 3))],
+            "storageKeys": [
+                f"0x{random_number(dice, 256):064x}" for _ in range(dice.randint(0, 3))
+            ],
         }
         for _ in range(dice.randint(0, 3))
     ]
     delegations = [
         {"chainId": dice.choice((0, 1)), "address": random_address(dice)}
-        | {"nonce": number(dice, 63), "yParity": dice.randint(0, 1)}
+        | {"nonce": random_number(dice, 63), "yParity": dice.randint(0, 1)}
         | {"r": dice.randrange(1, ORDER), "s": dice.randrange(1, ORDER // 2)}
         for _ in range(dice.randint(1, 3))
     ]
-    tip, price = sorted((number(dice, 64), number(dice, 64)))
-    fields = {"chainId": random_chain(dice), "nonce": number(dice, 63), "gas": number(dice, 32)}
+    tip, price = sorted((random_number(dice, 64), random_number(dice, 64)))
+    fields = {
+        "chainId": random_chain(dice),
+        "nonce": random_number(dice, 63),
+        "gas": random_number(dice, 32),
+    }
     fields |= {"to": to, "value": value, "data": data}
     return fields | wallet.type_fields(kind, price, tip, accesses, delegations), payments
 
@@ -122,7 +111,7 @@ def test_safe_transactions_agree_with_eth_account(dice):
     key, point = random_key(dice)
     for _ in range(MESSAGES):
         *call, payments = random_call(dice)
-        chain, safe, nonce = random_chain(dice), random_address(dice), number(dice, 256)
+        chain, safe, nonce = random_chain(dice), random_address(dice), random_number(dice, 256)
         document = wallet.safe_transaction(chain, safe, *call, nonce)
         review = compare_typed_data(document, key, point)
         assert [(item.address, item.units) for item in review.transfers] == payments
@@ -154,7 +143,7 @@ def random_value(dice, types, kind: str, depth: int = 0):
         return {name: random_value(dice, types, inner, depth + 1) for name, inner in fields}
     if integer := re.fullmatch(r"(u?)int(\d+)", kind):
         bits = int(integer[2])
-        value = number(dice, bits) - (0 if integer[1] else 2 ** (bits - 1))
+        value = random_number(dice, bits) - (0 if integer[1] else 2 ** (bits - 1))
         return dice.choice((value, str(value), hex(value) if value >= 0 else value))
     if kind.startswith("bytes"):
         return dice.randbytes(int(kind.removeprefix("bytes") or dice.randint(0, 70)))

@@ -13,9 +13,14 @@ from embit.script import Witness
 from embit.transaction import Transaction, TransactionInput, TransactionOutput
 
 from approver_gui.coins.transactions import finish_transaction, read_transaction
-from tests.chains.bitcoin_wallet import FORMS, BitcoinWallet, foreign_script
+from tests.chains.bitcoin_wallet import (
+    FORMS,
+    BitcoinWallet,
+    cluster_signature,
+    foreign_script,
+    funding_transaction,
+)
 from tests.chains.regtest import Regtest
-from tests.chains.test_against_embit import cluster_signature, funding_transaction
 from tests.coins.reviews import in_groups, shown
 
 GUIDES = Path(__file__).parents[2] / "resources/help"

@@ -15,7 +15,7 @@ from tests.chains import ethereum_wallet as wallet
 from tests.chains.anvil import CHAIN_ID, Anvil, running_anvil, succeeded
 from tests.chains.ceremony import Custodian, SignedFile
 from tests.chains.ethereum_wallet import ZERO_ADDRESS, call_data, random_address
-from tests.chains.test_against_eth_abi import published
+from tests.chains.safe_deployments import read_deployments
 
 ETHER, GWEI = 10**18, 10**9
 TOKENS = 10**9  # the initial balance, in base units
@@ -148,7 +148,9 @@ class SharedSafe:
 
 def test_safe_executes_the_two_token_payments_that_a_batch_shows(account, dice, tools):
     safe, payees = SharedSafe(account, dice), [random_address(dice), random_address(dice)]
-    official = published(tools)["v1.4.1/multi_send_call_only"]["deployments"]["canonical"]
+    official = read_deployments(tools)["v1.4.1/multi_send_call_only"]["deployments"][
+        "canonical"
+    ]
     code = account.chain.install("MultiSendCallOnly", official["address"])
     assert f"0x{keccak(code).hex()}" == official["codeHash"]
 

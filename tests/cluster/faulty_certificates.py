@@ -185,3 +185,11 @@ def spoil(good: ClusterCertificates) -> dict[str, tuple[bytes, str]]:
         "trusted certificate": (trusted, "of type 'TRUSTED CERTIFICATE'"),
         "a page": (b"<html>", "a saved web page"),
     }
+
+
+def failed_checks(findings):
+    return {
+        finding.check_id: finding.verdict
+        for finding in findings
+        if finding.verdict is not Verdict.GOOD
+    }

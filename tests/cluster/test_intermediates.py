@@ -9,33 +9,21 @@ import pytest
 from approver_gui.cluster import reading
 from approver_gui.cluster.chains import check_certificates
 from tests.cluster.certificate_builders import (
-    AWS_NAME,
     CA,
+    INTERMEDIATE_NAME,
     LIMITED,
     MANUFACTURER_NAME,
     NOW,
-    certificate,
+    an_intermediate,
     hsm_certificates,
     hsm_name,
     is_ca,
     key,
     key_usage,
     name,
-    pem,
     trust_in,
+    with_intermediates,
 )
-
-NAME = name({"CN": "Intermediate"})
-
-
-def intermediate(**changes):
-    fields = {"subject": NAME, "key": key("intermediate"), "extensions": CA}
-    return pem(certificate(**fields | {"issuer": AWS_NAME, "signer": key("aws")} | changes))
-
-
-def files_with(intermediates, issuer=NAME):
-    files = hsm_certificates(aws_hardware={"issuer": issuer, "signer": key("intermediate")})
-    return replace(files, aws_hardware=files.aws_hardware + intermediates)
 
 
 def remarks(files):
@@ -44,7 +32,7 @@ def remarks(files):
 
 
 def test_intermediate_is_accepted_in_any_order_and_with_the_root():
-    files, middle = files_with(b""), intermediate()
+    files, middle = with_intermediates(b""), an_intermediate()
     hardware, root = files.aws_hardware, files.aws_root
     for bundle in (hardware + middle, middle + hardware, root + hardware + middle):
         assert remarks(replace(files, aws_hardware=bundle)) == {}
@@ -68,29 +56,31 @@ def test_intermediate_is_accepted_in_any_order_and_with_the_root():
     ],
 )
 def test_faulty_intermediate_is_reported(changes, expected):
-    assert remarks(files_with(intermediate(**changes))) == expected
+    assert remarks(with_intermediates(an_intermediate(**changes))) == expected
 
 
 def test_another_hsm_cannot_act_as_an_intermediate():
     other_hsm = hsm_name(serial="5.3G9999")
-    assert remarks(files_with(intermediate(subject=other_hsm), other_hsm)) == {"C6": "stop"}
+    assert remarks(with_intermediates(an_intermediate(subject=other_hsm), other_hsm)) == {
+        "C6": "stop"
+    }
 
 
 @pytest.mark.parametrize(("path_length", "expected"), [(1, {}), (0, {"C6": "stop"})])
 def test_path_length_constraint_limits_the_number_of_intermediate_cas(path_length, expected):
     upper_name, limit = name({"CN": "Upper"}), is_ca(True, path_length=path_length)
-    upper = intermediate(subject=upper_name, key=key("upper"), extensions=(limit,))
-    lower = intermediate(issuer=upper_name, signer=key("upper"))
-    assert remarks(files_with(lower + upper)) == expected
+    upper = an_intermediate(subject=upper_name, key=key("upper"), extensions=(limit,))
+    lower = an_intermediate(issuer=upper_name, signer=key("upper"))
+    assert remarks(with_intermediates(lower + upper)) == expected
 
 
 def test_chains_must_not_share_an_intermediate_key():
-    issued = {"issuer": NAME, "signer": key("intermediate")}
+    issued = {"issuer": INTERMEDIATE_NAME, "signer": key("intermediate")}
     files = hsm_certificates(aws_hardware=issued, manufacturer_hardware=issued | {"serial": 2})
-    second = intermediate(issuer=MANUFACTURER_NAME, signer=key("maker"))
+    second = an_intermediate(issuer=MANUFACTURER_NAME, signer=key("maker"))
     files = replace(
         files,
-        aws_hardware=files.aws_hardware + intermediate(),
+        aws_hardware=files.aws_hardware + an_intermediate(),
         manufacturer_hardware=files.manufacturer_hardware + second,
     )
     assert remarks(files) == {"C3": "stop"}

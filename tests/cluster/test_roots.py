@@ -2,7 +2,6 @@
 """Tests for finding root certificates and recognising them by their keys."""
 
 from dataclasses import replace
-from datetime import UTC, datetime
 
 import pytest
 
@@ -22,23 +21,22 @@ from tests.cluster.certificate_builders import (
     trust_in,
     write_certificates,
 )
-from tests.cluster.faulty_certificates import known
-from tests.cluster.test_chains import BUNDLE, not_good, split
-
-HSM2M_ROOT = "mrvl-rsa-LS2-AR-v1.crt"
-AWS_ROOT = BUNDLE.with_name("aws-root-g1.pem")
-AFTER_EXPIRY = datetime(2027, 5, 1, tzinfo=UTC)
-
-
-def under_aws_name(**changes):
-    """Return a cluster's certificates whose AWS root has the real name and a test key."""
-    root, hardware = known("AWS CloudHSM Root G1")
-    return hsm_certificates(aws_root=root | changes, aws_hardware=hardware)
+from tests.cluster.faulty_certificates import failed_checks
+from tests.cluster.published_certificates import (
+    AFTER_ROOT_EXPIRY,
+    AWS_ROOT_FILE,
+    HSM2M_ROOT_NAME,
+    real_certificates,
+    with_fake_aws_root,
+)
 
 
 def test_pinned_keys_are_those_of_the_real_certificates():
     aws, cavium, reissued = KNOWN_ROOTS
-    for pin, pem in ((aws, AWS_ROOT.read_bytes()), (cavium, split().manufacturer_root)):
+    for pin, pem in (
+        (aws, AWS_ROOT_FILE.read_bytes()),
+        (cavium, real_certificates().manufacturer_root),
+    ):
         info = describe(pem)
         assert (pin.sha256, pin.key_sha256) == (info.fingerprint, info.key_fingerprint)
     assert reissued.key_sha256 == cavium.key_sha256
@@ -53,29 +51,31 @@ def test_pinned_keys_are_those_of_the_real_certificates():
     ],
 )
 def test_reissued_root_needs_the_pinned_key_and_a_valid_self_signature(subject, signer, stops):
-    expired = under_aws_name(ends=AFTER_EXPIRY - DAY)
+    expired = with_fake_aws_root(ends=AFTER_ROOT_EXPIRY - DAY)
     info = describe(expired.aws_root)
     pin = replace(KNOWN_ROOTS[0], sha256=info.fingerprint, key_sha256=info.key_fingerprint)
     trust = TrustedRoots(trust_in(expired.with_root(Root.AWS, None)).own, (pin,))
-    reissued = under_aws_name(key=key(subject), signer=key(signer))
+    reissued = with_fake_aws_root(key=key(subject), signer=key(signer))
 
-    assert not_good(check_certificates(expired, trust, AFTER_EXPIRY)) == {"C8": Verdict.DOUBT}
-    findings = check_certificates(reissued, trust, AFTER_EXPIRY)
-    assert not_good(findings) == dict.fromkeys(stops, Verdict.STOP)
+    assert failed_checks(check_certificates(expired, trust, AFTER_ROOT_EXPIRY)) == {
+        "C8": Verdict.DOUBT
+    }
+    findings = check_certificates(reissued, trust, AFTER_ROOT_EXPIRY)
+    assert failed_checks(findings) == dict.fromkeys(stops, Verdict.STOP)
 
 
 @pytest.mark.parametrize("has_hsm1_root", [False, True])
 def test_hsm2m_root_is_found_among_other_roots(tmp_path, has_hsm1_root):
-    other = split().manufacturer_root if has_hsm1_root else None
+    other = real_certificates().manufacturer_root if has_hsm1_root else None
     write_certificates(tmp_path, hsm_certificates().with_root(Root.MANUFACTURER, other))
-    (tmp_path / HSM2M_ROOT).write_bytes(hsm_certificates().manufacturer_root)
-    (tmp_path / HSM2M_ROOT.replace("rsa", "ecc")).write_bytes(hsm_certificates().aws_root)
+    (tmp_path / HSM2M_ROOT_NAME).write_bytes(hsm_certificates().manufacturer_root)
+    (tmp_path / HSM2M_ROOT_NAME.replace("rsa", "ecc")).write_bytes(hsm_certificates().aws_root)
     assert read_folder(tmp_path).manufacturer_root == hsm_certificates().manufacturer_root
 
 
-@pytest.mark.parametrize("cluster", [split, hsm_certificates])
+@pytest.mark.parametrize("cluster", [real_certificates, hsm_certificates])
 def test_hsm2m_root_does_not_displace_the_clusters_own_root(tmp_path, cluster):
-    (write_certificates(tmp_path, cluster()) / HSM2M_ROOT).write_bytes(
+    (write_certificates(tmp_path, cluster()) / HSM2M_ROOT_NAME).write_bytes(
         hsm_certificates().aws_root
     )
     assert read_folder(tmp_path).manufacturer_root == cluster().manufacturer_root

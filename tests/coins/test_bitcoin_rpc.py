@@ -9,8 +9,8 @@ import pytest
 
 from approver_gui.coins.transactions import finish_transaction
 from tests.coins.mutations import mutate_bytes
+from tests.coins.review_checks import assert_handled
 from tests.coins.reviews import BITCOIN, alarms, read, refusal, shown, words
-from tests.coins.test_mutations import assert_handled
 from tests.coins.wallet import KEY, bitcoin_payment
 
 PSBT = bitcoin_payment(inputs=2)

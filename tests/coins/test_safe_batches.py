@@ -9,8 +9,8 @@ from approver_gui.coins.safe_batches import parse_batch
 from approver_gui.coins.transactions import read_transaction
 from tests.coins.batches import CALL_ONLY, batch, multi_send, packed, transfer
 from tests.coins.mutations import mutate_bytes
+from tests.coins.review_checks import ReviewObserver, assert_handled
 from tests.coins.reviews import ETHEREUM, alarms, headline, read, shown, words
-from tests.coins.test_mutations import Observer, assert_handled
 from tests.coins.wallet import (
     ETHER,
     KEY,
@@ -225,7 +225,7 @@ def test_change_to_any_byte_of_a_batch_is_a_stop_or_changes_the_calls_shown(dice
 
 @pytest.mark.long
 def test_damaged_batch_is_a_stop_or_is_decoded_exactly(dice, cases):
-    observer = Observer(batch(*PAYMENTS), ETHEREUM)
+    observer = ReviewObserver(batch(*PAYMENTS), ETHEREUM)
     for _ in range(cases(500, 100)):
         calls = dice.choices(list(CALLS.values()), k=dice.randint(1, 5))
         body = b"".join(packed(*call) for call in calls)

@@ -8,25 +8,10 @@ import pytest
 from approver_gui.coins.transactions import finish_transaction
 from approver_gui.coins.typed_data import hash_typed_data
 from tests.coins.reviews import ETHEREUM, alarms, headline, read, refusal, shown, words
+from tests.coins.safe_exports import a_pending_export, export_file
 from tests.coins.wallet import KEY, PAYEE, SAFE, safe_transaction
 
 BASE = "eip155:8453"
-
-
-def pending(chain=1, **changes):
-    """Return a transaction as the service lists it, with the hash of its typed data."""
-    typed_data = safe_transaction(chain=chain, **changes)
-    (digest,) = read(typed_data, f"eip155:{chain}").digests
-    fields = json.loads(typed_data)["message"] | {
-        "safe": SAFE,
-        "safeTxHash": f"0x{digest.hex()}",
-    }
-    fields["data"] = None if fields["data"] == "0x" else fields["data"]
-    return fields | {"isExecuted": False, "origin": "{}", "confirmations": []}
-
-
-def file(document):
-    return json.dumps(document, indent=2).encode()
 
 
 def page(*results):
@@ -37,14 +22,14 @@ def without(document, *names):
     return {name: value for name, value in document.items() if name not in names}
 
 
-EXECUTED = pending(nonce=11) | {"isExecuted": True}
+EXECUTED = a_pending_export(nonce=11) | {"isExecuted": True}
 
 
 @pytest.mark.parametrize("chain", [1, 8453, 59144])
 @pytest.mark.parametrize("wrap", [dict, page, lambda it: [it], lambda it: page(EXECUTED, it)])
 def test_service_transaction_is_reviewed_like_its_typed_data(chain, wrap):
     network = f"eip155:{chain}"
-    result = read(file(wrap(pending(chain))), network)
+    result = read(export_file(wrap(a_pending_export(chain))), network)
     expected = read(safe_transaction(chain=chain), network)
     assert (result.digests, alarms(result)) == (expected.digests, alarms(expected))
     assert shown(result.preview) == shown(expected.preview)
@@ -53,12 +38,12 @@ def test_service_transaction_is_reviewed_like_its_typed_data(chain, wrap):
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
 def test_null_addresses_and_windows_encodings_are_read(encoding):
-    document = pending() | {"gasToken": None, "refundReceiver": None, "nonce": "12"}
+    document = a_pending_export() | {"gasToken": None, "refundReceiver": None, "nonce": "12"}
     assert alarms(read(json.dumps(document).encode(encoding), ETHEREUM)) == []
 
 
 def test_signature_equals_that_of_the_typed_data():
-    data = file(pending(8453))
+    data = export_file(a_pending_export(8453))
     signatures = [KEY.sign(read(data, BASE).digests[0])]
     results = (
         finish_transaction(it, KEY.point, BASE, signatures)
@@ -83,52 +68,59 @@ def test_signature_equals_that_of_the_typed_data():
     ids=str,
 )
 def test_changed_field_does_not_match_the_hash(change):
-    assert refusal(file(pending() | change), ETHEREUM).startswith("X2 The safeTxHash")
+    assert refusal(export_file(a_pending_export() | change), ETHEREUM).startswith(
+        "X2 The safeTxHash"
+    )
 
 
 def test_hash_for_another_chain_is_a_stop_that_names_the_chain():
-    result = read(file(pending(8453)), ETHEREUM)
+    result = read(export_file(a_pending_export(8453)), ETHEREUM)
     assert (alarms(result), "is for Base" in words(result, "X9")) == (["X9 stop"], True)
 
 
 def test_hash_without_a_chain_is_a_stop():
     typed_data = json.loads(safe_transaction())
     del typed_data["domain"]["chainId"], typed_data["types"]["EIP712Domain"]
-    (digest,) = read(file(typed_data), ETHEREUM).digests
-    result = read(file(pending() | {"safeTxHash": f"0x{digest.hex()}"}), ETHEREUM)
+    (digest,) = read(export_file(typed_data), ETHEREUM).digests
+    result = read(
+        export_file(a_pending_export() | {"safeTxHash": f"0x{digest.hex()}"}), ETHEREUM
+    )
     assert (alarms(result), "every chain" in words(result, "X9")) == (["X9 stop"], True)
 
 
 def test_unsigned_content_is_reported_and_not_shown():
-    document = pending() | {"dataDecoded": {"method": "harmless" * 10_000}}
-    result = read(file(page(EXECUTED, document)), ETHEREUM)
+    document = a_pending_export() | {"dataDecoded": {"method": "harmless" * 10_000}}
+    result = read(export_file(page(EXECUTED, document)), ETHEREUM)
     assert "harmless" not in shown(result.preview) + headline(result)
     assert "not shown or checked" in words(result, "X2")
     assert "Other entries: 1" in words(result, "X2")
     assert "already executed" not in words(result, "X2")
-    assert "already executed" in words(read(file(EXECUTED), ETHEREUM), "X2")
+    assert "already executed" in words(read(export_file(EXECUTED), ETHEREUM), "X2")
 
 
 def test_call_data_above_the_limit_is_refused():
     typed_data = json.loads(safe_transaction())
     typed_data["message"]["data"] = "0x" + "00" * 40_000
     digest = hash_typed_data(typed_data).digest
-    document = pending() | typed_data["message"] | {"safeTxHash": f"0x{digest.hex()}"}
-    assert "limit of 64 KiB" in refusal(file(document), ETHEREUM)
+    document = a_pending_export() | typed_data["message"] | {"safeTxHash": f"0x{digest.hex()}"}
+    assert "limit of 64 KiB" in refusal(export_file(document), ETHEREUM)
 
 
 CALLS = [{"to": PAYEE, "value": "1", "data": None}]
 OTHER_EXPORTS = [
     ({"version": "1.0", "chainId": "1", "meta": {}, "transactions": CALLS}, "the Safe's nonce"),
     (CALLS, "the Safe's nonce"),
-    (without(pending(), "safe", "safeTxHash"), "these fields: safe, safeTxHash."),
-    (pending() | {"nonce": None}, "these fields: nonce."),
-    ({"data": without(pending(), "safe"), "signatures": {}}, "lacks the Safe's address"),
+    (without(a_pending_export(), "safe", "safeTxHash"), "these fields: safe, safeTxHash."),
+    (a_pending_export() | {"nonce": None}, "these fields: nonce."),
+    (
+        {"data": without(a_pending_export(), "safe"), "signatures": {}},
+        "lacks the Safe's address",
+    ),
     ({"safeAddress": SAFE, "txInfo": {}, "txData": {}}, "web app"),
     (page({"type": "TRANSACTION", "transaction": {}}), "lacks the signed fields"),
     ({"version": "2.0", "data": {"addedSafes": {}}}, "lacks the fields of a transaction"),
     (page(), "is empty"),
-    (page(pending(), pending(nonce=13)), "2 are pending"),
+    (page(a_pending_export(), a_pending_export(nonce=13)), "2 are pending"),
     (page(EXECUTED, EXECUTED), "0 are pending"),
     (b"token_type,token_address,receiver,amount,id\nnative,,0x12,1,\n", "table of transfers"),
 ]
@@ -136,5 +128,5 @@ OTHER_EXPORTS = [
 
 @pytest.mark.parametrize(("export", "reason"), OTHER_EXPORTS, ids=range(len(OTHER_EXPORTS)))
 def test_other_export_is_refused_with_what_it_lacks(export, reason):
-    message = refusal(export if isinstance(export, bytes) else file(export), ETHEREUM)
+    message = refusal(export if isinstance(export, bytes) else export_file(export), ETHEREUM)
     assert (reason in message, "Safe" in message, "hex" in message) == (True, True, False)

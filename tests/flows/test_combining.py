@@ -39,7 +39,8 @@ from approver_gui.tokens.voters import Policy
 from tests.builders import NOW, a_file, a_login_token, a_service_token, a_signature, an_approval
 from tests.flows.approving.operation import a_sheet
 from tests.flows.ceremony.test_review_requests import rejection_of
-from tests.flows.evidence import test_receipt_forgeries as receipts
+from tests.flows.evidence.test_receipt_forgeries import a_receipt as ALIAS_a_receipt
+from tests.flows.evidence.test_receipt_forgeries import key as ALIAS_key
 from tests.flows.evidence.test_receipt_rejections import a_rejection, an_earlier_token
 from tests.headless.console import Console
 from tests.headless.test_merge_without_roster import TOKEN, entry, signature
@@ -452,8 +453,8 @@ def test_stored_roster_is_a_recorded_policy_if_it_has_one_or_is_damaged(
 def test_earlier_tokens_rejection_applies_until_its_key_approves(
     tmp_path, payload, signer, count
 ):
-    earlier, current = an_earlier_token(payload), receipts.a_receipt(on_sheet=(signer,))
-    users = tuple(RosterUser(it, key=receipts.key(it).public) for it in ("user1", "user2"))
+    earlier, current = an_earlier_token(payload), ALIAS_a_receipt(on_sheet=(signer,))
+    users = tuple(RosterUser(it, key=ALIAS_key(it).public) for it in ("user1", "user2"))
     contents = {
         "token.json": a_file(current.token),
         "token.sheet.json": operation_file.dump(current.sheet),

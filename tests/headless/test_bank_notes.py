@@ -3,15 +3,18 @@
 
 import pytest
 
+from tests.payloads.payments.accounts import CHASE_ROUTING, TRANSMISSION_LINE, routed_payees
 from tests.payloads.payments.ach_files import ach_file, batch, entry
-from tests.payloads.payments.test_bank_rules import CHASE, TRANSMISSION, routed_payees
 
 
 @pytest.mark.parametrize(
     ("data", "words"),
     [
-        (routed_payees(CHASE, "26009593"), "dropped its leading zero"),
-        (f"{TRANSMISSION}\n".encode() + ach_file(batch(entry("ACME", 1000))), TRANSMISSION),
+        (routed_payees(CHASE_ROUTING, "26009593"), "dropped its leading zero"),
+        (
+            f"{TRANSMISSION_LINE}\n".encode() + ach_file(batch(entry("ACME", 1000))),
+            TRANSMISSION_LINE,
+        ),
     ],
 )
 def test_learn_shows_the_notes_of_a_file(console, tmp_path, data, words):

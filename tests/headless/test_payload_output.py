@@ -20,7 +20,7 @@ from tests.flows.approving.operation import (
 from tests.headless.codes import DONE, FILE
 from tests.keys.stand_ins import PASSPHRASE
 from tests.payloads.numbered import numbered_payments
-from tests.pki.test_drafts import CA, STRANGER, certificate, crl
+from tests.pki.draft_builders import CA_CONSTRAINTS, STRANGER_KEY, tbs_certificate, tbs_crl
 
 SIGNER = ("--key", "mine", "--as", "user1", "--role", "crypto-user")
 BINARY = bytes(range(256))
@@ -191,7 +191,7 @@ def test_list_of_payload_changes_is_truncated_unless_the_all_option_is_given(
 def test_inspect_shows_that_a_ca_certificate_can_issue_certificates_for_any_name(
     console, tmp_path
 ):
-    data = certificate(CA, subject="Sub", key=STRANGER)
+    data = tbs_certificate(CA_CONSTRAINTS, subject="Sub", key=STRANGER_KEY)
     output = console.run("inspect", write_payload(tmp_path / "draft", "sub.tbs", data)).out
     expected = (
         "Sub can issue certificates for any name, including CA certificates "
@@ -201,9 +201,9 @@ def test_inspect_shows_that_a_ca_certificate_can_issue_certificates_for_any_name
 
 
 def test_inspect_names_the_approved_certificate_that_a_crl_revokes(keyed_console, tmp_path):
-    data = certificate(subject="pay.example.com", key=STRANGER)
+    data = tbs_certificate(subject="pay.example.com", key=STRANGER_KEY)
     issued = write_payload(tmp_path / "first", "pay.tbs", data)
-    revoking = write_payload(tmp_path / "second", "crl.tbs", crl(1, [1]), hsms=2)
+    revoking = write_payload(tmp_path / "second", "crl.tbs", tbs_crl(1, [1]), hsms=2)
     assert "pay.example.com" not in keyed_console.run("inspect", revoking).out
     out = tmp_path / "signed.json"
     assert (

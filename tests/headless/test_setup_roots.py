@@ -9,7 +9,11 @@ from tests.cluster.certificate_builders import (
     trust_in,
     write_certificates,
 )
-from tests.cluster.test_roots import AFTER_EXPIRY, HSM2M_ROOT, under_aws_name
+from tests.cluster.published_certificates import (
+    AFTER_ROOT_EXPIRY,
+    HSM2M_ROOT_NAME,
+    with_fake_aws_root,
+)
 from tests.headless.setup_site import Site
 
 pytestmark = pytest.mark.long
@@ -22,17 +26,17 @@ CLUSTER_ID = "cluster-abcdefghijk"
     [
         (hsm_certificates, "initialize-cluster"),
         (
-            lambda: hsm_certificates(aws_root={"ends": AFTER_EXPIRY - 5 * DAY}),
+            lambda: hsm_certificates(aws_root={"ends": AFTER_ROOT_EXPIRY - 5 * DAY}),
             "expired on 2027-04-26",
         ),
-        (under_aws_name, "is forged or has been replaced"),
+        (with_fake_aws_root, "is forged or has been replaced"),
     ],
 )
 def test_setup_asks_for_the_hsm2m_root_and_judges_the_aws_root(
     tmp_path, certificates, expected
 ):
     site, files = Site(tmp_path), certificates()
-    site.clock = lambda: AFTER_EXPIRY
+    site.clock = lambda: AFTER_ROOT_EXPIRY
     folder = write_certificates(tmp_path / "papers", files, CLUSTER_ID)
     (folder / "liquid_security_certificate.crt").unlink()
     roots = "".join(
@@ -48,8 +52,8 @@ def test_setup_asks_for_the_hsm2m_root_and_judges_the_aws_root(
         ("embedded:bare.cluster", "local:tool=/nowhere/cloudhsm-cli"),
     )
     ended = site.run()
-    assert f"Missing: {HSM2M_ROOT}." in " ".join((ended.out + ended.err).split())
+    assert f"Missing: {HSM2M_ROOT_NAME}." in " ".join((ended.out + ended.err).split())
 
-    (folder / HSM2M_ROOT).write_bytes(files.manufacturer_root)
+    (folder / HSM2M_ROOT_NAME).write_bytes(files.manufacturer_root)
     ended = site.run()
     assert expected in " ".join((ended.out + ended.err).split())

@@ -5,7 +5,11 @@ from datetime import UTC, datetime, timedelta
 
 from cryptography import x509
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
-from cryptography.hazmat.primitives.serialization import Encoding, load_pem_public_key
+from cryptography.hazmat.primitives.serialization import (
+    Encoding,
+    PublicFormat,
+    load_pem_public_key,
+)
 
 from approver_gui.incoming.file_types import SEQUENCE, element
 from approver_gui.keys.pem import public_der
@@ -14,6 +18,7 @@ from approver_gui.pki.drafts import ALGORITHMS, children
 START = datetime(2026, 1, 1, tzinfo=UTC)
 END = START + timedelta(days=3650)
 STRANGER = Ed25519PrivateKey.from_private_bytes(bytes(range(32)))
+ED25519_SHA512 = ("ed25519", "sha512")
 
 
 def name(common_name: str) -> x509.Name:
@@ -76,3 +81,11 @@ def crl_draft(
 def csr_draft(key: bytes) -> bytes:
     fields = b"\2\1\0" + name("Root").public_bytes() + public_der(key) + b"\xa0\0"
     return element(SEQUENCE, fields)
+
+
+def public_pem_of(private) -> bytes:
+    return private.public_key().public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo)
+
+
+STRANGER_PEM = public_pem_of(STRANGER)
+ROOT_DRAFT = certificate_draft(STRANGER_PEM)

@@ -8,7 +8,7 @@ import pytest
 from approver_gui.errors import TokenFileError
 from approver_gui.tokens.codec import parse
 from tests.builders import a_file, a_service_token
-from tests.signing.test_token_file import WHOLE_FILES
+from tests.signing.malformed_files import MALFORMED_FILES
 
 BOM = b"\xef\xbb\xbf"
 NEXT_STEPS = (
@@ -38,7 +38,7 @@ EXPLAINED = {
 
 @pytest.mark.parametrize("name", EXPLAINED)
 def test_json_syntax_error_is_explained(name):
-    data, _message = WHOLE_FILES[name]
+    data, _message = MALFORMED_FILES[name]
     assert refusal(data).startswith(f"Cannot read the file: {EXPLAINED[name]}")
 
 

@@ -28,7 +28,7 @@ from tests.builders import (
 )
 from tests.flows.approving.operation import a_sheet, key_token
 from tests.recorded import RecordedResults
-from tests.signing.test_recorded_messages import MISSING, label, with_value
+from tests.signing.json_fields import MISSING, value_label, with_value
 from tests.tokens.fake_approvers import (
     ORIGINAL,
     UNPUBLISHED,
@@ -171,12 +171,12 @@ SHEET_CASES = {
         say("other"),
     ),
     **{
-        f"statement {path} {label(value)}": partial(statement_with, path, value)
+        f"statement {path} {value_label(value)}": partial(statement_with, path, value)
         for path, values in STATEMENT_VALUES.items()
         for value in values
     },
     **{
-        f"envelope {path} {label(value)}": partial(envelope_with, path, value)
+        f"envelope {path} {value_label(value)}": partial(envelope_with, path, value)
         for path, values in ENVELOPE_VALUES.items()
         for value in values
     },

@@ -38,6 +38,7 @@ from tests.flows.approving.receipts import a_receipt, write_request
 from tests.flows.evidence.test_receipt_rejections import a_rejection
 from tests.hsm.approvers import key_of, public_pem
 from tests.keys.stand_ins import PASSPHRASE
+from tests.payloads.payments.accounts import numbered_iban
 from tests.payloads.real_life import OTHER_IBAN, payments
 from tests.ui.approver.requests import (
     accept_for_later,
@@ -48,7 +49,6 @@ from tests.ui.approver.requests import (
     sign_accepted,
 )
 from tests.ui.base_driver import BaseDriver, type_twice
-from tests.ui.payload.test_content_view import iban
 from tests.ui.practice.learner import Learner
 from tests.ui.stage import Stage, key_dialogs
 
@@ -96,7 +96,9 @@ def every_payment_scene(stage: Stage, size: tuple[int, int]) -> Iterator[Scene]:
     stage.turn_to(0)
     yield "receipt", stage.window
     name = "Placeholder Maschinenbau und Anlagentechnik {} GmbH & Co. KG"
-    rows = [(name.format(n), iban(n), f"{n}2500.00", "EUR", "Invoice") for n in range(1, 9)]
+    rows = [
+        (name.format(n), numbered_iban(n), f"{n}2500.00", "EUR", "Invoice") for n in range(1, 9)
+    ]
     earlier = stage.write_file(payments(rows), "suppliers-of-the-north-east-2026-11.xml")
     rows[3] = (rows[3][0], OTHER_IBAN, "9425000.00", "EUR", "Invoice")  # two findings
     stage.open_files(

@@ -13,23 +13,25 @@ from approver_gui.payloads.history.payment_history import MAX_PAYEES, MAX_REFERE
 from tests.builders import NOW
 from tests.flows.approving.operation import Request, open_next
 from tests.flows.approving.test_profiles import KEY, approve
-from tests.flows.approving.test_profiles import urgent as all_urgent
+from tests.flows.approving.test_profiles import urgent as ALIAS_urgent
 from tests.flows.approving.test_reviews import reject
-from tests.ui.payload.test_content_view import iban
+from tests.payloads.payments.accounts import numbered_iban
 
 CHANGED = ["Account changed: Acme"]
 
 
 def urgent(opened):
-    return [it for it in all_urgent(opened) if not it.startswith("Paid again")]
+    return [it for it in ALIAS_urgent(opened) if not it.startswith("Paid again")]
 
 
 def listing(**accounts):
-    return "Name;IBAN\n" + "".join(f"{name};{iban(it)}\n" for name, it in accounts.items())
+    return "Name;IBAN\n" + "".join(
+        f"{name};{numbered_iban(it)}\n" for name, it in accounts.items()
+    )
 
 
 def paying(day=None, **accounts):
-    rows = (f"{name};{iban(it)};90.00;{day or ''}\n" for name, it in accounts.items())
+    rows = (f"{name};{numbered_iban(it)};90.00;{day or ''}\n" for name, it in accounts.items())
     return "Name;IBAN;Amount;Execution date\n" + "".join(rows)
 
 
@@ -62,9 +64,9 @@ def test_list_replaces_the_earlier_accounts_of_only_its_payees(approver, source)
     else:
         load(approver, (listing if source == "list" else paying)(Acme=666, Bolt=2))
     assert changes(load(approver, listing(Acme=1, Zeta=3) + "Yale;\n")) == [
-        ("CHANGED", "Acme", f"{iban(1)} (replaces \u2026{iban(666)[-4:]})"),
+        ("CHANGED", "Acme", f"{numbered_iban(1)} (replaces \u2026{numbered_iban(666)[-4:]})"),
         ("SKIPPED", "Row 4: Yale;", "no account number"),
-        ("NEW", "Zeta", iban(3)),
+        ("NEW", "Zeta", numbered_iban(3)),
     ]
     assert urgent(review(approver, paying(Acme=666))) == CHANGED
     assert urgent(review(approver, paying(Acme=1, Bolt=2))) == []
@@ -80,7 +82,7 @@ def test_account_approved_after_a_list_is_known(approver):
 def test_run_loaded_after_a_list_ranks_by_its_date(approver, days, kind):
     load(approver, listing(Acme=1))
     comparison = load(approver, paying(NOW.date() + timedelta(days), Acme=7))
-    assert changes(comparison) == [(kind, "Acme", iban(7))]
+    assert changes(comparison) == [(kind, "Acme", numbered_iban(7))]
     assert urgent(review(approver, paying(Acme=7))) == (CHANGED if days < 0 else [])
 
 
@@ -117,23 +119,25 @@ def test_rejected_file_is_named(approver):
 
 def test_chosen_columns_apply_to_later_files_and_reviews_in_any_order(approver):
     table = "Name;Firm code;IBAN;Amount\n{};Acme;{};90.00\n".format
-    load(approver, table("Jo Doe", iban(1)), "first.csv")
-    opened = review(approver, f"IBAN;amount;firm code;Name\n{iban(7)};90.00;Acme;Al Roe\n")
+    load(approver, table("Jo Doe", numbered_iban(1)), "first.csv")
+    opened = review(
+        approver, f"IBAN;amount;firm code;Name\n{numbered_iban(7)};90.00;Acme;Al Roe\n"
+    )
     assert urgent(opened) == []
-    assert not load(approver, table("Jo Roe", iban(1)), "second.csv").warnings
-    again = load(approver, table("Jo Doe", iban(1)), "first.csv", {"name": (1,)})
+    assert not load(approver, table("Jo Roe", numbered_iban(1)), "second.csv").warnings
+    again = load(approver, table("Jo Doe", numbered_iban(1)), "first.csv", {"name": (1,)})
     assert "second.csv was loaded with other columns" in str(again.warnings[0])
     opened = approver.flow.refresh(opened)
     assert urgent(opened) == CHANGED
     assert "Name = firm code" in str(opened.enclosed.picture.notes[0])
-    assert read(approver, table("Al Poe", iban(1)))[0].reading.samples[0][0] == "Acme"
+    assert read(approver, table("Al Poe", numbered_iban(1)))[0].reading.samples[0][0] == "Acme"
 
 
 @pytest.mark.long
 def test_large_list_is_kept_whole_or_refused(approver):
     rows = "".join(f"P{number};{10**7 + number}\n" for number in range(MAX_PAYEES))
     profiles = approver.flow.profiles
-    (file,) = read(approver, f"Name;Account number\nAcme;{iban(1)}\n{rows}")
+    (file,) = read(approver, f"Name;Account number\nAcme;{numbered_iban(1)}\n{rows}")
     profiles.learn(KEY, [file], NOW)
     assert urgent(review(approver, paying(Acme=7))) == CHANGED
     with pytest.raises(RefusedError) as refusal:

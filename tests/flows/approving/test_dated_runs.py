@@ -12,7 +12,7 @@ from tests.builders import NOW
 from tests.flows.approving.operation import Request
 from tests.flows.approving.test_baseline_changes import listing, load, read, review
 from tests.flows.approving.test_profiles import KEY, approve
-from tests.ui.payload.test_content_view import iban
+from tests.payloads.payments.accounts import numbered_iban
 
 pytestmark = pytest.mark.long
 
@@ -23,7 +23,8 @@ YEAR = [(day, "Acme", 1, 4200 + 37 * day.month, "") for day in MONTHS]
 
 def table(rows, form="%Y-%m-%d"):
     lines = (
-        f"{day.strftime(form) if day else ''};{name};{iban(account)};{amount}.00;{text}\n"
+        f"{day.strftime(form) if day else ''};{name};{numbered_iban(account)};"
+        f"{amount}.00;{text}\n"
         for day, name, account, amount, text in rows
     )
     return "Execution date;Name;IBAN;Amount;Reference\n" + "".join(lines)
@@ -129,7 +130,7 @@ def test_statement_that_was_stored_as_one_run_is_split_if_it_is_loaded_again(app
 @pytest.mark.parametrize("heading", ["Booking date", "Buchungstag", "Date"])
 def test_booking_dates_are_used_or_reported(approver, heading):
     def statement(*days):
-        rows = "".join(f"{day};Acme;{iban(1)};-4200.00\n" for day in days)
+        rows = "".join(f"{day};Acme;{numbered_iban(1)};-4200.00\n" for day in days)
         return load(approver, f"{heading};Name;IBAN;Amount\n{rows}").file
 
     assert "3 runs" in str(statement("Pending", "2025-02-03", "2025-01-03").summary)

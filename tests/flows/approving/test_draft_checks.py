@@ -30,13 +30,20 @@ from tests.flows.approving.operation import (
 )
 from tests.flows.approving.test_earlier_payloads import DATA, older_history_file
 from tests.flows.approving.test_reviews import send_request
-from tests.pki.test_drafts import CA, FINGERPRINT, STRANGER, certificate, crl, csr
+from tests.pki.draft_builders import (
+    CA_CONSTRAINTS,
+    LEAF_CONSTRAINTS,
+    ROOT_FINGERPRINT,
+    STRANGER_KEY,
+    tbs_certificate,
+    tbs_crl,
+    tbs_csr,
+)
 
 pytestmark = pytest.mark.long
 
-ROOT_KEY = SheetKey("0x220d", "release-key", FINGERPRINT)
+ROOT_KEY = SheetKey("0x220d", "release-key", ROOT_FINGERPRINT)
 LAST_CA = x509.BasicConstraints(ca=True, path_length=0)
-LEAF = x509.BasicConstraints(ca=False, path_length=None)
 SERVER = x509.ExtendedKeyUsage([ExtendedKeyUsageOID.SERVER_AUTH])
 
 
@@ -63,7 +70,7 @@ def hosts(*names):
 
 
 def test_root_certificate_for_another_key_is_a_stop_in_both_tokens_and_requests(approver):
-    data = certificate(CA, key=STRANGER)
+    data = tbs_certificate(CA_CONSTRAINTS, key=STRANGER_KEY)
     request = approver.flow.open(send_request(approver, data, key=ROOT_KEY))
     for opened in (request, open_draft(approver, data)):
         assert (opened.verdict, [*concerns(opened)]) == (Verdict.STOP, ["K2 stop"])
@@ -73,94 +80,97 @@ def test_root_certificate_for_another_key_is_a_stop_in_both_tokens_and_requests(
 def test_root_certificate_for_the_signing_key_passes_and_is_identified_in_the_overview(
     approver,
 ):
-    opened = open_draft(approver, certificate(CA))
+    opened = open_draft(approver, tbs_certificate(CA_CONSTRAINTS))
     assert opened.verdict is Verdict.GOOD
     detail = str(overview(opened.enclosed).detail)
     assert detail.startswith("the key's own root certificate \u00b7 validity: 2026-01-01")
 
 
 def test_draft_that_cannot_be_checked_is_a_warning(approver):
-    opened = open_draft(approver, certificate(CA, key=STRANGER) + b"\0")
+    opened = open_draft(approver, tbs_certificate(CA_CONSTRAINTS, key=STRANGER_KEY) + b"\0")
     assert "K1 to K6 did not run" in concerns(opened)["K1 doubt"]
 
 
 @pytest.mark.parametrize(
     ("fingerprint", "expected"),
-    [(FINGERPRINT, []), (bytes(32), ["K2 stop"]), (None, ["K2 note"])],
+    [(ROOT_FINGERPRINT, []), (bytes(32), ["K2 stop"]), (None, ["K2 note"])],
     ids=["own key", "another key", "key not read yet"],
 )
 def test_coordinator_preview_checks_the_drafts_key_if_the_key_fingerprint_is_known(
     fingerprint, expected
 ):
-    data = certificate(CA)
+    data = tbs_certificate(CA_CONSTRAINTS)
     sheet = a_sheet(key_token(), data, key=replace(ROOT_KEY, fingerprint=fingerprint))
     payload = of_data("root.tbs", data, Mechanism.ECDSA, Hash.SHA256)
     assert [*concerns(preview_draft(OperationDraft(sheet, payload)))] == expected
 
 
 HEADLINES = {
-    "Sub can issue certificates for any name, including CA certificates": (CA,),
-    "Sub can issue certificates under a.test, including CA certificates": (CA, under("a.test")),
+    "Sub can issue certificates for any name, including CA certificates": (CA_CONSTRAINTS,),
+    "Sub can issue certificates under a.test, including CA certificates": (
+        CA_CONSTRAINTS,
+        under("a.test"),
+    ),
     "Sub can issue only end-entity certificates, for any name": (LAST_CA, under("a.test", "")),
     "Sub can issue only end-entity certificates under a.test": (LAST_CA, under("a.test")),
-    "TLS server for a, b, c, and 1 more": (LEAF, SERVER, hosts(*"abcd")),
-    "End-entity certificate for Sub, for any purpose": (LEAF,),
+    "TLS server for a, b, c, and 1 more": (LEAF_CONSTRAINTS, SERVER, hosts(*"abcd")),
+    "End-entity certificate for Sub, for any purpose": (LEAF_CONSTRAINTS,),
 }
 
 
 @pytest.mark.parametrize("headline", HEADLINES)
 def test_headline_says_what_a_certificate_can_do(approver, headline):
-    data = certificate(*HEADLINES[headline], subject="Sub", key=STRANGER)
+    data = tbs_certificate(*HEADLINES[headline], subject="Sub", key=STRANGER_KEY)
     assert str(overview(open_draft(approver, data).enclosed).headline) == headline
 
 
 def test_headline_of_a_csr_names_its_subject(approver):
-    assert str(overview(open_draft(approver, csr()).enclosed).headline) == "CSR: Sub"
+    assert str(overview(open_draft(approver, tbs_csr()).enclosed).headline) == "CSR: Sub"
 
 
 def test_every_name_and_constraint_has_its_own_row():
     names = [f"host-{number}.example.com" for number in range(60)]
-    preview = build_preview(certificate(CA, hosts(*names), under(*names)))
+    preview = build_preview(tbs_certificate(CA_CONSTRAINTS, hosts(*names), under(*names)))
     cells = {full_text(value) for part in preview.parts for _label, value in part.rows}
     assert cells >= {f"{kind}DNS:{name}" for name in names for kind in ("", "permitted: ")}
 
 
 CRLS = {
-    "next": (crl(3, [10, 11, 12]), []),
-    "the same operation again": (crl(2, [10, 11]), ["K4 note"]),
-    "dropped": (crl(3, [10, 12]), ["K4 doubt"]),
-    "dropped, issuer in upper case": (crl(3, [10], "ROOT"), ["K4 doubt"]),
-    "removed": (crl(3, [10, 11], reason=x509.ReasonFlags.remove_from_crl), ["K4 doubt"]),
-    "same number": (crl(2, [10, 11, 12]), ["K5 doubt"]),
-    "no number": (crl(None, [10, 11]), ["K5 doubt"]),
-    "older": (crl(1, [10]), ["K4 doubt", "K5 doubt"]),
-    "another issuer": (crl(1, [], "Other"), ["K4 note"]),
+    "next": (tbs_crl(3, [10, 11, 12]), []),
+    "the same operation again": (tbs_crl(2, [10, 11]), ["K4 note"]),
+    "dropped": (tbs_crl(3, [10, 12]), ["K4 doubt"]),
+    "dropped, issuer in upper case": (tbs_crl(3, [10], "ROOT"), ["K4 doubt"]),
+    "removed": (tbs_crl(3, [10, 11], reason=x509.ReasonFlags.remove_from_crl), ["K4 doubt"]),
+    "same number": (tbs_crl(2, [10, 11, 12]), ["K5 doubt"]),
+    "no number": (tbs_crl(None, [10, 11]), ["K5 doubt"]),
+    "older": (tbs_crl(1, [10]), ["K4 doubt", "K5 doubt"]),
+    "another issuer": (tbs_crl(1, [], "Other"), ["K4 note"]),
 }
 
 
 @pytest.mark.parametrize(("data", "expected"), CRLS.values(), ids=CRLS)
 def test_crl_is_compared_with_the_last_approved_one(approver, data, expected):
-    approve(approver, crl(2, [10, 11]))
-    approve(approver, certificate(CA))
+    approve(approver, tbs_crl(2, [10, 11]))
+    approve(approver, tbs_certificate(CA_CONSTRAINTS))
     assert [*concerns(open_draft(approver, data))] == expected
 
 
 def test_crl_of_another_key_is_not_compared(approver):
-    approve(approver, crl(2, [10]))
+    approve(approver, tbs_crl(2, [10]))
     other = {"key": replace(ROOT_KEY, fingerprint=bytes(32)), "cluster": SheetCluster("B", "b")}
-    assert [*concerns(open_draft(approver, crl(1, []), **other))] == ["K4 note"]
+    assert [*concerns(open_draft(approver, tbs_crl(1, []), **other))] == ["K4 note"]
 
 
 def test_refresh_compares_an_opened_crl_with_a_crl_approved_after_it_was_opened(approver):
-    opened = open_draft(approver, crl(2, [11]))
-    approve(approver, crl(2, [10]))
+    opened = open_draft(approver, tbs_crl(2, [11]))
+    approve(approver, tbs_crl(2, [10]))
     assert [*concerns(approver.flow.refresh(opened))] == ["K4 doubt", "K5 doubt"]
 
 
 def test_crl_with_10000_entries_is_shown_and_compared_completely(approver):
     serials = range(2**150, 2**150 + 10_000)
-    approve(approver, crl(1, serials))
-    opened = open_draft(approver, crl(2, [*serials[:-1], 5]))
+    approve(approver, tbs_crl(1, serials))
+    opened = open_draft(approver, tbs_crl(2, [*serials[:-1], 5]))
     assert "lacks 1 of" in concerns(opened)["K4 doubt"]
     assert f"{serials[-1]:x}" in concerns(opened)["K4 doubt"]
     preview, summary = opened.enclosed.picture, overview(opened.enclosed)
@@ -171,8 +181,8 @@ def test_crl_with_10000_entries_is_shown_and_compared_completely(approver):
 
 @pytest.mark.parametrize("limit", ["elements", "bytes"])
 def test_crl_that_is_too_large_to_be_compared_is_a_warning(approver, limit):
-    approve(approver, crl(1, [10]))
-    *start, entries, extensions = children(crl(2, [11]))
+    approve(approver, tbs_crl(1, [10]))
+    *start, entries, extensions = children(tbs_crl(2, [11]))
     (entry,) = children(entries)
     count = MAX_ELEMENTS // 7 + 1 if limit == "elements" else MAX_DRAWN_BYTES // len(entry) + 1
     data = element(SEQUENCE, b"".join([*start, element(SEQUENCE, entry * count), extensions]))
@@ -182,13 +192,13 @@ def test_crl_that_is_too_large_to_be_compared_is_a_warning(approver, limit):
 
 
 def test_large_der_file_that_is_not_a_crl_gets_no_crl_warning(approver):
-    data = element(SEQUENCE, b"".join(children(csr())) + element(4, bytes(MAX_DRAWN_BYTES)))
+    data = element(SEQUENCE, b"".join(children(tbs_csr())) + element(4, bytes(MAX_DRAWN_BYTES)))
     assert concerns(open_draft(approver, data)) == {}
 
 
 def test_same_crl_from_another_requester_raises_no_concern(approver):
-    approve(approver, crl(2, [10, 11]))
-    assert concerns(open_draft(approver, crl(2, [10, 11]), requester_role="admin")) == {}
+    approve(approver, tbs_crl(2, [10, 11]))
+    assert concerns(open_draft(approver, tbs_crl(2, [10, 11]), requester_role="admin")) == {}
 
 
 def test_coordinator_preview_warns_of_a_reason_with_look_alike_letters():
@@ -199,8 +209,8 @@ def test_coordinator_preview_warns_of_a_reason_with_look_alike_letters():
 
 
 def test_coordinator_preview_says_when_an_unread_public_key_is_checked():
-    sheet = replace(a_sheet(key_token(), csr()), key=replace(ROOT_KEY, fingerprint=None))
-    payload = of_data("root.der", csr(), Mechanism.ECDSA, Hash.SHA256)
+    sheet = replace(a_sheet(key_token(), tbs_csr()), key=replace(ROOT_KEY, fingerprint=None))
+    payload = of_data("root.der", tbs_csr(), Mechanism.ECDSA, Hash.SHA256)
     findings = preview_draft(OperationDraft(sheet, payload)).findings
     assert [(f.mark, str(f.words)) for f in findings if f.check_id == "K2"] == [
         ("note", "The public key is checked when you send the request.")
@@ -209,24 +219,26 @@ def test_coordinator_preview_says_when_an_unread_public_key_is_checked():
 
 def test_revocations_are_compared_if_an_older_version_wrote_the_history(approver):
     path = older_history_file(approver, (DATA / "released-crl-history-0.2.0.json").read_bytes())
-    assert [*concerns(open_draft(approver, crl(2, [10])))] == ["K4 doubt", "K5 doubt"]
+    assert [*concerns(open_draft(approver, tbs_crl(2, [10])))] == ["K4 doubt", "K5 doubt"]
     stored = json.loads(path.read_text())
     del stored["crls"]  # as in the versions before 0.2.0
     path.write_text(json.dumps(stored))
-    assert [*concerns(open_draft(approver, crl(3, [10])))] == ["K4 doubt", "K5 note"]
-    assert [*concerns(open_draft(approver, crl(3, [10, 11])))] == ["K5 note"]
+    assert [*concerns(open_draft(approver, tbs_crl(3, [10])))] == ["K4 doubt", "K5 note"]
+    assert [*concerns(open_draft(approver, tbs_crl(3, [10, 11])))] == ["K5 note"]
 
 
 def test_crl_names_the_approved_certificates_that_it_newly_revokes(approver):
     def headline(data):
         return str(overview(open_draft(approver, data).enclosed).headline)
 
-    approve(approver, certificate(LEAF, subject="pay.example.com", key=STRANGER))
-    assert headline(crl(1, [1])) == "Revoke pay.example.com"
-    assert headline(crl(1, [1, 6])) == "Revoke pay.example.com and 1 more"
-    assert headline(crl(1, [1], issuer="Other")) == "CRL of Other: 1 revoked"
-    attached = open_draft(approver, crl(1, [1, 6])).enclosed
+    approve(
+        approver, tbs_certificate(LEAF_CONSTRAINTS, subject="pay.example.com", key=STRANGER_KEY)
+    )
+    assert headline(tbs_crl(1, [1])) == "Revoke pay.example.com"
+    assert headline(tbs_crl(1, [1, 6])) == "Revoke pay.example.com and 1 more"
+    assert headline(tbs_crl(1, [1], issuer="Other")) == "CRL of Other: 1 revoked"
+    attached = open_draft(approver, tbs_crl(1, [1, 6])).enclosed
     rows = MainList(preview_with_names(attached))
     assert [rows.cells(row)[1] for row in (0, 1)] == ["pay.example.com", "-"]
-    approve(approver, crl(1, [1]))
-    assert headline(crl(2, [1, 6])) == "CRL of Root: 2 revoked, 1 new"
+    approve(approver, tbs_crl(1, [1]))
+    assert headline(tbs_crl(2, [1, 6])) == "CRL of Root: 2 revoked, 1 new"

@@ -13,7 +13,7 @@ from approver_gui.payloads.history.payment_history import MAX_REFERENCES
 from tests.builders import NOW
 from tests.flows.approving.test_earlier_payloads import history_file
 from tests.flows.approving.test_record import approve_token, history_warnings
-from tests.payloads.history.test_key_history import START, file, pay
+from tests.payloads.history.payment_previews import FIRST_DAY, a_salary, payment_preview
 
 KEY = ClusterKey("cluster-abc234", "0x220d", "release-key", "")
 SALT = bytes(16)
@@ -30,7 +30,9 @@ def entry(number, **changes):
     heading = EntryHeading(
         content, KEY, NOW, "pay.xml", "pain.001", content, 1, 1, is_first=False, until=None
     )
-    history = key_history.history_of(file(pay(reference=f"Invoice 47{number}")), SALT, START)
+    history = key_history.history_of(
+        payment_preview(a_salary(reference=f"Invoice 47{number}")), SALT, FIRST_DAY
+    )
     return HistoryEntry.of(replace(heading, **changes), history, None, None)
 
 

@@ -17,7 +17,7 @@ from tests.flows.approving.test_baseline_changes import (
     urgent,
 )
 from tests.flows.approving.test_profiles import approve
-from tests.ui.payload.test_content_view import iban
+from tests.payloads.payments.accounts import numbered_iban
 
 HOLDERS = "Name;IBAN;Account holder\n"
 
@@ -39,7 +39,9 @@ def names(text):
     ],
 )
 def test_every_name_of_a_payee_has_the_same_accounts(approver, headings):
-    loaded = load(approver, f"{headings};IBAN\nAcme;Nord;{iban(1)}\nBolt;;{iban(2)}\n")
+    loaded = load(
+        approver, f"{headings};IBAN\nAcme;Nord;{numbered_iban(1)}\nBolt;;{numbered_iban(2)}\n"
+    )
     assert [it[0] for it in changes(loaded)] == ["NEW", "NEW", "ALIAS"]
     for name in ("Acme", "Nord"):
         assert urgent(review(approver, paying(**{name: 1}))) == []
@@ -61,24 +63,29 @@ def test_every_name_of_a_payee_has_the_same_accounts(approver, headings):
     ],
 )
 def test_contact_person_and_own_company_are_not_aliases(headings, cells):
-    text = f"{headings};IBAN\nAcme;{cells};{iban(1)}\nBolt;{cells};{iban(2)}\n"
+    text = (
+        f"{headings};IBAN\nAcme;{cells};{numbered_iban(1)}\nBolt;{cells};{numbered_iban(2)}\n"
+    )
     assert names(text) == {"Acme", "Bolt"}
 
 
 def test_second_line_of_a_name_is_not_an_alias_by_itself():
-    text = f"Name;Name 2;IBAN\nAcme;North;{iban(1)}\nBolt;;{iban(2)}\n"
+    text = f"Name;Name 2;IBAN\nAcme;North;{numbered_iban(1)}\nBolt;;{numbered_iban(2)}\n"
     assert names(text) == {"Acme", "Acme North", "Bolt"}
 
 
 def test_second_line_of_a_name_keeps_the_aliases_of_earlier_columns():
-    text = f"Alias;Name;Name 2;IBAN\nZenith;Acme;North;{iban(1)}\n"
+    text = f"Alias;Name;Name 2;IBAN\nZenith;Acme;North;{numbered_iban(1)}\n"
     assert names(text) == {"Zenith", "Acme", "Acme North"}
 
 
 def test_factor_keeps_its_accounts_until_their_suppliers_change_them(approver):
     load(approver, paying(Nord=7))
-    load(approver, f"{HOLDERS}Acme;{iban(1)};Nord\nBolt;{iban(1)};Nord\nCole;{iban(3)};Nord\n")
-    assert not load(approver, f"{HOLDERS}Dorn;{iban(4)};Nord\n").warnings
+    load(
+        approver,
+        f"{HOLDERS}Acme;{numbered_iban(1)};Nord\nBolt;{numbered_iban(1)};Nord\nCole;{numbered_iban(3)};Nord\n",
+    )
+    assert not load(approver, f"{HOLDERS}Dorn;{numbered_iban(4)};Nord\n").warnings
     assert urgent(review(approver, paying(Acme=1, Bolt=1, Nord=3))) == []
     load(approver, listing(Acme=5, Cole=6))
     for account in (1, 4, 7):
@@ -104,7 +111,10 @@ def test_factor_keeps_its_accounts_until_their_suppliers_change_them(approver):
     ],
 )
 def test_closed_account_is_skipped(heading, closed, valid):
-    text = f"Name;IBAN;{heading}\nAcme;{iban(1)};{closed}\nBolt;{iban(2)};{valid}\n"
+    text = (
+        f"Name;IBAN;{heading}\nAcme;{numbered_iban(1)};{closed}\n"
+        f"Bolt;{numbered_iban(2)};{valid}\n"
+    )
     reading = read_baseline(text.encode())
     assert [it.name for it in reading.preview.traits.payees] == ["Bolt"]
     assert [it.number for it in reading.skipped] == [2]
@@ -115,20 +125,24 @@ def test_closed_account_is_skipped(heading, closed, valid):
 
 @pytest.mark.parametrize("heading", ["Contract valid until", "Adresse G\u00fcltig bis"])
 def test_other_expiry_dates_are_ignored(heading):
-    assert not read_baseline(f"Name;IBAN;{heading}\nAcme;{iban(1)};2020-01-31".encode()).skipped
+    assert not read_baseline(
+        f"Name;IBAN;{heading}\nAcme;{numbered_iban(1)};2020-01-31".encode()
+    ).skipped
 
 
 def test_numbered_expiry_date_applies_only_to_its_account(approver):
     headings = "Name;IBAN-Nr. 1;Bankverb 1 Gueltig bis;IBAN-Nr. 2;Bankverb 2 Gueltig bis"
-    loaded = load(approver, f"{headings}\nAcme;{iban(1)};;{iban(9)};31122020\n")
-    assert changes(loaded)[0][2] == f"the account {iban(9)} expired on 2020-12-31"
+    loaded = load(
+        approver, f"{headings}\nAcme;{numbered_iban(1)};;{numbered_iban(9)};31122020\n"
+    )
+    assert changes(loaded)[0][2] == f"the account {numbered_iban(9)} expired on 2020-12-31"
     assert urgent(review(approver, paying(Acme=1))) == []
     assert urgent(review(approver, paying(Acme=9))) == CHANGED
 
 
 def test_blocked_account_is_distrusted_under_any_name_until_it_is_listed_again(approver):
     approve(approver, Request(paying(Acme=1, Old=1).encode(), "first.csv"))
-    loaded = load(approver, f"Name;IBAN;Blocked\nAcme;{iban(1)};yes\n")
+    loaded = load(approver, f"Name;IBAN;Blocked\nAcme;{numbered_iban(1)};yes\n")
     assert "This list replaces the accounts of: Acme." in map(str, loaded.warnings)
     assert urgent(review(approver, paying(Acme=1))) == CHANGED
     assert urgent(review(approver, paying(Old=1))) == ["Account changed: Old"]
@@ -138,9 +152,10 @@ def test_blocked_account_is_distrusted_under_any_name_until_it_is_listed_again(a
 
 def test_closed_account_is_recognised_in_another_notation(approver):
     load(approver, paying(Old=1))
-    bank, number = iban(1)[4:12], iban(1)[12:]
+    bank, number = numbered_iban(1)[4:12], numbered_iban(1)[12:]
     loaded = load(
-        approver, f"Name;BLZ;Kontonummer;IBAN 2;Gesperrt\nAcme;{bank};{number};{iban(2)};x"
+        approver,
+        f"Name;BLZ;Kontonummer;IBAN 2;Gesperrt\nAcme;{bank};{number};{numbered_iban(2)};x",
     )
     assert "Skipped rows: 1." in str(loaded.notes[0])
     assert urgent(review(approver, paying(Old=1))) == ["Account changed: Old"]
@@ -148,7 +163,7 @@ def test_closed_account_is_recognised_in_another_notation(approver):
 
 def test_account_expires_after_the_list_was_loaded(approver):
     year = date.today().year + 1  # noqa: DTZ011
-    load(approver, f"Name;IBAN;Valid until\nAcme;{iban(1)};{year}-06-30\n")
+    load(approver, f"Name;IBAN;Valid until\nAcme;{numbered_iban(1)};{year}-06-30\n")
     assert urgent(review(approver, paying(f"{year}-06-30", Acme=1))) == []
     assert urgent(review(approver, paying(f"{year}-07-01", Acme=1))) == CHANGED
 
@@ -178,5 +193,8 @@ def test_account_expires_after_the_list_was_loaded(approver):
     ],
 )
 def test_turnover_is_not_read_as_payments(headings, cells, is_list):
-    text = f"Name;IBAN;{headings}\nAcme;{iban(1)};900.00{cells}\nBolt;{iban(2)};70.00{cells}\n"
+    text = (
+        f"Name;IBAN;{headings}\nAcme;{numbered_iban(1)};900.00{cells}\n"
+        f"Bolt;{numbered_iban(2)};70.00{cells}\n"
+    )
     assert bool(read_baseline(text.encode()).preview.traits.payments) != is_list

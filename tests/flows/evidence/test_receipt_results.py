@@ -32,21 +32,20 @@ from approver_gui.tokens.sheet import SheetKey, SheetPayload
 from tests.builders import a_service_token, an_approval
 from tests.coins.wallet import COSIGNER, bitcoin_payment
 from tests.flows.approving.transactions import Transaction
-from tests.flows.evidence import test_receipt_forgeries as forgeries
 from tests.flows.evidence.test_receipt import FILE, PAYLOAD, RECEIPT, ROSTER, SAMPLES
 from tests.flows.evidence.test_receipt_forgeries import NOW, a_user_receipt, key, roster
+from tests.flows.evidence.test_receipt_forgeries import a_receipt as ALIAS_a_receipt
 from tests.flows.evidence.test_receipt_rejections import (
     a_rejection,
     a_request,
     an_earlier_token,
 )
 from tests.hsm.embedded.owned import a_key
-from tests.pki.foreign_drafts import STRANGER
-from tests.pki.test_finishing import ED25519, PUBLIC, ROOT
+from tests.pki.foreign_drafts import ED25519_SHA512, ROOT_DRAFT, STRANGER, STRANGER_PEM
 from tests.recorded import RecordedResults
 
 APPROVED, OTHER = b"pay 10", b"pay 900000"
-a_receipt = cache(forgeries.a_receipt)
+a_receipt = cache(ALIAS_a_receipt)
 
 
 def with_sheet(receipt, **changes):
@@ -164,10 +163,12 @@ def pss(salt_bytes):
 
 
 def certificate(change):
-    signature = STRANGER.sign(ROOT)
-    result = signature, hashlib.sha512(ROOT).digest()
-    pem = Finisher(PUBLIC, ED25519, b"").pem("root", ROOT, signature)
-    return executed(*change(signed_by(PUBLIC, ROOT, result, mechanism="ed25519"), pem))
+    signature = STRANGER.sign(ROOT_DRAFT)
+    result = signature, hashlib.sha512(ROOT_DRAFT).digest()
+    pem = Finisher(STRANGER_PEM, ED25519_SHA512, b"").pem("root", ROOT_DRAFT, signature)
+    return executed(
+        *change(signed_by(STRANGER_PEM, ROOT_DRAFT, result, mechanism="ed25519"), pem)
+    )
 
 
 TWO = Transaction(bitcoin_payment(inputs=2))
@@ -279,7 +280,9 @@ CASES = {
     },
     "other signer": lambda: executed(a_receipt(key=SheetKey("0x1"))),
     "no signer": lambda: executed(a_receipt(key=None)),
-    "unknown hash": lambda: executed(signed_by(PUBLIC, OTHER, (b"", b""), hash="x"), OTHER),
+    "unknown hash": lambda: executed(
+        signed_by(STRANGER_PEM, OTHER, (b"", b""), hash="x"), OTHER
+    ),
     "SHA-512 without the file": lambda: executed(rsa_receipt(APPROVED, APPROVED, "sha512")),
     "SHA-512 with another file": lambda: executed(
         rsa_receipt(APPROVED, OTHER, "sha512"), OTHER
@@ -323,7 +326,7 @@ CASES = {
     },
     **{
         f"certificate padded to {more} bytes over the limit": lambda more=more: certificate(
-            lambda receipt, pem: (receipt, pem.rjust(8 * len(ROOT) + (1 << 20) + more))
+            lambda receipt, pem: (receipt, pem.rjust(8 * len(ROOT_DRAFT) + (1 << 20) + more))
         )[0]
         for more in (0, 1)
     },

@@ -13,7 +13,11 @@ from approver_gui.flows.setup.plan_checks import check_inputs, check_plan, list_
 from approver_gui.flows.setup.plan_draft import Where
 from approver_gui.signing.checks import Verdict
 from tests.cluster.aws_stand_in import CLUSTER, a_cluster, answer, denial, plane_at, stand_in
-from tests.cluster.test_roots import AFTER_EXPIRY, AWS_ROOT, under_aws_name
+from tests.cluster.published_certificates import (
+    AFTER_ROOT_EXPIRY,
+    AWS_ROOT_FILE,
+    with_fake_aws_root,
+)
 from tests.flows.setup.harness import SetupHarness
 from tests.flows.setup.plans import a_draft, an_aws_draft, ports_of
 
@@ -118,8 +122,8 @@ def test_root_file_must_be_a_root_with_the_planned_fingerprint(draft, ports, har
 
 
 def test_expired_aws_root_is_a_warning_and_another_key_is_a_stop(draft, ports, tmp_path):
-    (other := tmp_path / "other").write_bytes(under_aws_name().aws_root)
-    later = replace(ports, clock=lambda: AFTER_EXPIRY)
-    for file, expected in ((AWS_ROOT, "doubt"), (other, "stop")):
+    (other := tmp_path / "other").write_bytes(with_fake_aws_root().aws_root)
+    later = replace(ports, clock=lambda: AFTER_ROOT_EXPIRY)
+    for file, expected in ((AWS_ROOT_FILE, "doubt"), (other, "stop")):
         roots = (TrustedRootConfig(Root.AWS, file),)
         assert verdicts(replace(draft, roots=roots), later)[2] == expected

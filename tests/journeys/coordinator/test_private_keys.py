@@ -14,7 +14,7 @@ from tests.headless.codes import DONE
 from tests.headless.test_execute_command import ExecuteHarness, both
 from tests.hsm.approvers import key_of
 from tests.keys.stand_ins import FAST_ARGON2, secret
-from tests.signing.test_key_file import FACTOR, HEADER
+from tests.signing.key_headers import KEY_FILE_HEADER, KEYRING_FACTOR
 
 pytestmark = pytest.mark.linux_only("coordinators need Linux")
 
@@ -33,9 +33,9 @@ def pem(user: str, passphrase: bytes = b"") -> bytes:
     )
 
 
-def own_format(user: str, guard=HEADER.guard) -> bytes:
-    header = replace(HEADER, public=key_of(user).public, guard=guard)
-    return dump(encrypt_key(key_of(user), header, secret(), FACTOR, FAST_ARGON2))
+def own_format(user: str, guard=KEY_FILE_HEADER.guard) -> bytes:
+    header = replace(KEY_FILE_HEADER, public=key_of(user).public, guard=guard)
+    return dump(encrypt_key(key_of(user), header, secret(), KEYRING_FACTOR, FAST_ARGON2))
 
 
 def copies(folder, data: bytes) -> set[str]:

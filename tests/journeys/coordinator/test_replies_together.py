@@ -9,11 +9,13 @@ import pytest
 from PySide6.QtCore import QMimeData, QUrl
 from PySide6.QtWidgets import QApplication
 
+from approver_gui import tokens
 from approver_gui.codes.pictures import encode_grid, png
 from approver_gui.codes.series import split
 from approver_gui.errors import ApproverError
 from approver_gui.flows.approving.code_exchange import content_of, last_answer, pack_files
 from approver_gui.flows.ceremony.importing import FileToImport, import_files
+from approver_gui.keys.operation_approvals import signature_over
 from approver_gui.keys.roster import dump
 from approver_gui.tokens.codec import parse
 from approver_gui.ui.controls.codes import ReadCodeDialog
@@ -25,8 +27,9 @@ from tests.headless.conftest import Console
 from tests.hsm.approvers import key_of
 from tests.journeys.test_executor_commands import coordinator, signatures
 from tests.ui.base_driver import drop_on
-from tests.ui.coordinator.ceremony import test_request_screen as reviews
 from tests.ui.coordinator.ceremony.test_page_status import expire, renew
+from tests.ui.coordinator.ceremony.test_request_screen import reply as ALIAS_reply
+from tests.ui.coordinator.ceremony.test_request_screen import send as ALIAS_send
 from tests.ui.findings import visible_text
 
 __all__ = ["coordinator"]
@@ -264,12 +267,12 @@ def test_rejection_is_shown_if_an_approval_in_its_chunk_fails(
 
 
 def signed_rejection(ceremony):
-    codec = reviews.rejection
+    codec = tokens.rejection
     made_at = ceremony.sheet.sheet.made_at
     body = codec.body_of(
         codec.Rejection(ceremony.token.digest, "user3", "Wrong account", made_at)
     )
-    signature = reviews.signature_over(key_of("user3"), codec.signed_bytes(body))
+    signature = signature_over(key_of("user3"), codec.signed_bytes(body))
     return "no.json", codec.dump(body, signature)
 
 
@@ -307,8 +310,8 @@ def test_rejection_gets_a_note_if_the_session_has_ended(ceremony_ui):
 
 
 def reviewed_token(table):
-    (stored,) = reviews.send(table)
-    table.add(reviews.reply(stored, "user2"), reviews.reply(stored, "user3"))
+    (stored,) = ALIAS_send(table)
+    table.add(ALIAS_reply(stored, "user2"), ALIAS_reply(stored, "user3"))
     table.press(table.page.request_view.act)
     return table.ceremony.token
 
@@ -407,12 +410,12 @@ def test_other_images_in_a_folder_are_named_until_the_execution(ceremony_ui, tmp
 
 
 def test_unread_note_outlasts_the_review_and_a_token(ceremony_ui, tmp_path):
-    (stored,) = reviews.send(ceremony_ui)
+    (stored,) = ALIAS_send(ceremony_ui)
     (folder := tmp_path / "mail").mkdir()
     (folder / "phone.heic").write_bytes(b"unsupported")
     add_replies(ceremony_ui, "drop", [folder])
     assert unread_note(ceremony_ui) == "phone.heic"
-    ceremony_ui.add(reviews.reply(stored, "user2"), reviews.reply(stored, "user3"))
+    ceremony_ui.add(ALIAS_reply(stored, "user2"), ALIAS_reply(stored, "user3"))
     ceremony_ui.press(ceremony_ui.page.request_view.act)
     renew(ceremony_ui)
     assert unread_note(ceremony_ui) == "phone.heic"

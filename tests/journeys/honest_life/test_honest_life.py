@@ -26,7 +26,7 @@ from tests.journeys.honest_life.team import (
 )
 from tests.journeys.honest_life.twins import Twins, words_of
 from tests.keys.stand_ins import PASSPHRASE
-from tests.ui.payload.test_content_view import iban
+from tests.payloads.payments.accounts import numbered_iban
 
 pytestmark = pytest.mark.linux_only("the coordinator's commands need Linux")
 NEWCOMERS = {"add a person": "user5", "replace a person": "user6"}
@@ -61,7 +61,7 @@ def release(version):
 
 def payroll(team, *, is_diverted=False):
     rows = (
-        f"Employee {name},{iban(600 if is_diverted and at == 1 else 100 + at)},"
+        f"Employee {name},{numbered_iban(600 if is_diverted and at == 1 else 100 + at)},"
         f"{2500 + 130 * at}.00,EUR,Salary {team.now():%B %Y}\n"
         for at, name in enumerate(("Alder", "Birch", "Cedar", "Dogwood", "Elm", "Fir"))
     )

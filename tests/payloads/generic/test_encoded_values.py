@@ -22,11 +22,11 @@ from approver_gui.payloads.formats import Purpose, purpose_of
 from approver_gui.payloads.main_list import MainList, marks_by_payment
 from approver_gui.payloads.preview import MAX_DRAWN_BYTES, Coverage
 from approver_gui.payloads.readers import build_preview
-from tests.pki.test_drafts import CA, KEY, SHA256, builder
+from tests.pki.draft_builders import CA_CONSTRAINTS, ROOT_KEY, SHA256, certificate_builder
 
 ACME, BOLT = "DE89370400440532013000", "GB29NWBK60161331926819"
 PAYMENTS = f"name,iban,amount\nAcme GmbH,{ACME},10.00\nM\u00fcller Ltd,{BOLT},25.50\n".encode()
-CERTIFICATE = builder(CA).sign(KEY, SHA256)
+CERTIFICATE = certificate_builder(CA_CONSTRAINTS).sign(ROOT_KEY, SHA256)
 
 
 def noise(size, seed=1):
@@ -199,7 +199,7 @@ HONEST = {
         keys=[{"n": url_safe(noise(256)), "x5c": [b64(CERTIFICATE.public_bytes(Encoding.DER))]}]
     ),
     "XML signature": b"<a><SignatureValue>%b</SignatureValue></a>" % encodebytes(noise(256)),
-    "public key": KEY.public_key().public_bytes(
+    "public key": ROOT_KEY.public_key().public_bytes(
         Encoding.PEM, PublicFormat.SubjectPublicKeyInfo
     ),
     "SSH key": b"ssh-rsa " + b64encode(b"\0\0\0\7ssh-rsa" + noise(400)) + b" build",

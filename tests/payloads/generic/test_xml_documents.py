@@ -12,9 +12,10 @@ from hypothesis import strategies as st
 from lxml import etree
 
 from approver_gui.payloads.payments import payment_checks
-from approver_gui.payloads.preview import MOST_NAMED, Coverage, full_text
+from approver_gui.payloads.preview import MOST_NAMED, Coverage
 from approver_gui.payloads.readers import build_preview
 from tests.cases import cases
+from tests.payloads.payments.preview_text import preview_warnings, section_text
 from tests.payloads.real_life import OTHER_IBAN, OWN_IBAN, order, payer, payment, totals
 
 DETAILS = (
@@ -53,20 +54,6 @@ GENERIC = (
     b'<item kind="x">first<b>bold</b>rest</item><item/><s:item><!-- note -->3</s:item></s:list>'
 )
 DOCUMENTS = {"pain.001": TRANSFERS, "pain.008": debits("48.00", "2.50"), "generic": GENERIC}
-
-
-def shown(preview):
-    """Return the text of every section."""
-    lines = []
-    for part in preview.parts:
-        others = [field for fields in part.other_fields for field in fields]
-        rows = (*part.rows, part.columns, *part.lines, *others, (part.text,))
-        lines += [" | ".join(map(full_text, row)) for row in rows]
-    return "\n".join(lines)
-
-
-def warnings(data):
-    return [str(doubt) for doubt in build_preview(data).doubts]
 
 
 # --- Completeness ---
@@ -126,7 +113,7 @@ def test_changing_any_node_changes_the_preview_or_causes_a_warning(name, data):
     mutate = data.draw(st.sampled_from((*ADDITIONS, remove, repeat, rename)))
     mutate(element, data.draw(st.from_regex(r"Z[a-z0-9]{5}", fullmatch=True)))
     after = build_preview(etree.tostring(root.getroottree()))
-    assert shown(after) != shown(before) or after.doubts
+    assert section_text(after) != section_text(before) or after.doubts
 
 
 @pytest.mark.long
@@ -138,14 +125,14 @@ def test_text_added_to_any_xml_element_appears_in_the_preview(name):
             root = etree.fromstring(DOCUMENTS[name])
             add(list(root.iter(etree.Element))[position], "Zmarker")
             document = etree.tostring(root)
-            assert "Zmarker" in shown(build_preview(document)), document
+            assert "Zmarker" in section_text(build_preview(document)), document
 
 
 @pytest.mark.parametrize("stray", ["<Amt>", "</Amt>"])
 def test_stray_text_is_reported_even_if_an_earlier_payment_has_the_same_structure(stray):
     second = payment("Other").replace(stray, f"{stray}Zmarker")
     preview = build_preview(order(payer() + payment() + second))
-    assert "Zmarker" in shown(preview)
+    assert "Zmarker" in section_text(preview)
     assert "stray text" in str(preview.doubts[0])
 
 
@@ -264,7 +251,7 @@ def declared(encoding, text=SINGLE):
     },
 )
 def test_ambiguous_order_raises_warning(document, warning):
-    assert warning in "\n".join(warnings(document.encode()))
+    assert warning in "\n".join(preview_warnings(document.encode()))
 
 
 @cases(
@@ -301,7 +288,7 @@ def test_valid_order_is_read_without_warnings(document):
 
 def test_warnings_beyond_the_limit_are_summarised_as_a_count():
     blocks = (payer(more=totals(7, "")) + payment(f"Firm {number}") for number in range(500))
-    *first, last = warnings(order(*blocks))
+    *first, last = preview_warnings(order(*blocks))
     assert len(first) == MOST_NAMED
     assert last == f"More warnings like these: {500 - MOST_NAMED}."
 

@@ -20,32 +20,39 @@ from approver_gui.payloads.history.key_history import (
 from approver_gui.payloads.history.payment_rules import PaymentOptions
 from approver_gui.payloads.preview import urgent_headlines
 from approver_gui.payloads.readers import build_preview
-from tests.flows.approving.test_draft_checks import LEAF
-from tests.pki.test_drafts import CA, KEY, SHA256, START, STRANGER, name
+from tests.pki.draft_builders import (
+    CA_CONSTRAINTS,
+    LEAF_CONSTRAINTS,
+    ROOT_KEY,
+    SHA256,
+    STRANGER_KEY,
+    VALID_FROM,
+    x509_name,
+)
 
 SALT, OLD, NEW = bytes(16), "ab" * 32, "cd" * 32
 COMPROMISE, SUPERSEDED = x509.ReasonFlags.key_compromise, x509.ReasonFlags.superseded
 ONLY_CAS = x509.IssuingDistributionPoint(None, None, False, True, None, False, False)
 
 
-def certificate(serial, subject="pay.example.com", key=KEY, constraints=LEAF):
-    end = START + timedelta(days=90)
+def certificate(serial, subject="pay.example.com", key=ROOT_KEY, constraints=LEAF_CONSTRAINTS):
+    end = VALID_FROM + timedelta(days=90)
     draft = x509.CertificateBuilder(
-        name("Root"), name(subject), key.public_key(), serial, START, end
+        x509_name("Root"), x509_name(subject), key.public_key(), serial, VALID_FROM, end
     )
-    return draft.add_extension(constraints, True).sign(KEY, SHA256).tbs_certificate_bytes
+    return draft.add_extension(constraints, True).sign(ROOT_KEY, SHA256).tbs_certificate_bytes
 
 
 def revocation(number, days=0, reason=COMPROMISE, scope=None):
-    entry = x509.RevokedCertificateBuilder(5, START + timedelta(days=days))
+    entry = x509.RevokedCertificateBuilder(5, VALID_FROM + timedelta(days=days))
     entry = entry.add_extension(x509.CRLReason(reason), False).build()
     draft = x509.CertificateRevocationListBuilder(
-        name("Root"), START, START + timedelta(days=30), [], [entry]
+        x509_name("Root"), VALID_FROM, VALID_FROM + timedelta(days=30), [], [entry]
     )
     draft = draft.add_extension(x509.CRLNumber(number), False)
     return (
         (draft.add_extension(scope, True) if scope else draft)
-        .sign(KEY, SHA256)
+        .sign(ROOT_KEY, SHA256)
         .tbs_certlist_bytes
     )
 
@@ -56,14 +63,14 @@ def manifest(url):
 
 def findings(earlier, now, *, has_profile=True, names=("a", "a")):
     file = PayloadFile(names[0], sha256(earlier).digest())
-    history = history_of(build_preview(earlier), SALT, START.date(), file=file)
+    history = history_of(build_preview(earlier), SALT, VALID_FROM.date(), file=file)
     stored = records.read(KeyHistory, json.loads(json.dumps(records.plain(history))))
     return compare_payload(
         build_preview(now),
         sha256(now).digest(),
         [combine([stored], SALT)],
         [],
-        START.date(),
+        VALID_FROM.date(),
         options=PaymentOptions(has_profile=has_profile),
         name=names[1],
     )
@@ -72,12 +79,15 @@ def findings(earlier, now, *, has_profile=True, names=("a", "a")):
 RULES = {  # the earlier payload, one that breaks the rule, its honest twin, and the finding
     "serial": (
         certificate(1),
-        certificate(1, key=STRANGER),
-        certificate(2, key=STRANGER),
+        certificate(1, key=STRANGER_KEY),
+        certificate(2, key=STRANGER_KEY),
         "serial number 1",
     ),
     "key": (
-        *(certificate(n, "Sub", key, CA) for n, key in ((1, KEY), (2, STRANGER), (2, KEY))),
+        *(
+            certificate(n, "Sub", key, CA_CONSTRAINTS)
+            for n, key in ((1, ROOT_KEY), (2, STRANGER_KEY), (2, ROOT_KEY))
+        ),
         "public key",
     ),
     "scope": (revocation(1), revocation(2, scope=ONLY_CAS), revocation(2), "scope"),

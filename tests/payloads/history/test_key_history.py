@@ -5,9 +5,7 @@ import hashlib
 import json
 import random
 from base64 import urlsafe_b64encode
-from dataclasses import replace
-from datetime import UTC, date, datetime, timedelta
-from decimal import Decimal
+from datetime import UTC, datetime, timedelta
 
 import pytest
 from cryptography import x509
@@ -25,11 +23,15 @@ from approver_gui.payloads.preview import (
     CertificateFacts,
     ComparableFacts,
     Payee,
-    PayloadPreview,
-    Payment,
 )
 from approver_gui.payloads.readers import build_preview
-from approver_gui.text import say
+from tests.payloads.history.payment_previews import (
+    ANNA,
+    FIRST_DAY,
+    a_salary,
+    payment_preview,
+    preview_of,
+)
 from tests.payloads.real_life import (
     KEY_SIGNING,
     PDF,
@@ -42,27 +44,11 @@ from tests.payloads.real_life import (
     to_be_signed,
 )
 
-START = date(2026, 3, 1)
-ANNA = Payee("Anna Gruber", "AT611904300234573201")
 BEN = Payee("Ben Roth", "CH9300762011623852957")
 BIC = "CdtrAgt/FinInstnId/BICFI"
 ISSUED = datetime(2026, 3, 1, tzinfo=UTC)
 CA_NAME = x509.Name.from_rfc4514_string("CN=Lab CA")
 CA_KEY = Ed25519PrivateKey.from_private_bytes(bytes(32))
-
-
-def pay(amount="2000", payee=ANNA, **changes):
-    return replace(Payment(1, payee, Decimal(amount), "EUR", "Salary", "DE001"), **changes)
-
-
-def preview_of(traits):
-    return PayloadPreview(say("text"), None, (), traits=traits)
-
-
-def file(*payments, kind="pain.001"):
-    numbered = tuple(replace(payment, number=n) for n, payment in enumerate(payments, 1))
-    payees = tuple(dict.fromkeys(payment.payee for payment in payments))
-    return preview_of(ComparableFacts(kind, payees=payees, payments=numbered))
 
 
 def certificate(subject="CN=www.example.org", *, is_ca=False, **facts):
@@ -106,7 +92,7 @@ def history_of(*previews, days=1):
     history = KeyHistory(bytes(16))
     for number, preview in enumerate(previews):
         digest = hashlib.sha256(bytes([number])).digest()
-        history = record_payload(history, preview, digest, START + timedelta(days * number))
+        history = record_payload(history, preview, digest, FIRST_DAY + timedelta(days * number))
     return records.read(KeyHistory, json.loads(json.dumps(records.plain(history))))
 
 
@@ -119,53 +105,71 @@ def findings(*payloads, days=1):
     *earlier, last = (
         build_preview(item) if isinstance(item, bytes) else item for item in payloads
     )
-    today = START + timedelta(days * len(earlier))
+    today = FIRST_DAY + timedelta(days * len(earlier))
     return compare_payload(last, b"new", [history_of(*earlier, days=days)], (), today)
 
 
 def paid_again(*references):
-    return [file(pay(reference=reference)) for reference in references]
+    return [payment_preview(a_salary(reference=reference)) for reference in references]
 
 
 SERVER = ("digital signature", "serverAuth")
 WARNINGS = {
-    "Ben Roth is a new payee": (file(pay()), file(pay(), pay(payee=BEN))),
+    "Ben Roth is a new payee": (
+        payment_preview(a_salary()),
+        payment_preview(a_salary(), a_salary(payee=BEN)),
+    ),
     "3 new payees": (
-        file(pay()),
-        file(*(pay(payee=Payee(f"Mule {n}", f"LT{n}")) for n in range(3))),
+        payment_preview(a_salary()),
+        payment_preview(*(a_salary(payee=Payee(f"Mule {n}", f"LT{n}")) for n in range(3))),
     ),
     "Ghost is a new name on the account of another payee": (
-        file(pay()),
-        file(pay(), pay(payee=Payee("Ghost", ANNA.account))),
+        payment_preview(a_salary()),
+        payment_preview(a_salary(), a_salary(payee=Payee("Ghost", ANNA.account))),
     ),
     "Anna Gruber has changed": (
-        file(pay()),
-        file(pay(payee=Payee(ANNA.name, "LT1")), kind="csv"),
+        payment_preview(a_salary()),
+        payment_preview(a_salary(payee=Payee(ANNA.name, "LT1")), kind="csv"),
     ),
     "has changed since the last file in your history. New account: 1 B": (
-        file(pay(payee=Payee("Cy", "1", "A"))),
-        file(pay(payee=Payee("Cy", "1", "B"))),
+        payment_preview(a_salary(payee=Payee("Cy", "1", "A"))),
+        payment_preview(a_salary(payee=Payee("Cy", "1", "B"))),
     ),
     "routing field: BIC REVOLT21": (
-        file(pay(routing=((BIC, "BKAUATWW"),))),
-        file(pay(routing=(("BIC", "REVOLT21"),)), kind="csv"),
+        payment_preview(a_salary(routing=((BIC, "BKAUATWW"),))),
+        payment_preview(a_salary(routing=(("BIC", "REVOLT21"),)), kind="csv"),
     ),
     "routing field: UltmtCdtr/Nm": (
-        file(pay(), kind="csv"),
-        file(pay(routing=(("UltmtCdtr/Nm", "Mule"),))),
+        payment_preview(a_salary(), kind="csv"),
+        payment_preview(a_salary(routing=(("UltmtCdtr/Nm", "Mule"),))),
     ),
     "is 20,000.00 EUR. The usual amount is 2,000.00": (
-        file(pay()),
-        file(pay("20000")),
+        payment_preview(a_salary()),
+        payment_preview(a_salary("20000")),
     ),
-    "amount for A. Roth": (file(pay()), file(pay("20000", Payee("A. Roth", ANNA.account)))),
-    "5 payments to Anna Gruber add up to 10,000.00": (file(pay()), file(*[pay()] * 5)),
-    "different currency": (file(pay()), file(pay(currency="KWD"))),
-    "paid from DE002": (file(pay()), file(pay(own_account="DE002"))),
-    "contains direct debits": (file(pay()), file(pay(is_debit=True))),
+    "amount for A. Roth": (
+        payment_preview(a_salary()),
+        payment_preview(a_salary("20000", Payee("A. Roth", ANNA.account))),
+    ),
+    "5 payments to Anna Gruber add up to 10,000.00": (
+        payment_preview(a_salary()),
+        payment_preview(*[a_salary()] * 5),
+    ),
+    "different currency": (
+        payment_preview(a_salary()),
+        payment_preview(a_salary(currency="KWD")),
+    ),
+    "paid from DE002": (
+        payment_preview(a_salary()),
+        payment_preview(a_salary(own_account="DE002")),
+    ),
+    "contains direct debits": (
+        payment_preview(a_salary()),
+        payment_preview(a_salary(is_debit=True)),
+    ),
     "is the reverse of earlier payments": (
-        file(pay(is_debit=True), pay(payee=BEN)),
-        file(pay()),
+        payment_preview(a_salary(is_debit=True), a_salary(payee=BEN)),
+        payment_preview(a_salary()),
     ),
     "history: Inv. no. 2026/118 reminder": paid_again(
         "Invoice 2026-118", "Invoice 2026-119", "Inv. no. 2026/118 reminder"
@@ -174,7 +178,7 @@ WARNINGS = {
     "history: Salary March 2026": paid_again("Salary March 2026", "Salary March 2026"),
     "history: A-77120": paid_again("A-77120", "A-77120"),
     "in your history. New account: LT601010012345678901": (
-        file(pay()),
+        payment_preview(a_salary()),
         b"Name;IBAN;Amount\nAnna Gruber;LT601010012345678901;2000.00\n",
     ),
     "is 30,000.00": (
@@ -197,7 +201,7 @@ WARNINGS = {
     ),
     "no longer has an Extended": (certificate(usages=SERVER), certificate(usages=SERVER[:1])),
     "cannot be shown": (b"Some text", PDF),
-    "this kind of file": (file(pay()), to_be_signed()),
+    "this kind of file": (payment_preview(a_salary()), to_be_signed()),
     "now has scripts": (rpm_header("1"), rpm_header("2", {1024: "reboot"})),
     "gains a key-signing key": (dnskeys(), dnskeys([KEY_SIGNING, (257, bytes(64))])),
     "permission: scope admin": (token("app", "read"), token("app", "read admin")),
@@ -222,36 +226,48 @@ def test_unusual_change_raises_one_warning(expected):
 
 
 ORDINARY_CHANGES = {
-    "first payments": (b"Some text", file(pay(), pay(payee=BEN))),
-    "reordered": (file(pay(), pay(payee=BEN)), file(pay(payee=BEN), pay())),
-    "pay rise": (file(pay()), file(pay("2400"))),
-    "13th salary": (file(pay()), file(pay("2100"), pay("2100", reference="13th salary"))),
-    "small amounts": (file(pay("20")), file(pay("95"))),
+    "first payments": (b"Some text", payment_preview(a_salary(), a_salary(payee=BEN))),
+    "reordered": (
+        payment_preview(a_salary(), a_salary(payee=BEN)),
+        payment_preview(a_salary(payee=BEN), a_salary()),
+    ),
+    "pay rise": (payment_preview(a_salary()), payment_preview(a_salary("2400"))),
+    "13th salary": (
+        payment_preview(a_salary()),
+        payment_preview(a_salary("2100"), a_salary("2100", reference="13th salary")),
+    ),
+    "small amounts": (payment_preview(a_salary("20")), payment_preview(a_salary("95"))),
     "other format and spelling": (
-        file(pay()),
-        file(
-            pay(payee=Payee("ANNA  GRUBER", "at61 1904 3002 3457 3201"), currency=""),
+        payment_preview(a_salary()),
+        payment_preview(
+            a_salary(payee=Payee("ANNA  GRUBER", "at61 1904 3002 3457 3201"), currency=""),
             kind="csv",
         ),
     ),
-    "currency sign": (file(pay()), file(pay(currency="\u20ac"), kind="csv")),
-    "renamed": (file(pay()), file(pay(payee=Payee("Anna Roth", ANNA.account)))),
+    "currency sign": (
+        payment_preview(a_salary()),
+        payment_preview(a_salary(currency="\u20ac"), kind="csv"),
+    ),
+    "renamed": (
+        payment_preview(a_salary()),
+        payment_preview(a_salary(payee=Payee("Anna Roth", ANNA.account))),
+    ),
     "BIC in a richer format": (
-        file(pay(), kind="csv"),
-        file(pay(routing=((BIC, "BKAUATWW"),))),
+        payment_preview(a_salary(), kind="csv"),
+        payment_preview(a_salary(routing=((BIC, "BKAUATWW"),))),
     ),
     "long BIC": (
-        file(pay(routing=((BIC, "BKAUATWW"),))),
-        file(pay()),
-        file(pay(routing=(("CdtrAgt/FinInstnId/BIC", "BKAUATWWXXX"),))),
+        payment_preview(a_salary(routing=((BIC, "BKAUATWW"),))),
+        payment_preview(a_salary()),
+        payment_preview(a_salary(routing=(("CdtrAgt/FinInstnId/BIC", "BKAUATWWXXX"),))),
     ),
     "next invoice": paid_again("Customer 88123 invoice 4711", "Customer 88123 invoice 4712"),
     "next month": paid_again("Salary 03/2026", "Salary 04/2026"),
     "instalments": paid_again("Invoice 4711 instalment 1", "Invoice 4711 instalment 2"),
     "number approved as recurring": paid_again("77120", "77120", "77120"),
     "same invoice number of another payee": (
-        file(pay(reference="Invoice 1001"), pay(payee=BEN)),
-        file(pay(payee=BEN, reference="Invoice 1001")),
+        payment_preview(a_salary(reference="Invoice 1001"), a_salary(payee=BEN)),
+        payment_preview(a_salary(payee=BEN, reference="Invoice 1001")),
     ),
     "CSR, CRL and certificate": (a_request(), a_revocation_list(7), to_be_signed()),
     "new subject": (to_be_signed(), to_be_signed("Sub CA", "other.test", is_ca=True)),
@@ -297,14 +313,17 @@ def test_reference_reused_a_month_later_warns_only_if_earlier_references_varied(
 
 
 def test_identical_file_is_not_reported_as_duplicate_payment():
-    invoice = file(pay(reference="Invoice 4711"))
+    invoice = payment_preview(a_salary(reference="Invoice 4711"))
     digest = hashlib.sha256(b"\0").digest()
-    assert not compare_payload(invoice, digest, [history_of(invoice)], (), START).warnings
+    assert not compare_payload(invoice, digest, [history_of(invoice)], (), FIRST_DAY).warnings
 
 
 def test_warnings_of_one_kind_are_capped():
     payees = [Payee(f"Person {n}", f"DE{n}") for n in range(20)]
-    files = (file(*(pay(amount, payee) for payee in payees)) for amount in ("2000", "20000"))
+    files = (
+        payment_preview(*(a_salary(amount, payee) for payee in payees))
+        for amount in ("2000", "20000")
+    )
     warnings = findings(*files).warnings
     assert (len(warnings), str(warnings[-1])) == (6, "More warnings like these: 15.")
 
@@ -313,7 +332,7 @@ def test_warnings_of_one_kind_are_capped():
 def test_payees_are_still_compared_if_the_history_exceeds_its_payee_limit():
     payees = [Payee(f"P{n}", f"DE{n}") for n in range(MAX_PAYEES + 1)]
     large = preview_of(ComparableFacts("csv", payees=tuple(payees)))
-    result = findings(large, file(pay(payee=Payee("P1", "LT1"))))
+    result = findings(large, payment_preview(a_salary(payee=Payee("P1", "LT1"))))
     assert "account of P1 has changed" in str(result.warnings[0])
     assert any("50000 payees from one file" in str(note) for note in result.notes)
 
@@ -324,7 +343,7 @@ def random_payload(chance):
         is_ca, days = chance.random() < 0.3, chance.choice((90, 3650, 11000))
         return certificate(names=(host,), is_ca=is_ca, days=days, usages=SERVER[: days % 3])
     payments = (
-        pay(
+        a_salary(
             chance.choice(("20", "2000", "2100", "20000")),
             chance.choice((ANNA, BEN, Payee(ANNA.name, "LT1"), Payee("Cy", "LT2"))),
             reference=chance.choice(
@@ -336,7 +355,7 @@ def random_payload(chance):
         )
         for _ in range(chance.randint(1, 3))
     )
-    return file(*payments, kind=chance.choice(("pain.001", "csv")))
+    return payment_preview(*payments, kind=chance.choice(("pain.001", "csv")))
 
 
 @pytest.mark.long
@@ -345,10 +364,10 @@ def test_combined_histories_give_the_same_findings_as_recording_each_in_turn(see
     chance, salt = random.Random(seed), bytes(16)
     previews = [random_payload(chance) for _ in range(chance.randint(2, 12))]
     each = [
-        key_history.history_of(preview, salt, START + timedelta(day))
+        key_history.history_of(preview, salt, FIRST_DAY + timedelta(day))
         for day, preview in enumerate(previews)
     ]
-    split, today = chance.randrange(len(each)), START + timedelta(len(each))
+    split, today = chance.randrange(len(each)), FIRST_DAY + timedelta(len(each))
     at_once = key_history.combine(each, salt)
     in_two_steps = [key_history.combine(each[:split], salt), *each[split:]]
     assert key_history.combine(in_two_steps, salt) == at_once
@@ -362,7 +381,9 @@ def test_combined_histories_give_the_same_findings_as_recording_each_in_turn(see
 
 
 def test_history_stores_no_names_accounts_or_references():
-    payment = pay(reference="Invoice X-4711", routing=((BIC, "BKAUATWW"),))
-    stored = json.dumps(records.plain(history_of(file(payment), certificate()))).upper()
+    payment = a_salary(reference="Invoice X-4711", routing=((BIC, "BKAUATWW"),))
+    stored = json.dumps(
+        records.plain(history_of(payment_preview(payment), certificate()))
+    ).upper()
     for text in ("ANNA", ANNA.account, "X4711", "X-4711", "BKAU", 'DE001"', "EXAMPLE"):
         assert text not in stored

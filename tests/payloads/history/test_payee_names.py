@@ -11,15 +11,15 @@ from approver_gui.payloads.history.key_history import (
     record_payload,
 )
 from approver_gui.payloads.preview import Payee
-from tests.payloads.history.test_key_history import file
-from tests.payloads.history.test_payment_rules import (
+from tests.payloads.history.monthly_runs import (
+    FIRST_RUN_DAY,
+    NEW_PAYEE_PROFILE,
     NOTE,
-    PROFILE,
-    START,
     URGENT,
-    findings,
-    pay,
+    a_payment,
+    last_run_findings,
 )
+from tests.payloads.history.payment_previews import payment_preview
 
 FREIGHT = Payee("Consolidated Freightways Inc", "1234567")
 LONDON = ["London", *(f"London {word}" for word in ("Taxis", "Print", "Glass", "Hotels"))]
@@ -28,7 +28,7 @@ LONDON = ["London", *(f"London {word}" for word in ("Taxis", "Print", "Glass", "
 def finding_for(name, *known):
     """Return the only finding for a small payment to a name with a new account."""
     listed = [Payee(other, f"GB{number}") for number, other in enumerate(known)]
-    (finding,) = findings([pay(900, Payee(name, "LT9"))], payee_list=listed)
+    (finding,) = last_run_findings([a_payment(900, Payee(name, "LT9"))], payee_list=listed)
     return finding
 
 
@@ -92,9 +92,9 @@ def test_one_shared_word_in_a_long_name_is_ignored_only_if_many_payees_have_it()
 def test_cut_name_is_the_same_payee(width, is_cut_first):
     names = [FREIGHT.name, FREIGHT.name.upper()[:width]]
     before, now = reversed(names) if is_cut_first else names
-    earlier = [pay(900, Payee(before, FREIGHT.account))]
-    assert findings(earlier, [pay(800, Payee(now, FREIGHT.account))]) == []
-    ((rank, text),) = findings(earlier, [pay(800, Payee(now, "999666"))])
+    earlier = [a_payment(900, Payee(before, FREIGHT.account))]
+    assert last_run_findings(earlier, [a_payment(800, Payee(now, FREIGHT.account))]) == []
+    ((rank, text),) = last_run_findings(earlier, [a_payment(800, Payee(now, "999666"))])
     assert (rank, "has changed" in text) == (URGENT, True)
 
 
@@ -105,13 +105,18 @@ def test_cut_name_with_another_ending_is_only_new():
 def test_account_decides_between_payees_with_the_same_cut_name():
     other = Payee("Consolidated Freightwagons", "7654321")
     for payee in (FREIGHT, other):
-        run = [pay(900, Payee("CONSOLIDATED FREIGHTWA", payee.account))]
-        assert [rank for rank, _text in findings(run, payee_list=[FREIGHT, other])] == [NOTE]
+        run = [a_payment(900, Payee("CONSOLIDATED FREIGHTWA", payee.account))]
+        assert [
+            rank for rank, _text in last_run_findings(run, payee_list=[FREIGHT, other])
+        ] == [NOTE]
 
 
 def test_cut_name_next_to_the_whole_name_cannot_split_a_total():
-    run = [pay(900, FREIGHT), pay(900, Payee("CONSOLIDATED FREIGHTWA", FREIGHT.account))]
-    ((rank, text),) = findings([pay(900, FREIGHT)], run)
+    run = [
+        a_payment(900, FREIGHT),
+        a_payment(900, Payee("CONSOLIDATED FREIGHTWA", FREIGHT.account)),
+    ]
+    ((rank, text),) = last_run_findings([a_payment(900, FREIGHT)], run)
     assert (rank, "account of another payee" in text) == (URGENT, True)
 
 
@@ -127,28 +132,36 @@ def test_cut_name_next_to_the_whole_name_cannot_split_a_total():
     ],
 )
 def test_changed_account_warns_with_current_and_older_runs(name, kind, is_older, expected):
-    history = record_payload(KeyHistory(bytes(16)), file(pay(900, FREIGHT)), b"1", START)
+    history = record_payload(
+        KeyHistory(bytes(16)), payment_preview(a_payment(900, FREIGHT)), b"1", FIRST_RUN_DAY
+    )
     if is_older:  # as version 0.3.0 stored it
         runs = (replace(history.payments.runs[0], cut_names=None, endings=None),)
         history = replace(history, payments=replace(history.payments, runs=runs))
-    preview = file(pay(800, Payee(name, "999666")))
+    preview = payment_preview(a_payment(800, Payee(name, "999666")))
     preview = replace(preview, traits=replace(preview.traits, kind=kind))
-    warnings = compare_payload(preview, b"2", [history], (), START, options=PROFILE).warnings
+    warnings = compare_payload(
+        preview, b"2", [history], (), FIRST_RUN_DAY, options=NEW_PAYEE_PROFILE
+    ).warnings
     assert [expected in str(warning) for warning in warnings] == ([True] if expected else [])
 
 
 def test_name_cut_at_35_characters_is_similar_to_one_in_an_older_run():
     known = Payee("Consolidated Freightways Intercontinental", "1234567")
-    history = record_payload(KeyHistory(bytes(16)), file(pay(900, known)), b"1", START)
+    history = record_payload(
+        KeyHistory(bytes(16)), payment_preview(a_payment(900, known)), b"1", FIRST_RUN_DAY
+    )
     runs = (replace(history.payments.runs[0], cut_names=None, endings=None),)
     history = replace(history, payments=replace(history.payments, runs=runs))
-    preview = file(pay(800, Payee(known.name[:35], "999666")))
-    (warning,) = compare_payload(preview, b"2", [history], (), START, options=PROFILE).warnings
+    preview = payment_preview(a_payment(800, Payee(known.name[:35], "999666")))
+    (warning,) = compare_payload(
+        preview, b"2", [history], (), FIRST_RUN_DAY, options=NEW_PAYEE_PROFILE
+    ).warnings
     assert "Matching words: Consolidated Freightways." in str(warning)
 
 
 @pytest.mark.parametrize(("count", "is_limited"), [(500, False), (501, True)])
 def test_limit_of_the_search_for_typing_errors_is_noted(count, is_limited):
-    run = [pay(900, Payee(f"Depot {number}", f"LT{number}")) for number in range(count)]
+    run = [a_payment(900, Payee(f"Depot {number}", f"LT{number}")) for number in range(count)]
     note = (NOTE, "Only the first 500 unknown names were checked for typing errors.")
-    assert (note in findings(run, payee_list=[FREIGHT])) == is_limited
+    assert (note in last_run_findings(run, payee_list=[FREIGHT])) == is_limited

@@ -2,6 +2,7 @@
 """Converts the parts of a preview to plain text, so that tests can compare whole results."""
 
 from approver_gui.payloads.preview import RowFinding, full_text
+from approver_gui.payloads.readers import build_preview
 
 
 def texts(values):
@@ -29,3 +30,17 @@ def check_text(checks):
         (it.name, f"{it.outcome.name}{' NOTE' * it.is_note}", full_text(it.words))
         for it in checks
     ]
+
+
+def section_text(preview):
+    """Return the text of every section."""
+    lines = []
+    for part in preview.parts:
+        others = [field for fields in part.other_fields for field in fields]
+        rows = (*part.rows, part.columns, *part.lines, *others, (part.text,))
+        lines += [" | ".join(map(full_text, row)) for row in rows]
+    return "\n".join(lines)
+
+
+def preview_warnings(data):
+    return [str(doubt) for doubt in build_preview(data).doubts]

@@ -1,49 +1,31 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for the warnings about mistyped IBANs and rounded account numbers."""
 
-import json
-
 import pytest
 
 from approver_gui.payloads.preview import RowFinding
 from approver_gui.payloads.readers import build_preview
+from tests.payloads.payments.accounts import (
+    VALID_IBAN,
+    account_warnings,
+    csv_with_account,
+    json_with_account,
+    xml_with_account,
+)
 from tests.payloads.real_life import OTHER_IBAN, OWN_IBAN, iban, order, payer, payment
-
-GOOD = iban(7)
-
-
-def as_xml(account: str, own: str = OWN_IBAN) -> bytes:
-    return order(payer(own) + payment("Acme") + payment("Bolt", f"<IBAN>{account}</IBAN>"))
 
 
 def as_debits(account: str, own: str = OWN_IBAN) -> bytes:
-    text = as_xml(account, own).decode().replace("<Amt>", "").replace("</Amt>", "")
+    text = xml_with_account(account, own).decode().replace("<Amt>", "").replace("</Amt>", "")
     text = text.replace("Cdtr", "Party").replace("Dbtr", "Cdtr").replace("Party", "Dbtr")
     return text.replace("CdtTrf", "DrctDbt").encode()
 
 
-def as_csv(account: str, own: str = OWN_IBAN, heading: str = "IBAN") -> bytes:
-    rows = f"Acme;{OTHER_IBAN};10.00;{own}\nBolt;{account};20.00;{own}\n"
-    return f"Name;{heading};Amount;Payer IBAN\n{rows}".encode()
-
-
-def as_json(account: str, own: str = OWN_IBAN) -> bytes:
-    rows = [
-        {"name": "Acme", "iban": OTHER_IBAN, "amount": "10.00"},
-        {"name": "Bolt", "iban": account, "amount": "20.00"},
-    ]
-    return json.dumps({"payer_iban": own, "payments": rows}).encode()
-
-
-def warnings(data: bytes) -> list[str]:
-    return [*map(str, build_preview(data).doubts)]
-
-
 PLACES = {
-    as_xml: "payment 2",
+    xml_with_account: "payment 2",
     as_debits: "direct debit 2",
-    as_csv: "row 3",
-    as_json: "payments[",
+    csv_with_account: "row 3",
+    json_with_account: "payments[",
 }
 FAULTS = {
     "DE89370400440532013001": "has wrong check digits",
@@ -72,7 +54,7 @@ def test_invalid_account_is_a_warning_that_names_and_marks_its_row(build, accoun
 
 @pytest.mark.parametrize("build", PLACES)
 def test_invalid_own_account_is_reported_once(build):
-    (warning,) = warnings(build(GOOD, own="AT611904300234573210"))
+    (warning,) = account_warnings(build(VALID_IBAN, own="AT611904300234573210"))
     assert "wrong check digits: AT611904300234573210" in warning
 
 
@@ -80,19 +62,32 @@ def test_invalid_own_account_is_reported_once(build):
 @pytest.mark.parametrize(
     "account",
     [
-        *(GOOD, "NO9386011117947", "gb29 nwbk 6016 1331 9268 19", "CH93-0076-2011-6238-5295-7"),
+        *(
+            VALID_IBAN,
+            "NO9386011117947",
+            "gb29 nwbk 6016 1331 9268 19",
+            "CH93-0076-2011-6238-5295-7",
+        ),
         *("IBAN BE68 5390 0754 7034", "DZ580002100001113000000570"),
     ],
 )
 def test_valid_iban_is_no_warning(build, account):
-    assert warnings(build(account)) == []
+    assert account_warnings(build(account)) == []
 
 
 @pytest.mark.parametrize("account", ["US12345678901234567", "400112345678", "12E45678", "IBAN"])
 def test_account_of_another_kind_is_a_warning_only_in_an_iban_element(account):
-    assert warnings(as_csv(account)) == warnings(as_json(account)) == []
-    for data in (as_xml(account), as_debits(account), as_xml(GOOD, own=account)):
-        (warning,) = warnings(data)
+    assert (
+        account_warnings(csv_with_account(account))
+        == account_warnings(json_with_account(account))
+        == []
+    )
+    for data in (
+        xml_with_account(account),
+        as_debits(account),
+        xml_with_account(VALID_IBAN, own=account),
+    ):
+        (warning,) = account_warnings(data)
         assert f"does not contain an IBAN: {account}" in warning
 
 
@@ -100,33 +95,40 @@ def test_account_of_another_kind_is_a_warning_only_in_an_iban_element(account):
     "account", ["DE123456789", "SE12345678", "LC12aXk9PqW3mZt7Yb4Nc8Rd2Vf6Hg5Js1"]
 )
 def test_unlabelled_account_that_only_starts_like_an_iban_is_no_warning(account):
-    assert warnings(as_csv(account, heading="Account number")) == []
-    assert warnings(order(payer() + payment(account=f"<Othr><Id>{account}</Id></Othr>"))) == []
+    assert account_warnings(csv_with_account(account, heading="Account number")) == []
+    assert (
+        account_warnings(order(payer() + payment(account=f"<Othr><Id>{account}</Id></Othr>")))
+        == []
+    )
 
 
 def test_unlabelled_iban_is_checked():
-    (warning,) = warnings(as_csv(GOOD[:-1], heading="Account number"))
+    (warning,) = account_warnings(csv_with_account(VALID_IBAN[:-1], heading="Account number"))
     assert "21 characters" in warning
 
 
 @pytest.mark.parametrize("account", ["4E+11", "4,00112E+11", "1.2346E+17"])
 @pytest.mark.parametrize("heading", ["Account number", "Konto"])
 def test_column_with_only_rounded_accounts_is_reported(heading, account):
-    (warning,) = warnings(f"Name;{heading};Amount\nAcme;{account};10,00\n".encode())
+    (warning,) = account_warnings(f"Name;{heading};Amount\nAcme;{account};10,00\n".encode())
     assert f"row 2 (Acme) is in scientific notation: {account}" in warning
 
 
 def test_rounded_account_in_a_json_number_is_reported():
-    (warning,) = warnings(b'[{"name": "Acme", "account_number": 4.00112e+11, "amount": 5.25}]')
+    (warning,) = account_warnings(
+        b'[{"name": "Acme", "account_number": 4.00112e+11, "amount": 5.25}]'
+    )
     assert "scientific notation" in warning
 
 
 @pytest.mark.parametrize(("last", "count"), [("3201", 0), ("3210", 1)])
 def test_word_after_an_iban_is_not_part_of_it(last, count):
     account = f"AT61 1904 3002 3457 {last}"
-    table = f"Name;IBAN;Amount\nAcme;{GOOD};10.00\nBolt;{OTHER_IBAN};20.00\n"
+    table = f"Name;IBAN;Amount\nAcme;{VALID_IBAN};10.00\nBolt;{OTHER_IBAN};20.00\n"
     for data in (
         f"Account: {account} BIC BKAUATWW\n\n{table}".encode(),
-        as_csv(f"{account} (BKAUATWW)"),
+        csv_with_account(f"{account} (BKAUATWW)"),
     ):
-        assert ["wrong check digits" in text for text in warnings(data)] == [True] * count
+        assert ["wrong check digits" in text for text in account_warnings(data)] == [
+            True
+        ] * count

@@ -17,8 +17,8 @@ from approver_gui.payloads.payments.headings import classify
 from approver_gui.payloads.payments.payment_columns import Columns
 from approver_gui.payloads.preview import Payee, Payment
 from tests.cases import cases
+from tests.payloads.payments.accounts import CHASE_ROUTING, QR_IBAN, QR_REFERENCE, SWISS_IBAN
 from tests.payloads.payments.preview_text import check_text, marks_of
-from tests.payloads.payments.test_bank_rules import CHASE, QR_IBAN, QR_REFERENCE, SWISS_IBAN
 from tests.payloads.real_life import OTHER_IBAN
 
 MISTYPED, DOMESTIC = "021000022", "77001234"
@@ -62,7 +62,7 @@ def table(heading, cells, payments=None, **roles):
 
 def test_each_kind_of_fault_is_one_note_that_names_its_first_row():
     payments = [paid(number=at + 11, name=name) for at, name in enumerate("ABCDEFG")]
-    cells = [CHASE, "21000021", MISTYPED, "26009593", "126", "124", "125"]
+    cells = [CHASE_ROUTING, "21000021", MISTYPED, "26009593", "126", "124", "125"]
     checks = table("ABA", cells, payments)
     assert check_text(checks) == [
         ("bank rules", "FAILED NOTE", f"A bank may reject {text}")
@@ -89,8 +89,8 @@ def test_note_about_a_payee_list_marks_no_payment():
         "quoted as written": ("ABA", ["0210-0002-2"], {1: CHECK_DIGIT("0210-0002-2")}),
         "letter": (
             "ABA",
-            ["02100002X", f"X{CHASE}"],
-            {1: NOT_NINE("02100002X"), 2: NOT_NINE(f"X{CHASE}")},
+            ["02100002X", f"X{CHASE_ROUTING}"],
+            {1: NOT_NINE("02100002X"), 2: NOT_NINE(f"X{CHASE_ROUTING}")},
         ),
         "six digits as ABA": ("Fedwire routing", ["601614"], {1: NOT_NINE("601614")}),
         "intermediary": ("Intermediary ABA", ["126"], {1: NOT_NINE("126")}),
@@ -98,9 +98,9 @@ def test_note_about_a_payee_list_marks_no_payment():
         "other bank code": ("Bank code", [MISTYPED], {}),
         "nine digits": ("Routing", [MISTYPED], {1: CHECK_DIGIT(MISTYPED)}),
         "only short": ("Routing", ["21000021"], {1: TOO_SHORT("21000021")}),
-        "half are whole": ("Routing", [CHASE, "126"], {2: NOT_NINE("126")}),
+        "half are whole": ("Routing", [CHASE_ROUTING, "126"], {2: NOT_NINE("126")}),
         "half are short": ("Routing", ["21000021", "126"], {}),
-        "a third are whole": ("Routing", [CHASE, "126", "124"], {}),
+        "a third are whole": ("Routing", [CHASE_ROUTING, "126", "124"], {}),
         "foreign codes": (
             "Routing",
             [MISTYPED, "601613", "000112345", "NWBKGB2L"],

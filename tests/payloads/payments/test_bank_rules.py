@@ -11,15 +11,21 @@ import pytest
 
 from approver_gui.payloads.preview import RowFinding
 from approver_gui.payloads.readers import build_preview
+from tests.payloads.payments.accounts import (
+    BOFA_ROUTING,
+    CHASE_ROUTING,
+    QR_IBAN,
+    QR_REFERENCE,
+    SWISS_IBAN,
+    TRANSMISSION_LINE,
+    routed_csv,
+    routed_payees,
+)
 from tests.payloads.payments.ach_files import ach_file, batch, entry
 from tests.payloads.real_life import OTHER_IBAN, order, payer, payment
 
-CHASE, AMERICA = "021000021", "121000358"
-QR_IBAN, SWISS_IBAN = "CH4431999123000889012", "CH5800791123000889012"
-QR_REFERENCE = "210000000003139471430009017"
 FREE_LINES = "<AdrLine>7 Mill Lane</AdrLine><AdrLine>Leeds</AdrLine>"
 TOWN, COUNTRY = "<TwnNm>Leeds</TwnNm>", "<Ctry>GB</Ctry>"
-TRANSMISSION = "$$ADD ID=ROWAN BID='ACH'"
 
 
 def notes(data: bytes) -> list[str]:
@@ -31,16 +37,6 @@ def notes(data: bytes) -> list[str]:
 
 def has_only(data: bytes, words: str | None) -> bool:
     return [bool(words and words in note) for note in notes(data)] == [True] * bool(words)
-
-
-def routed_csv(*numbers: str, heading: str = "Routing Number", currency: str = "") -> bytes:
-    rows = (f"Firm {at};{it};77001234{at};10.00 {currency}\n" for at, it in enumerate(numbers))
-    return f"Payee;{heading};Account No;Amount\n{''.join(rows)}".encode()
-
-
-def routed_payees(*numbers: str) -> bytes:
-    rows = (f"Firm {at};{it};77001234{at}\n" for at, it in enumerate(numbers))
-    return f"Payee;ABA;Account No\n{''.join(rows)}".encode()
 
 
 def routed_json(*numbers: str) -> bytes:
@@ -76,14 +72,14 @@ def routed_xml_without_system(*numbers: str) -> bytes:
 @pytest.mark.parametrize(
     ("number", "words"),
     [
-        (CHASE, None),
+        (CHASE_ROUTING, None),
         ("21000021", "21000021 is too short"),
         ("021000012", "021000012 has a wrong check digit"),
         ("1210003", "1210003 does not have nine digits"),
     ],
 )
 def test_invalid_routing_number_is_a_note(build, number, words):
-    assert has_only(build(AMERICA, number), words)
+    assert has_only(build(BOFA_ROUTING, number), words)
 
 
 @pytest.mark.parametrize(
@@ -95,7 +91,7 @@ def test_invalid_routing_number_is_a_note(build, number, words):
         routed_csv("12345-003"),
         routed_csv("081530001", currency="CAD"),
         routed_csv("21000021", heading="BLZ"),
-        routed_csv(CHASE, "NWBKGB2L", "601613", heading="ABA / Sort code / BIC"),
+        routed_csv(CHASE_ROUTING, "NWBKGB2L", "601613", heading="ABA / Sort code / BIC"),
         routed_xml("044525593", system="RUCBC"),
         routed_xml("09000", system=""),
     ],
@@ -110,7 +106,7 @@ def test_routing_number_of_the_payer_is_checked():
 
 
 def test_many_rows_give_one_note_that_marks_each_with_its_own_number():
-    (note,) = build_preview(routed_csv(AMERICA, *["21000021"] * 20, "26009593")).bank_notes
+    (note,) = build_preview(routed_csv(BOFA_ROUTING, *["21000021"] * 20, "26009593")).bank_notes
     assert "row 3 (Firm 1) and 20 more" in str(note)
     assert isinstance(note, RowFinding)
     assert [mark.number for mark in note.marks] == [*range(2, 23)]
@@ -164,7 +160,7 @@ def test_address_needs_town_and_country(party, address, is_noted):
 
 def test_domestic_payment_may_have_an_address_in_free_lines():
     address = f"<PstlAdr>{FREE_LINES}</PstlAdr></Cdtr>".encode()
-    assert notes(routed_xml(CHASE).replace(b"</Cdtr>", address)) == []
+    assert notes(routed_xml(CHASE_ROUTING).replace(b"</Cdtr>", address)) == []
 
 
 @pytest.mark.parametrize(
@@ -186,8 +182,8 @@ def test_amount_with_too_many_decimals_is_a_note(amount, currency, is_noted):
 @pytest.mark.parametrize("end", ["\n", "\r\n"])
 def test_transmission_line_is_named_and_the_payments_are_read(end):
     plain = ach_file(batch(entry("ACME", 1000)))
-    data = (TRANSMISSION.encode() + b"\n" + plain).replace(b"\n", end.encode())
-    assert has_only(data, f"not a NACHA record: {TRANSMISSION}")
+    data = (TRANSMISSION_LINE.encode() + b"\n" + plain).replace(b"\n", end.encode())
+    assert has_only(data, f"not a NACHA record: {TRANSMISSION_LINE}")
     assert build_preview(data).traits.payments == build_preview(plain).traits.payments
 
 

@@ -11,10 +11,9 @@ from approver_gui.payloads.payments.account_checks import (
     is_rounded,
     is_routing_number,
 )
+from tests.payloads.payments.accounts import ALGERIAN_IBAN, GERMAN_IBAN, MISTYPED_IBAN
 from tests.payloads.payments.preview_text import check_text, marks_of
 
-GERMAN, MISTYPED = "DE89370400440532013000", "DE89370400440532013001"
-ALGERIAN = "DZ580002100001113000000570"  # Algeria is not in the registry.
 WRONG = "has wrong check digits"
 
 
@@ -25,7 +24,7 @@ def fault_text(fault):
 @pytest.mark.parametrize(
     "iban",
     [
-        *("AD1200012030200359100100", GERMAN, "GB29NWBK60161331926819", "NO9386011117947"),
+        *("AD1200012030200359100100", GERMAN_IBAN, "GB29NWBK60161331926819", "NO9386011117947"),
         *("HN88CABF00000000000250005469", "LY83002048000020100120361", "XK051212012345678906"),
         *("QA58DOHB00001234567890ABCDEFG", "UA213223130000026007233566001"),
         "YE15CBYE0001018861234567891234",
@@ -40,7 +39,9 @@ def test_iban_must_have_the_length_and_check_digits_of_its_country(iban):
     )
 
 
-@pytest.mark.parametrize("text", ["", GERMAN.lower(), f"{GERMAN} ", "DEXX370400440532013000"])
+@pytest.mark.parametrize(
+    "text", ["", GERMAN_IBAN.lower(), f"{GERMAN_IBAN} ", "DEXX370400440532013000"]
+)
 def test_text_without_the_form_of_an_iban_has_no_check_digits(text):
     assert not has_check_digits(text)
 
@@ -48,28 +49,28 @@ def test_text_without_the_form_of_an_iban_has_no_check_digits(text):
 @pytest.mark.parametrize(
     ("account", "problem", "needs_label"),
     [
-        (MISTYPED, WRONG, False),
-        (MISTYPED.lower(), WRONG, False),
-        (MISTYPED.capitalize(), WRONG, False),
-        (f'="IBAN: {MISTYPED}"', WRONG, False),
-        (f"{MISTYPED} EUR", WRONG, False),
-        (f"iban {MISTYPED.lower()}, eur", WRONG, False),
-        (f"{MISTYPED:56} EUR", WRONG, False),
-        (f"{MISTYPED:57} EUR", "has 25 characters instead of 22", False),
-        (f"{GERMAN[:-1]} EUR", "has 24 characters instead of 22", False),
-        (GERMAN[:-4], "has 18 characters instead of 22", False),
-        (f"{GERMAN}1234", "has 26 characters instead of 22", False),
-        (GERMAN[:-5], "has 17 characters instead of 22", True),
-        (f"{GERMAN}12345", "has 27 characters instead of 22", True),
-        (f"{GERMAN}*", "has 23 characters instead of 22", True),
+        (MISTYPED_IBAN, WRONG, False),
+        (MISTYPED_IBAN.lower(), WRONG, False),
+        (MISTYPED_IBAN.capitalize(), WRONG, False),
+        (f'="IBAN: {MISTYPED_IBAN}"', WRONG, False),
+        (f"{MISTYPED_IBAN} EUR", WRONG, False),
+        (f"iban {MISTYPED_IBAN.lower()}, eur", WRONG, False),
+        (f"{MISTYPED_IBAN:56} EUR", WRONG, False),
+        (f"{MISTYPED_IBAN:57} EUR", "has 25 characters instead of 22", False),
+        (f"{GERMAN_IBAN[:-1]} EUR", "has 24 characters instead of 22", False),
+        (GERMAN_IBAN[:-4], "has 18 characters instead of 22", False),
+        (f"{GERMAN_IBAN}1234", "has 26 characters instead of 22", False),
+        (GERMAN_IBAN[:-5], "has 17 characters instead of 22", True),
+        (f"{GERMAN_IBAN}12345", "has 27 characters instead of 22", True),
+        (f"{GERMAN_IBAN}*", "has 23 characters instead of 22", True),
         ("dE89370400440532013001", WRONG, True),
         ("GB29nwbk60161331926810", WRONG, True),
         ("DEB9370400440532013000", WRONG, True),
         ("DE8G370400440532013000", WRONG, True),
-        (f"{GERMAN} (EUR)", None, False),
+        (f"{GERMAN_IBAN} (EUR)", None, False),
         ("DEB937040044", None, False),
         ("DEUTSCHE BANK FRANKFURT", None, False),
-        (ALGERIAN[:-1], None, False),
+        (ALGERIAN_IBAN[:-1], None, False),
     ],
 )
 def test_doubtful_account_is_checked_only_if_labelled_as_an_iban(account, problem, needs_label):
@@ -93,7 +94,8 @@ def test_other_account_with_an_e_is_not_rounded(account):
 
 
 @pytest.mark.parametrize(
-    "account", [GERMAN, GERMAN.lower(), ALGERIAN, "dz58 0002 1000 0111 3000 0005 70"]
+    "account",
+    [GERMAN_IBAN, GERMAN_IBAN.lower(), ALGERIAN_IBAN, "dz58 0002 1000 0111 3000 0005 70"],
 )
 def test_iban_element_accepts_any_iban_with_correct_check_digits(account):
     assert iban_element_fault(account) is None
@@ -109,7 +111,7 @@ def test_iban_element_accepts_any_iban_with_correct_check_digits(account):
             "The IBAN element in row 2 does not contain an IBAN: NORDIC BANK ASA.",
         ),
         ("DE8937", "The IBAN in row 2 has 6 characters instead of 22: DE8937."),
-        (MISTYPED, f"The IBAN in row 2 has wrong check digits: {MISTYPED}."),
+        (MISTYPED_IBAN, f"The IBAN in row 2 has wrong check digits: {MISTYPED_IBAN}."),
     ],
 )
 def test_iban_element_reports_any_other_content(account, message):
@@ -129,9 +131,9 @@ def test_routing_number_has_nine_digits_and_a_check_digit(text, expected):
 
 @pytest.mark.parametrize(("name", "place"), [("Acme", "row 2 (Acme)"), ("", "row 2")])
 def test_failed_check_names_the_owner_and_marks_the_rows(name, place):
-    fault = account_fault(MISTYPED, is_labelled_iban=True)
+    fault = account_fault(MISTYPED_IBAN, is_labelled_iban=True)
     check = failed_account(fault, "row 2", name, [1, 3])
     assert check_text([check]) == [
-        ("accounts", "FAILED", f"The IBAN in {place} has wrong check digits: {MISTYPED}.")
+        ("accounts", "FAILED", f"The IBAN in {place} has wrong check digits: {MISTYPED_IBAN}.")
     ]
     assert marks_of(check.words) == [(1, "Invalid account"), (3, "Invalid account")]

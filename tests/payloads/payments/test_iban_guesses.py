@@ -8,8 +8,15 @@ import pytest
 from approver_gui.payloads.display import grouped_account
 from approver_gui.payloads.payments.payment_checks import has_account_numbers
 from approver_gui.payloads.payments.payment_columns import is_iban
-from tests.payloads.payments.test_account_checks import GOOD, as_csv, as_json, as_xml, warnings
-from tests.payloads.payments.test_iban_faults import ALGERIAN, GERMAN
+from tests.payloads.payments.accounts import (
+    ALGERIAN_IBAN,
+    GERMAN_IBAN,
+    VALID_IBAN,
+    account_warnings,
+    csv_with_account,
+    json_with_account,
+    xml_with_account,
+)
 
 
 def with_check_digits(prefix: str, rest: str) -> str:
@@ -36,14 +43,15 @@ def test_identifier_in_a_text_is_not_an_account(identifier):
 
 @pytest.mark.parametrize("identifier", IDENTIFIERS)
 def test_identifier_in_a_payment_file_causes_no_warning(identifier):
-    rows = [{"name": "Bolt", "iban": GOOD, "amount": "20.00", "reference": identifier}]
+    rows = [{"name": "Bolt", "iban": VALID_IBAN, "amount": "20.00", "reference": identifier}]
     for text in (
         json.dumps({"payments": rows}),
-        f"Name;IBAN;Amount;Lot\nBolt;{GOOD};20.00;{identifier}\n",
-        f"Name;IBAN;Amount;Reference\nBolt;{GOOD};20.00;{identifier}\n",
-        f"Run {identifier}\nName;IBAN;Amount\nBolt;{GOOD};20.00\nAcme;{GERMAN};5.00\n",
+        f"Name;IBAN;Amount;Lot\nBolt;{VALID_IBAN};20.00;{identifier}\n",
+        f"Name;IBAN;Amount;Reference\nBolt;{VALID_IBAN};20.00;{identifier}\n",
+        f"Run {identifier}\nName;IBAN;Amount\n"
+        f"Bolt;{VALID_IBAN};20.00\nAcme;{GERMAN_IBAN};5.00\n",
     ):
-        assert warnings(text.encode()) == [], text
+        assert account_warnings(text.encode()) == [], text
 
 
 def test_quoted_identifier_is_not_an_iban():
@@ -51,14 +59,16 @@ def test_quoted_identifier_is_not_an_iban():
 
 
 def test_iban_of_a_country_outside_the_registry_is_recognised():
-    assert has_account_numbers(f"Pay to {ALGERIAN}.")
-    assert is_iban(ALGERIAN)
+    assert has_account_numbers(f"Pay to {ALGERIAN_IBAN}.")
+    assert is_iban(ALGERIAN_IBAN)
 
 
 @pytest.mark.parametrize("length", [15, 18, 21])
-@pytest.mark.parametrize("write", [as_csv, as_json, as_xml])
+@pytest.mark.parametrize("write", [csv_with_account, json_with_account, xml_with_account])
 def test_truncated_iban_in_an_account_field_warns(write, length):
-    assert f"has {length} characters instead of 22" in str(warnings(write(GERMAN[:length])))
+    assert f"has {length} characters instead of 22" in str(
+        account_warnings(write(GERMAN_IBAN[:length]))
+    )
 
 
 @pytest.mark.parametrize(
@@ -70,4 +80,6 @@ def test_truncated_iban_in_an_account_field_warns(write, length):
     ],
 )
 def test_truncated_iban_warns_without_an_iban_heading(text):
-    assert "has 19 characters" in str(warnings(text.format(GERMAN[:19], good=GOOD).encode()))
+    assert "has 19 characters" in str(
+        account_warnings(text.format(GERMAN_IBAN[:19], good=VALID_IBAN).encode())
+    )

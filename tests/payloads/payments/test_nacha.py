@@ -11,7 +11,6 @@ from approver_gui.payloads.formats import Purpose, purpose_of
 from approver_gui.payloads.preview import CheckOutcome, Coverage, Payee, full_text
 from approver_gui.payloads.readers import build_preview
 from tests.cases import cases
-from tests.payloads.generic.test_xml_documents import shown, warnings
 from tests.payloads.payments.ach_files import (
     BANK,
     OTHER_BANK,
@@ -22,6 +21,7 @@ from tests.payloads.payments.ach_files import (
     joined,
     records_of,
 )
+from tests.payloads.payments.preview_text import preview_warnings, section_text
 
 ANN = entry("ANN LEE", 150_000, account="4001", number="E17")
 BOB = entry("BOB RAY", 1_040, 32, bank=OTHER_BANK, addenda=["Invoice 4711"])
@@ -78,7 +78,7 @@ def test_credits_and_debits_have_separate_totals():
 def test_prenote_is_shown_but_does_not_make_its_account_known():
     preview = build_preview(ach_file(batch(entry("NEW HIRE", 0, 23))))
     assert (preview.traits.payees, preview.doubts) == ((), ())
-    assert "NEW HIRE" in shown(preview)
+    assert "NEW HIRE" in section_text(preview)
 
 
 def offset(name, cents=151_040, code=27, bank=BANK):
@@ -171,7 +171,7 @@ def test_inconsistent_file_raises_warning(data, warning):
 )
 def test_damaged_file_warns_that_payments_were_not_checked(data):
     assert build_preview(data).traits.payments == ()
-    assert "Payees and totals were not checked" in "\n".join(warnings(data))
+    assert "Payees and totals were not checked" in "\n".join(preview_warnings(data))
 
 
 @cases(
@@ -184,7 +184,7 @@ def test_unreadable_entries_are_shown_with_a_warning(unread):
     assert "were not checked" in warning
     assert "9.99 USD" in warning
     assert preview.has_unread_payments
-    assert "ABROAD" in shown(preview)
+    assert "ABROAD" in section_text(preview)
 
 
 @pytest.mark.parametrize("day", ["", "000000", "360231"])
@@ -217,17 +217,17 @@ def test_any_change_alters_the_preview_or_causes_a_warning(end, data):
     after = build_preview(joined(records, end))
     # Moving a value within its padding changes nothing.
     if joined(records, end).replace(b" ", b"") != joined(MIXED, end).replace(b" ", b""):
-        assert shown(after) != shown(before) or after.doubts
+        assert section_text(after) != section_text(before) or after.doubts
     assert after.traits.kind == "nacha" or (after.looks_like_payments and after.doubts)
 
 
 @pytest.mark.long
 def test_every_character_is_shown_or_causes_a_warning():
-    before = shown(build_preview(joined(MIXED)))
+    before = section_text(build_preview(joined(MIXED)))
     for index, line in enumerate(MIXED[:15]):
         for at, old in enumerate(line):
             after = build_preview(changed(MIXED, index, at, "2" if old == "1" else "1"))
-            assert after.doubts or shown(after) != before, (index, at)
+            assert after.doubts or section_text(after) != before, (index, at)
 
 
 ROWS = st.tuples(

@@ -15,11 +15,11 @@ from approver_gui.ui.controls.widgets import Label
 from tests.builders import a_service_token
 from tests.flows.approving.test_reviews import accept, open_token
 from tests.flows.harness import Harness
+from tests.payloads.payments.accounts import salary_rows
 from tests.payloads.real_life import payments
 from tests.tokens.policies import STRICT, a_policy_token, people, terms
 from tests.ui.approver.test_profile_dialogs import offer_baseline, open_salaries
 from tests.ui.findings import visible_text
-from tests.ui.payload.test_content_view import staff
 
 pytestmark = pytest.mark.long
 
@@ -39,7 +39,7 @@ def add_findings(stage, *findings) -> None:
 
 def open_changed_account(stage) -> None:
     open_salaries(stage)
-    dialog = offer_baseline(stage, (payments(staff(8)), "last month.xml"))
+    dialog = offer_baseline(stage, (payments(salary_rows(8)), "last month.xml"))
     dialog.limit.limit.setText("5000")
     dialog.limit.cap.setText("15000")
     stage.click(dialog.primary)

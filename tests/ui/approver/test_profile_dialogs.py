@@ -9,16 +9,16 @@ from approver_gui.payloads.formats import Purpose
 from approver_gui.ui.approver.profile_dialogs import BaselineDialog, KeyProfileDialog
 from tests.flows.approving.operation import write_payload
 from tests.keys.stand_ins import PASSPHRASE
+from tests.payloads.payments.accounts import numbered_iban, salary_rows
 from tests.payloads.real_life import OTHER_IBAN, payments
 from tests.ui.findings import visible_text
 from tests.ui.late_results import close_early
-from tests.ui.payload.test_content_view import iban, staff
 
 pytestmark = pytest.mark.long
 
 
 def open_salaries(stage) -> bytes:
-    rows = [*staff(8), ("Mira Sandoval", iban(99), "120.00", "EUR", "")]
+    rows = [*salary_rows(8), ("Mira Sandoval", numbered_iban(99), "120.00", "EUR", "")]
     rows[3] = (rows[3][0], OTHER_IBAN, *rows[3][2:])
     stage.open_files(write_payload(stage.drive / "request", "salaries.xml", payments(rows)))
     return payments(rows)
@@ -36,7 +36,7 @@ def test_baseline_updates_the_open_review(approver):
     open_salaries(approver)
     review = approver.page.review
     assert "Nothing to compare with" in visible_text(review.no_history)
-    dialog = offer_baseline(approver, (payments(staff(8)), "last month.xml"))
+    dialog = offer_baseline(approver, (payments(salary_rows(8)), "last month.xml"))
     assert "last month.xml: " in visible_text(dialog)
     dialog.limit.limit.setText("5000")
     dialog.limit.cap.setText("15000")
@@ -54,7 +54,7 @@ def test_baseline_refuses_the_reviewed_payload_and_other_files_by_name(approver)
     assert "copy.xml has the same payments" in visible_text(dialog.trouble)
     dialog.add(
         [
-            approver.write_file(payments(staff(2)), "good.xml"),
+            approver.write_file(payments(salary_rows(2)), "good.xml"),
             approver.write_file(b"Hi", "bad.txt"),
         ]
     )
@@ -164,7 +164,9 @@ def test_removing_a_profile_needs_confirmation_and_keeps_the_history(approver):
     open_salaries(approver)
     approver.approve()
     profiles = approver.context.approving.profiles
-    files = read_baseline_files([approver.write_file(payments(staff(2)), "last month.xml")])
+    files = read_baseline_files(
+        [approver.write_file(payments(salary_rows(2)), "last month.xml")]
+    )
     profiles.learn(profiles.all()[0][0].key, files, approver.context.clock())
     approver.page.edit_profile()
     dialog = approver.dialog(KeyProfileDialog)
@@ -173,7 +175,9 @@ def test_removing_a_profile_needs_confirmation_and_keeps_the_history(approver):
         asked = approver.answer(answer)
         approver.click(dialog.remove)
         assert (len(asked), len(profiles.all()[0]), profiles.all()[1]) == (1, count, ())
-    approver.open_files(write_payload(approver.drive / "next", "next.xml", payments(staff(8))))
+    approver.open_files(
+        write_payload(approver.drive / "next", "next.xml", payments(salary_rows(8)))
+    )
     assert approver.page.state.profile is None
     assert approver.page.review.warning.title == "Account changed: Person 4"
     approver.page.edit_profile()

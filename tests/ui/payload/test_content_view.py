@@ -26,8 +26,9 @@ from approver_gui.ui.controls.theme import set_text_size
 from approver_gui.ui.controls.widgets import breakable
 from approver_gui.ui.payload.content_view import ContentView
 from tests.flows.approving.operation import Request, open_next
-from tests.flows.approving.test_draft_checks import LEAF, approve, open_draft
+from tests.flows.approving.test_draft_checks import approve, open_draft
 from tests.flows.harness import ACKNOWLEDGED, Harness
+from tests.payloads.payments.accounts import numbered_iban, salary_rows
 from tests.payloads.real_life import (
     OTHER_IBAN,
     SUPPLIERS,
@@ -36,19 +37,10 @@ from tests.payloads.real_life import (
     payments,
     to_be_signed,
 )
-from tests.pki.test_drafts import STRANGER, certificate, crl
+from tests.pki.draft_builders import LEAF_CONSTRAINTS, STRANGER_KEY, tbs_certificate, tbs_crl
 from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
-
-
-def iban(number: int) -> str:
-    account = f"37040044{number:010}"
-    return f"DE{98 - int(f'{account}131400') % 97:02}{account}"
-
-
-def staff(count: int) -> list[Payment]:
-    return [(f"Person {n}", iban(n), f"{n * 50}.00", "EUR", "") for n in range(1, count + 1)]
 
 
 def as_csv(rows: Sequence[Payment]) -> bytes:
@@ -96,12 +88,12 @@ def column(view: ContentView, title: str) -> list[str]:
 
 @FORMATS
 def test_flagged_rows_are_listed_first_and_compared_with_the_previous_payment(review, write):
-    now = staff(5)
+    now = salary_rows(5)
     now[0] = (*now[0][:2], "60.00", "EUR", "")
     now[1] = (*now[1][:2], "101.00", "EUR", "")
     now[2] = (*now[2][:2], "15000.00", "EUR", "")
     now[3] = (now[3][0], OTHER_IBAN, "201.00", "EUR", "")
-    view, warnings = review(write(staff(4)), write(now))
+    view, warnings = review(write(salary_rows(4)), write(now))
     assert column(view, "Payee") == [f"Person {number}" for number in (4, 3, 5, 1, 2)]
     assert column(view, "Change") == [
         *("Account changed", "Unusually high", "New payee", "+10.00", "+1.00")
@@ -114,11 +106,11 @@ def test_flagged_rows_are_listed_first_and_compared_with_the_previous_payment(re
 
 
 def test_unflagged_rows_are_ordered_by_their_difference_from_the_usual_amount(review):
-    now = staff(4)
+    now = salary_rows(4)
     now[1] = (*now[1][:2], "101.00", "EUR", "")
     now[3] = (*now[3][:2], "170.00", "EUR", "")
     now[0], now[2] = (*now[0][:2], "50.50", "EUR", ""), (*now[2][:2], "150.10", "EUR", "")
-    view, _warnings = review(payments(staff(4)), payments(now))
+    view, _warnings = review(payments(salary_rows(4)), payments(now))
     assert column(view, "Payee") == [f"Person {number}" for number in (4, 2, 1, 3)]
     view.table.selectRow(0)
     assert "Usual amount: 200.00" in view.row_detail.view.toPlainText()
@@ -140,7 +132,10 @@ def test_identifier_in_a_message_is_shown_as_typed(identifier):
 
 def test_changed_bank_is_flagged_on_its_row_with_advice(review):
     def listed(bic: str, cents: int) -> bytes:
-        rows = f"Ann,{iban(1)},5.{cents},COBADEFFXXX\nBob,{iban(2)},6.{cents},{bic}\n"
+        rows = (
+            f"Ann,{numbered_iban(1)},5.{cents},COBADEFFXXX\n"
+            f"Bob,{numbered_iban(2)},6.{cents},{bic}\n"
+        )
         return f"Name,IBAN,Amount,BIC\n{rows}".encode()
 
     view, (warning,) = review(listed("COBADEFFXXX", 10), listed("DEUTDEFFXXX", 20))
@@ -151,7 +146,7 @@ def test_changed_bank_is_flagged_on_its_row_with_advice(review):
 
 @pytest.mark.parametrize("by_sorting", [False, True])
 def test_column_widens_when_a_longer_amount_comes_into_view(review, by_sorting):
-    rows = [(name, account, "1.00", "EUR", "") for name, account, *_rest in staff(300)]
+    rows = [(name, account, "1.00", "EUR", "") for name, account, *_rest in salary_rows(300)]
     rows[-1] = (*rows[-1][:2], "123456789012.00", "EUR", "")
     table = review(payments(rows))[0].table
     at = [item.kind for item in table.rows.columns].index("amount")
@@ -200,8 +195,10 @@ def test_every_flagged_row_must_be_ticked_even_if_the_warnings_name_only_five_ro
     review, qtbot, write
 ):
     count = MOST_NAMED + 3
-    raised = [(*row[:2], "90000.00", "EUR", "") for row in staff(count)]
-    view, warnings = review(write(staff(count + 1)), write([*raised, staff(count + 1)[-1]]))
+    raised = [(*row[:2], "90000.00", "EUR", "") for row in salary_rows(count)]
+    view, warnings = review(
+        write(salary_rows(count + 1)), write([*raised, salary_rows(count + 1)[-1]])
+    )
     table = view.table
     assert (view.flagged_count, list(view.row_warnings)) == (count, warnings)
     tick = table.visualRect(table.rows.index(0, 0)).center()
@@ -217,10 +214,10 @@ def test_every_flagged_row_must_be_ticked_even_if_the_warnings_name_only_five_ro
 
 
 def test_payee_with_several_rows_has_one_tick_and_shows_the_compared_total(review):
-    first, second, third = staff(3)
+    first, second, third = salary_rows(3)
     split = [(*first[:2], amount, "EUR", "") for amount in ("20.00", "4000.00", "5000.00")]
     raised = (*second[:2], "2000.00", "EUR", "")
-    view, _warnings = review(as_csv(staff(3)), as_csv([*split, raised, third]))
+    view, _warnings = review(as_csv(salary_rows(3)), as_csv([*split, raised, third]))
     rows, total = view.table.rows, "Unusually high (9,020.00 in 3 payments)"
     assert column(view, "Change") == [total, "Unusually high", total, total, "Same amount"]
     assert rows.number(rows.rows[0]) == 3  # the largest payment
@@ -232,8 +229,8 @@ def test_payee_with_several_rows_has_one_tick_and_shows_the_compared_total(revie
 
 
 def test_each_new_account_of_one_payee_needs_its_own_tick(review):
-    changed = [("Person 1", iban(n), f"{n}.00", "EUR", "") for n in (7, 8)]
-    view, _warnings = review(as_csv(staff(1)), as_csv(changed))
+    changed = [("Person 1", numbered_iban(n), f"{n}.00", "EUR", "") for n in (7, 8)]
+    view, _warnings = review(as_csv(salary_rows(1)), as_csv(changed))
     assert (view.flagged_count, column(view, "Change")[0][:15]) == (2, "Account changed")
 
 
@@ -245,7 +242,7 @@ def test_ticking_rows_does_not_accept_a_warning_about_the_whole_file(review):
 
 
 def test_row_with_an_unreadable_amount_has_a_warning_that_ticking_cannot_accept(review):
-    view, warnings = review(as_csv([*staff(4), ("Eve", OTHER_IBAN, "12x", "EUR", "")]))
+    view, warnings = review(as_csv([*salary_rows(4), ("Eve", OTHER_IBAN, "12x", "EUR", "")]))
     assert column(view, "Finding")[0] == "Amount unreadable"
     assert warnings
     assert (view.row_warnings, view.flagged_count) == ((), 0)
@@ -261,17 +258,17 @@ def test_warning_summary_is_not_row_specific_if_it_includes_a_general_warning():
 def test_ticked_rows_are_cleared_when_another_payload_is_shown(review, flow):
     view, _warnings = review(payments([*SUPPLIERS, SUPPLIERS[1]]))
     view.table.rows.toggle(0)
-    opened = open_next(flow, Request(payments([*SUPPLIERS, SUPPLIERS[1], *staff(1)])))
+    opened = open_next(flow, Request(payments([*SUPPLIERS, SUPPLIERS[1], *salary_rows(1)])))
     view.show_content(opened.enclosed, opened.findings)
     assert (view.flagged_count, view.ticked_count) == (1, 0)
 
 
 def test_list_can_be_sorted_searched_and_filtered(review):
-    view, _warnings = review(payments(staff(29)), payments(staff(30)))
+    view, _warnings = review(payments(salary_rows(29)), payments(salary_rows(30)))
     amount = [item.kind for item in view.table.rows.columns].index("amount")
     view.table.horizontalHeader().setSortIndicator(amount, Qt.SortOrder.DescendingOrder)
     assert column(view, "Amount")[:3] == ["1,500.00", "1,450.00", "1,400.00"]
-    view.search.setText(iban(7)[:4].lower() + " " + iban(7)[4:])
+    view.search.setText(numbered_iban(7)[:4].lower() + " " + numbered_iban(7)[4:])
     assert column(view, "Payee") == ["Person 7"]
     assert "Matching rows: 1 of 30" in visible_text(view)
     view.search.clear()
@@ -280,7 +277,7 @@ def test_list_can_be_sorted_searched_and_filtered(review):
 
 
 def test_csv_total_row_is_left_out_of_the_payment_list_but_available_in_the_details(review):
-    view, _warnings = review(as_csv(staff(3)) + b"Total,,300.00,EUR\n")
+    view, _warnings = review(as_csv(salary_rows(3)) + b"Total,,300.00,EUR\n")
     assert len(column(view, "Payee")) == 3
     view.details.click()
     assert "Table" in visible_text(view.sections)
@@ -294,8 +291,8 @@ def test_crl_is_shown_as_a_table_and_a_certificate_as_sections(review):
 
 
 def test_overview_shows_the_total_and_its_difference_from_the_previous_file(flow):
-    flow.approve(open_next(flow, Request(payments(staff(2)), "may.xml")), ACKNOWLEDGED)
-    summary = overview(open_next(flow, Request(payments(staff(3)), "june.xml")).enclosed)
+    flow.approve(open_next(flow, Request(payments(salary_rows(2)), "may.xml")), ACKNOWLEDGED)
+    summary = overview(open_next(flow, Request(payments(salary_rows(3)), "june.xml")).enclosed)
     assert [str(text) for text in (summary.kicker, summary.headline, summary.detail)] == [
         "Sign payment file \u00b7 june.xml",
         "EUR 300.00",
@@ -322,7 +319,7 @@ def test_operation_without_a_payload_shows_every_argument(flow, show, operation)
     [
         payments(SUPPLIERS),
         as_json(SUPPLIERS),
-        as_csv(staff(3)) + b"Total,,300.00,EUR\n",
+        as_csv(salary_rows(3)) + b"Total,,300.00,EUR\n",
         b"a,b,c\n1,2,3\n4,5,6\n",
         a_revocation_list(7, 8),
         to_be_signed(),
@@ -344,15 +341,17 @@ def test_main_list_and_other_sections_contain_every_value(payload):
 
 
 def test_crl_rows_name_the_certificates_approved_on_this_computer(flow, show):
-    approve(flow, certificate(LEAF, subject="pay.example.com", key=STRANGER))
+    approve(
+        flow, tbs_certificate(LEAF_CONSTRAINTS, subject="pay.example.com", key=STRANGER_KEY)
+    )
     view = show(ContentView())
-    view.show_content(open_draft(flow, crl(1, [1, 6])).enclosed)
+    view.show_content(open_draft(flow, tbs_crl(1, [1, 6])).enclosed)
     assert column(view, "Subject") == ["pay.example.com", "-"]
 
 
 def test_narrow_table_shows_account_and_previous_amount_on_a_second_line(review, qtbot):
-    changed = [(*row[:2], "9000.00", *row[3:]) for row in staff(3)]
-    view, _warnings = review(payments(staff(3)), payments(changed))
+    changed = [(*row[:2], "9000.00", *row[3:]) for row in salary_rows(3)]
+    view, _warnings = review(payments(salary_rows(3)), payments(changed))
     view.resize(560, 400)
     model = view.table.rows
     qtbot.waitUntil(lambda: model.is_stacked)

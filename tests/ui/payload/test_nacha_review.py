@@ -5,8 +5,8 @@ from approver_gui.flows.approving.overview import overview
 from approver_gui.payloads.history.stated_figures import contradictions
 from approver_gui.payloads.readers import build_preview
 from tests.flows.approving.operation import Request, open_next
+from tests.payloads.payments.accounts import BOFA_ROUTING, routed_csv
 from tests.payloads.payments.ach_files import OTHER_BANK, ach_file, batch, entry
-from tests.payloads.payments.test_bank_rules import AMERICA, routed_csv
 from tests.ui.payload.test_content_view import column, flow, review
 
 __all__ = ["flow", "review"]
@@ -48,7 +48,7 @@ def test_reason_may_state_only_the_transfers():
 
 
 def test_short_routing_number_in_a_table_is_a_note_on_its_row(review, flow):
-    data = routed_csv(AMERICA, "21000021")
+    data = routed_csv(BOFA_ROUTING, "21000021")
     view, warnings = review(data)
     assert (warnings, view.table.rows.row_flags.notes.keys()) == ([], {2})
     findings = open_next(flow, Request(data, "again")).findings

@@ -17,10 +17,11 @@ from tests.builders import NOW
 from tests.flows.cluster_harness import ecdsa
 from tests.hsm.approvers import approved, approved_sheet, key_of
 from tests.journeys.coordinator.driver import CeremonyDriver
-from tests.ui.coordinator.ceremony import test_request_screen as reviews
 from tests.ui.coordinator.ceremony.test_batch_page import BatchPageDriver
 from tests.ui.coordinator.ceremony.test_loose_signatures import entry, signature_of
 from tests.ui.coordinator.ceremony.test_objections import REASON, rejected
+from tests.ui.coordinator.ceremony.test_request_screen import reply as ALIAS_reply
+from tests.ui.coordinator.ceremony.test_request_screen import send as ALIAS_send
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
 from tests.ui.findings import visible_text
 
@@ -190,10 +191,10 @@ def test_batch_names_a_late_signer_until_they_sign_again(coordinator_ui):
 
 def test_request_keeps_a_damaged_reply_until_that_file_is_read(coordinator_ui):
     window = CoordinatorEnv(coordinator_ui)
-    (stored,) = reviews.send(window)
+    (stored,) = ALIAS_send(window)
     assert status(window).next_action is NextAction.SEND
-    name, data = reviews.reply(stored, "user3")
-    window.add((name, data[:50]), reviews.reply(stored, "user2"))
+    name, data = ALIAS_reply(stored, "user3")
+    window.add((name, data[:50]), ALIAS_reply(stored, "user2"))
     assert (len(problems(window)), status(window).next_action) == (1, NextAction.ADD_REPLIES)
     window.add((name, data))
     assert (problems(window), status(window).next_action) == ([], NextAction.REQUEST_TOKEN)
@@ -242,13 +243,13 @@ def test_batch_shows_the_whole_of_a_long_reason(coordinator_ui):
 
 def test_review_takes_replies_after_its_token_expires(coordinator_ui):
     window = CoordinatorEnv(coordinator_ui)
-    (stored,) = reviews.send(window)
-    window.add(reviews.reply(stored, "user1"), reviews.reply(stored, "user2"))
+    (stored,) = ALIAS_send(window)
+    window.add(ALIAS_reply(stored, "user1"), ALIAS_reply(stored, "user2"))
     window.press(window.page.request_view.act)
     expire(window)
-    window.add(("user3.json", reviews.reply(stored, "stranger")[1]))
+    window.add(("user3.json", ALIAS_reply(stored, "stranger")[1]))
     assert "cannot be verified" in visible_text(window.page.outcome.problems)
-    window.add(reviews.reply(stored, "user3"))
+    window.add(ALIAS_reply(stored, "user3"))
     window.press(window.page.outcome.view_review)
     assert window.page.request_view.isVisible()
     assert (row(window, "user3"), problems(window)) == ("Ready", [])
@@ -256,8 +257,8 @@ def test_review_takes_replies_after_its_token_expires(coordinator_ui):
 
 def test_late_approval_of_a_reviewed_token_is_not_called_damaged(coordinator_ui):
     window = CoordinatorEnv(coordinator_ui)
-    (stored,) = reviews.send(window)
-    window.add(reviews.reply(stored, "user1"), reviews.reply(stored, "user2"))
+    (stored,) = ALIAS_send(window)
+    window.add(ALIAS_reply(stored, "user1"), ALIAS_reply(stored, "user2"))
     window.press(window.page.request_view.act)
     expire(window)
     window.add(*approval(window.page.board.deed, "user2"))
@@ -267,8 +268,8 @@ def test_late_approval_of_a_reviewed_token_is_not_called_damaged(coordinator_ui)
 
 def test_review_says_that_its_cancelled_token_stays_valid(coordinator_ui):
     window = CoordinatorEnv(coordinator_ui)
-    (stored,) = reviews.send(window)
-    window.add(reviews.reply(stored, "user1"), reviews.reply(stored, "user2"))
+    (stored,) = ALIAS_send(window)
+    window.add(ALIAS_reply(stored, "user1"), ALIAS_reply(stored, "user2"))
     window.press(window.page.request_view.act)
     window.do(lambda flow: flow.forget(flow.require_login().live()[0].id))
     window.press(window.page.outcome.view_review)
@@ -279,11 +280,11 @@ def test_review_says_that_its_cancelled_token_stays_valid(coordinator_ui):
 
 def test_acceptance_ends_only_the_warning_about_its_senders_acceptance(coordinator_ui):
     window = CoordinatorEnv(coordinator_ui)
-    (stored,) = reviews.send(window)
-    wrong = ("a.user3.signed.request.json", reviews.reply(stored, "stranger")[1])
-    window.add(wrong, ("b.user3.signed.request.json", b"{"), reviews.reply(stored, "user2"))
+    (stored,) = ALIAS_send(window)
+    wrong = ("a.user3.signed.request.json", ALIAS_reply(stored, "stranger")[1])
+    window.add(wrong, ("b.user3.signed.request.json", b"{"), ALIAS_reply(stored, "user2"))
     assert len(problems(window)) == 2
-    window.add(reviews.reply(stored, "user3"))
+    window.add(ALIAS_reply(stored, "user3"))
     (problem,) = status(window).problems
     assert problem.may_be_rejection
 

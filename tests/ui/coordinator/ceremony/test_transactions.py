@@ -38,7 +38,7 @@ from approver_gui.ui.coordinator.certificates.certificate_dialogs import CreateR
 from approver_gui.ui.coordinator.cluster.address_dialog import AddressDialog
 from approver_gui.ui.coordinator.controller import CLUSTER
 from approver_gui.ui.coordinator.window import EndSessionDialog
-from tests.coins.test_safe_exports import file, pending
+from tests.coins.safe_exports import a_pending_export, export_file
 from tests.coins.wallet import NOBODY, bitcoin_payment, ethereum_payment, safe_transaction
 from tests.flows.cluster_harness import fail_before, hsm_refusal
 from tests.flows.harness import Harness
@@ -458,7 +458,7 @@ def test_ethereum_result_is_saved_with_its_receipt(window, unsigned, label):
     [
         ("bitcoin-test", None),
         ("eip155:56", ethereum_payment(chain=56)),
-        ("eip155:56", file(pending(56))),
+        ("eip155:56", export_file(a_pending_export(56))),
     ],
     ids=["PSBT", "Ethereum", "Safe service"],
 )

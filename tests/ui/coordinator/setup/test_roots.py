@@ -7,7 +7,11 @@ from approver_gui.flows.cluster.cluster_connection import Local
 from approver_gui.flows.setup.target import ByHandChoice, SetupTarget
 from tests.cluster.aws_stand_in import CLUSTER
 from tests.cluster.certificate_builders import DAY, hsm_certificates, write_certificates
-from tests.cluster.test_roots import AFTER_EXPIRY, HSM2M_ROOT, under_aws_name
+from tests.cluster.published_certificates import (
+    AFTER_ROOT_EXPIRY,
+    HSM2M_ROOT_NAME,
+    with_fake_aws_root,
+)
 from tests.ui.coordinator.setup.stage import SetupStage
 from tests.ui.coordinator.setup.test_cluster_stops import trust_roots, type_and_enter
 from tests.ui.findings import visible_text
@@ -16,18 +20,18 @@ pytestmark = pytest.mark.long
 
 
 def import_certificates(stage: SetupStage, files) -> None:
-    stage.clock.now = AFTER_EXPIRY
+    stage.clock.now = AFTER_ROOT_EXPIRY
     tool = Local(str(stage.drive / "cloudhsm-cli"))
     stage.resume(target=SetupTarget(ByHandChoice(CLUSTER), tool), papers=stage.drive)
-    assert f"{HSM2M_ROOT}." in visible_text(stage.view)
+    assert f"{HSM2M_ROOT_NAME}." in visible_text(stage.view)
     folder = write_certificates(stage.drive / "papers", files, CLUSTER)
-    (folder / "liquid_security_certificate.crt").rename(folder / HSM2M_ROOT)
+    (folder / "liquid_security_certificate.crt").rename(folder / HSM2M_ROOT_NAME)
     stage.view.drop.dropped.emit(list(folder.iterdir()))
     stage.settle()
 
 
 def test_expired_aws_root_is_a_warning_that_can_be_accepted(stage):
-    import_certificates(stage, hsm_certificates(aws_root={"ends": AFTER_EXPIRY - 5 * DAY}))
+    import_certificates(stage, hsm_certificates(aws_root={"ends": AFTER_ROOT_EXPIRY - 5 * DAY}))
     trust_roots(stage)
     assert "AWS's root certificate expired on" in str(stage.stop.warnings[0].words)
     type_and_enter(stage, "AWS has not reissued its root")
@@ -35,6 +39,6 @@ def test_expired_aws_root_is_a_warning_that_can_be_accepted(stage):
 
 
 def test_other_key_under_the_name_of_the_aws_root_is_a_stop(stage):
-    import_certificates(stage, under_aws_name())
+    import_certificates(stage, with_fake_aws_root())
     assert "is forged or has been replaced" in visible_text(stage.view)
     assert not stage.facts.is_verified
