@@ -11,11 +11,17 @@ import pytest
 
 from approver_gui import signing, verify
 from approver_gui.tokens.statements import requester_statements
-from tests.flows.evidence.test_receipt import FILE, PAYLOAD, RECEIPT, ROOT, SAMPLES
+from tests.flows.evidence.sample_receipt import (
+    ROOT,
+    SAMPLE_FOLDER,
+    SAMPLE_PAYLOAD,
+    SAMPLE_RECEIPT,
+    SAMPLE_RECEIPT_FILE,
+)
 from tests.test_help_signing import PYTHON, code_in, sections
 
 EXAMPLE = code_in(sections("python.md")[-1])
-ROSTER = verify.load_roster(SAMPLES / "roster.json")
+ROSTER = verify.load_roster(SAMPLE_FOLDER / "roster.json")
 
 
 def python(*arguments, cwd):
@@ -81,23 +87,25 @@ def test_dir_lists_the_public_names_of_the_signing_package():
 
 
 def test_result_is_true_only_if_the_verdict_is_good():
-    fingerprint = verify.key_fingerprint(RECEIPT.public_pem)
-    payload = PAYLOAD.read_bytes()
-    assert verify.verify_receipt(FILE, ROSTER, need=2, payload=payload, hsm_key=fingerprint)
-    assert not verify.verify_receipt(FILE, ROSTER)
-    assert not verify.verify_receipt(FILE, ROSTER, need=2, payload=b"")
-    assert not verify.verify_receipt(FILE, ROSTER, need=2, hsm_key="0" * 64)
+    fingerprint = verify.key_fingerprint(SAMPLE_RECEIPT.public_pem)
+    payload = SAMPLE_PAYLOAD.read_bytes()
+    assert verify.verify_receipt(
+        SAMPLE_RECEIPT_FILE, ROSTER, need=2, payload=payload, hsm_key=fingerprint
+    )
+    assert not verify.verify_receipt(SAMPLE_RECEIPT_FILE, ROSTER)
+    assert not verify.verify_receipt(SAMPLE_RECEIPT_FILE, ROSTER, need=2, payload=b"")
+    assert not verify.verify_receipt(SAMPLE_RECEIPT_FILE, ROSTER, need=2, hsm_key="0" * 64)
 
 
 def test_unusable_arguments_raise_instead_of_disabling_a_check():
     with pytest.raises(ValueError, match="at least 1"):
-        verify.verify_receipt(FILE, ROSTER, need=0)
+        verify.verify_receipt(SAMPLE_RECEIPT_FILE, ROSTER, need=0)
     with pytest.raises(verify.ApproverError):
-        verify.verify_receipt(FILE, ROSTER, need=2, hsm_key="")
+        verify.verify_receipt(SAMPLE_RECEIPT_FILE, ROSTER, need=2, hsm_key="")
 
 
 def test_key_fingerprint_on_the_sheet_matches_the_one_used_to_verify_receipts():
-    sheet = verify.read_sheet((SAMPLES / "token.sheet.json").read_bytes())
+    sheet = verify.read_sheet((SAMPLE_FOLDER / "token.sheet.json").read_bytes())
     shown = {str(row.label): row.values for row in requester_statements(sheet)}
     digits = "".join(shown["key fingerprint"]).replace(" ", "")
-    assert digits == verify.key_fingerprint(RECEIPT.public_pem)
+    assert digits == verify.key_fingerprint(SAMPLE_RECEIPT.public_pem)

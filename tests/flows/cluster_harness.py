@@ -10,6 +10,7 @@ approvals to use or manage; ``free-key`` (P-384) needs none.
 from collections.abc import Callable
 from dataclasses import replace
 from functools import cache
+from itertools import count
 from pathlib import Path
 from typing import Any
 
@@ -302,3 +303,14 @@ def _cluster_with_people() -> ClusterData:
     _make(cluster, "seal-key", KeyKind.RSA_2048)
     _make(cluster, "free-key", KeyKind.P384, 0)
     return cluster.state
+
+
+zeroed_signature = alter_response(lambda answer: replace(answer, signature=bytes(64)))
+
+
+def fault_on_request(number, fault):
+    """Return a fault that affects only one of the requests, counted from 1."""
+    numbers = count(1)
+    return lambda hsm, request: (
+        fault(hsm, request) if next(numbers) == number else hsm.ask(request)
+    )

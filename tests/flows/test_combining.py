@@ -38,10 +38,14 @@ from approver_gui.tokens.rejection import REJECTION_TYPE
 from approver_gui.tokens.voters import Policy
 from tests.builders import NOW, a_file, a_login_token, a_service_token, a_signature, an_approval
 from tests.flows.approving.operation import a_sheet
-from tests.flows.ceremony.test_review_requests import rejection_of
-from tests.flows.evidence.test_receipt_forgeries import a_receipt as ALIAS_a_receipt
-from tests.flows.evidence.test_receipt_forgeries import key as ALIAS_key
-from tests.flows.evidence.test_receipt_rejections import a_rejection, an_earlier_token
+from tests.flows.ceremony.replies import rejection_of
+from tests.flows.evidence.receipt_builders import (
+    a_receipt,
+    a_rejection,
+    an_earlier_token,
+    private_key_of,
+)
+from tests.flows.refusals import error_texts, refusal_texts
 from tests.headless.console import Console
 from tests.headless.test_merge_without_roster import TOKEN, entry, signature
 from tests.hsm.approvers import approved_sheet, key_of
@@ -94,16 +98,6 @@ def combine(*files, original=ORIGINAL, team=None, has_policy=False, now=NOW, **q
     return combiner.combine(original, files, path, now, **{"need": 2, **quorum})
 
 
-def texts(error):
-    return str(error.title), str(error.detail), str(error.hint)
-
-
-def refusal(action, *arguments, **options):
-    with pytest.raises(ApproverError) as raised:
-        action(*arguments, **options)
-    return texts(raised.value)
-
-
 def findings(combination):
     return [(it.check_id, it.verdict, it.file, str(it.words)) for it in combination.findings]
 
@@ -146,7 +140,7 @@ def test_given_username_replaces_the_one_in_the_file_name(path, typed, name):
 def test_problem_is_reported_only_for_unusable_files():
     missing, damaged = read_input(Path("missing")), given("damaged", b"{")
     assert (missing.name, problem_of(missing)) == ("missing", missing.untrusted.detail)
-    assert str(problem_of(damaged)) == refusal(parse, b"{")[1]
+    assert str(problem_of(damaged)) == refusal_texts(parse, b"{")[1]
     assert problem_of(bare("ann")) is problem_of(given("x", a_file(a_login_token()))) is None
     with pytest.raises(FileAccessError):
         combine(original=missing)
@@ -201,12 +195,14 @@ def test_key_and_signature_with_different_names_get_a_note_until_corrected():
 def test_different_rosters_and_too_many_files_are_refused():
     first = roster("ann")
     require_one_roster([first, given("copy.json", first.data), ORIGINAL])
-    assert refusal(require_one_roster, [first, given("a/old.json", roster("ben").data)]) == (
+    assert refusal_texts(
+        require_one_roster, [first, given("a/old.json", roster("ben").data)]
+    ) == (
         "Only one roster can be used",
         "These rosters differ: team.json, old.json.",
         "Remove all but your team's current roster.",
     )
-    assert texts(too_many_files()) == (
+    assert error_texts(too_many_files()) == (
         "Too many files",
         "The list can contain at most 100 files.",
         "Add only the token, its signatures and the public keys.",
@@ -214,7 +210,7 @@ def test_different_rosters_and_too_many_files_are_refused():
 
 
 def test_login_token_is_refused():
-    assert refusal(combine, original=given("login.json", a_file(a_login_token()))) == (
+    assert refusal_texts(combine, original=given("login.json", a_file(a_login_token()))) == (
         "Only service tokens can be merged",
         "login.json is a registration or login token, which has only one signer.",
         "Specify the token that the cluster issued for an operation.",
@@ -239,7 +235,7 @@ def test_login_token_is_refused():
     ],
 )
 def test_roster_is_required_if_there_may_be_a_policy(file, why):
-    assert refusal(combine, file(), has_policy=True) == (
+    assert refusal_texts(combine, file(), has_policy=True) == (
         "A roster is required",
         f"{why} Only the roster shows which approvals your team requires.",
         "Specify --roster: your team's roster or, if it has none, a JSON list of key files."
@@ -251,7 +247,7 @@ def test_roster_is_required_if_there_may_be_a_policy(file, why):
 def test_unclear_key_files_are_refused():
     title = "Cannot match the public keys to users"
     hint = "Name the key's HSM user by writing USER=FILE."
-    assert refusal(combine, key("id_rsa", "ann")) == (
+    assert refusal_texts(combine, key("id_rsa", "ann")) == (
         title,
         "It is unclear whose key id_rsa.pub is. An HSM user name has only letters, digits and"
         " underscores.",
@@ -259,13 +255,13 @@ def test_unclear_key_files_are_refused():
     )
     files = key("ann"), key("ann_key", "ann"), key("ann (1)", "ben")
     detail = "ann.pub and ann (1).pub are different keys for ann."
-    assert refusal(combine, *files) == (title, detail, hint)
+    assert refusal_texts(combine, *files) == (title, detail, hint)
 
 
 @pytest.mark.parametrize(("has_roster", "source"), [(True, "The roster"), (False, "A token")])
 def test_quorum_value_is_required(has_roster, source):
     team = roster("ann") if has_roster else None
-    assert refusal(combine, team=team, need=None) == (
+    assert refusal_texts(combine, team=team, need=None) == (
         "The number of required approvals is unknown",
         f"{source} does not specify how many approvals are required.",
         "Specify --need M, using the cluster's quorum value.",
@@ -400,7 +396,7 @@ def test_save_adds_only_as_many_unverified_signatures_as_are_missing(keys, optio
 
 def test_save_refuses_an_incomplete_file():
     result = combine(key("ann"), bare("ann"), bare("ben"))
-    assert refusal(result.save, Path("out.json"), with_unverified=False) == (
+    assert refusal_texts(result.save, Path("out.json"), with_unverified=False) == (
         "The signatures cannot be combined",
         "Approvals are missing, or a file does not belong to this token.",
         "Nothing was written. Check the list of files.",
@@ -453,8 +449,8 @@ def test_stored_roster_is_a_recorded_policy_if_it_has_one_or_is_damaged(
 def test_earlier_tokens_rejection_applies_until_its_key_approves(
     tmp_path, payload, signer, count
 ):
-    earlier, current = an_earlier_token(payload), ALIAS_a_receipt(on_sheet=(signer,))
-    users = tuple(RosterUser(it, key=ALIAS_key(it).public) for it in ("user1", "user2"))
+    earlier, current = an_earlier_token(payload), a_receipt(on_sheet=(signer,))
+    users = tuple(RosterUser(it, key=private_key_of(it).public) for it in ("user1", "user2"))
     contents = {
         "token.json": a_file(current.token),
         "token.sheet.json": operation_file.dump(current.sheet),
@@ -610,7 +606,7 @@ def test_policy_is_ignored_only_for_own_embedded_cluster(tmp_path, met, claimed,
 
 
 def test_example_in_roster_hint_works():
-    hint = refusal(combine, bare("ann"), has_policy=True)[2]
+    hint = refusal_texts(combine, bare("ann"), has_policy=True)[2]
     team = stored("keys.json", re.search(r"\{.*\}", hint)[0].encode())
     keys = [stored(f"{name}.pub", key_of(name).public.pem()) for name in ("ann", "ben")]
 

@@ -13,7 +13,6 @@ import pytest
 from approver_gui.errors import FileAccessError
 from approver_gui.flows.files import (
     MAX_MEDIA,
-    Drive,
     companion_file,
     drive_of,
     escape_cell,
@@ -28,6 +27,7 @@ from approver_gui.flows.files import (
     write_private_file,
     writing,
 )
+from tests.flows.mounts import MOUNTINFO, USB_DRIVE
 from tests.systems import has_mode
 
 TOO_LONG = "name is too long|full path is too long"
@@ -227,25 +227,17 @@ def test_overlong_path_is_not_reported_as_missing_file():
     assert "This system allows at most " in str(error)
 
 
-MOUNTS = """\
-22 1 8:1 / / rw,relatime shared:1 - ext4 /dev/sda1 rw
-90 22 8:17 / /media/ann/APPROVE\\040ME rw,nosuid shared:50 - vfat /dev/sdb1 rw
-91 22 8:33 / /srv/data rw shared:51 - ext4 /dev/sdc1 rw
-"""
-STICK = Drive(Path("/media/ann/APPROVE ME"), "8:17")
-
-
 @pytest.mark.linux_only("Linux lists what is mounted in a file")
 def test_usb_drive_of_file_is_identified_from_mount_table(tmp_path):
     mounts = tmp_path / "mountinfo"
-    assert drive_of(STICK.place / "x", mounts) is None  # there is no mount table
-    mounts.write_text(MOUNTS)
-    assert drive_of(STICK.place / "today/token.signed.json", mounts) == STICK
+    assert drive_of(USB_DRIVE.place / "x", mounts) is None  # there is no mount table
+    mounts.write_text(MOUNTINFO)
+    assert drive_of(USB_DRIVE.place / "today/token.signed.json", mounts) == USB_DRIVE
     for other in ("/media/ann/other/x", "/srv/data/x", "/home/ann/x"):
         assert drive_of(Path(other), mounts) is None
-    assert is_mounted(STICK, mounts)
-    mounts.write_text(MOUNTS.replace("8:17", "8:49"))
-    assert not is_mounted(STICK, mounts)
+    assert is_mounted(USB_DRIVE, mounts)
+    mounts.write_text(MOUNTINFO.replace("8:17", "8:49"))
+    assert not is_mounted(USB_DRIVE, mounts)
 
 
 def test_windows_removable_drive_counts_as_mounted_until_it_is_removed_or_replaced(tmp_path):

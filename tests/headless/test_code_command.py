@@ -8,9 +8,9 @@ from approver_gui.codes.pictures import MAX_PICTURE_BYTES
 from approver_gui.codes.series import split
 from approver_gui.flows.approving.batches import save_all
 from tests.builders import a_file, a_login_token, a_service_token
+from tests.flows.approving.inbox_harness import InboxHarness, open_transaction
 from tests.flows.approving.operation import DESPITE_FINDINGS, SALARIES, write_token
-from tests.flows.approving.test_inbox import Approver, transaction
-from tests.flows.evidence.test_receipt_rejections import a_rejection
+from tests.flows.evidence.receipt_builders import a_rejection
 from tests.flows.harness import pem_of
 from tests.headless.codes import DONE, FILE, REFUSED
 from tests.keys.stand_ins import PASSPHRASE, a_key
@@ -139,8 +139,8 @@ def test_files_with_the_same_name_are_all_transferred(console, folders):
 
 
 def test_signed_tokens_of_one_transaction_are_one_reply(console, tmp_path):
-    approver = Approver(tmp_path)
-    signed = approver.approve(transaction(approver), DESPITE_FINDINGS)
+    approver = InboxHarness(tmp_path)
+    signed = approver.approve(open_transaction(approver), DESPITE_FINDINGS)
     save_all(approver.flow, [signed])
     paths = sorted(signed.opened.path.parent.glob("*.signed.json"))
     assert len(paths) > 1

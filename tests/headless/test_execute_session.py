@@ -16,6 +16,7 @@ from approver_gui.keys.roster import dump
 from approver_gui.tokens.codec import parse
 from approver_gui.tokens.operation_file import parse_operation
 from approver_gui.tokens.voters import Policy
+from tests.flows.ceremony.replies import token_rejection
 from tests.flows.cluster_harness import a_roster
 from tests.headless.codes import DONE, REFUSED, TOO_FEW
 from tests.headless.console import Console
@@ -24,7 +25,6 @@ from tests.headless.test_execute_transaction import TransactionTerminal
 from tests.headless.test_request_command import request_signature
 from tests.hsm.approvers import approved_sheet
 from tests.pki.foreign_drafts import csr_draft
-from tests.ui.coordinator.ceremony.test_objections import rejected
 
 
 @pytest.fixture
@@ -41,7 +41,7 @@ def reject(terminal, pattern="token.json", name="user1"):
 
     def put():
         (path,) = terminal.folder.glob(pattern)
-        file, data = rejected(parse(path.read_bytes()), name)
+        file, data = token_rejection(parse(path.read_bytes()), name)
         (terminal.drive / file).write_bytes(data)
 
     return put
@@ -200,7 +200,9 @@ def test_rejection_in_a_subfolder_or_next_to_the_token_is_found(terminal, place)
     def put():
         folder = terminal.drive / "user1" if place != "." else terminal.folder
         folder.mkdir(exist_ok=True)
-        _file, data = rejected(parse((terminal.folder / "token.json").read_bytes()), "user1")
+        _file, data = token_rejection(
+            parse((terminal.folder / "token.json").read_bytes()), "user1"
+        )
         (folder / "token.user1.rejected.json").write_bytes(data)
         both(terminal)()
 
@@ -245,7 +247,7 @@ def test_open_late_warning_is_repeated_until_the_report_command_closes_it(tmp_pa
         terminal.run("--request", request, "--out", terminal.out, meanwhile=replies).code
         == DONE
     )
-    (first / "late.rejected.json").write_bytes(rejected(terminal.asked(), name)[1])
+    (first / "late.rejected.json").write_bytes(token_rejection(terminal.asked(), name)[1])
 
     def next_command(number: int) -> str:
         terminal.token = tmp_path / f"token-{number}.json"

@@ -19,16 +19,17 @@ from approver_gui.hsm.types import Curve
 from approver_gui.keys.algorithms import KeyKind
 from approver_gui.tokens.operation_file import parse_operation
 from tests.coins import wallet
-from tests.flows.ceremony.test_review_requests import rejection_of
-from tests.flows.ceremony.test_transactions import on_request, zeroed
+from tests.flows.ceremony.replies import rejection_of
 from tests.flows.cluster_harness import (
     USERS,
     _make,
     fail_after,
     fail_before,
+    fault_on_request,
     hsm_refusal,
     lost_session,
     unknown_outcome,
+    zeroed_signature,
 )
 from tests.headless.codes import CLUSTER, DONE, FILE, REFUSED, TOO_FEW, UNKNOWN
 from tests.headless.console import PASSPHRASE
@@ -288,11 +289,11 @@ def test_error_is_raised_if_the_hsm_refuses_the_first_signature(terminal):
         (fail_before(hsm_refusal()), CLUSTER),
         (fail_before(lost_session()), CLUSTER),
         (fail_after(unknown_outcome()), UNKNOWN),
-        (zeroed, REFUSED),
+        (zeroed_signature, REFUSED),
     ],
 )
 def test_failure_after_the_first_signature_writes_no_file(terminal, fault, code):
-    terminal.desk.faults[Sign] = on_request(2, fault)
+    terminal.desk.faults[Sign] = fault_on_request(2, fault)
     ended = terminal.sign(meanwhile=[terminal.approve()])
     assert (ended.code, terminal.desk.asked_for(Sign), terminal.waits) == (code, 2, 2)
     assert ended.out.startswith("Only 1 of 3 signatures were received")

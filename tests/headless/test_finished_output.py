@@ -18,7 +18,7 @@ from approver_gui.hsm.requests import GenerateToken
 from approver_gui.keys.algorithms import KeyKind
 from approver_gui.tokens.operation_file import parse_operation
 from approver_gui.verify import verify_receipt
-from tests.flows.ceremony.test_recipient_files import succeeds
+from tests.flows.ceremony.recipients import openssl_succeeds
 from tests.flows.cluster_harness import DOCUMENT, a_roster
 from tests.headless.codes import DONE, FILE, REFUSED, USAGE
 from tests.headless.console import Console, run_directly
@@ -188,7 +188,9 @@ def test_finish_converts_a_signature_for_openssl_and_refuses_a_forged_one(termin
     assert (finish("der", "sig"), finish("raw", "raw")) == (DONE, DONE)
     assert (folder / "raw").read_bytes() == b64decode(out.read_bytes())
     saved(terminal, "key.pem", terminal.public(key))
-    assert succeeds("openssl dgst -sha256 -verify key.pem -signature sig firmware.der", folder)
+    assert openssl_succeeds(
+        "openssl dgst -sha256 -verify key.pem -signature sig firmware.der", folder
+    )
     parsed = receipt_file.parse(receipt_of(out).read_bytes())
     forged = receipt_file.dump(replace(parsed, signature=parsed.signature[::-1]))
     assert finish("der", "bad", receipt=saved(terminal, "forged.json", forged)) == REFUSED

@@ -24,7 +24,7 @@ from approver_gui.tokens import codec, operation_file
 from approver_gui.tokens.codec import parse
 from approver_gui.tokens.request_file import parse_request
 from approver_gui.tokens.voters import Policy
-from tests.flows.ceremony.test_review_requests import rejection_of, reply
+from tests.flows.ceremony.replies import acceptance_of, rejection_of, token_rejection
 from tests.flows.cluster_harness import ADMINS, USERS, a_roster
 from tests.headless.codes import DONE, REFUSED, TOO_FEW
 from tests.headless.console import PASSPHRASE, Console, run_directly
@@ -32,7 +32,6 @@ from tests.headless.test_execute_admin import FIRST, AdminTerminal, root_pem
 from tests.headless.test_execute_command import ExecuteHarness
 from tests.hsm.approvers import approved, key_of
 from tests.payloads.real_life import SUPPLIERS, payments
-from tests.ui.coordinator.ceremony.test_objections import rejected
 
 pytestmark = pytest.mark.long
 
@@ -99,7 +98,7 @@ def test_execute_refuses_a_request_whose_record_is_missing(tmp_path):
     assert terminal.desk.asked_for(GenerateToken) == 0
 
 
-def save_replies(path: Path, *names: str, make=reply) -> list[Path]:
+def save_replies(path: Path, *names: str, make=acceptance_of) -> list[Path]:
     request = parse_request(path.read_bytes())
     files = dict(make(request, name) for name in names)
     for name, data in files.items():
@@ -414,7 +413,7 @@ def test_execute_reports_a_late_rejection_in_the_folder_of_a_recent_operation(tm
         terminal.run(*options, meanwhile=[terminal.add_approvals("user1", "user2")]).code
         == DONE
     )
-    name, data = rejected(terminal.asked(), "user3")
+    name, data = token_rejection(terminal.asked(), "user3")
     (first / name).write_bytes(data)
     terminal.token = tmp_path / "second.json"
     ended = terminal.run("--unshare", "user3", "--key", "release-key", "--wait", 1)
@@ -428,7 +427,7 @@ def test_execute_reports_a_rejection_in_the_folder_of_an_earlier_token(tmp_path)
         terminal.token = tmp_path / name / "token.json"
         terminal.sign("--wait", 1)
     first = parse((tmp_path / "first" / "token.json").read_bytes())
-    (tmp_path / "first" / "no.txt").write_bytes(rejected(first, "user1")[1])
+    (tmp_path / "first" / "no.txt").write_bytes(token_rejection(first, "user1")[1])
     terminal.token = tmp_path / "token.json"
     ended = terminal.sign(meanwhile=[terminal.add_approvals("user2", "user3")])
     assert (ended.code, "*** REJECTED *** user1" in ended.err) == (DONE, True)

@@ -24,7 +24,7 @@ from approver_gui.tokens.rejection import Rejection, body_of, signed_bytes
 from approver_gui.tokens.rejection import dump as dump_rejection
 from approver_gui.tokens.voters import Policy
 from tests.flows.cluster_harness import a_roster
-from tests.flows.evidence.test_receipt import SAMPLES
+from tests.flows.evidence.sample_receipt import SAMPLE_FOLDER
 from tests.headless.codes import DONE, REFUSED, TOO_FEW, USAGE
 from tests.headless.console import piped
 from tests.hsm.approvers import key_of, public_pem
@@ -34,7 +34,7 @@ from tests.hsm.harness import password
 pytestmark = pytest.mark.long
 
 CLUSTER = "cluster-abc2345defg"
-TOKEN, RECEIPT = SAMPLES / "token.json", SAMPLES / "receipt.json"
+TOKEN, RECEIPT = SAMPLE_FOLDER / "token.json", SAMPLE_FOLDER / "receipt.json"
 PEOPLE = ("user2", "user3")
 
 

@@ -14,7 +14,7 @@ from approver_gui.keys.roster import RosterUser, dump, present_terms, terms_of
 from approver_gui.tokens.policy import QuorumPolicy
 from approver_gui.tokens.voters import Policy
 from tests.flows.cluster_harness import ADMINS, USERS
-from tests.flows.people.test_forged_policy import extended
+from tests.flows.people.rosters import with_policy_step
 from tests.headless.codes import DONE, REFUSED, TOO_FEW, USAGE
 from tests.headless.test_roster_command import CoordinatorEnv, output_of
 from tests.hsm.approvers import key_of
@@ -44,7 +44,9 @@ def connect(env, *names):
 
 def changed(roster, after, signers=NAMES, **fields):
     cluster = roster.steps[-1].change.cluster
-    return extended(roster, present_terms(roster), after, signers, cluster=cluster, **fields)
+    return with_policy_step(
+        roster, present_terms(roster), after, signers, cluster=cluster, **fields
+    )
 
 
 def needing(roster, count, **rules):

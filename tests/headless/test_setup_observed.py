@@ -19,7 +19,7 @@ from approver_gui.hsm.requests import DeleteKey
 from approver_gui.hsm.types import KeyClass, KeyFilter, Role
 from approver_gui.settings import AppFolders
 from approver_gui.signing.messages import Secret
-from tests.flows.setup.test_people_logins import enable_mfa
+from tests.flows.setup.change_harness import enable_mfa
 from tests.headless.setup_site import PASSWORD, now
 from tests.headless.test_setup_people import add, changes, finished, state
 

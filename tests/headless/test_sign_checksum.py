@@ -6,8 +6,13 @@ from contextlib import chdir
 import pytest
 
 from approver_gui.journal import Act
+from tests.flows.approving.checksums import (
+    ARCHIVE,
+    ARCHIVE_NAME,
+    RIGHT_CHECKSUM,
+    WRONG_CHECKSUM,
+)
 from tests.flows.approving.operation import write_payload
-from tests.flows.approving.test_checksums import ARCHIVE, NAME, RIGHT, WRONG
 from tests.headless.codes import DONE, REFUSED
 from tests.headless.test_operation_record import WHO
 from tests.keys.stand_ins import PASSPHRASE
@@ -16,7 +21,7 @@ from tests.keys.stand_ins import PASSPHRASE
 @pytest.fixture
 def sign(keyed_console, tmp_path):
     """Return a function that signs a token whose archive was not sent."""
-    path = write_payload(tmp_path / "drive", NAME, ARCHIVE)
+    path = write_payload(tmp_path / "drive", ARCHIVE_NAME, ARCHIVE)
     path.with_name("payload").unlink()
 
     def signing(*options, typed=()):
@@ -27,10 +32,12 @@ def sign(keyed_console, tmp_path):
     return signing
 
 
-@pytest.mark.parametrize("value", [RIGHT, "SHA256SUMS", f"app-{WRONG[:40]}.zip"])
+@pytest.mark.parametrize(
+    "value", [RIGHT_CHECKSUM, "SHA256SUMS", f"app-{WRONG_CHECKSUM[:40]}.zip"]
+)
 def test_hash_list_or_copy_replaces_the_reason(sign, tmp_path, value):
-    (tmp_path / "SHA256SUMS").write_text(f"{RIGHT}  {NAME}\n")
-    (tmp_path / f"app-{WRONG[:40]}.zip").write_bytes(ARCHIVE)
+    (tmp_path / "SHA256SUMS").write_text(f"{RIGHT_CHECKSUM}  {ARCHIVE_NAME}\n")
+    (tmp_path / f"app-{WRONG_CHECKSUM[:40]}.zip").write_bytes(ARCHIVE)
     assert sign().code == REFUSED
     result = sign("--checksum", value, typed=(PASSPHRASE,))
     assert result.code == DONE
@@ -38,14 +45,16 @@ def test_hash_list_or_copy_replaces_the_reason(sign, tmp_path, value):
 
 
 def test_mismatch_is_remembered_even_if_a_file_is_named_like_the_hash(sign, tmp_path):
-    (tmp_path / WRONG).write_bytes(ARCHIVE)
-    assert sign("--checksum", WRONG).code == REFUSED
+    (tmp_path / WRONG_CHECKSUM).write_bytes(ARCHIVE)
+    assert sign("--checksum", WRONG_CHECKSUM).code == REFUSED
     result = sign("--acknowledge", "seems fine")
     assert result.code == REFUSED
     assert "Does not match" in result.out
 
 
-@pytest.mark.parametrize("value", ["", RIGHT[:50], RIGHT * 2, f"{WRONG}  b.zip"])
+@pytest.mark.parametrize(
+    "value", ["", RIGHT_CHECKSUM[:50], RIGHT_CHECKSUM * 2, f"{WRONG_CHECKSUM}  b.zip"]
+)
 def test_nothing_is_signed_without_a_result(sign, keyed_console, value):
     result = sign("--checksum", value, "--acknowledge", "seems fine")
     assert result.code == REFUSED

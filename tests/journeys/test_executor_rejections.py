@@ -8,7 +8,7 @@ import pytest
 from approver_gui.flows.cluster.roster_keeper import read_roster
 from approver_gui.journal import Act
 from approver_gui.keys.roster import dump
-from tests.flows.ceremony.test_review_requests import rejection_of
+from tests.flows.ceremony.replies import rejection_of
 from tests.flows.executor.harness import LABEL, secrets_of
 from tests.headless.codes import CLUSTER, DONE
 from tests.headless.test_request_command import save_replies

@@ -18,7 +18,7 @@ from tests.ui.stage import Stage
 pytestmark = pytest.mark.long
 
 if not IS_WINDOWS:
-    from tests.ui.coordinator.ceremony.test_objections import REASON, rejected
+    from tests.flows.ceremony.replies import REJECTION_REASON, token_rejection
     from tests.ui.coordinator.shown_pages import CoordinatorEnv
     from tests.ui.coordinator.stage import CoordinatorStage
 
@@ -137,7 +137,7 @@ def test_coordinator_s_roster_and_rejection_survive_the_move(qtbot, tmp_path):
         old.context.has_backups = True
         pages = CoordinatorEnv(old)
         first = pages.begin()
-        pages.add(rejected(first.token))
+        pages.add(token_rejection(first.token))
         pages.do(lambda flow: flow.forget(first.id))
         user = user_of(old.open_window())
         user.choose_from_menu("Back up records")
@@ -157,5 +157,6 @@ def test_coordinator_s_roster_and_rejection_survive_the_move(qtbot, tmp_path):
         pages = CoordinatorEnv(new)
         pages.begin()
         assert re.fullmatch(
-            f"user1.*: Rejected. {REASON}", pages.page.view.seats.cards[0].accessibleName()
+            f"user1.*: Rejected. {REJECTION_REASON}",
+            pages.page.view.seats.cards[0].accessibleName(),
         )

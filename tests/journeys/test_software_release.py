@@ -19,7 +19,7 @@ from PySide6.QtWidgets import (
 )
 
 from approver_gui.flows.ceremony.payload import MAX_KEPT_BYTES
-from tests.flows.ceremony.test_recipient_files import succeeds
+from tests.flows.ceremony.recipients import openssl_succeeds
 from tests.journeys.setup_driver import USERS, SetupJourney, setup_journey
 from tests.keys.stand_ins import PASSPHRASE
 
@@ -142,7 +142,7 @@ def test_honest_releases_need_no_reason_or_tick_and_verify_with_openssl(
         command = sign_and_publish(setup_journey, folder)
 
         assert command.count("openssl dgst") == FILE_COUNT
-        assert succeeds(command, folder)
+        assert openssl_succeeds(command, folder)
         (folder / "SHA256SUMS").write_text(checksums.upper())
-        assert not succeeds(command, folder)
+        assert not openssl_succeeds(command, folder)
         setup_journey.clock.move(seconds=3600)

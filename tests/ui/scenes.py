@@ -35,7 +35,7 @@ from approver_gui.ui.shell.settings_dialog import SettingsDialog
 from tests.builders import a_login_token, a_registration_token, a_service_token, an_approval
 from tests.flows.approving.operation import SALARIES, write_payload, write_token
 from tests.flows.approving.receipts import a_receipt, write_request
-from tests.flows.evidence.test_receipt_rejections import a_rejection
+from tests.flows.evidence.receipt_builders import a_rejection
 from tests.hsm.approvers import key_of, public_pem
 from tests.keys.stand_ins import PASSPHRASE
 from tests.payloads.payments.accounts import numbered_iban

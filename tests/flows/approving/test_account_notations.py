@@ -8,7 +8,7 @@ import pytest
 from approver_gui.payloads.history.payment_runs import payments_of
 from approver_gui.payloads.preview import Payee
 from approver_gui.payloads.readers import build_preview
-from tests.flows.approving.test_baseline_changes import changes, load, review, urgent
+from tests.flows.approving.baselines import alerts, baseline_changes, load_baseline, open_csv
 from tests.payloads.history.payment_cases import Run, compare, history_of, pay, reported
 
 DE, GB = "DE89370400440532013000", "GB29NWBK60161331926819"
@@ -105,11 +105,11 @@ def test_invoice_is_remembered_in_another_notation(step):
     ],
 )
 def test_payee_list_applies_to_runs_in_another_notation(approver, listed, paid):
-    load(approver, table(listed, amount=False))
-    assert urgent(review(approver, table(paid))) == []
+    load_baseline(approver, table(listed, amount=False))
+    assert alerts(open_csv(approver, table(paid))) == []
     other = table((SPLIT, "083004;10123456"))
-    assert urgent(review(approver, other)) == ["Account changed: Acme"]
-    assert changes(load(approver, table(paid), "run.csv")) == []
+    assert alerts(open_csv(approver, other)) == ["Account changed: Acme"]
+    assert baseline_changes(load_baseline(approver, table(paid), "run.csv")) == []
 
 
 def test_bic_next_to_a_listed_account_is_not_a_warning():
@@ -151,10 +151,10 @@ def test_own_bank_is_not_part_of_a_payees_account(titles, cells):
 
 def test_number_without_a_bank_warns_until_its_column_is_chosen(approver):
     text = table(("Agency;Account number", "601613;31926819"), amount=False)
-    (warning,) = load(approver, text).warnings
+    (warning,) = load_baseline(approver, text).warnings
     assert str(warning).startswith("Account numbers without a bank code: 1, such as 31926819.")
-    assert load(approver, text, columns={"bank": (1,)}).warnings == ()
-    assert urgent(review(approver, table(one(GB)))) == []
+    assert load_baseline(approver, text, columns={"bank": (1,)}).warnings == ()
+    assert alerts(open_csv(approver, table(one(GB)))) == []
 
 
 @pytest.mark.parametrize(
@@ -179,13 +179,13 @@ def test_account_is_known_as_an_earlier_version_stored_it(stored, account):
 @pytest.mark.parametrize(("bic", "count"), [("NWBKGB2LXXX", 0), ("SCBLHKHH", 1)])
 def test_changed_bic_next_to_a_national_number_warns(approver, has_amount, bic, count):
     titles = f"BIC;{SPLIT}"
-    load(approver, table((titles, "NWBKGB2L;601613;31926819"), amount=has_amount))
+    load_baseline(approver, table((titles, "NWBKGB2L;601613;31926819"), amount=has_amount))
     text = table((titles, f"{bic};601613;31926819")).replace("90.00", "91.00")
-    assert len(review(approver, text).enclosed.compared.doubts) == count
+    assert len(open_csv(approver, text).enclosed.compared.doubts) == count
 
 
 def test_numbered_holder_has_only_the_account_with_that_number(approver):
-    load(approver, f"Name;IBAN 1;IBAN 2;Account holder 2\nAcme;{DE};{GB};Coface\n")
+    load_baseline(approver, f"Name;IBAN 1;IBAN 2;Account holder 2\nAcme;{DE};{GB};Coface\n")
     for account, expected in ((GB, []), (DE, ["Account changed: Coface"])):
         text = table(one(account)).replace("Acme", "Coface")
-        assert urgent(review(approver, text)) == expected
+        assert alerts(open_csv(approver, text)) == expected

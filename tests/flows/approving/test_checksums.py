@@ -15,6 +15,13 @@ from approver_gui.journal import Act
 from approver_gui.payloads.formats import Purpose
 from approver_gui.payloads.preview import MAX_DRAWN_BYTES, Coverage
 from approver_gui.tokens.sheet import SheetKey, SheetPayload
+from tests.flows.approving.checksums import (
+    ARCHIVE,
+    ARCHIVE_DIGEST,
+    ARCHIVE_NAME,
+    RIGHT_CHECKSUM,
+    WRONG_CHECKSUM,
+)
 from tests.flows.approving.operation import (
     ECDSA_ARGUMENTS,
     a_sheet,
@@ -22,9 +29,14 @@ from tests.flows.approving.operation import (
     without_sheet,
     write_token,
 )
-from tests.flows.approving.test_claimed_payloads import open_request
-from tests.flows.approving.test_profiles import set_profile
-from tests.flows.approving.test_reviews import described, marks, new_folder, warnings
+from tests.flows.approving.profiles import set_profile
+from tests.flows.approving.reviews import (
+    flagged_checks,
+    marks_of,
+    new_drive_folder,
+    open_without_payload,
+    sheet_for,
+)
 from tests.flows.harness import USER1
 from tests.keys.stand_ins import secret
 from tests.payloads.real_life import ATTRIBUTES
@@ -33,24 +45,19 @@ MATCH = ChecksumOutcome.MATCH
 MISMATCH = ChecksumOutcome.MISMATCH
 INCONCLUSIVE = ChecksumOutcome.INCONCLUSIVE
 NOT_COMPARED = ChecksumOutcome.NOT_COMPARED
-NAME = "app-1.0.zip"
-ARCHIVE = b"PK\3\4" + bytes(range(256))
-DIGEST = hashlib.sha256(ARCHIVE).digest()
-RIGHT = DIGEST.hex()
-WRONG = hashlib.sha256(b"other").hexdigest()
 
 
-def payload_of(data, name=NAME):
+def payload_of(data, name=ARCHIVE_NAME):
     return SheetPayload(name, len(data), hashlib.sha256(data).digest())
 
 
-def receive(approver, data=ARCHIVE, name=NAME, *, is_sent=True, folder=None, **changes):
+def receive(approver, data=ARCHIVE, name=ARCHIVE_NAME, *, is_sent=True, folder=None, **changes):
     approver.clock.move(seconds=1)
     token = key_token(issued_at=approver.clock())
     changes = {"payload": payload_of(data, name), **changes}
-    sheet = described(approver, token, data, timedelta(minutes=10), changes)
+    sheet = sheet_for(approver, token, data, timedelta(minutes=10), changes)
     path = write_token(
-        folder or new_folder(approver), token, sheet, data if is_sent else None, name
+        folder or new_drive_folder(approver), token, sheet, data if is_sent else None, name
     )
     return approver.restart().open(path)
 
@@ -105,16 +112,16 @@ def comparisons(approver):
 )
 def test_usual_forms_match_only_with_the_right_hash(approver, form):
     opened = receive(approver)
-    for digits, expected in ((WRONG, MISMATCH), (RIGHT, MATCH)):
+    for digits, expected in ((WRONG_CHECKSUM, MISMATCH), (RIGHT_CHECKSUM, MATCH)):
         raw = bytes.fromhex(digits)
         spellings = {"upper": digits.upper(), "groups": raw.hex(" ", 2), "colons": raw.hex(":")}
-        text = form.format(hex=digits, name=NAME, zero="0" * 64, **spellings)
+        text = form.format(hex=digits, name=ARCHIVE_NAME, zero="0" * 64, **spellings)
         assert compare(approver, opened, text).outcome is expected
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "cp1252"])
 def test_list_is_read_in_any_usual_encoding(approver, encoding):
-    text = f"{WRONG}  b.zip\r\n{RIGHT}  b\u00fcro.zip\r\n"
+    text = f"{WRONG_CHECKSUM}  b.zip\r\n{RIGHT_CHECKSUM}  b\u00fcro.zip\r\n"
     path = own_file(approver, "SHA256SUMS", text.encode(encoding))
     result = compare(approver, receive(approver, name="b\u00fcro.zip"), path)
     assert str(result.message) == "Matches the checksum in SHA256SUMS."
@@ -124,31 +131,34 @@ def test_list_is_read_in_any_usual_encoding(approver, encoding):
     ("text", "reason"),
     [
         ("", "all 64 hex digits"),
-        (RIGHT[:-1], "all 64 hex digits"),
+        (RIGHT_CHECKSUM[:-1], "all 64 hex digits"),
         ("ab" * 16, "MD5"),
-        (f"{'ab' * 64}  {NAME}\n{WRONG}  b.zip", "SHA-512"),
-        (f"BLAKE2s-256 ({NAME}) = {WRONG}", "BLAKE2S"),
-        (f"sha3-256: {WRONG}", "SHA3-256"),
-        (f"{WRONG}  b.zip", "not listed"),
-        (f"{WRONG} b.zip", "not listed"),
-        (f"{WRONG}\u00a0 b.zip", "not listed"),
-        (f"b.zip: {WRONG}", "not listed"),
-        (f"{RIGHT}  debug.zip\n{WRONG}  b.zip", "listed for debug.zip"),
-        (f"{RIGHT}  arm/{NAME}\n{WRONG}  x86/{NAME}", "several checksums"),
+        (f"{'ab' * 64}  {ARCHIVE_NAME}\n{WRONG_CHECKSUM}  b.zip", "SHA-512"),
+        (f"BLAKE2s-256 ({ARCHIVE_NAME}) = {WRONG_CHECKSUM}", "BLAKE2S"),
+        (f"sha3-256: {WRONG_CHECKSUM}", "SHA3-256"),
+        (f"{WRONG_CHECKSUM}  b.zip", "not listed"),
+        (f"{WRONG_CHECKSUM} b.zip", "not listed"),
+        (f"{WRONG_CHECKSUM}\u00a0 b.zip", "not listed"),
+        (f"b.zip: {WRONG_CHECKSUM}", "not listed"),
+        (f"{RIGHT_CHECKSUM}  debug.zip\n{WRONG_CHECKSUM}  b.zip", "listed for debug.zip"),
+        (
+            f"{RIGHT_CHECKSUM}  arm/{ARCHIVE_NAME}\n{WRONG_CHECKSUM}  x86/{ARCHIVE_NAME}",
+            "several checksums",
+        ),
     ],
 )
 def test_inconclusive_input_is_explained_and_does_not_end_a_mismatch(approver, text, reason):
-    opened = compare(approver, receive(approver), WRONG).opened
+    opened = compare(approver, receive(approver), WRONG_CHECKSUM).opened
     result = compare(approver, opened, text)
     assert result.outcome is INCONCLUSIVE
     assert reason in str(result.message)
-    assert marks(result.opened, "S15") == ["stop"]
+    assert marks_of(result.opened, "S15") == ["stop"]
     assert comparisons(approver) == [Act.CHECKSUM_MISMATCHED]
 
 
 def test_one_line_for_another_name_matches_only_if_it_is_entered(approver):
     opened = receive(approver)
-    line = f"{RIGHT}  build.zip"
+    line = f"{RIGHT_CHECKSUM}  build.zip"
     assert (
         compare(approver, opened, own_file(approver, "a", line.encode())).outcome
         is INCONCLUSIVE
@@ -158,13 +168,13 @@ def test_one_line_for_another_name_matches_only_if_it_is_entered(approver):
 
 def test_mismatch_stops_until_a_later_match(approver):
     opened = receive(approver)
-    compare(approver, opened, RIGHT)
-    compare(approver, opened, WRONG)
+    compare(approver, opened, RIGHT_CHECKSUM)
+    compare(approver, opened, WRONG_CHECKSUM)
     with pytest.raises(RefusedError):
         approver.approve(opened, replace(USER1, acknowledgement="seems fine"))
     reopened = approver.restart().open(opened.path)
-    assert marks(reopened, "S15") == ["stop"]
-    matched = compare(approver, reopened, RIGHT).opened
+    assert marks_of(reopened, "S15") == ["stop"]
+    matched = compare(approver, reopened, RIGHT_CHECKSUM).opened
     approver.flow.approve(
         matched, USER1, secret(), keep_unlocked=False, unseen=UnseenConsent.WITHHELD
     )
@@ -179,10 +189,12 @@ def test_mismatch_stops_until_a_later_match(approver):
     [
         {"name": "app-2.0.zip"},
         {"key": SheetKey("0x220d", "renamed")},
-        {"data": DIGEST, "arguments": as_digest()},
+        {"data": ARCHIVE_DIGEST, "arguments": as_digest()},
     ],
 )
-@pytest.mark.parametrize(("text", "expected"), [(WRONG, MISMATCH), (RIGHT, NOT_COMPARED)])
+@pytest.mark.parametrize(
+    ("text", "expected"), [(WRONG_CHECKSUM, MISMATCH), (RIGHT_CHECKSUM, NOT_COMPARED)]
+)
 def test_only_a_mismatch_applies_to_a_changed_request(approver, changes, text, expected):
     compare(approver, receive(approver), text)
     assert receive(approver, **changes).checksum.outcome is expected
@@ -192,35 +204,35 @@ def test_match_replaces_only_the_findings_about_the_missing_file(approver):
     approver.approve(receive(approver, ARCHIVE + b"0", "app-0.9.zip"))
     set_profile(approver, purpose=Purpose.PAYMENTS)
     opened = receive(approver, is_sent=False)
-    assert warnings(opened) == {"S10", "S13", "X14"}
+    assert flagged_checks(opened) == {"S10", "S13", "X14"}
     assert is_content_unseen(opened)
-    matched = compare(approver, opened, RIGHT).opened
-    assert warnings(matched) == {"S10"}
+    matched = compare(approver, opened, RIGHT_CHECKSUM).opened
+    assert flagged_checks(matched) == {"S10"}
     assert not is_content_unseen(matched)
     assert "only stated" in str(matched.checksum.label)
 
 
 @pytest.mark.parametrize("is_sent", [True, False])
 def test_match_keeps_the_warning_about_a_payload_of_32_bytes(approver, is_sent):
-    opened = receive(approver, DIGEST, is_sent=is_sent)
-    result = compare(approver, opened, hashlib.sha256(DIGEST).hexdigest())
+    opened = receive(approver, ARCHIVE_DIGEST, is_sent=is_sent)
+    result = compare(approver, opened, hashlib.sha256(ARCHIVE_DIGEST).hexdigest())
     assert result.outcome is MATCH
-    assert "X14" in warnings(result.opened)
+    assert "X14" in flagged_checks(result.opened)
 
 
 def test_match_does_not_count_if_the_supplied_file_differs(approver):
     opened = receive(approver, b"swapped", payload=payload_of(ARCHIVE))
-    result = compare(approver, opened, RIGHT)
+    result = compare(approver, opened, RIGHT_CHECKSUM)
     assert result.outcome is INCONCLUSIVE
     assert is_content_unseen(result.opened)
 
 
 def test_match_in_a_review_applies_to_its_token(approver):
-    request = open_request(approver, payload=payload_of(ARCHIVE))
-    approver.approve(compare(approver, request, RIGHT).opened)
+    request = open_without_payload(approver, payload=payload_of(ARCHIVE))
+    approver.approve(compare(approver, request, RIGHT_CHECKSUM).opened)
     opened = receive(approver, is_sent=False)
     assert opened.is_confirmation
-    assert not compare(approver, opened, WRONG).opened.is_confirmation
+    assert not compare(approver, opened, WRONG_CHECKSUM).opened.is_confirmation
 
 
 @pytest.mark.parametrize("size", [0, MAX_DRAWN_BYTES])
@@ -241,14 +253,15 @@ def test_cancelled_comparison_records_nothing(approver):
 
 
 @pytest.mark.parametrize(
-    "name", [NAME, "SHA256SUMS", "author/SHA256SUMS", "../key-usage-app-0123abcd/SHA256SUMS"]
+    "name",
+    [ARCHIVE_NAME, "SHA256SUMS", "author/SHA256SUMS", "../key-usage-app-0123abcd/SHA256SUMS"],
 )
 def test_file_from_the_sender_proves_nothing(approver, name):
     opened = receive(approver)
     path = opened.path.parent / name
     if not path.exists():
         path.parent.mkdir(exist_ok=True)
-        path.write_text(f"{RIGHT}  {NAME}\n")
+        path.write_text(f"{RIGHT_CHECKSUM}  {ARCHIVE_NAME}\n")
     assert "proves nothing" in str(compare(approver, opened, path).message)
     assert comparisons(approver) == []
 
@@ -256,15 +269,20 @@ def test_file_from_the_sender_proves_nothing(approver, name):
 def test_list_next_to_the_token_can_still_show_a_mismatch(approver):
     opened = receive(approver)
     path = opened.path.with_name("SHA256SUMS")
-    path.write_text(f"{WRONG}  {NAME}\n")
+    path.write_text(f"{WRONG_CHECKSUM}  {ARCHIVE_NAME}\n")
     assert compare(approver, opened, path).outcome is MISMATCH
 
 
 @pytest.mark.parametrize("is_file", [True, False])
 def test_one_list_serves_the_whole_batch_and_is_recorded_once(approver, is_file):
-    text = f"{RIGHT}  {NAME}\n{WRONG}  swapped.zip\n"
-    files = {"new.zip": b"\0", "swapped.zip": ARCHIVE, NAME: ARCHIVE, "SUMS": text.encode()}
-    folder = new_folder(approver)
+    text = f"{RIGHT_CHECKSUM}  {ARCHIVE_NAME}\n{WRONG_CHECKSUM}  swapped.zip\n"
+    files = {
+        "new.zip": b"\0",
+        "swapped.zip": ARCHIVE,
+        ARCHIVE_NAME: ARCHIVE,
+        "SUMS": text.encode(),
+    }
+    folder = new_drive_folder(approver)
     batch = [receive(approver, data, name, folder=folder) for name, data in files.items()]
     source = own_file(approver, "SUMS", text.encode()) if is_file else text.strip()
     compare(approver, batch[0], source)
@@ -275,29 +293,38 @@ def test_one_list_serves_the_whole_batch_and_is_recorded_once(approver, is_file)
 
 
 def test_single_hash_does_not_apply_to_the_rest_of_the_batch(approver):
-    folder = new_folder(approver)
+    folder = new_drive_folder(approver)
     other = receive(approver, b"\0", "b.zip", folder=folder)
-    compare(approver, receive(approver, folder=folder), RIGHT)
+    compare(approver, receive(approver, folder=folder), RIGHT_CHECKSUM)
     assert approver.flow.refresh(other).checksum.outcome is NOT_COMPARED
 
 
 def test_changed_list_does_not_match_the_pasted_one(approver):
-    opened = receive(approver, f"{WRONG}  {NAME}\n{WRONG}  b.zip\n".encode(), "SUMS")
-    assert compare(approver, opened, f"{WRONG}  b.zip").outcome is INCONCLUSIVE
-    assert compare(approver, opened, f"{RIGHT}  {NAME}\n{WRONG}  b.zip").outcome is MISMATCH
+    opened = receive(
+        approver,
+        f"{WRONG_CHECKSUM}  {ARCHIVE_NAME}\n{WRONG_CHECKSUM}  b.zip\n".encode(),
+        "SUMS",
+    )
+    assert compare(approver, opened, f"{WRONG_CHECKSUM}  b.zip").outcome is INCONCLUSIVE
+    assert (
+        compare(
+            approver, opened, f"{RIGHT_CHECKSUM}  {ARCHIVE_NAME}\n{WRONG_CHECKSUM}  b.zip"
+        ).outcome
+        is MISMATCH
+    )
 
 
 def test_warning_about_a_large_file_names_the_checksum_as_the_way_out(approver):
     approver.approve(receive(approver, ARCHIVE + b"0", "app-0.9.zip"))
-    large = SheetPayload(NAME, MAX_DRAWN_BYTES + 1, DIGEST)
+    large = SheetPayload(ARCHIVE_NAME, MAX_DRAWN_BYTES + 1, ARCHIVE_DIGEST)
     findings = receive(approver, is_sent=False, payload=large).findings
     (warning,) = (finding for finding in findings if finding.check_id == "S13")
     assert "the author's checksum" in str(warning.words)
 
 
 def test_changed_list_does_not_match_its_copy(approver):
-    opened = receive(approver, f"{WRONG}  {NAME}\n".encode(), "SUMS")
-    copy = own_file(approver, "SUMS", f"{RIGHT}  {NAME}\n".encode())
+    opened = receive(approver, f"{WRONG_CHECKSUM}  {ARCHIVE_NAME}\n".encode(), "SUMS")
+    copy = own_file(approver, "SUMS", f"{RIGHT_CHECKSUM}  {ARCHIVE_NAME}\n".encode())
     assert compare(approver, opened, copy).outcome is MISMATCH
 
 
@@ -307,19 +334,21 @@ def test_digest_is_compared_as_itself(approver, function, is_sent):
     digest = hashlib.new(function, ARCHIVE).digest()
     other = bytes(len(digest)).hex()
     arguments = as_digest(function)
-    opened = receive(approver, digest, f"{NAME}.digest", is_sent=is_sent, arguments=arguments)
+    opened = receive(
+        approver, digest, f"{ARCHIVE_NAME}.digest", is_sent=is_sent, arguments=arguments
+    )
     assert (opened.checksum.digest == digest) == is_sent
     assert compare(approver, opened, hashlib.sha256(digest).hexdigest()).outcome is INCONCLUSIVE
     for source in (
         digest.hex(),
-        f"{other}  b.zip\n{digest.hex()}  {NAME}",
-        own_file(approver, NAME, ARCHIVE),
+        f"{other}  b.zip\n{digest.hex()}  {ARCHIVE_NAME}",
+        own_file(approver, ARCHIVE_NAME, ARCHIVE),
         own_file(approver, "digest", digest),
     ):
         assert compare(approver, opened, other).outcome is MISMATCH
         result = compare(approver, opened, source)
         assert result.outcome is MATCH
-        assert warnings(result.opened) == {"S5"}
+        assert flagged_checks(result.opened) == {"S5"}
 
 
 @pytest.mark.parametrize(
@@ -327,7 +356,7 @@ def test_digest_is_compared_as_itself(approver, function, is_sent):
     [("SHA256SUMS", "SHA256SUMS.txt"), ("SUMS", "SUMS (1)"), ("install.sh", "mine.sh")],
 )
 def test_renamed_copy_that_contains_hashes_is_still_a_copy(approver, name, copy_name):
-    original = f"# commit {'ab' * 20}\n{RIGHT}  {NAME}\n".encode()
+    original = f"# commit {'ab' * 20}\n{RIGHT_CHECKSUM}  {ARCHIVE_NAME}\n".encode()
     opened = receive(approver, original + b"changed\n", name)
     copy = own_file(approver, copy_name, original)
     assert compare(approver, opened, copy).outcome is MISMATCH
@@ -336,10 +365,10 @@ def test_renamed_copy_that_contains_hashes_is_still_a_copy(approver, name, copy_
 @pytest.mark.parametrize(
     ("name", "text"),
     [
-        (f"{NAME}.sha256", RIGHT[:60]),
-        ("app.sfv", f"{NAME} 1234ABCD"),
-        (f"{NAME}.asc", "-----BEGIN PGP SIGNATURE-----"),
-        ("SHA256SUMS", f"{RIGHT} debug.zip"),
+        (f"{ARCHIVE_NAME}.sha256", RIGHT_CHECKSUM[:60]),
+        ("app.sfv", f"{ARCHIVE_NAME} 1234ABCD"),
+        (f"{ARCHIVE_NAME}.asc", "-----BEGIN PGP SIGNATURE-----"),
+        ("SHA256SUMS", f"{RIGHT_CHECKSUM} debug.zip"),
     ],
 )
 def test_list_without_a_usable_line_gives_no_result(approver, name, text):
@@ -348,13 +377,13 @@ def test_list_without_a_usable_line_gives_no_result(approver, name, text):
 
 
 def test_files_of_one_name_in_a_batch_can_each_match_their_line(approver):
-    folder = new_folder(approver)
+    folder = new_drive_folder(approver)
     first = receive(approver, is_sent=False, folder=folder)
     for path in list(folder.iterdir()):
         path.rename(path.with_name(f"arm-{path.name}"))
     second = receive(approver, b"other", is_sent=False, folder=folder)
-    compare(approver, first, f"{RIGHT}  arm/{NAME}")
-    assert compare(approver, second, f"{WRONG}  x86/{NAME}").outcome is MATCH
+    compare(approver, first, f"{RIGHT_CHECKSUM}  arm/{ARCHIVE_NAME}")
+    assert compare(approver, second, f"{WRONG_CHECKSUM}  x86/{ARCHIVE_NAME}").outcome is MATCH
     assert approver.flow.refresh(first).checksum.outcome is MATCH
 
 
@@ -363,12 +392,12 @@ def test_checksum_of_the_document_behind_cms_attributes_is_not_a_mismatch(approv
     digest = ATTRIBUTES.partition(b"\x31\x22\x04\x20")[2][:32]
     assert "equals the message digest" in str(compare(approver, opened, digest.hex()).message)
     assert comparisons(approver) == []
-    assert compare(approver, opened, WRONG).outcome is MISMATCH
+    assert compare(approver, opened, WRONG_CHECKSUM).outcome is MISMATCH
 
 
 def test_ml_dsa_digest_is_not_compared_with_a_copy_or_its_sha512(approver):
     opened = receive(approver, bytes(64), arguments=as_digest("shake256", "ml-dsa"))
-    for source in ("ab" * 64, own_file(approver, NAME, ARCHIVE)):
+    for source in ("ab" * 64, own_file(approver, ARCHIVE_NAME, ARCHIVE)):
         assert compare(approver, opened, source).outcome is INCONCLUSIVE
     assert compare(approver, opened, "00" * 64).outcome is MATCH
 
@@ -383,16 +412,16 @@ def test_digest_is_shown_in_hex_whatever_its_first_bytes():
 
 
 def test_mismatch_also_stops_the_token_without_its_sheet(approver):
-    path = compare(approver, receive(approver), WRONG).opened.path
-    path.with_name(f"{NAME}.sheet.json").unlink()
-    assert marks(approver.restart().open(path), "S15") == ["stop"]
-    compare(approver, receive(approver), RIGHT)
-    assert marks(approver.restart().open(path), "S15") == []
+    path = compare(approver, receive(approver), WRONG_CHECKSUM).opened.path
+    path.with_name(f"{ARCHIVE_NAME}.sheet.json").unlink()
+    assert marks_of(approver.restart().open(path), "S15") == ["stop"]
+    compare(approver, receive(approver), RIGHT_CHECKSUM)
+    assert marks_of(approver.restart().open(path), "S15") == []
 
 
 def test_bare_token_cannot_be_compared(approver):
     with pytest.raises(RefusedError, match="no sheet"):
-        compare(approver, without_sheet().opened(approver), RIGHT)
+        compare(approver, without_sheet().opened(approver), RIGHT_CHECKSUM)
 
 
 def test_list_on_the_operations_drive_matches_but_ends_no_mismatch(approver):
@@ -401,8 +430,8 @@ def test_list_on_the_operations_drive_matches_but_ends_no_mismatch(approver):
     opened = receive(approver, folder=folder)
     other = receive(approver, b"other", "b.zip", folder=folder)
     path = approver.drive / "SHA256SUMS"
-    path.write_text(f"{RIGHT}  {NAME}\n{WRONG}  b.zip\n")
-    compare(approver, opened, WRONG)
+    path.write_text(f"{RIGHT_CHECKSUM}  {ARCHIVE_NAME}\n{WRONG_CHECKSUM}  b.zip\n")
+    compare(approver, opened, WRONG_CHECKSUM)
     result = compare(approver, other, path)
     assert (result.outcome, result.is_unconfirmed) == (MATCH, True)
     result = compare(approver, opened, path)
@@ -413,31 +442,41 @@ def test_list_on_the_operations_drive_matches_but_ends_no_mismatch(approver):
 
 
 def test_comparison_names_the_differing_files_and_added_lines_of_a_batch(approver):
-    folder = new_folder(approver)
-    text = f"{RIGHT}  {NAME}\n{WRONG}  b.zip\n"
+    folder = new_drive_folder(approver)
+    text = f"{RIGHT_CHECKSUM}  {ARCHIVE_NAME}\n{WRONG_CHECKSUM}  b.zip\n"
     approver.approve(receive(approver, ARCHIVE + b"b", "b.zip", folder=folder))
-    receive(approver, text.replace(WRONG, RIGHT).encode(), "CHANGED", folder=folder)
-    added = receive(approver, f"{text}{WRONG}  c.zip\n".encode(), "ADDED", folder=folder)
+    receive(
+        approver,
+        text.replace(WRONG_CHECKSUM, RIGHT_CHECKSUM).encode(),
+        "CHANGED",
+        folder=folder,
+    )
+    added = receive(
+        approver, f"{text}{WRONG_CHECKSUM}  c.zip\n".encode(), "ADDED", folder=folder
+    )
     result = compare(approver, receive(approver, folder=folder), text)
     assert "CHANGED, b.zip." in str(result.warnings[0])
     assert "lacks: c.zip." in str(result.notes[0])
     assert result.notes[0] in [it.words for it in approver.restart().open(added.path).findings]
 
 
-@pytest.mark.parametrize(("name", "expected"), [(NAME, set()), ("manual.pdf", {"S9"})])
+@pytest.mark.parametrize(("name", "expected"), [(ARCHIVE_NAME, set()), ("manual.pdf", {"S9"})])
 def test_warning_about_a_copy_lasts_as_long_as_its_match(approver, name, expected):
     opened = receive(approver, name=name, is_sent=False)
     copy = own_file(approver, name, ARCHIVE)
-    for source in (copy, copy, RIGHT):
+    for source in (copy, copy, RIGHT_CHECKSUM):
         compare(approver, opened, source)
         opened = approver.restart().open(opened.path)
-        assert (opened.checksum.outcome, warnings(opened)) == (MATCH, expected)
+        assert (opened.checksum.outcome, flagged_checks(opened)) == (MATCH, expected)
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-16"])
-@pytest.mark.parametrize("text", ["sha512: q83v", f"{NAME}\n{RIGHT}\nb.zip\nsha256:{WRONG}"])
+@pytest.mark.parametrize(
+    "text",
+    ["sha512: q83v", f"{ARCHIVE_NAME}\n{RIGHT_CHECKSUM}\nb.zip\nsha256:{WRONG_CHECKSUM}"],
+)
 def test_unreadable_list_is_not_a_copy_of_an_archive(approver, text, encoding):
-    path = own_file(approver, f"{NAME}.txt", text.encode(encoding))
+    path = own_file(approver, f"{ARCHIVE_NAME}.txt", text.encode(encoding))
     assert "Paste only" in str(compare(approver, receive(approver), path).message)
 
 
@@ -448,14 +487,14 @@ def test_confirmation_does_not_cover_a_file_that_is_written_later(approver, late
     opened = receive(approver, folder=folder)
     other = receive(approver, b"other", "b.zip", folder=folder)
     confirmed = approver.drive / "SHA256SUMS"
-    confirmed.write_text(f"{RIGHT}  {NAME}\n")
+    confirmed.write_text(f"{RIGHT_CHECKSUM}  {ARCHIVE_NAME}\n")
     path = approver.drive / "b.zip"
     path.write_bytes(b"other")
     result = compare(approver, opened, confirmed, ChecksumOrigin(is_confirmed=True))
     approver.approve(result.opened)
     if later:
         path = approver.drive / later
-        path.write_text(f"{WRONG}  b.zip\n")
+        path.write_text(f"{WRONG_CHECKSUM}  b.zip\n")
     result = compare(approver, other, path, ChecksumOrigin(needs_confirmation=True))
     assert result.outcome is (NOT_COMPARED if later else MATCH)
     assert result.is_unconfirmed is bool(later)
@@ -472,8 +511,8 @@ def test_operation_in_documents_does_not_make_it_a_shared_folder(
         monkeypatch.setenv(variable, str(approver.folder))
     folder = approver.folder / name / "key-usage-app-0123abcd"
     folder.mkdir(parents=True)
-    opened = compare(approver, receive(approver, folder=folder), WRONG).opened
-    copy = own_file(approver, f"{name}/{NAME}", ARCHIVE)
+    opened = compare(approver, receive(approver, folder=folder), WRONG_CHECKSUM).opened
+    copy = own_file(approver, f"{name}/{ARCHIVE_NAME}", ARCHIVE)
     origin = ChecksumOrigin((folder.parent,) if is_watched else (), needs_confirmation=True)
     assert compare(approver, opened, copy, origin).outcome is expected
 
@@ -481,7 +520,7 @@ def test_operation_in_documents_does_not_make_it_a_shared_folder(
 def test_stop_for_a_line_ends_only_when_the_author_confirms_every_line(approver):
     folder = approver.drive / "key-usage-app-0123abcd"
     folder.mkdir()
-    text = f"{RIGHT}  {NAME}\n{WRONG}  b.zip\n"
+    text = f"{RIGHT_CHECKSUM}  {ARCHIVE_NAME}\n{WRONG_CHECKSUM}  b.zip\n"
     signed_list = receive(approver, text.encode(), "SHA256SUMS", folder=folder)
     opened = receive(approver, folder=folder)
     message = f"The checksums:\n{text}"
@@ -494,21 +533,28 @@ def test_stop_for_a_line_ends_only_when_the_author_confirms_every_line(approver)
         return approver.restart().open(signed_list.path).checksum.outcome
 
     for _time in range(2):
-        for source in (f"{WRONG}  {NAME}", *files):
+        for source in (f"{WRONG_CHECKSUM}  {ARCHIVE_NAME}", *files):
             assert outcome_after(source) is MISMATCH
         assert outcome_after(message) is NOT_COMPARED
-    whole_file = f"{WRONG}  SHA256SUMS"
-    for source in (f"{WRONG}  {NAME}", f"{WRONG}  b.zip", whole_file, message):
+    whole_file = f"{WRONG_CHECKSUM}  SHA256SUMS"
+    for source in (
+        f"{WRONG_CHECKSUM}  {ARCHIVE_NAME}",
+        f"{WRONG_CHECKSUM}  b.zip",
+        whole_file,
+        message,
+    ):
         assert outcome_after(source) is MISMATCH
 
 
-@pytest.mark.parametrize(("digits", "expected"), [(WRONG, ["stop"]), (RIGHT, [])])
+@pytest.mark.parametrize(
+    ("digits", "expected"), [(WRONG_CHECKSUM, ["stop"]), (RIGHT_CHECKSUM, [])]
+)
 def test_stop_for_a_line_also_ends_for_the_token_without_its_sheet(approver, digits, expected):
-    opened = receive(approver, f"{RIGHT}  {NAME}\n".encode(), "SHA256SUMS")
-    compare(approver, opened, f"{WRONG}  {NAME}")
-    compare(approver, opened, f"{digits}  {NAME}\n{WRONG}  b.zip")
+    opened = receive(approver, f"{RIGHT_CHECKSUM}  {ARCHIVE_NAME}\n".encode(), "SHA256SUMS")
+    compare(approver, opened, f"{WRONG_CHECKSUM}  {ARCHIVE_NAME}")
+    compare(approver, opened, f"{digits}  {ARCHIVE_NAME}\n{WRONG_CHECKSUM}  b.zip")
     opened.path.with_name("SHA256SUMS.sheet.json").unlink()
-    assert marks(approver.restart().open(opened.path), "S15") == expected
+    assert marks_of(approver.restart().open(opened.path), "S15") == expected
 
 
 @pytest.mark.parametrize(
@@ -532,7 +578,9 @@ def test_list_with_the_original_of_a_local_copy_needs_confirmation(
     folder = home / opened_in / "key-usage-app-0123abcd"
     folder.mkdir(parents=True)
     (home / list_in / f"key-usage-app-{original_id}").mkdir(parents=True)
-    path = own_file(approver, f"{list_in}/SHA256SUMS", f"{RIGHT}  {NAME}\n".encode())
+    path = own_file(
+        approver, f"{list_in}/SHA256SUMS", f"{RIGHT_CHECKSUM}  {ARCHIVE_NAME}\n".encode()
+    )
     origin = ChecksumOrigin((home / list_in, home / "drive"), needs_confirmation=True)
 
     result = compare(approver, receive(approver, folder=folder), path, origin)

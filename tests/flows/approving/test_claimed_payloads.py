@@ -13,8 +13,15 @@ from approver_gui.payloads.preview import MAX_DRAWN_BYTES
 from approver_gui.tokens.mechanisms import AS_DATA, LARGE_AS_DIGEST, Hash, Mechanism
 from approver_gui.tokens.sheet import SheetPayload
 from tests.flows.approving.operation import ECDSA_ARGUMENTS, a_sheet, key_token, open_next
-from tests.flows.approving.test_profiles import set_profile
-from tests.flows.approving.test_reviews import accept, marks, open_token, send_request, warnings
+from tests.flows.approving.profiles import set_profile
+from tests.flows.approving.reviews import (
+    accept_request,
+    flagged_checks,
+    marks_of,
+    open_token,
+    open_without_payload,
+    send_request,
+)
 from tests.flows.approving.transactions import Transaction
 from tests.flows.harness import ACKNOWLEDGED
 from tests.keys.stand_ins import secret
@@ -30,28 +37,21 @@ def claims(size=20_480_000, sent_as=LARGE_AS_DIGEST, mechanism="ecdsa"):
     return {"payload": payload, "arguments": tuple(arguments.items())}
 
 
-def open_request(approver, **changes):
-    """Open a request that arrives without its payload."""
-    path = send_request(approver, **changes)
-    next(file for file in path.parent.iterdir() if file != path).unlink()
-    return approver.flow.open(path)
-
-
-@pytest.mark.parametrize("opening", [open_token, open_request])
+@pytest.mark.parametrize("opening", [open_token, open_without_payload])
 @pytest.mark.parametrize("sent_as", [AS_DATA, LARGE_AS_DIGEST])
 @pytest.mark.parametrize("size", [0, 32, 500, 20_480_000])
 def test_no_claim_makes_a_digest_look_like_a_file(approver, opening, sent_as, size):
     set_profile(approver, purpose=Purpose.TRANSACTIONS)
     opened = opening(approver, **claims(size, sent_as))
-    assert warnings(opened) == {"S10", "X14"}
-    assert marks(opened, "S5") == ["note"]
+    assert flagged_checks(opened) == {"S10", "X14"}
+    assert marks_of(opened, "S5") == ["note"]
 
 
 @pytest.mark.parametrize("purpose", Purpose)
 def test_bare_digest_fits_only_a_key_for_releases_or_any_purpose(approver, purpose):
     set_profile(approver, purpose=purpose)
     opened = open_token(approver, **claims(mechanism="rsa-pkcs"))
-    assert warnings(opened) == (
+    assert flagged_checks(opened) == (
         set() if purpose in (Purpose.RELEASES, Purpose.ANY) else {"S10"}
     )
 
@@ -69,28 +69,28 @@ def test_large_file_raises_no_warning_once_it_is_located(approver):
     (copy := approver.folder / "copy").write_bytes(LARGE)
     missing = open_token(approver, LARGE)
     located = approver.flow.locate_payload(missing, copy)
-    assert (warnings(missing), warnings(located)) == ({"X14"}, set())
-    assert marks(located, "S5") == ["good"]
+    assert (flagged_checks(missing), flagged_checks(located)) == ({"X14"}, set())
+    assert marks_of(located, "S5") == ["good"]
 
 
 def test_large_file_counts_as_hashed_only_while_its_review_applies(approver):
-    accept(approver, LARGE, life=timedelta(minutes=2))
+    accept_request(approver, LARGE, life=timedelta(minutes=2))
     opened = open_token(approver, LARGE)
-    assert (warnings(opened), marks(opened, "X14"), marks(opened, "S5")) == (
+    assert (flagged_checks(opened), marks_of(opened, "X14"), marks_of(opened, "S5")) == (
         set(),
         [],
         ["good"],
     )
     assert opened.is_confirmation
     approver.clock.move(minutes=3)
-    assert "X14" in warnings(approver.flow.refresh(opened))
+    assert "X14" in flagged_checks(approver.flow.refresh(opened))
 
 
 def test_review_without_the_file_does_not_verify_it(approver):
-    request = open_request(approver, **claims())
+    request = open_without_payload(approver, **claims())
     approver.flow.approve(request, ACKNOWLEDGED, secret(), keep_unlocked=False)
     opened = open_token(approver, **claims())
-    assert (marks(opened, "X14"), marks(opened, "S5")) == (["note"], ["note"])
+    assert (marks_of(opened, "X14"), marks_of(opened, "S5")) == (["note"], ["note"])
 
 
 def test_coordinators_preview_of_a_large_file_has_no_warning(tmp_path):

@@ -9,9 +9,14 @@ from itertools import groupby
 import pytest
 
 from tests.builders import NOW
+from tests.flows.approving.baselines import (
+    load_baseline,
+    open_csv,
+    payee_list_csv,
+    read_baseline,
+)
 from tests.flows.approving.operation import Request
-from tests.flows.approving.test_baseline_changes import listing, load, read, review
-from tests.flows.approving.test_profiles import KEY, approve
+from tests.flows.approving.profiles import PROFILE_KEY, approve_request
 from tests.payloads.payments.accounts import numbered_iban
 
 pytestmark = pytest.mark.long
@@ -33,15 +38,15 @@ def table(rows, form="%Y-%m-%d"):
 def warnings(approver, *payments):
     """Review payments, each with its number of days from today."""
     text = table((TODAY + timedelta(days), *rest) for days, *rest in payments)
-    return " ".join(map(str, review(approver, text).enclosed.compared.doubts))
+    return " ".join(map(str, open_csv(approver, text).enclosed.compared.doubts))
 
 
 @pytest.mark.parametrize("form", ["%Y-%m-%d", "%d/%m/%Y", "%m/%d/%Y", "%d.%m.%Y 08:%m"])
 def test_year_in_one_file_does_not_hide_a_high_amount(approver, form):
-    assert "12 runs" in str(load(approver, table(YEAR[::-1], form)).file.summary)
+    assert "12 runs" in str(load_baseline(approver, table(YEAR[::-1], form)).file.summary)
     assert warnings(approver, (1, "Acme", 1, 4300, "")) == ""
     assert "The usual amount is 4," in warnings(approver, (1, "Acme", 1, 84000, ""))
-    assert load(approver, table(YEAR[::-1], form)).is_loaded
+    assert load_baseline(approver, table(YEAR[::-1], form)).is_loaded
 
 
 def test_shuffled_daily_statement_gives_the_same_findings_as_its_months(approver):
@@ -54,41 +59,41 @@ def test_shuffled_daily_statement_gives_the_same_findings_as_its_months(approver
     honest = [(1, *row[1:]) for row in rows[:26]]
     forged = [(1, "Payeeaaaa", 1, 2000, ""), (1, "Payeebbbb", 99, 1001, ""), *honest[2:]]
     for _month, month in groupby(sorted(rows), lambda row: row[0].month):
-        load(approver, table(month))
+        load_baseline(approver, table(month))
     expected = warnings(approver, *forged)
     assert "Payeeaaaa" in expected
     assert "Payeebbbb" in expected
-    approver.flow.profiles.clear(KEY)
+    approver.flow.profiles.clear(PROFILE_KEY)
     random.Random(1).shuffle(rows)
-    load(approver, table(rows))
+    load_baseline(approver, table(rows))
     assert warnings(approver, *forged) == expected
     assert warnings(approver, *honest) == ""
 
 
 def test_overlapping_statements_count_each_run_and_reference_once(approver):
     rows = [(*row[:3], 1000, f"K77{row[0].month:02}41") for row in YEAR]
-    load(approver, table(rows[-2:]))
-    load(approver, table(rows[-2:][::-1]))
+    load_baseline(approver, table(rows[-2:]))
+    load_baseline(approver, table(rows[-2:][::-1]))
     assert warnings(approver, (1, "Acme", 1, 2000, "")) == ""  # Two totals are not steady.
     assert "already in your history" in warnings(approver, (1, *rows[-1][1:]))
 
 
 def test_latest_account_counts_if_files_interleave(approver):
-    load(approver, table([YEAR[0], (MONTHS[11], "Acme", 2, 4400, "")]))
-    load(approver, table(YEAR[4:6]))
+    load_baseline(approver, table([YEAR[0], (MONTHS[11], "Acme", 2, 4400, "")]))
+    load_baseline(approver, table(YEAR[4:6]))
     assert warnings(approver, (1, "Acme", 2, 4400, "")) == ""
     assert "has changed" in warnings(approver, (1, "Acme", 1, 4400, ""))
 
 
 def test_payee_list_overrules_only_the_runs_before_it(approver):
-    load(approver, listing(Acme=7, Bolt=8))
-    load(approver, table([YEAR[0], (TODAY + timedelta(1), "Bolt", 2, 90, "")]))
+    load_baseline(approver, payee_list_csv(Acme=7, Bolt=8))
+    load_baseline(approver, table([YEAR[0], (TODAY + timedelta(1), "Bolt", 2, 90, "")]))
     assert "has changed" in warnings(approver, (40, "Acme", 1, 4400, ""))
     assert warnings(approver, (40, "Bolt", 2, 90, "")) == ""
 
 
 def test_two_accounts_that_are_paid_in_one_month_are_both_known(approver):
-    load(
+    load_baseline(
         approver,
         table([*YEAR, *((day.replace(day=20), "Acme", 2, 4000, "") for day in MONTHS)]),
     )
@@ -97,7 +102,7 @@ def test_two_accounts_that_are_paid_in_one_month_are_both_known(approver):
 
 def test_file_with_several_dates_is_compared_with_as_many_runs(approver):
     weeks = (0, 7, 14)
-    load(
+    load_baseline(
         approver,
         table((day + timedelta(n), "Acme", 1, 1000, "") for day in MONTHS for n in weeks),
     )
@@ -109,21 +114,21 @@ def test_file_with_several_dates_is_compared_with_as_many_runs(approver):
 
 def test_approved_file_with_several_dates_is_one_run(approver):
     rows = [(TODAY + timedelta(n), "Acme", 1, 1000, "") for n in (1, 8)]
-    approve(approver, Request(table(rows).encode(), "first.csv"))
-    compared = review(
+    approve_request(approver, Request(table(rows).encode(), "first.csv"))
+    compared = open_csv(
         approver, table([(TODAY + timedelta(40), *rows[0][1:])])
     ).enclosed.compared
     assert compared.last_amounts[1].before == 2000
 
 
 def test_statement_that_was_stored_as_one_run_is_split_if_it_is_loaded_again(approver):
-    (file,) = read(approver, table(YEAR))
+    (file,) = read_baseline(approver, table(YEAR))
     traits = file.preview.traits
     undated = replace(traits, payments=tuple(replace(it, due="") for it in traits.payments))
     old = replace(file, preview=replace(file.preview, traits=undated))
-    approver.flow.profiles.learn(KEY, [old], NOW)
+    approver.flow.profiles.learn(PROFILE_KEY, [old], NOW)
     assert warnings(approver, (1, "Acme", 1, 84000, "")) == ""
-    assert not load(approver, table(YEAR)).is_loaded
+    assert not load_baseline(approver, table(YEAR)).is_loaded
     assert "usual amount" in warnings(approver, (1, "Acme", 1, 84000, ""))
 
 
@@ -131,7 +136,7 @@ def test_statement_that_was_stored_as_one_run_is_split_if_it_is_loaded_again(app
 def test_booking_dates_are_used_or_reported(approver, heading):
     def statement(*days):
         rows = "".join(f"{day};Acme;{numbered_iban(1)};-4200.00\n" for day in days)
-        return load(approver, f"{heading};Name;IBAN;Amount\n{rows}").file
+        return load_baseline(approver, f"{heading};Name;IBAN;Amount\n{rows}").file
 
     assert "3 runs" in str(statement("Pending", "2025-02-03", "2025-01-03").summary)
     assert "45691 cannot be read" in " ".join(map(str, statement("45691", "45660").notes))

@@ -20,16 +20,14 @@ from approver_gui.payloads.readers import build_preview
 from approver_gui.payloads.tree import MAX_ELEMENTS
 from approver_gui.pki.drafts import children
 from approver_gui.signing.checks import Verdict
-from approver_gui.tokens.sheet import SheetCluster, SheetKey
+from approver_gui.tokens.sheet import SheetCluster
+from tests.flows.approving.drafts import ROOT_SHEET_KEY, approve_draft, open_draft
+from tests.flows.approving.history import DATA_FOLDER, install_old_history
 from tests.flows.approving.operation import (
-    DESPITE_FINDINGS,
-    Request,
     a_sheet,
     key_token,
-    open_next,
 )
-from tests.flows.approving.test_earlier_payloads import DATA, older_history_file
-from tests.flows.approving.test_reviews import send_request
+from tests.flows.approving.reviews import send_request
 from tests.pki.draft_builders import (
     CA_CONSTRAINTS,
     LEAF_CONSTRAINTS,
@@ -42,18 +40,8 @@ from tests.pki.draft_builders import (
 
 pytestmark = pytest.mark.long
 
-ROOT_KEY = SheetKey("0x220d", "release-key", ROOT_FINGERPRINT)
 LAST_CA = x509.BasicConstraints(ca=True, path_length=0)
 SERVER = x509.ExtendedKeyUsage([ExtendedKeyUsageOID.SERVER_AUTH])
-
-
-def open_draft(approver, data, **sheet):
-    return open_next(approver, Request(data, "draft.tbs", sheet={"key": ROOT_KEY, **sheet}))
-
-
-def approve(approver, data):
-    assert approver.approve(open_draft(approver, data), DESPITE_FINDINGS)
-    approver.clock.move(seconds=1)
 
 
 def concerns(opened) -> dict[str, str]:
@@ -71,7 +59,7 @@ def hosts(*names):
 
 def test_root_certificate_for_another_key_is_a_stop_in_both_tokens_and_requests(approver):
     data = tbs_certificate(CA_CONSTRAINTS, key=STRANGER_KEY)
-    request = approver.flow.open(send_request(approver, data, key=ROOT_KEY))
+    request = approver.flow.open(send_request(approver, data, key=ROOT_SHEET_KEY))
     for opened in (request, open_draft(approver, data)):
         assert (opened.verdict, [*concerns(opened)]) == (Verdict.STOP, ["K2 stop"])
         assert "own root" not in str(overview(opened.enclosed).detail)
@@ -100,7 +88,7 @@ def test_coordinator_preview_checks_the_drafts_key_if_the_key_fingerprint_is_kno
     fingerprint, expected
 ):
     data = tbs_certificate(CA_CONSTRAINTS)
-    sheet = a_sheet(key_token(), data, key=replace(ROOT_KEY, fingerprint=fingerprint))
+    sheet = a_sheet(key_token(), data, key=replace(ROOT_SHEET_KEY, fingerprint=fingerprint))
     payload = of_data("root.tbs", data, Mechanism.ECDSA, Hash.SHA256)
     assert [*concerns(preview_draft(OperationDraft(sheet, payload)))] == expected
 
@@ -150,26 +138,29 @@ CRLS = {
 
 @pytest.mark.parametrize(("data", "expected"), CRLS.values(), ids=CRLS)
 def test_crl_is_compared_with_the_last_approved_one(approver, data, expected):
-    approve(approver, tbs_crl(2, [10, 11]))
-    approve(approver, tbs_certificate(CA_CONSTRAINTS))
+    approve_draft(approver, tbs_crl(2, [10, 11]))
+    approve_draft(approver, tbs_certificate(CA_CONSTRAINTS))
     assert [*concerns(open_draft(approver, data))] == expected
 
 
 def test_crl_of_another_key_is_not_compared(approver):
-    approve(approver, tbs_crl(2, [10]))
-    other = {"key": replace(ROOT_KEY, fingerprint=bytes(32)), "cluster": SheetCluster("B", "b")}
+    approve_draft(approver, tbs_crl(2, [10]))
+    other = {
+        "key": replace(ROOT_SHEET_KEY, fingerprint=bytes(32)),
+        "cluster": SheetCluster("B", "b"),
+    }
     assert [*concerns(open_draft(approver, tbs_crl(1, []), **other))] == ["K4 note"]
 
 
 def test_refresh_compares_an_opened_crl_with_a_crl_approved_after_it_was_opened(approver):
     opened = open_draft(approver, tbs_crl(2, [11]))
-    approve(approver, tbs_crl(2, [10]))
+    approve_draft(approver, tbs_crl(2, [10]))
     assert [*concerns(approver.flow.refresh(opened))] == ["K4 doubt", "K5 doubt"]
 
 
 def test_crl_with_10000_entries_is_shown_and_compared_completely(approver):
     serials = range(2**150, 2**150 + 10_000)
-    approve(approver, tbs_crl(1, serials))
+    approve_draft(approver, tbs_crl(1, serials))
     opened = open_draft(approver, tbs_crl(2, [*serials[:-1], 5]))
     assert "lacks 1 of" in concerns(opened)["K4 doubt"]
     assert f"{serials[-1]:x}" in concerns(opened)["K4 doubt"]
@@ -181,7 +172,7 @@ def test_crl_with_10000_entries_is_shown_and_compared_completely(approver):
 
 @pytest.mark.parametrize("limit", ["elements", "bytes"])
 def test_crl_that_is_too_large_to_be_compared_is_a_warning(approver, limit):
-    approve(approver, tbs_crl(1, [10]))
+    approve_draft(approver, tbs_crl(1, [10]))
     *start, entries, extensions = children(tbs_crl(2, [11]))
     (entry,) = children(entries)
     count = MAX_ELEMENTS // 7 + 1 if limit == "elements" else MAX_DRAWN_BYTES // len(entry) + 1
@@ -197,7 +188,7 @@ def test_large_der_file_that_is_not_a_crl_gets_no_crl_warning(approver):
 
 
 def test_same_crl_from_another_requester_raises_no_concern(approver):
-    approve(approver, tbs_crl(2, [10, 11]))
+    approve_draft(approver, tbs_crl(2, [10, 11]))
     assert concerns(open_draft(approver, tbs_crl(2, [10, 11]), requester_role="admin")) == {}
 
 
@@ -209,7 +200,9 @@ def test_coordinator_preview_warns_of_a_reason_with_look_alike_letters():
 
 
 def test_coordinator_preview_says_when_an_unread_public_key_is_checked():
-    sheet = replace(a_sheet(key_token(), tbs_csr()), key=replace(ROOT_KEY, fingerprint=None))
+    sheet = replace(
+        a_sheet(key_token(), tbs_csr()), key=replace(ROOT_SHEET_KEY, fingerprint=None)
+    )
     payload = of_data("root.der", tbs_csr(), Mechanism.ECDSA, Hash.SHA256)
     findings = preview_draft(OperationDraft(sheet, payload)).findings
     assert [(f.mark, str(f.words)) for f in findings if f.check_id == "K2"] == [
@@ -218,7 +211,9 @@ def test_coordinator_preview_says_when_an_unread_public_key_is_checked():
 
 
 def test_revocations_are_compared_if_an_older_version_wrote_the_history(approver):
-    path = older_history_file(approver, (DATA / "released-crl-history-0.2.0.json").read_bytes())
+    path = install_old_history(
+        approver, (DATA_FOLDER / "released-crl-history-0.2.0.json").read_bytes()
+    )
     assert [*concerns(open_draft(approver, tbs_crl(2, [10])))] == ["K4 doubt", "K5 doubt"]
     stored = json.loads(path.read_text())
     del stored["crls"]  # as in the versions before 0.2.0
@@ -231,7 +226,7 @@ def test_crl_names_the_approved_certificates_that_it_newly_revokes(approver):
     def headline(data):
         return str(overview(open_draft(approver, data).enclosed).headline)
 
-    approve(
+    approve_draft(
         approver, tbs_certificate(LEAF_CONSTRAINTS, subject="pay.example.com", key=STRANGER_KEY)
     )
     assert headline(tbs_crl(1, [1])) == "Revoke pay.example.com"
@@ -240,5 +235,5 @@ def test_crl_names_the_approved_certificates_that_it_newly_revokes(approver):
     attached = open_draft(approver, tbs_crl(1, [1, 6])).enclosed
     rows = MainList(preview_with_names(attached))
     assert [rows.cells(row)[1] for row in (0, 1)] == ["pay.example.com", "-"]
-    approve(approver, tbs_crl(1, [1]))
+    approve_draft(approver, tbs_crl(1, [1]))
     assert headline(tbs_crl(2, [1, 6])) == "CRL of Root: 2 revoked, 1 new"

@@ -7,7 +7,7 @@ import pytest
 
 from approver_gui.payloads.payments.execution_dates import past_dates_note
 from approver_gui.payloads.readers import build_preview
-from tests.flows.approving.test_reviews import accept, open_token
+from tests.flows.approving.reviews import accept_request, open_token
 from tests.payloads.real_life import OTHER_IBAN, order, payer, payment
 
 
@@ -42,7 +42,7 @@ def test_other_kind_of_date_is_not_noted(heading):
 def test_date_that_passes_after_the_review_is_a_prominent_note(approver, days, count):
     due = approver.clock().astimezone().date().isoformat()
     data = order(payer(day=f"<Dt>{due}</Dt>") + payment())
-    accept(approver, data)
+    accept_request(approver, data)
     approver.clock.move(days=days)
     opened = open_token(approver, data)
     notes = [it for it in opened.findings if f"clock: {due}" in str(it.words)]

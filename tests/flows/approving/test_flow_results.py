@@ -23,9 +23,9 @@ from tests.flows.approving.operation import (
     write_token,
 )
 from tests.flows.approving.receipts import a_receipt
-from tests.flows.approving.test_reviews import accept, open_token, send_request
+from tests.flows.approving.reviews import accept_request, open_token, send_request
 from tests.flows.harness import USER1, pem_of
-from tests.flows.test_combining import refusal, texts
+from tests.flows.refusals import error_texts, refusal_texts
 from tests.keys.stand_ins import PASSPHRASE, a_key, secret
 from tests.payloads.real_life import SUPPLIERS, payments
 
@@ -39,14 +39,16 @@ def test_locked_key_and_missing_reason_are_refused(approver):
         "Key user1 was locked automatically or has not been unlocked.",
         "Type its passphrase again.",
     )
-    assert refusal(flow.sign, opened, USER1) == locked
-    assert refusal(flow.record_rejection, opened, "Wrong", "user1", must_sign=True) == locked
-    assert refusal(flow.reject, opened, " ") == (
+    assert refusal_texts(flow.sign, opened, USER1) == locked
+    assert (
+        refusal_texts(flow.record_rejection, opened, "Wrong", "user1", must_sign=True) == locked
+    )
+    assert refusal_texts(flow.reject, opened, " ") == (
         "A rejection needs a reason",
         "The reason is recorded in the journal for later reference.",
         "Enter your reason for rejecting this token.",
     )
-    assert refusal(flow.reject, opened, "No")[2].endswith("at least 3 characters long.")
+    assert refusal_texts(flow.reject, opened, "No")[2].endswith("at least 3 characters long.")
 
 
 def test_warning_that_was_not_shown_is_refused(approver):
@@ -54,12 +56,14 @@ def test_warning_that_was_not_shown_is_refused(approver):
     approver.clock.move(minutes=9)
     (age,) = (it for it in approver.flow.refresh(opened).findings if it.check_id == "T6")
     expected = "There is a new warning", str(age.words), REVIEW_AGAIN
-    assert refusal(approver.flow.require, opened, DESPITE_FINDINGS) == expected
+    assert refusal_texts(approver.flow.require, opened, DESPITE_FINDINGS) == expected
 
 
 def test_unseen_content_needs_consent_in_a_batch_too(approver):
     opened = approver.flow.open(write_token(approver.drive, payload=None))
-    assert refusal(approver.flow.require, opened, DESPITE_FINDINGS, UnseenConsent.WITHHELD) == (
+    assert refusal_texts(
+        approver.flow.require, opened, DESPITE_FINDINGS, UnseenConsent.WITHHELD
+    ) == (
         "The content was not shown",
         "The payload is missing or cannot be displayed.",
         "Compare its SHA-256 with that of the original file, then confirm that you are signing"
@@ -75,7 +79,7 @@ def test_unseen_content_needs_consent_in_a_batch_too(approver):
 
 
 def test_withdrawal_is_journalled_once_and_ends_the_confirmation(approver):
-    request = accept(approver).token
+    request = accept_request(approver).token
     opened = open_token(approver)
     (review,) = approver.flow.awaiting_token()
     for _ in range(2):
@@ -84,7 +88,7 @@ def test_withdrawal_is_journalled_once_and_ends_the_confirmation(approver):
     names = "content", "payload_digest", "payload_name", "operation"
     facts = {name: review.entry.facts[name] for name in names}
     assert dict(entry.facts) == {"digests": (request.digest.hex(),), **facts}
-    assert refusal(approver.flow.require, opened, USER1) == (
+    assert refusal_texts(approver.flow.require, opened, USER1) == (
         "The token needs a full review",
         "There is a new warning, or you accepted the request with a different key.",
         REVIEW_AGAIN,
@@ -101,7 +105,7 @@ def test_tokens_are_confirmed_together_unless_a_payment_or_the_reviewer_differs(
         [(*SUPPLIERS[1][:2], *first[2:])],
     ]
     for run in runs:
-        accept(approver, payments(run), DESPITE_FINDINGS)
+        accept_request(approver, payments(run), DESPITE_FINDINGS)
     # The findings are dropped, as if each request had been reviewed before the others existed.
     tokens = [replace(open_token(approver, payments(run)), findings=()) for run in runs]
     assert confirmable_together([*tokens, tokens[0]]) == (tokens[0], *tokens[2:])
@@ -144,7 +148,7 @@ def test_rejection_of_a_request_is_saved_even_if_that_cannot_be_journalled(appro
     out = approver.drive / f"{PASSPHRASE}.json"
     reject = approver.flow.record_rejection
     assert "passphrase" in " ".join(
-        refusal(reject, opened, "Wrong", "user1", username="u", out=out)
+        refusal_texts(reject, opened, "Wrong", "user1", username="u", out=out)
     )
     approver.journal.fails_at = tuple({*Act} - {Act.TOKEN_REJECTED})
     saved = reject(opened, " Wrong account ", "user1", username="user1")
@@ -162,20 +166,20 @@ def test_practice_opens_only_its_own_tokens_and_no_keys(approver):
     )
     opened = flow.open(approver.write_file(own), "user1")
     assert (opened.token, opened.key_name) == (own, "user1")
-    assert refusal(flow.open, approver.write_file(name="real.json")) == (
+    assert refusal_texts(flow.open, approver.write_file(name="real.json")) == (
         "This file is not part of the practice",
         "Practice opens only its own requests, tokens and receipts, because its key and journal"
         " are deleted on exit.",
         "Open the file in the real Approver GUI window, outside practice.",
     )
     (path := approver.drive / "key.pem").write_bytes(pem_of(a_key()))
-    assert refusal(flow.open, path) == (
+    assert refusal_texts(flow.open, path) == (
         "Cannot add keys in practice",
         "Practice uses a temporary key, and everything in it is deleted on exit.",
         "Manage your own keys in the real Approver GUI window, outside practice.",
     )
     manager = PracticeKeyManager(approver.store, approver.journal)
-    assert texts(manager.new_key_refusal()) == refusal(flow.open, path)
+    assert error_texts(manager.new_key_refusal()) == refusal_texts(flow.open, path)
     path.write_bytes(a_key().public.pem())
     with pytest.raises(OtherFileError):
         flow.open(path)
@@ -201,7 +205,7 @@ def test_signature_is_returned_with_every_failure_to_save_the_profile(approver):
 
 
 def test_accepting_a_corrected_request_withdraws_the_one_that_it_replaces(approver):
-    old = accept(approver).token
+    old = accept_request(approver).token
     corrected = payments([*SUPPLIERS[:-1], (*SUPPLIERS[-1][:2], "1.00", *SUPPLIERS[-1][3:])])
     opened = approver.flow.open(send_request(approver, corrected)).replacing()
     approver.approve(approver.flow.refresh(opened), DESPITE_FINDINGS)

@@ -11,8 +11,7 @@ from approver_gui.flows.approving.history_types import ClusterKey
 from approver_gui.payloads.history import key_history
 from approver_gui.payloads.history.payment_history import MAX_REFERENCES
 from tests.builders import NOW
-from tests.flows.approving.test_earlier_payloads import history_file
-from tests.flows.approving.test_record import approve_token, history_warnings
+from tests.flows.approving.history import approve_token, history_file, history_warnings
 from tests.payloads.history.payment_previews import FIRST_DAY, a_salary, payment_preview
 
 KEY = ClusterKey("cluster-abc234", "0x220d", "release-key", "")

@@ -10,100 +10,38 @@ import pytest
 
 from approver_gui.flows.approving.batches import save_all
 from approver_gui.flows.approving.code_exchange import answer_to, stored_answer
-from approver_gui.flows.approving.flow import ApproveFlow
 from approver_gui.flows.approving.inbox import close_row
-from approver_gui.flows.approving.inbox_reader import InboxReader
 from approver_gui.flows.approving.inbox_scan import InboxScanner
 from approver_gui.flows.approving.token_queue import with_batch_folders
-from approver_gui.flows.receipts.receipt import key_fingerprint
 from approver_gui.flows.receipts.receipt_file import dump
-from approver_gui.journal import Act, Journal
-from approver_gui.keys.operation_approvals import signature_over
-from approver_gui.tokens import rejection, request_file
+from approver_gui.journal import Act
 from approver_gui.tokens.operation_file import new
-from approver_gui.tokens.sheet import SheetCluster, SheetKey
+from approver_gui.tokens.sheet import SheetCluster
 from tests.builders import a_file, a_login_token, a_registration_token
 from tests.coins.wallet import bitcoin_payment
+from tests.flows.approving.inbox_harness import (
+    OPERATION_FOLDER,
+    InboxHarness,
+    open_transaction,
+    sign_with_another_key,
+)
 from tests.flows.approving.operation import (
     DESPITE_FINDINGS,
     ECDSA_ARGUMENTS,
     MARCH,
-    PAYLOAD,
     SALARIES,
     a_sheet,
     key_token,
     write_token,
 )
-from tests.flows.approving.receipts import HSM_PEM, a_receipt
+from tests.flows.approving.receipts import SHEET_KEY, a_receipt
 from tests.flows.approving.transactions import Transaction, problems
-from tests.flows.harness import Harness
-from tests.keys.stand_ins import another_key, secret
-
-NAME = "key-usage-salaries-0123abcd"
-KEY = SheetKey("0x220d", "release", key_fingerprint(HSM_PEM))
-
-
-class Approver(Harness):
-    """An approver whose inbox is read as if the program had just been started."""
-
-    def __init__(self, folder):
-        super().__init__(folder)
-        self.received, self.operation = folder / "received", self.drive / NAME
-        self.flow = ApproveFlow(self.store, self.journal, self.clock, received=self.received)
-        self.operation.mkdir()
-
-    def inbox(self, *places):
-        journal = Journal(self.journal.path, self.clock)
-        reader = InboxReader(journal, self.clock, self.store.cards, self.received)
-        return reader.refresh(places)
-
-    def notes(self, *places):
-        return [(row.state.name, row.note.name) for row in self.inbox(*places).rows]
-
-    def request(self, folder=None):
-        folder, until = folder or self.operation, self.clock() + timedelta(days=7)
-        sheet = a_sheet(key_token(), key=KEY, valid_until=until)
-        (folder / SALARIES).write_bytes(PAYLOAD)
-        path = folder / "0123abcd.request.json"
-        path.write_bytes(request_file.dump(request_file.new(sheet)))
-        return self.flow.open(path)
-
-    def token(self, number=1, **changes):
-        token = key_token(hsms=number, requester=changes.get("requester", "user9"))
-        sheet = a_sheet(token, **{"key": KEY, **changes})
-        return self.flow.open(
-            write_token(self.operation, token, sheet, name=f"0123abcd-token-{number}")
-        )
-
-    def receipt(self, opened, payload=PAYLOAD):
-        receipt = a_receipt(opened.token, opened.enclosed.file, payload)
-        (self.operation / "0123abcd.receipt.json").write_bytes(dump(receipt))
-
-    def decide(self, opened):
-        return save_all(self.flow, [self.approve(opened, DESPITE_FINDINGS)])
-
-    def reject(self, opened, reason="The account is forged"):
-        return self.flow.record_rejection(
-            opened, reason, "user1", username="user1", passphrase=secret()
-        )
-
-    def unplug(self):
-        return self.drive.rename(self.folder / "away")
-
-    def stored(self):
-        return list(self.journal.path.with_name("replies").glob("*"))
-
-
-def sign_with_another_key(path):
-    """Replace a rejection's signature with a valid one by a key that the approver lacks."""
-    body = rejection.body_of(rejection.parse_rejection(path.read_bytes()).rejection)
-    signature = signature_over(another_key(), rejection.signed_bytes(body))
-    path.write_bytes(rejection.dump(body, signature))
+from tests.keys.stand_ins import secret
 
 
 @pytest.fixture
 def approver(tmp_path):
-    return Approver(tmp_path)
+    return InboxHarness(tmp_path)
 
 
 def registration(approver):
@@ -113,36 +51,33 @@ def registration(approver):
     return approver.flow.open(path)
 
 
-def transaction(approver):
-    return approver.flow.open(
-        Transaction(bitcoin_payment(inputs=2)).write(approver.operation)[0]
-    )
-
-
 # --- Stored replies ---
 
 
 @pytest.mark.parametrize(
     ("opening", "deciding", "files", "state"),
     [
-        (Approver.request, Approver.decide, 1, "CONFIRM"),
-        (Approver.token, Approver.decide, 2, "RECEIPT"),
-        (transaction, Approver.decide, 4, "RECEIPT"),
-        (registration, Approver.decide, 2, "DONE"),
-        (Approver.request, Approver.reject, 1, "DONE"),
-        (transaction, Approver.reject, 1, "DONE"),
+        (InboxHarness.request, InboxHarness.decide, 1, "CONFIRM"),
+        (InboxHarness.token, InboxHarness.decide, 2, "RECEIPT"),
+        (open_transaction, InboxHarness.decide, 4, "RECEIPT"),
+        (registration, InboxHarness.decide, 2, "DONE"),
+        (InboxHarness.request, InboxHarness.reject, 1, "DONE"),
+        (open_transaction, InboxHarness.reject, 1, "DONE"),
     ],
 )
 def test_reply_is_stored_until_its_drive_returns_at_any_mount_point(
     approver, opening, deciding, files, state
 ):
     opened = opening(approver)
-    drive, before = approver.unplug(), set((approver.folder / "away" / NAME).iterdir())
+    drive, before = (
+        approver.unplug(),
+        set((approver.folder / "away" / OPERATION_FOLDER).iterdir()),
+    )
     deciding(approver, opened)
     assert approver.notes() == [("REPLY", "UNSENT")]
     after = approver.notes(drive)
     assert [row[0] for row in after] == [state]
-    assert len(set((drive / NAME).iterdir()) - before) == files
+    assert len(set((drive / OPERATION_FOLDER).iterdir()) - before) == files
     assert approver.notes() == after
     approver.clock.move(days=60)
     approver.flow.sweep()
@@ -150,7 +85,7 @@ def test_reply_is_stored_until_its_drive_returns_at_any_mount_point(
 
 
 def test_stored_approval_of_a_transaction_gives_its_original_qr_code(approver):
-    signed = approver.approve(transaction(approver), DESPITE_FINDINGS)
+    signed = approver.approve(open_transaction(approver), DESPITE_FINDINGS)
     replies = approver.flow.replies
     replies.note_shown(signed.opened.related.all_digests, approver.clock())
     (row,) = approver.inbox().rows
@@ -161,7 +96,7 @@ def test_stored_approval_of_a_transaction_gives_its_original_qr_code(approver):
 
 @pytest.mark.parametrize(
     ("opening", "is_withdrawn"),
-    [(Approver.request, True), (Approver.request, False), (Approver.token, False)],
+    [(InboxHarness.request, True), (InboxHarness.request, False), (InboxHarness.token, False)],
 )
 def test_qr_code_is_not_offered_after_a_change_of_mind(approver, opening, is_withdrawn):
     opened = opening(approver)
@@ -190,7 +125,9 @@ def test_stored_reply_is_not_saved_on_another_drive_at_the_same_mount_point(appr
     assert not list(approver.operation.glob("*rejected*"))
 
 
-@pytest.mark.parametrize(("deciding", "files"), [(Approver.reject, 1), (Approver.decide, 0)])
+@pytest.mark.parametrize(
+    ("deciding", "files"), [(InboxHarness.reject, 1), (InboxHarness.decide, 0)]
+)
 def test_only_a_stored_rejection_is_saved_after_its_token_was_replaced(
     approver, deciding, files
 ):
@@ -324,7 +261,7 @@ def test_last_decision_determines_whether_a_matching_receipt_is_a_warning(
 def test_receipt_from_before_a_request_does_not_end_its_acceptance(approver):
     approver.decide(approver.request())
     token = key_token()
-    sheet = a_sheet(token, key=KEY, made_at=approver.clock() - timedelta(days=30))
+    sheet = a_sheet(token, key=SHEET_KEY, made_at=approver.clock() - timedelta(days=30))
     (approver.drive / "old.receipt.json").write_bytes(dump(a_receipt(token, new(sheet))))
     assert approver.notes(approver.drive) == [("CONFIRM", "NO_TOKEN")]
     assert approver.acts()[-1] == "receipt_noted"
@@ -367,7 +304,7 @@ def test_new_token_adds_a_row_and_leaves_the_state_of_the_approved_one(approver)
         {"cluster": SheetCluster("Renamed")},
         {"requester": "user8"},
         {"arguments": tuple({**dict(ECDSA_ARGUMENTS), "hash": "sha384"}.items())},
-        {"key": replace(KEY, fingerprint=bytes(32))},
+        {"key": replace(SHEET_KEY, fingerprint=bytes(32))},
     ],
 )
 def test_rejection_applies_to_every_token_for_the_same_payload(approver, changes):
@@ -376,10 +313,10 @@ def test_rejection_applies_to_every_token_for_the_same_payload(approver, changes
 
 
 @pytest.mark.parametrize(
-    ("deciding", "check_id"), [(Approver.reject, "V4"), (Approver.decide, "V3")]
+    ("deciding", "check_id"), [(InboxHarness.reject, "V4"), (InboxHarness.decide, "V3")]
 )
 def test_decision_applies_to_a_transaction_that_was_saved_again(approver, deciding, check_id):
-    deciding(approver, transaction(approver))
+    deciding(approver, open_transaction(approver))
     again = Transaction(bitcoin_payment(inputs=2).hex().encode(), attempt=1)
     opened = approver.flow.open(again.write_request(approver.drive / "again"))
     assert problems(opened)[check_id] == "doubt"
@@ -389,7 +326,7 @@ def test_rejection_by_another_approver_is_shown_as_a_claim_even_after_its_token_
     approver, tmp_path
 ):
     (tmp_path / "other").mkdir()
-    other = Approver(tmp_path / "other")
+    other = InboxHarness(tmp_path / "other")
     first = approver.token()
     other.reject(other.flow.open(first.path), "Acme has another account")
     (theirs,) = approver.operation.glob("*.rejected.json")
@@ -410,7 +347,7 @@ def test_rejection_by_another_approver_is_shown_as_a_claim_even_after_its_token_
 
 
 def test_retry_of_a_transaction_raises_no_stop_after_its_void_files_are_removed(approver):
-    approver.decide(transaction(approver))
+    approver.decide(open_transaction(approver))
     for path in approver.operation.glob("*.json"):
         path.unlink()
     paths = Transaction(bitcoin_payment(inputs=2), attempt=1).write(approver.operation)
@@ -434,7 +371,7 @@ def test_payload_with_a_temporary_name_is_found(approver):
 
 
 def test_folder_extracted_into_itself_is_listed_and_receives_the_reply(approver):
-    (inner := approver.operation / NAME).mkdir()
+    (inner := approver.operation / OPERATION_FOLDER).mkdir()
     approver.request(inner)
     (row,) = approver.inbox(approver.drive).rows
     ((saved,), _error) = approver.decide(approver.flow.open(row.file.path))
@@ -443,7 +380,7 @@ def test_folder_extracted_into_itself_is_listed_and_receives_the_reply(approver)
 
 
 def test_zipped_operation_is_named_until_it_is_extracted(approver):
-    for name in (f"{NAME}.zip", "key-usage-rent-4567cdef (1).zip", "photos.zip"):
+    for name in (f"{OPERATION_FOLDER}.zip", "key-usage-rent-4567cdef (1).zip", "photos.zip"):
         (approver.drive / name).write_bytes(b"PK")
     (problem,) = approver.inbox(approver.drive).problems
     assert str(problem).startswith("key-usage-rent-4567cdef (1).zip is not listed")

@@ -31,8 +31,7 @@ from approver_gui.tokens import rejection, request_file
 from approver_gui.tokens.operation_file import new
 from tests.builders import NOW, a_file, a_login_token
 from tests.flows.approving.operation import PAYLOAD, a_sheet, key_token
-from tests.flows.approving.receipts import a_receipt
-from tests.flows.approving.test_inbox import KEY
+from tests.flows.approving.receipts import SHEET_KEY, a_receipt
 from tests.flows.harness import FailingJournal
 from tests.keys.stand_ins import Clock, a_key
 from tests.systems import has_mode
@@ -244,7 +243,7 @@ def test_only_a_stop_is_returned_if_the_result_of_a_receipt_cannot_be_recorded(
     tmp_path, journal
 ):
     def check(payload):
-        receipt = a_receipt(TOKEN, new(a_sheet(TOKEN, key=KEY)), payload)
+        receipt = a_receipt(TOKEN, new(a_sheet(TOKEN, key=SHEET_KEY)), payload)
         (path := tmp_path / "receipt.json").write_bytes(dump(receipt))
         return check_receipt(ReceiptOnDrive(path, DIGEST, ()), journal, [], tmp_path / "scans")
 

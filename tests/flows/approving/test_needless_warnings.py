@@ -18,18 +18,22 @@ from approver_gui.tokens import policy
 from approver_gui.tokens.sheet import SheetKey
 from approver_gui.tokens.statements import sheet_statements
 from tests.builders import ISSUED_AT, a_file, a_service_token, approval_data
+from tests.flows.approving.inbox_harness import InboxHarness
 from tests.flows.approving.operation import DESPITE_FINDINGS, a_sheet, key_token, write_token
-from tests.flows.approving.test_inbox import Approver
-from tests.flows.approving.test_record import KEY
-from tests.flows.approving.test_reviews import (
-    HONEST,
-    accept,
-    marks,
-    new_folder,
-    open_token,
-    warnings,
+from tests.flows.approving.receipts import (
+    SHEET_KEY,
+    close_pending,
+    receipt_for,
+    record_with_payloads,
 )
-from tests.flows.approving.test_stored_payloads import close_pending, receipt_for, receive
+from tests.flows.approving.reviews import (
+    VALID_PAYMENTS,
+    accept_request,
+    flagged_checks,
+    marks_of,
+    new_drive_folder,
+    open_token,
+)
 from tests.flows.harness import USER1
 from tests.keys.stand_ins import a_key, secret
 from tests.tokens.policies import STRICT, a_change, a_policy_token, people, terms
@@ -51,12 +55,12 @@ def open_sharing(approver, token=None, **changes):
     token = token or management_token()
     sheet = a_sheet(token, **changes)
     return approver.flow.open(
-        write_token(new_folder(approver), token, replace(sheet, **SHARING))
+        write_token(new_drive_folder(approver), token, replace(sheet, **SHARING))
     )
 
 
 def open_bare(approver, token):
-    (path := new_folder(approver) / "token.json").write_bytes(a_file(token))
+    (path := new_drive_folder(approver) / "token.json").write_bytes(a_file(token))
     return approver.flow.open(path)
 
 
@@ -67,9 +71,9 @@ def text(opened, check_id):
 @pytest.mark.parametrize("is_reviewed", [False, True])
 def test_sharing_is_signed_and_recorded_without_a_reason(approver, is_reviewed):
     if is_reviewed:
-        accept(approver, **SHARING)
+        accept_request(approver, **SHARING)
     opened = open_sharing(approver)
-    assert (marks(opened, "T4"), warnings(opened)) == (["note"], set())
+    assert (marks_of(opened, "T4"), flagged_checks(opened)) == (["note"], set())
     assert "export the key" in text(opened, "T4")
     assert all(it.is_featured for it in opened.findings if it.check_id == "T4")
     assert opened.is_confirmation is is_reviewed
@@ -94,16 +98,16 @@ def test_sharing_is_signed_and_recorded_without_a_reason(approver, is_reviewed):
     ],
 )
 def test_token_that_does_not_fit_a_sharing_sheet_is_reported(approver, token, changes, mark):
-    assert marks(open_sharing(approver, token, **changes), "T4") == [mark]
+    assert marks_of(open_sharing(approver, token, **changes), "T4") == [mark]
 
 
 def test_altered_token_is_not_said_to_manage_a_key(approver):
     opened = open_sharing(approver, replace(management_token(), digest=bytes(32)))
-    assert (marks(opened, "T1"), marks(opened, "T4")) == (["stop"], [])
+    assert (marks_of(opened, "T1"), marks_of(opened, "T4")) == (["stop"], [])
 
 
 def test_key_management_token_without_a_sheet_needs_a_reason(approver):
-    assert warnings(open_bare(approver, management_token())) == {"T4"}
+    assert flagged_checks(open_bare(approver, management_token())) == {"T4"}
 
 
 @pytest.mark.parametrize(
@@ -128,36 +132,36 @@ def test_window_and_commands_say_that_a_sharing_adds_an_approver(approver):
 
 def test_approval_without_a_sheet_is_compared_only_with_tokens_without_one(approver):
     approver.approve(open_bare(approver, key_token()))
-    assert marks(open_token(approver), "T13") == []
-    assert marks(open_bare(approver, key_token(hsms=2)), "T13") == ["note"]
+    assert marks_of(open_token(approver), "T13") == []
+    assert marks_of(open_bare(approver, key_token(hsms=2)), "T13") == ["note"]
 
 
 @pytest.mark.parametrize("ending", ["receipt", "closing", "expiry"])
 def test_another_payload_is_compared_until_the_request_is_finished(approver, ending):
     def check(payload=b"Release 1.1\n", **changes):
-        return marks(open_token(approver, payload, key=KEY, **changes), "V2")
+        return marks_of(open_token(approver, payload, key=SHEET_KEY, **changes), "V2")
 
-    accept(approver, key=KEY)
+    accept_request(approver, key=SHEET_KEY)
     assert check() == ["doubt"]
     for _attempt in range(2):  # The first token never gets a receipt.
-        signed = approver.approve(open_token(approver, key=KEY), DESPITE_FINDINGS)
+        signed = approver.approve(open_token(approver, key=SHEET_KEY), DESPITE_FINDINGS)
         receipt = receipt_for(approver, signed)
         approver.clock.move(minutes=12)
         assert check() == ["doubt"]
     if ending == "receipt":
-        assert receive(approver, None, receipt).is_match
+        assert record_with_payloads(approver, None, receipt).is_match
     elif ending == "closing":
         close_pending(approver)
     else:
         approver.clock.move(days=7)
     assert check() == []
-    assert check(HONEST, requester="user8") == ([] if ending == "expiry" else ["doubt"])
+    assert check(VALID_PAYMENTS, requester="user8") == ([] if ending == "expiry" else ["doubt"])
 
 
 def test_token_that_a_colleague_rejected_is_only_confirmed_alone(approver):
     payloads = [f"Release {number}\n".encode() for number in range(3)]
     for payload in payloads:
-        accept(approver, payload)
+        accept_request(approver, payload)
     first, second, third = (open_token(approver, payload) for payload in payloads)
     rejected = replace(second, findings=(*second.findings, note("V6", say("rejected"))))
     assert confirmable_together([first, rejected, third]) == (first, third)
@@ -169,7 +173,7 @@ def test_public_key_is_compared_with_the_last_fingerprint_after_a_sharing(approv
     signed = approver.approve(open_token(approver, key=old), DESPITE_FINDINGS)
     approver.clock.move(seconds=30)
     approver.approve(open_sharing(approver))
-    assert marks(open_token(approver, key=old), "S12") == ["good"]
+    assert marks_of(open_token(approver, key=old), "S12") == ["good"]
     assert "has changed since your approval at" in text(open_token(approver, key=new), "S12")
     assert f"{signed.opened.judged_at:%H:%M:%S}" in text(open_token(approver, key=new), "S12")
 
@@ -184,7 +188,7 @@ def test_p1_shows_the_words_of_a_new_changed_or_second_key(name, kept):
 
 
 def test_policy_change_has_no_countdown_and_expires_in_the_inbox(tmp_path):
-    approver = Approver(tmp_path)
+    approver = InboxHarness(tmp_path)
     (approver.drive / "policy.json").write_bytes(policy.dump(a_policy_token()))
     (row,) = approver.inbox(approver.drive).rows
     assert (row.state.name, row.deadline) == ("REVIEW", None)

@@ -11,8 +11,13 @@ from approver_gui.flows.approving.key_management import KeyManager
 from approver_gui.journal import Act
 from approver_gui.tokens import rejection
 from tests.coins.wallet import bitcoin_payment
+from tests.flows.approving.inbox_harness import (
+    InboxHarness,
+    open_transaction,
+    sign_with_another_key,
+)
 from tests.flows.approving.operation import DESPITE_FINDINGS, a_sheet, key_token, write_token
-from tests.flows.approving.test_inbox import KEY, Approver, sign_with_another_key, transaction
+from tests.flows.approving.receipts import SHEET_KEY
 from tests.flows.approving.transactions import Transaction, problems
 from tests.flows.harness import FailingJournal
 from tests.headless.console import PASSPHRASE, Console
@@ -20,7 +25,7 @@ from tests.headless.console import PASSPHRASE, Console
 
 @pytest.fixture
 def approver(tmp_path):
-    return Approver(tmp_path)
+    return InboxHarness(tmp_path)
 
 
 def lose_records(approver):
@@ -35,7 +40,7 @@ def in_new_folder(root, **changes):
     (folder := root / "key-usage-salaries-4567cdef").mkdir()
     token = key_token(hsms=2)
     return write_token(
-        folder, token, a_sheet(token, key=KEY, **changes), name="4567cdef-token-1"
+        folder, token, a_sheet(token, key=SHEET_KEY, **changes), name="4567cdef-token-1"
     )
 
 
@@ -43,7 +48,7 @@ def said(opened, check_id):
     return [(it.mark, str(it.words)) for it in opened.findings if it.check_id == check_id]
 
 
-@pytest.mark.parametrize("kind", [Approver.request, Approver.token, transaction])
+@pytest.mark.parametrize("kind", [InboxHarness.request, InboxHarness.token, open_transaction])
 def test_own_rejection_gives_the_same_warning_as_the_lost_journal_and_is_recorded_once(
     approver, kind
 ):
@@ -59,7 +64,7 @@ def test_own_rejection_gives_the_same_warning_as_the_lost_journal_and_is_recorde
     assert problems(approver.flow.open(opened.path))["T15"] == "doubt"
 
 
-@pytest.mark.parametrize("kind", [Approver.request, Approver.token])
+@pytest.mark.parametrize("kind", [InboxHarness.request, InboxHarness.token])
 def test_own_rejection_applies_to_the_same_payload_in_another_folder(approver, kind):
     approver.reject(kind(approver))
     lose_records(approver)
@@ -77,14 +82,14 @@ def test_own_rejection_of_a_removed_token_applies_to_its_successor(approver):
 
 
 def test_own_rejection_applies_to_a_transaction_that_was_saved_again(approver):
-    approver.reject(transaction(approver))
+    approver.reject(open_transaction(approver))
     lose_records(approver)
     again = Transaction(bitcoin_payment(inputs=2).hex().encode(), attempt=1)
     path = again.write_request(approver.drive / "key-usage-again-4567cdef")
     assert problems(approver.flow.open(path))["V4"] == "doubt"
 
 
-@pytest.mark.parametrize("kind", [Approver.request, Approver.token, transaction])
+@pytest.mark.parametrize("kind", [InboxHarness.request, InboxHarness.token, open_transaction])
 def test_inbox_lists_an_own_rejection_as_done_and_remembers_it(approver, kind):
     approver.reject(kind(approver))
     lose_records(approver)

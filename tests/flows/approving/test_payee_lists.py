@@ -6,17 +6,17 @@ from datetime import date
 import pytest
 
 from approver_gui.payloads.history.baseline_tables import read_baseline
-from tests.flows.approving.operation import Request
-from tests.flows.approving.test_baseline_changes import (
-    CHANGED,
-    changes,
-    listing,
-    load,
-    paying,
-    review,
-    urgent,
+from tests.flows.approving.baselines import (
+    ACME_CHANGED,
+    alerts,
+    baseline_changes,
+    load_baseline,
+    open_csv,
+    payee_list_csv,
+    payments_csv,
 )
-from tests.flows.approving.test_profiles import approve
+from tests.flows.approving.operation import Request
+from tests.flows.approving.profiles import approve_request
 from tests.payloads.payments.accounts import numbered_iban
 
 HOLDERS = "Name;IBAN;Account holder\n"
@@ -39,13 +39,15 @@ def names(text):
     ],
 )
 def test_every_name_of_a_payee_has_the_same_accounts(approver, headings):
-    loaded = load(
+    loaded = load_baseline(
         approver, f"{headings};IBAN\nAcme;Nord;{numbered_iban(1)}\nBolt;;{numbered_iban(2)}\n"
     )
-    assert [it[0] for it in changes(loaded)] == ["NEW", "NEW", "ALIAS"]
+    assert [it[0] for it in baseline_changes(loaded)] == ["NEW", "NEW", "ALIAS"]
     for name in ("Acme", "Nord"):
-        assert urgent(review(approver, paying(**{name: 1}))) == []
-        assert urgent(review(approver, paying(**{name: 9}))) == [f"Account changed: {name}"]
+        assert alerts(open_csv(approver, payments_csv(**{name: 1}))) == []
+        assert alerts(open_csv(approver, payments_csv(**{name: 9}))) == [
+            f"Account changed: {name}"
+        ]
 
 
 @pytest.mark.parametrize(
@@ -80,18 +82,18 @@ def test_second_line_of_a_name_keeps_the_aliases_of_earlier_columns():
 
 
 def test_factor_keeps_its_accounts_until_their_suppliers_change_them(approver):
-    load(approver, paying(Nord=7))
-    load(
+    load_baseline(approver, payments_csv(Nord=7))
+    load_baseline(
         approver,
         f"{HOLDERS}Acme;{numbered_iban(1)};Nord\nBolt;{numbered_iban(1)};Nord\nCole;{numbered_iban(3)};Nord\n",
     )
-    assert not load(approver, f"{HOLDERS}Dorn;{numbered_iban(4)};Nord\n").warnings
-    assert urgent(review(approver, paying(Acme=1, Bolt=1, Nord=3))) == []
-    load(approver, listing(Acme=5, Cole=6))
+    assert not load_baseline(approver, f"{HOLDERS}Dorn;{numbered_iban(4)};Nord\n").warnings
+    assert alerts(open_csv(approver, payments_csv(Acme=1, Bolt=1, Nord=3))) == []
+    load_baseline(approver, payee_list_csv(Acme=5, Cole=6))
     for account in (1, 4, 7):
-        assert urgent(review(approver, paying(Nord=account))) == []
-    assert urgent(review(approver, paying(Nord=3))) == ["Account changed: Nord"]
-    assert urgent(review(approver, paying(Bolt=4))) == ["Account changed: Bolt"]
+        assert alerts(open_csv(approver, payments_csv(Nord=account))) == []
+    assert alerts(open_csv(approver, payments_csv(Nord=3))) == ["Account changed: Nord"]
+    assert alerts(open_csv(approver, payments_csv(Bolt=4))) == ["Account changed: Bolt"]
 
 
 @pytest.mark.parametrize(
@@ -132,40 +134,43 @@ def test_other_expiry_dates_are_ignored(heading):
 
 def test_numbered_expiry_date_applies_only_to_its_account(approver):
     headings = "Name;IBAN-Nr. 1;Bankverb 1 Gueltig bis;IBAN-Nr. 2;Bankverb 2 Gueltig bis"
-    loaded = load(
+    loaded = load_baseline(
         approver, f"{headings}\nAcme;{numbered_iban(1)};;{numbered_iban(9)};31122020\n"
     )
-    assert changes(loaded)[0][2] == f"the account {numbered_iban(9)} expired on 2020-12-31"
-    assert urgent(review(approver, paying(Acme=1))) == []
-    assert urgent(review(approver, paying(Acme=9))) == CHANGED
+    assert (
+        baseline_changes(loaded)[0][2]
+        == f"the account {numbered_iban(9)} expired on 2020-12-31"
+    )
+    assert alerts(open_csv(approver, payments_csv(Acme=1))) == []
+    assert alerts(open_csv(approver, payments_csv(Acme=9))) == ACME_CHANGED
 
 
 def test_blocked_account_is_distrusted_under_any_name_until_it_is_listed_again(approver):
-    approve(approver, Request(paying(Acme=1, Old=1).encode(), "first.csv"))
-    loaded = load(approver, f"Name;IBAN;Blocked\nAcme;{numbered_iban(1)};yes\n")
+    approve_request(approver, Request(payments_csv(Acme=1, Old=1).encode(), "first.csv"))
+    loaded = load_baseline(approver, f"Name;IBAN;Blocked\nAcme;{numbered_iban(1)};yes\n")
     assert "This list replaces the accounts of: Acme." in map(str, loaded.warnings)
-    assert urgent(review(approver, paying(Acme=1))) == CHANGED
-    assert urgent(review(approver, paying(Old=1))) == ["Account changed: Old"]
-    load(approver, listing(Acme=1))
-    assert urgent(review(approver, paying(Acme=1))) == []
+    assert alerts(open_csv(approver, payments_csv(Acme=1))) == ACME_CHANGED
+    assert alerts(open_csv(approver, payments_csv(Old=1))) == ["Account changed: Old"]
+    load_baseline(approver, payee_list_csv(Acme=1))
+    assert alerts(open_csv(approver, payments_csv(Acme=1))) == []
 
 
 def test_closed_account_is_recognised_in_another_notation(approver):
-    load(approver, paying(Old=1))
+    load_baseline(approver, payments_csv(Old=1))
     bank, number = numbered_iban(1)[4:12], numbered_iban(1)[12:]
-    loaded = load(
+    loaded = load_baseline(
         approver,
         f"Name;BLZ;Kontonummer;IBAN 2;Gesperrt\nAcme;{bank};{number};{numbered_iban(2)};x",
     )
     assert "Skipped rows: 1." in str(loaded.notes[0])
-    assert urgent(review(approver, paying(Old=1))) == ["Account changed: Old"]
+    assert alerts(open_csv(approver, payments_csv(Old=1))) == ["Account changed: Old"]
 
 
 def test_account_expires_after_the_list_was_loaded(approver):
     year = date.today().year + 1  # noqa: DTZ011
-    load(approver, f"Name;IBAN;Valid until\nAcme;{numbered_iban(1)};{year}-06-30\n")
-    assert urgent(review(approver, paying(f"{year}-06-30", Acme=1))) == []
-    assert urgent(review(approver, paying(f"{year}-07-01", Acme=1))) == CHANGED
+    load_baseline(approver, f"Name;IBAN;Valid until\nAcme;{numbered_iban(1)};{year}-06-30\n")
+    assert alerts(open_csv(approver, payments_csv(f"{year}-06-30", Acme=1))) == []
+    assert alerts(open_csv(approver, payments_csv(f"{year}-07-01", Acme=1))) == ACME_CHANGED
 
 
 @pytest.mark.parametrize(

@@ -13,7 +13,6 @@ from approver_gui.flows.approving.profile_options import ProfileChange, ProfileO
 from approver_gui.flows.approving.profiles import read_baseline_files
 from approver_gui.flows.approving.setup_test_file import setup_test
 from approver_gui.payloads.formats import Purpose
-from approver_gui.payloads.preview import urgent_headlines
 from approver_gui.tokens.sheet import SheetCluster, SheetKey
 from tests.builders import (
     NOW,
@@ -25,7 +24,6 @@ from tests.builders import (
 from tests.coins.wallet import ethereum_payment
 from tests.flows.approving.operation import (
     CREATE_USER,
-    DESPITE_FINDINGS,
     FEBRUARY,
     MARCH,
     Request,
@@ -34,10 +32,15 @@ from tests.flows.approving.operation import (
     paying,
     without_sheet,
 )
+from tests.flows.approving.profiles import (
+    PROFILE_KEY,
+    approve_request,
+    set_profile,
+    urgent_texts,
+)
 from tests.flows.approving.transactions import Transaction
 from tests.payloads.real_life import SUPPLIERS, a_web_token, payments, to_be_signed
 
-KEY = ClusterKey("", "0x220d", "", "")
 CERTIFICATE = Request(to_be_signed(), "server.tbs")
 SETUP_TEST = Request(*reversed(setup_test("cluster-abc234", NOW)))
 NAME, ACCOUNT = SUPPLIERS[0][:2]
@@ -45,34 +48,22 @@ OTHER_ACCOUNT = "DE89370400440532013000"
 USDC = "0xA0b86991c6218b36c1d19D4a2e9Eb0cE3606eB48"
 
 
-def set_profile(approver, **settings):
-    return approver.flow.profiles.set(KEY, ProfileChange(**settings))
-
-
-def approve(approver, request):
-    approver.approve(open_next(approver, request), DESPITE_FINDINGS)
-
-
 def learn(approver, *contents):
     paths = [approver.folder / f"baseline-{at}" for at in range(len(contents))]
     for path, content in zip(paths, contents, strict=True):
         path.write_bytes(content)
-    return approver.flow.profiles.learn(KEY, read_baseline_files(paths), NOW)
+    return approver.flow.profiles.learn(PROFILE_KEY, read_baseline_files(paths), NOW)
 
 
 def marks(opened, check_id):
     return [it.mark for it in opened.findings if it.check_id == check_id and it.mark != "note"]
 
 
-def urgent(opened):
-    return [str(text) for it in opened.findings for text in urgent_headlines(it.words)]
-
-
 def test_file_with_another_purpose_gets_one_urgent_warning(approver):
     set_profile(approver)
-    approve(approver, FEBRUARY)
+    approve_request(approver, FEBRUARY)
     opened = open_next(approver, CERTIFICATE)
-    assert urgent(opened) == ["Wrong purpose: so far, the key was for payments"]
+    assert urgent_texts(opened) == ["Wrong purpose: so far, the key was for payments"]
     assert marks(opened, "S10").count("doubt") == 1
     assert "good" not in marks(opened, "S10")
 
@@ -101,14 +92,14 @@ def test_approvals_set_the_purpose(approver, requests, purpose, is_created_first
     if is_created_first:
         set_profile(approver)
     for request in requests:
-        approve(approver, request)
-    assert (approver.flow.profiles.find(KEY).profile is not None) is is_created_first
+        approve_request(approver, request)
+    assert (approver.flow.profiles.find(PROFILE_KEY).profile is not None) is is_created_first
     assert set_profile(approver).purpose is purpose
 
 
 def test_mixed_history_gives_any_purpose(approver):
-    approve(approver, MARCH)
-    approve(approver, CERTIFICATE)
+    approve_request(approver, MARCH)
+    approve_request(approver, CERTIFICATE)
     assert set_profile(approver).purpose is Purpose.ANY
 
 
@@ -116,8 +107,8 @@ def test_first_decision_creates_a_profile_that_later_ones_do_not_change(approver
     approver.flow.creates_profiles = True
     approver.flow.reject(open_next(approver, FEBRUARY), "Not agreed")
     assert open_next(approver).profile.purpose is None
-    approve(approver, MARCH)
-    approve(approver, CERTIFICATE)
+    approve_request(approver, MARCH)
+    approve_request(approver, CERTIFICATE)
     assert open_next(approver).profile.purpose is Purpose.PAYMENTS
 
 
@@ -233,11 +224,11 @@ def test_undecodable_token_is_a_stop_only_if_a_requester_is_set(approver, token)
 def test_first_file_is_compared_with_the_baseline_until_it_is_cleared(approver, baseline):
     opened = open_next(approver, paying((NAME, OTHER_ACCOUNT, "90.00", "EUR", "Invoice 900")))
     assert (learn(approver, baseline, baseline), learn(approver, baseline)) == (1, 0)
-    assert urgent(approver.flow.refresh(opened)) == [f"Account changed: {NAME}"]
+    assert urgent_texts(approver.flow.refresh(opened)) == [f"Account changed: {NAME}"]
     honest = paying((NAME, ACCOUNT, "90.00", "EUR", "Invoice 900"))
     assert "doubt" not in marks(open_next(approver, honest), "S10")
-    assert approver.flow.profiles.clear(KEY)
-    assert urgent(approver.flow.refresh(opened)) == []
+    assert approver.flow.profiles.clear(PROFILE_KEY)
+    assert urgent_texts(approver.flow.refresh(opened)) == []
 
 
 def test_changed_limit_applies_to_an_open_request(approver):
@@ -266,7 +257,7 @@ def test_damaged_file_is_a_warning_only_for_its_key(approver, pattern):
     assert any(
         path.name in str(it.words) and it.mark == "doubt" for it in open_next(approver).findings
     )
-    assert not approver.flow.profiles.find(replace(KEY, reference="0x1")).damaged
+    assert not approver.flow.profiles.find(replace(PROFILE_KEY, reference="0x1")).damaged
 
 
 def test_mistyped_iban_in_a_payee_list_is_a_warning(tmp_path):
@@ -285,7 +276,7 @@ def test_truncated_baseline_is_damaged(approver, kept):
     learn(approver, payments(SUPPLIERS), payments(SUPPLIERS[:1]))
     (path,) = (approver.folder / "profiles").glob("*.jsonl")
     path.write_bytes(path.read_bytes()[kept])
-    assert approver.flow.profiles.find(KEY).damaged == (path,)
+    assert approver.flow.profiles.find(PROFILE_KEY).damaged == (path,)
 
 
 @pytest.mark.parametrize("text", ["5000", "5000.00", "5,000.00"])
@@ -321,7 +312,7 @@ def test_reference_in_two_clusters_needs_the_cluster(approver):
             "cluster": SheetCluster(name, f"id-{name}"),
             "key": SheetKey("0x220d", "", fingerprint),
         }
-        approve(approver, march(**sheet))
+        approve_request(approver, march(**sheet))
     with pytest.raises(ProfileOptionError, match="several clusters"):
         profiles.resolve("0x220D")
     profiles.set(profiles.resolve("0x220d", "One"), ProfileChange(requester="user8"))
@@ -371,7 +362,7 @@ def test_stored_chain_that_is_now_built_in_opens_and_can_be_saved_again(approver
     set_profile(approver, chains=["987654=Mine,ABC"])
     (path,) = (approver.folder / "profiles").glob("*.json")
     path.write_text(path.read_text().replace("987654", "137"))
-    profiles.set(KEY, ProfileChange(chains=["137=Mine,ABC"], unset=["chain"]))
+    profiles.set(PROFILE_KEY, ProfileChange(chains=["137=Mine,ABC"], unset=["chain"]))
     transaction = Transaction(ethereum_payment(chain=137), "eip155:137", "payment.txt")
     opened = approver.flow.open(transaction.write(approver.drive)[0])
     assert [chain.name for chain in opened.profile.chains] == ["Mine"]

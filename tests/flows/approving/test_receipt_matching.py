@@ -5,14 +5,18 @@ from dataclasses import replace
 
 import pytest
 
-from approver_gui.flows.approving.receipt_matching import match_receipt, record_match
 from approver_gui.flows.approving.record import OperationRecords
-from approver_gui.flows.receipts.receipt_file import ReceiptFile, dump
+from approver_gui.flows.receipts.receipt_file import ReceiptFile
 from approver_gui.journal import summarise
-from approver_gui.tokens.operation_file import new
 from tests.builders import NOW, a_login_token, a_registration_token
 from tests.flows.approving.operation import CREATE_USER, DESPITE_FINDINGS, PAYLOAD, key_token
-from tests.flows.approving.receipts import a_receipt, write_request
+from tests.flows.approving.receipts import (
+    a_receipt,
+    approve_for_receipt,
+    record_receipt,
+    with_other_sheet,
+    write_request,
+)
 from tests.flows.harness import Harness
 
 P256_ORDER = 0xFFFFFFFF00000000FFFFFFFFFFFFFFFFBCE6FAADA7179E84F3B9CAC2FC632551
@@ -21,19 +25,6 @@ P256_ORDER = 0xFFFFFFFF00000000FFFFFFFFFFFFFFFFBCE6FAADA7179E84F3B9CAC2FC632551
 @pytest.fixture
 def approver(tmp_path):
     return Harness(tmp_path)
-
-
-def approve(approver, name="request", **options):
-    opened = approver.flow.open(write_request(approver.drive / name, **options))
-    signed = approver.approve(opened, DESPITE_FINDINGS)
-    return a_receipt(signed.token, signed.sheet)
-
-
-def receive(approver, receipt, payload=None):
-    path = approver.drive / "receipt.json"
-    path.write_bytes(dump(receipt))
-    match = match_receipt(path, approver.journal, approver.store.cards(), payload)
-    return record_match(match, approver.journal)
 
 
 def problems(match):
@@ -47,18 +38,17 @@ def pending(approver):
 
 
 def test_matching_receipt_clears_only_its_own_pending_approval(approver):
-    receipt, other = approve(approver), approve(approver, "other", hsms=2)
+    receipt, other = (
+        approve_for_receipt(approver),
+        approve_for_receipt(approver, "other", hsms=2),
+    )
     for _ in range(2):
-        match = receive(approver, receipt)
+        match = record_receipt(approver, receipt)
         assert (problems(match), bool(match.recorded_at)) == ({}, True)
     assert len(approver.journal.find("receipt_matched")) == 1
     (left,) = pending(approver)
     assert (left.digest, left.requester) == (other.token.digest.hex(), "user9")
     assert "salaries.csv" in left.operation
-
-
-def with_other_sheet(receipt):
-    return replace(receipt, sheet=new(replace(receipt.sheet.sheet, reason="Something else")))
 
 
 @pytest.mark.parametrize(
@@ -74,7 +64,7 @@ def with_other_sheet(receipt):
     ],
 )
 def test_changed_receipt_does_not_clear_the_approval(approver, change, expected):
-    match = receive(approver, change(approve(approver)))
+    match = record_receipt(approver, change(approve_for_receipt(approver)))
     is_noted = "stop" not in expected.values()
     assert (problems(match), bool(match.recorded_at)) == (expected, True)
     assert len(approver.journal.find("receipt_mismatched")) != is_noted
@@ -83,25 +73,28 @@ def test_changed_receipt_does_not_clear_the_approval(approver, change, expected)
 
 
 def test_one_ecdsa_signature_cannot_clear_two_approvals_even_if_its_s_is_negated(approver):
-    first, second = approve(approver), approve(approver, "again", hsms=2)
-    receive(approver, first)
+    first, second = (
+        approve_for_receipt(approver),
+        approve_for_receipt(approver, "again", hsms=2),
+    )
+    record_receipt(approver, first)
     negated = (P256_ORDER - int.from_bytes(first.signature[32:])).to_bytes(32)
     for signature in (first.signature, first.signature[:32] + negated):
-        match = receive(approver, replace(second, signature=signature))
+        match = record_receipt(approver, replace(second, signature=signature))
         assert problems(match) == {"J4": "doubt"}
-    assert receive(approver, second).is_match
+    assert record_receipt(approver, second).is_match
 
 
 def test_sha384_receipt_is_matched_only_if_the_payload_is_supplied(approver):
-    receipt = approve(approver, hash_name="sha384")
-    assert problems(receive(approver, receipt)) == {"Q4": "doubt"}
+    receipt = approve_for_receipt(approver, hash_name="sha384")
+    assert problems(record_receipt(approver, receipt)) == {"Q4": "doubt"}
     (payload := approver.drive / "copy").write_bytes(PAYLOAD)
-    assert receive(approver, receipt, payload).recorded_at
+    assert record_receipt(approver, receipt, payload).recorded_at
 
 
 def test_receipt_without_hsm_signature_is_recorded_as_unproven(approver):
     signed = approver.approve(CREATE_USER.opened(approver), DESPITE_FINDINGS)
-    match = receive(approver, ReceiptFile(signed.sheet, signed.token, NOW, "Created."))
+    match = record_receipt(approver, ReceiptFile(signed.sheet, signed.token, NOW, "Created."))
     assert "cannot prove the result" in str(match.headline)
     (entry,) = approver.journal.find("receipt_matched")
     assert entry.facts["result_proven"] is False
@@ -110,8 +103,8 @@ def test_receipt_without_hsm_signature_is_recorded_as_unproven(approver):
 def test_approval_without_a_sheet_stays_pending_after_its_receipt_is_received(approver):
     attached = approver.flow.open(write_request(approver.folder / "elsewhere")).enclosed
     receipt = a_receipt(key_token(hsms=3), attached.file)
-    assert problems(receive(approver, receipt)) == {"J1": "doubt"}
+    assert problems(record_receipt(approver, receipt)) == {"J1": "doubt"}
     for token in (receipt.token, a_registration_token(), a_login_token()):
         approver.sign(token, DESPITE_FINDINGS)
-    assert problems(receive(approver, receipt)) == {"J2": "doubt"}
+    assert problems(record_receipt(approver, receipt)) == {"J2": "doubt"}
     assert [item.operation for item in pending(approver)] == [None]

@@ -17,7 +17,7 @@ from approver_gui.text import utc
 from approver_gui.tokens.request_file import LONGEST_REVIEW
 from tests.builders import NOW
 from tests.flows.approving.operation import a_sheet, key_token
-from tests.flows.ceremony.test_record_index import EntryFeeder
+from tests.flows.entry_feeder import EntryFeeder
 
 SHEET, UNTIL, SECOND = a_sheet(key_token()), NOW + timedelta(hours=1), timedelta(seconds=1)
 

@@ -26,78 +26,35 @@ from tests.flows.approving.operation import (
     key_token,
     write_token,
 )
+from tests.flows.approving.reviews import (
+    PAYMENTS_NAME,
+    VALID_PAYMENTS,
+    WRONG_TOTAL,
+    accept_request,
+    flagged_checks,
+    marks_of,
+    new_drive_folder,
+    open_token,
+    reject_file,
+    send_request,
+)
 from tests.flows.harness import ACKNOWLEDGED, OVERRULED, USER1, pem_of
 from tests.keys.stand_ins import PASSPHRASE, a_key, another_key, secret
 from tests.payloads.real_life import SUPPLIERS, payments
-
-HONEST = payments(SUPPLIERS)
-WRONG_TOTAL = payments(SUPPLIERS, told="204.50")
-NAME = "payments.xml"
-
-
-def new_folder(approver):
-    folder = approver.drive / str(len(list(approver.drive.iterdir())))
-    folder.mkdir()
-    return folder
-
-
-def described(approver, token, data, life, changes):
-    now = approver.clock()
-    payload = SheetPayload(NAME, len(data), hashlib.sha256(data).digest())
-    fields = {"payload": payload, "made_at": now, "valid_until": now + life, **changes}
-    return replace(a_sheet(token), **fields)
-
-
-def send_request(approver, data=HONEST, life=timedelta(days=7), **changes):
-    """Write a request and its payload to a new folder, and return the request's path."""
-    sheet, folder = described(approver, key_token(), data, life, changes), new_folder(approver)
-    if sheet.payload:
-        (folder / sheet.payload.name).write_bytes(data)
-    path = folder / "payments.request.json"
-    path.write_bytes(request_file.dump(request_file.new(sheet)))
-    return path
-
-
-def accept(approver, data=HONEST, decision=USER1, note="", **changes):
-    opened = approver.flow.open(send_request(approver, data, **changes))
-    return approver.flow.approve(opened, decision, secret(), keep_unlocked=False, note=note)
-
-
-def open_token(approver, data=HONEST, **changes):
-    """Open a new token whose sheet arrives without the payload."""
-    approver.clock.move(seconds=1)
-    token = key_token(
-        issued_at=approver.clock(),
-        requester=changes.get("requester", "user9"),
-        service=changes.get("service", "key-usage"),
-    )
-    sheet = described(approver, token, data, timedelta(minutes=10), changes)
-    return approver.restart().open(
-        write_token(new_folder(approver), token, sheet, payload=None)
-    )
-
-
-def marks(opened, check_id):
-    return [finding.mark for finding in opened.findings if finding.check_id == check_id]
-
-
-def warnings(opened):
-    return {f.check_id for f in opened.findings if f.verdict is not Verdict.GOOD}
-
 
 # --- Requests and replies ---
 
 
 def test_opening_either_the_request_or_its_payload_loads_both(approver):
     path = send_request(approver)
-    for chosen in (path, path.with_name(NAME)):
+    for chosen in (path, path.with_name(PAYMENTS_NAME)):
         opened = approver.flow.open(chosen)
         assert (opened.path, opened.is_request, opened.verdict) == (path, True, Verdict.GOOD)
-        assert opened.enclosed.picture.raw == HONEST
+        assert opened.enclosed.picture.raw == VALID_PAYMENTS
 
 
 def test_reply_is_the_signed_request_and_contains_no_token_signature(approver):
-    signed = accept(approver, note="Checked with accounting")
+    signed = accept_request(approver, note="Checked with accounting")
     path = approver.flow.propose_path(signed.opened, "user1")
     saved = approver.flow.save(signed, path)
     reply = parse(path.read_bytes())
@@ -144,12 +101,12 @@ def test_reason_that_names_another_format_does_not_change_the_file_type(approver
 def test_review_period_is_checked(approver, life, wait, mark):
     path = send_request(approver, life=life)
     approver.clock.now += wait
-    assert marks(approver.flow.open(path), "V1") == [mark]
+    assert marks_of(approver.flow.open(path), "V1") == [mark]
 
 
 def test_note_that_contains_the_passphrase_is_refused(approver):
     with pytest.raises(RefusedError):
-        accept(approver, note=PASSPHRASE)
+        accept_request(approver, note=PASSPHRASE)
     assert Act.REQUEST_ACCEPTED not in approver.acts()
 
 
@@ -157,9 +114,9 @@ def test_note_that_contains_the_passphrase_is_refused(approver):
 
 
 def test_token_is_confirmed_a_day_after_its_review_without_payload_or_acknowledgement(approver):
-    accept(approver, WRONG_TOTAL, ACKNOWLEDGED, note="Total confirmed")
+    accept_request(approver, WRONG_TOTAL, ACKNOWLEDGED, note="Total confirmed")
     reviewed_at = approver.clock()
-    assert [review.payload_name for review in approver.flow.awaiting_token()] == [NAME]
+    assert [review.payload_name for review in approver.flow.awaiting_token()] == [PAYMENTS_NAME]
     approver.clock.move(days=1)
 
     opened = open_token(approver, WRONG_TOTAL)
@@ -174,10 +131,10 @@ def test_token_is_confirmed_a_day_after_its_review_without_payload_or_acknowledg
 
 def test_operation_without_a_payload_is_confirmed(approver):
     fields = {**CREATE_USER.sheet, "payload": None}
-    accept(approver, **fields)
+    accept_request(approver, **fields)
     assert open_token(approver, **fields).is_confirmation
     other = {**fields, "arguments": (("username", "user7"), ("role", "admin"))}
-    assert marks(open_token(approver, **other), "V2") == ["doubt"]
+    assert marks_of(open_token(approver, **other), "V2") == ["doubt"]
 
 
 CHANGES = {
@@ -196,7 +153,7 @@ CHANGES = {
         {"arguments": (ECDSA_ARGUMENTS[0], ("hash", "sha384"), *ECDSA_ARGUMENTS[2:])}
     ],
     "Requester": [{"requester": "user8"}, {"requester_role": "admin"}],
-    "Payload": [{"payload": SheetPayload(NAME, len(HONEST), bytes(32))}],
+    "Payload": [{"payload": SheetPayload(PAYMENTS_NAME, len(VALID_PAYMENTS), bytes(32))}],
 }
 
 
@@ -206,7 +163,7 @@ CHANGES = {
 def test_token_that_differs_from_its_review_needs_a_full_review_that_shows_the_change(
     approver, field, change
 ):
-    accept(approver)
+    accept_request(approver)
     opened = open_token(approver, **change)
     first = opened.findings[0]
     assert (opened.review, opened.is_confirmation) == (None, False)
@@ -217,55 +174,55 @@ def test_token_that_differs_from_its_review_needs_a_full_review_that_shows_the_c
 
 
 def test_reviewed_token_needs_only_confirmation_despite_a_new_reason_and_an_added_hsm(approver):
-    accept(approver)
+    accept_request(approver)
     cluster = SheetCluster("Payments", "cluster-abc234", ("3.0A0101", "3.0A0102"))
     opened = open_token(approver, reason="Urgent", cluster=cluster)
     assert opened.is_confirmation
-    assert marks(opened, "V2") == ["good", "note"]
+    assert marks_of(opened, "V2") == ["good", "note"]
 
 
 def test_unrelated_token_for_the_same_key_is_not_compared_with_the_review(approver):
-    accept(approver)
+    accept_request(approver)
     opened = open_token(approver, payload=SheetPayload("other.xml", 9, bytes(32)))
-    assert (opened.review, warnings(opened)) == (
+    assert (opened.review, flagged_checks(opened)) == (
         None,
         {"S10", "X14"},
     )  # for the missing payload
 
 
 def test_expired_review_is_not_used_and_its_payload_is_deleted(approver):
-    accept(approver)
+    accept_request(approver)
     kept = approver.folder / "reviewed"
-    assert [path.read_bytes() for path in kept.iterdir()] == [HONEST]
+    assert [path.read_bytes() for path in kept.iterdir()] == [VALID_PAYMENTS]
     approver.clock.move(days=7)
     opened = open_token(approver)
-    assert (opened.review, marks(opened, "V2")) == (None, ["note"])
+    assert (opened.review, marks_of(opened, "V2")) == (None, ["note"])
     assert list(kept.iterdir()) == []
 
 
 def test_altered_copy_of_the_payload_is_not_shown(approver):
-    accept(approver)
+    accept_request(approver)
     (copy,) = (approver.folder / "reviewed").iterdir()
-    copy.write_bytes(HONEST.replace(b"1", b"2"))
+    copy.write_bytes(VALID_PAYMENTS.replace(b"1", b"2"))
     opened = open_token(approver)
-    assert (opened.enclosed.picture, warnings(opened)) == (None, {"S13"})
+    assert (opened.enclosed.picture, flagged_checks(opened)) == (None, {"S13"})
     assert not opened.is_confirmation
 
 
 def test_failure_to_keep_the_payload_is_reported(approver):
     (approver.folder / "reviewed").write_bytes(b"")
-    assert "could not be kept" in str(accept(approver).history_error)
+    assert "could not be kept" in str(accept_request(approver).history_error)
 
 
 def test_stop_that_was_overruled_in_the_review_needs_a_reason_again(approver):
     arguments = (*ECDSA_ARGUMENTS[:2], ("sent_as", "unknown"), ECDSA_ARGUMENTS[3])
-    accept(approver, decision=OVERRULED, arguments=arguments)
+    accept_request(approver, decision=OVERRULED, arguments=arguments)
     opened = open_token(approver, arguments=arguments)
     assert (opened.verdict, opened.is_confirmation) == (Verdict.STOP, False)
 
 
 def test_acknowledgement_does_not_cover_a_warning_that_appears_during_confirmation(approver):
-    accept(approver)
+    accept_request(approver)
     opened = open_token(approver)
     approver.clock.move(minutes=11)
     with pytest.raises(RefusedError, match="full review"):
@@ -275,29 +232,29 @@ def test_acknowledgement_does_not_cover_a_warning_that_appears_during_confirmati
 def test_acknowledgement_in_the_window_does_not_cover_a_later_warning(approver):
     path = send_request(approver, WRONG_TOTAL)
     opened = approver.flow.open(path)
-    reject(approver, path)
+    reject_file(approver, path)
     with pytest.raises(RefusedError, match="new warning"):
         approver.flow.require(opened, ACKNOWLEDGED, UnseenConsent.WITHHELD)
 
 
 def test_token_needs_a_full_review_if_its_payments_were_approved_since_the_review(approver):
-    accept(approver)
+    accept_request(approver)
     other = payments(SUPPLIERS[:1])
     token = key_token(hsms=2)
-    direct = write_token(new_folder(approver), token, a_sheet(token, other), other)
+    direct = write_token(new_drive_folder(approver), token, a_sheet(token, other), other)
     approver.approve(approver.flow.open(direct), ACKNOWLEDGED)
     opened = open_token(approver)
     assert opened.review
-    assert (opened.is_confirmation, warnings(opened)) == (False, {"S10"})
+    assert (opened.is_confirmation, flagged_checks(opened)) == (False, {"S10"})
 
 
 def test_review_does_not_count_for_another_key(approver):
     approver.store.import_pem(
         "user2", pem_of(another_key()), None, secret(), Protection.KEYRING
     )
-    accept(approver, WRONG_TOTAL, ACKNOWLEDGED)
+    accept_request(approver, WRONG_TOTAL, ACKNOWLEDGED)
     opened = open_token(approver, WRONG_TOTAL)
-    assert warnings(approver.flow.for_key(opened, "user2")) == {"S9"}
+    assert flagged_checks(approver.flow.for_key(opened, "user2")) == {"S9"}
     with pytest.raises(RefusedError, match="full review"):
         approver.approve(opened, replace(USER1, key_name="user2"))
 
@@ -305,49 +262,43 @@ def test_review_does_not_count_for_another_key(approver):
 def test_second_token_for_a_review_needs_acknowledgement_but_is_not_a_duplicate_payment(
     approver,
 ):
-    accept(approver)
+    accept_request(approver)
     approver.approve(open_token(approver))
     approver.clock.move(minutes=20)
 
     opened = open_token(approver)
 
-    assert (opened.is_confirmation, warnings(opened)) == (True, {"V3"})
-    assert marks(opened, "S10") == marks(opened, "S8") == []
+    assert (opened.is_confirmation, flagged_checks(opened)) == (True, {"V3"})
+    assert marks_of(opened, "S10") == marks_of(opened, "S8") == []
     with pytest.raises(RefusedError):
         approver.approve(opened)
     assert approver.approve(opened, ACKNOWLEDGED).sheet.signatures
 
 
 def test_token_for_an_executed_request_needs_full_review(approver):
-    accept(approver)
+    accept_request(approver)
     first = open_token(approver)
     approver.approve(first)
     approver.journal.record(Act.RECEIPT_MATCHED, digests=(first.token.digest.hex(),))
     opened = open_token(approver)
     assert not opened.is_confirmation
-    assert marks(opened, "V5") == ["doubt"]
+    assert marks_of(opened, "V5") == ["doubt"]
 
 
 # --- Rejections ---
 
 
-def reject(approver, path):
-    opened = approver.flow.open(path)
-    how = {"username": "user1", "passphrase": secret()}
-    return opened, approver.flow.reject(opened, "Wrong account", "user1", **how)
-
-
 def test_rejected_payload_is_a_warning_for_any_later_token(approver):
-    opened, file = reject(approver, send_request(approver))
+    opened, file = reject_file(approver, send_request(approver))
     assert parse_rejection(file.read_bytes()).rejection.token == opened.token.digest
     later = open_token(approver, requester="user8", reason="Something else")
-    assert marks(later, "V4") == ["doubt"]
+    assert marks_of(later, "V4") == ["doubt"]
     assert "Wrong account" in str(later.findings[0].words)
 
 
 def test_latest_decision_on_a_request_applies(approver):
-    path = accept(approver).opened.path
-    reject(approver, path)
+    path = accept_request(approver).opened.path
+    reject_file(approver, path)
     assert approver.flow.awaiting_token() == ()
     assert not open_token(approver).is_confirmation
     approver.approve(approver.flow.open(path), ACKNOWLEDGED)
@@ -360,7 +311,7 @@ def test_latest_decision_on_a_request_applies(approver):
 def test_several_requests_are_accepted_with_one_passphrase_and_a_refused_one_is_skipped(
     approver,
 ):
-    paths = [send_request(approver, data) for data in (HONEST, WRONG_TOTAL, b"notes\n")]
+    paths = [send_request(approver, data) for data in (VALID_PAYMENTS, WRONG_TOTAL, b"notes\n")]
     items = [PendingSignature(approver.flow.open(path), USER1) for path in paths]
     results = list(approver.flow.approve_all(items, secret(), keep_unlocked=False))
     assert [type(result) for result in results] == [TokenSigned, RefusedError, TokenSigned]
@@ -368,17 +319,17 @@ def test_several_requests_are_accepted_with_one_passphrase_and_a_refused_one_is_
 
 
 def test_token_that_repeats_a_payment_is_not_confirmed_with_the_batch(approver):
-    files = payments(SUPPLIERS[:1]), payments(SUPPLIERS[1:]), HONEST
+    files = payments(SUPPLIERS[:1]), payments(SUPPLIERS[1:]), VALID_PAYMENTS
     for data in files:
-        accept(approver, data, ACKNOWLEDGED)
+        accept_request(approver, data, ACKNOWLEDGED)
     tokens = [open_token(approver, data) for data in files]
     # The last file was accepted despite the repetition; the others were reviewed before it.
-    assert [warnings(opened) for opened in tokens] == [{"S10"}, {"S10"}, set()]
+    assert [flagged_checks(opened) for opened in tokens] == [{"S10"}, {"S10"}, set()]
     assert confirmable_together(tokens) == (tokens[2],)
 
 
 def test_comparison_digest_is_the_hash_of_the_request_the_sheet_or_a_sheetless_token(approver):
-    request = accept(approver).opened
+    request = accept_request(approver).opened
     token, bare = open_token(approver), approver.open()
     covered = request.token.body, token.enclosed.file.body, bare.token.approval_data
     for opened, data in zip((request, token, bare), covered, strict=True):

@@ -7,22 +7,24 @@ import pytest
 
 from approver_gui.flows.approving.code_exchange import CodeContent, keep_received
 from approver_gui.flows.approving.flow import ApproveFlow
-from approver_gui.flows.approving.inbox import close_without_receipt
-from approver_gui.flows.approving.receipt_matching import match_receipt, record_match
-from approver_gui.flows.approving.record import records_of
 from approver_gui.flows.approving.stored_payloads import delete_scanned, unrecorded_files
-from approver_gui.flows.receipts.receipt_file import dump
+from tests.flows.approving.history import INVOICE
 from tests.flows.approving.operation import ECDSA_ARGUMENTS
-from tests.flows.approving.receipts import a_receipt
-from tests.flows.approving.test_record import INVOICE, KEY, withdraw
-from tests.flows.approving.test_reviews import (
-    HONEST,
-    NAME,
-    accept,
+from tests.flows.approving.receipts import (
+    SHEET_KEY,
+    close_pending,
+    receipt_for,
+    record_with_payloads,
+)
+from tests.flows.approving.reviews import (
+    PAYMENTS_NAME,
+    VALID_PAYMENTS,
+    accept_request,
+    flagged_checks,
     open_token,
-    reject,
+    reject_file,
     send_request,
-    warnings,
+    withdraw_review,
 )
 
 
@@ -37,47 +39,31 @@ def received(approver):
 
 
 def scan_request(approver, received, **changes):
-    folder = send_request(approver, key=KEY, **changes).parent
+    folder = send_request(approver, key=SHEET_KEY, **changes).parent
     files = {it.name: it.read_bytes() for it in folder.iterdir()}
     (path,) = keep_received(CodeContent(files), received, approver.clock())
     return path
 
 
-def receipt_for(approver, signed, payload=HONEST):
-    return replace(a_receipt(signed.token, signed.sheet, payload), done_at=approver.clock())
-
-
-def receive(approver, received, receipt):
-    path = approver.drive / "receipt.json"
-    path.write_bytes(dump(receipt))
-    match = match_receipt(path, approver.journal, approver.store.cards(), received=received)
-    return record_match(match, approver.journal, received)
-
-
-def close_pending(approver):
-    pending = records_of(approver.journal).pending()
-    close_without_receipt([it.digest for it in pending], approver.journal)
-
-
 def copies(approver):
     paths = (*approver.folder.glob("reviewed/*"), *approver.folder.glob("received/*/*"))
-    return [path for path in paths if path.read_bytes() == HONEST]
+    return [path for path in paths if path.read_bytes() == VALID_PAYMENTS]
 
 
 def test_reviewed_payload_is_used_instead_of_another_file_with_its_name(approver):
-    accept(approver)
+    accept_request(approver)
     path = open_token(approver).path
-    path.with_name(NAME).write_bytes(INVOICE)
+    path.with_name(PAYMENTS_NAME).write_bytes(INVOICE)
     opened = approver.flow.open(path)
-    assert (opened.enclosed.picture.raw, opened.is_confirmation) == (HONEST, True)
+    assert (opened.enclosed.picture.raw, opened.is_confirmation) == (VALID_PAYMENTS, True)
 
 
 def test_scanned_payload_is_used_instead_of_another_file_with_its_name(approver, received):
     scan_request(approver, received)
-    path = open_token(approver, key=KEY).path
-    path.with_name(NAME).write_bytes(INVOICE)
+    path = open_token(approver, key=SHEET_KEY).path
+    path.with_name(PAYMENTS_NAME).write_bytes(INVOICE)
     opened = approver.flow.open(path)
-    assert (opened.enclosed.picture.raw, warnings(opened)) == (HONEST, set())
+    assert (opened.enclosed.picture.raw, flagged_checks(opened)) == (VALID_PAYMENTS, set())
 
 
 @pytest.mark.parametrize("ending", ["rejection", "withdrawal", "receipt", "expiry"])
@@ -88,14 +74,14 @@ def test_every_copy_is_deleted_when_its_operation_ends(approver, received, endin
     approver.flow.sweep()
     assert len(copies(approver)) == 2
     if ending == "rejection":
-        reject(approver, path)
+        reject_file(approver, path)
     elif ending == "withdrawal":
-        withdraw(approver)
+        withdraw_review(approver)
     elif ending == "receipt":
-        signed = approver.approve(open_token(approver, key=KEY))
+        signed = approver.approve(open_token(approver, key=SHEET_KEY))
         approver.flow.sweep()
         assert len(copies(approver)) == 2  # The token may expire and be replaced.
-        assert receive(approver, received, receipt_for(approver, signed)).is_match
+        assert record_with_payloads(approver, received, receipt_for(approver, signed)).is_match
     else:
         approver.clock.move(days=1)
         approver.flow.sweep()
@@ -108,9 +94,11 @@ def approve_with_sha384(approver, received, *, is_scanned):
     if is_scanned:
         scan_request(approver, received, arguments=arguments)
     else:
-        accept(approver, key=KEY, arguments=arguments)
+        accept_request(approver, key=SHEET_KEY, arguments=arguments)
     flow = approver.flow
-    return approver.approve(flow.open(open_token(approver, key=KEY, arguments=arguments).path))
+    return approver.approve(
+        flow.open(open_token(approver, key=SHEET_KEY, arguments=arguments).path)
+    )
 
 
 @pytest.mark.parametrize("is_scanned", [False, True])
@@ -124,10 +112,13 @@ def test_stored_payload_verifies_a_receipt_and_is_deleted_only_after_the_match(
         (replace(honest, token=replace(honest.token, approvals=())), "doubt"),
         (receipt_for(approver, signed, INVOICE), "stop"),
     ):
-        assert receive(approver, received, other).verdict.value == mark
+        assert record_with_payloads(approver, received, other).verdict.value == mark
         flow.sweep()
         assert len(copies(approver)) == 1
-    assert (receive(approver, received, honest).is_match, copies(approver)) == (True, [])
+    assert (record_with_payloads(approver, received, honest).is_match, copies(approver)) == (
+        True,
+        [],
+    )
 
 
 @pytest.mark.parametrize("is_scanned", [False, True])
@@ -141,7 +132,7 @@ def test_payload_is_kept_after_expiry_while_an_approval_waits_for_its_receipt(
     approver.flow.sweep()
     assert len(copies(approver)) == 1
     if ending == "receipt":
-        assert receive(approver, received, receipt).is_match
+        assert record_with_payloads(approver, received, receipt).is_match
     elif ending == "closing":
         close_pending(approver)
     else:
@@ -153,13 +144,15 @@ def test_payload_is_kept_after_expiry_while_an_approval_waits_for_its_receipt(
 def test_only_the_same_receipt_still_matches_after_its_payload_is_deleted(approver, received):
     signed = approve_with_sha384(approver, received, is_scanned=False)
     honest, other = receipt_for(approver, signed), receipt_for(approver, signed, INVOICE)
-    results = [receive(approver, received, it).is_match for it in (honest, honest, other)]
+    results = [
+        record_with_payloads(approver, received, it).is_match for it in (honest, honest, other)
+    ]
     assert results == [True, True, False]
 
 
 def test_payload_is_kept_while_another_accepted_operation_needs_it(approver):
-    accept(approver, b"Notes\n")
-    accept(approver, b"Notes\n", requester="user8")
+    accept_request(approver, b"Notes\n")
+    accept_request(approver, b"Notes\n", requester="user8")
     approver.flow.withdraw(approver.flow.awaiting_token()[0])
     assert (
         open_token(approver, b"Notes\n", requester="user8").enclosed.picture.raw == b"Notes\n"
@@ -168,8 +161,8 @@ def test_payload_is_kept_while_another_accepted_operation_needs_it(approver):
 
 def test_scans_of_older_versions_are_listed_and_deleted_only_on_request(approver, received):
     recorded = scan_request(approver, received)
-    (old := received / "old" / NAME).parent.mkdir()
-    old.write_bytes(HONEST)
+    (old := received / "old" / PAYMENTS_NAME).parent.mkdir()
+    old.write_bytes(VALID_PAYMENTS)
     approver.clock.move(days=100)
     approver.flow.sweep()
     assert unrecorded_files(received) == (old,) == tuple(copies(approver))

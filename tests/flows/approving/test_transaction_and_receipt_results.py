@@ -24,10 +24,14 @@ from tests.builders import NOW
 from tests.coins.batches import transfer
 from tests.coins.wallet import COSIGNER, PAYEE, SAFE, bitcoin_payment
 from tests.flows.approving.operation import CREATE_USER, DESPITE_FINDINGS, key_token
-from tests.flows.approving.test_receipt_matching import approve, receive, with_other_sheet
-from tests.flows.approving.test_transaction_checks import LOOK_ALIKE, ether, open_new
-from tests.flows.approving.test_transaction_receipts import receipts
-from tests.flows.approving.transactions import Transaction
+from tests.flows.approving.receipts import approve_for_receipt, record_receipt, with_other_sheet
+from tests.flows.approving.transactions import (
+    LOOK_ALIKE_PAYEE,
+    Transaction,
+    approve_for_receipts,
+    ether_transaction,
+    open_with_new_tokens,
+)
 from tests.flows.harness import Harness
 from tests.recorded import RecordedResults
 
@@ -43,7 +47,7 @@ def with_approver(case):
 
 
 def sheets(approver):
-    attached = open_new(approver, TWO).enclosed
+    attached = open_with_new_tokens(approver, TWO).enclosed
     changes = {"parts": "3"}, {"part": "2"}, {"public_key": COSIGNER.point.hex()}
     variants = [
         attached,
@@ -59,7 +63,7 @@ def sheets(approver):
 
 
 def token_sets(approver):
-    related = open_new(approver, TWO).related
+    related = open_with_new_tokens(approver, TWO).related
     attached, until = related.enclosed, TWO.sheet().valid_until
     moved = replace(attached, other_parts=(), spare_tokens=attached.other_parts)
     return [
@@ -70,22 +74,25 @@ def token_sets(approver):
 
 
 def payees(approver):
-    first = open_new(approver, ether())
+    first = open_with_new_tokens(approver, ether_transaction())
     approver.approve(first, DESPITE_FINDINGS)
-    later = (open_new(approver, it) for it in (ether(nonce=8), ether(LOOK_ALIKE)))
+    later = (
+        open_with_new_tokens(approver, it)
+        for it in (ether_transaction(nonce=8), ether_transaction(LOOK_ALIKE_PAYEE))
+    )
     return [list(check_payees(opened.enclosed)) for opened in (first, *later)]
 
 
 def unlisted_payee(approver):
-    attached = open_new(approver, ether()).enclosed
+    attached = open_with_new_tokens(approver, ether_transaction()).enclosed
     return list(
         check_payees(replace(attached, compared=replace(attached.compared, addresses={})))
     )
 
 
 def named_assets(approver):
-    related = open_new(
-        approver, ether(SAFE, chain=987, value=0, data=transfer(PAYEE, 5)[2])
+    related = open_with_new_tokens(
+        approver, ether_transaction(SAFE, chain=987, value=0, data=transfer(PAYEE, 5)[2])
     ).related
     chains = (NamedChain(987, "Mine", "ABC"),)
     tokens = (NamedToken(987, checksum_address(bytes.fromhex(SAFE[2:])), "TOK", 1),)
@@ -106,8 +113,8 @@ def named_assets(approver):
 
 def signature_ids(approver):
     """Return the recorded IDs of signatures whose first halves begin with other bytes."""
-    receipt = approve(approver)
-    match = receive(approver, receipt)
+    receipt = approve_for_receipt(approver)
+    match = record_receipt(approver, receipt)
     for start in (b"", b"\0", b" ", b"X"):
         changed = replace(receipt, signature=start + b"r" + b"s" * len(start) + b"s")
         record_match(replace(match, receipt=changed, recorded_at=None), approver.journal)
@@ -132,42 +139,46 @@ def recorded_facts(approver, act):
 
 
 def matching_receipt(approver):
-    receipt = replace(approve(approver), rejections=(b"x",))
+    receipt = replace(approve_for_receipt(approver), rejections=(b"x",))
     (path := approver.drive / "first.json").write_bytes(dump(receipt))
     statuses = [shown(match_receipt(path, it, []))[:3] for it in (None, approver.journal)]
-    match = receive(approver, receipt)
-    reused = replace(approve(approver, "again", hsms=2), signature=receipt.signature)
+    match = record_receipt(approver, receipt)
+    reused = replace(
+        approve_for_receipt(approver, "again", hsms=2), signature=receipt.signature
+    )
     return (
         statuses,
         shown(match),
-        receive(approver, reused).findings[-1],
+        record_receipt(approver, reused).findings[-1],
         recorded_facts(approver, "receipt_matched"),
         recorded_facts(approver, "receipt_noted"),
     )
 
 
 def changed_receipts(approver):
-    receipt = approve(approver)
+    receipt = approve_for_receipt(approver)
     variants = (
         with_other_sheet(receipt),
         replace(receipt, token=key_token(hsms=1)),
         replace(receipt, token=replace(receipt.token, approvals=())),
     )
-    return [shown(receive(approver, variant))[:3] for variant in variants]
+    return [shown(record_receipt(approver, variant))[:3] for variant in variants]
 
 
 def receipt_without_a_signature(approver):
     signed = approver.approve(CREATE_USER.opened(approver), DESPITE_FINDINGS)
-    return shown(receive(approver, ReceiptFile(signed.sheet, signed.token, NOW, "Created.")))
+    return shown(
+        record_receipt(approver, ReceiptFile(signed.sheet, signed.token, NOW, "Created."))
+    )
 
 
 def receipt_with_another_file(approver):
     (path := approver.folder / "other.csv").write_bytes(b"other")
-    return receive(approver, approve(approver), path)
+    return record_receipt(approver, approve_for_receipt(approver), path)
 
 
 def transaction_receipt(approver):
-    return shown(receive(approver, receipts(approver, TWO)[1]))[:2]
+    return shown(record_receipt(approver, approve_for_receipts(approver, TWO)[1]))[:2]
 
 
 CASES = (

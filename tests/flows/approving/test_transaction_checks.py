@@ -20,35 +20,26 @@ from tests.coins.wallet import (
     PAYEE,
     PAYEE_SCRIPT,
     bitcoin_payment,
-    ethereum_payment,
     psbt,
 )
 from tests.flows.approving.operation import DESPITE_FINDINGS, a_sheet, key_token, write_token
-from tests.flows.approving.transactions import Transaction, problems
+from tests.flows.approving.transactions import (
+    LOOK_ALIKE_PAYEE,
+    Transaction,
+    ether_transaction,
+    open_with_new_tokens,
+    problems,
+)
 from tests.flows.harness import ACKNOWLEDGED
 
 THREE = Transaction(bitcoin_payment(inputs=3))
 NEW_PAYEE = {"X13": "doubt"}
-LOOK_ALIKE = f"{PAYEE[:6]}{'0' * 32}{PAYEE[-4:]}"
 TREASURY = SheetKey("0x220d", "treasury", KEY.fingerprint)
 
 
 def stops(opened, check_id="X1"):
     stopped = (f for f in opened.findings if (f.check_id, f.mark) == (check_id, "stop"))
     return " ".join(str(finding.words) for finding in stopped)
-
-
-def open_new(approver, transaction):
-    """Write a transaction with new tokens to a new folder, and open it."""
-    attempt = len(list(approver.drive.iterdir())) + 1
-    paths = replace(transaction, attempt=attempt).write(approver.drive / str(attempt))
-    return approver.restart().open(paths[0])
-
-
-def ether(to=PAYEE, chain=1, **options):
-    return Transaction(
-        ethereum_payment(to, chain=chain, **options), f"eip155:{chain}", "tx.txt"
-    )
 
 
 # --- X1 ---
@@ -108,7 +99,9 @@ def test_sheets_that_all_understate_the_number_of_parts_are_a_stop(approver):
     ],
 )
 def test_public_key_must_match_the_key_fingerprint(approver, arguments, fingerprint, words):
-    transaction = replace(ether(), changes={"key": replace(TREASURY, fingerprint=fingerprint)})
+    transaction = replace(
+        ether_transaction(), changes={"key": replace(TREASURY, fingerprint=fingerprint)}
+    )
     (path,) = transaction.write(approver.drive)
     transaction.write_part(approver.drive, 1, transaction.sheet(**arguments))
     assert words in stops(approver.flow.open(path))
@@ -181,19 +174,23 @@ def test_second_sheet_for_any_token_is_a_stop(approver, part):
 @pytest.mark.parametrize(
     ("earlier", "transaction", "expected"),
     [
-        (None, ether(), NEW_PAYEE),
-        (ether(), ether(nonce=8), {}),
-        (ether(), ether(chain=11155111), NEW_PAYEE),
-        (ether(), ether(LOOK_ALIKE), {"X13": "stop"}),
-        (ether(), ether(LOOK_ALIKE, chain=11155111), {"X13": "stop"}),
-        (ether(value=0), ether(), NEW_PAYEE),
+        (None, ether_transaction(), NEW_PAYEE),
+        (ether_transaction(), ether_transaction(nonce=8), {}),
+        (ether_transaction(), ether_transaction(chain=11155111), NEW_PAYEE),
+        (ether_transaction(), ether_transaction(LOOK_ALIKE_PAYEE), {"X13": "stop"}),
+        (
+            ether_transaction(),
+            ether_transaction(LOOK_ALIKE_PAYEE, chain=11155111),
+            {"X13": "stop"},
+        ),
+        (ether_transaction(value=0), ether_transaction(), NEW_PAYEE),
         (THREE, Transaction(), {}),
     ],
 )
 def test_payee_is_compared_with_the_stored_history(approver, earlier, transaction, expected):
     if earlier:
-        approver.approve(open_new(approver, earlier), DESPITE_FINDINGS)
-    assert problems(open_new(approver, transaction)) == expected
+        approver.approve(open_with_new_tokens(approver, earlier), DESPITE_FINDINGS)
+    assert problems(open_with_new_tokens(approver, transaction)) == expected
 
 
 def test_payees_of_a_batch_are_stored_in_and_compared_with_the_history(approver):
@@ -201,20 +198,26 @@ def test_payees_of_a_batch_are_stored_in_and_compared_with_the_history(approver)
 
     def paying(*payees):
         calls = (transfer(payee, 5) for payee in payees)
-        return open_new(approver, Transaction(batch(*calls), "eip155:1", "safe.json"))
+        return open_with_new_tokens(
+            approver, Transaction(batch(*calls), "eip155:1", "safe.json")
+        )
 
     opened = paying(other, PAYEE)
     assert problems(opened) == NEW_PAYEE
     approver.approve(opened, DESPITE_FINDINGS)
-    assert problems(paying(PAYEE, other)) == problems(open_new(approver, ether())) == {}
-    assert problems(paying(other, LOOK_ALIKE)) == {"X13": "stop"}
+    assert (
+        problems(paying(PAYEE, other))
+        == problems(open_with_new_tokens(approver, ether_transaction()))
+        == {}
+    )
+    assert problems(paying(other, LOOK_ALIKE_PAYEE)) == {"X13": "stop"}
 
 
 def test_bitcoin_output_without_value_does_not_make_a_payee_known(approver):
     own, other = key_scripts(KEY.point).p2wpkh, key_scripts(COSIGNER.point).p2wpkh
     unpaid = psbt([(COIN, own)], [(0, PAYEE_SCRIPT), (COIN - 3000, other)])
-    approver.approve(open_new(approver, Transaction(unpaid)), DESPITE_FINDINGS)
-    assert problems(open_new(approver, Transaction())) == NEW_PAYEE
+    approver.approve(open_with_new_tokens(approver, Transaction(unpaid)), DESPITE_FINDINGS)
+    assert problems(open_with_new_tokens(approver, Transaction())) == NEW_PAYEE
 
 
 def test_history_stores_address_hashes_only_after_a_transaction_is_approved(approver):
@@ -223,7 +226,7 @@ def test_history_stores_address_hashes_only_after_a_transaction_is_approved(appr
     approver.approve(approver.flow.open(ordinary), DESPITE_FINDINGS)
     (file,) = approver.folder.glob("history/*.jsonl")
     assert "addresses" not in file.read_text()
-    opened = open_new(approver, ether())
+    opened = open_with_new_tokens(approver, ether_transaction())
     assert (opened.enclosed.compared.has_history, problems(opened)["X13"]) == (True, "doubt")
     approver.approve(opened, DESPITE_FINDINGS)
     stored = file.read_text().lower()
@@ -254,7 +257,7 @@ def test_history_stores_address_hashes_only_after_a_transaction_is_approved(appr
 def test_signing_an_ordinary_payload_with_a_key_used_for_transactions_is_a_stop(
     approver, changes, expected, is_set_aside
 ):
-    approver.approve(open_new(approver, THREE), ACKNOWLEDGED)
+    approver.approve(open_with_new_tokens(approver, THREE), ACKNOWLEDGED)
     if is_set_aside:
         approver.journal.set_aside()
     token = key_token()
@@ -267,7 +270,7 @@ def test_signing_an_ordinary_payload_with_a_key_used_for_transactions_is_a_stop(
 def test_transaction_key_still_requires_a_sheet_after_many_approvals_for_other_keys(
     approver,
 ):
-    approver.approve(open_new(approver, THREE), ACKNOWLEDGED)
+    approver.approve(open_with_new_tokens(approver, THREE), ACKNOWLEDGED)
     approver.journal.set_aside()
     for number in range(1, MOST_ENTRIES + 1):
         (folder := approver.drive / f"key {number}").mkdir()

@@ -19,10 +19,13 @@ from tests.coins.wallet import (
     ethereum_payment,
     safe_transaction,
 )
-from tests.flows.approving.operation import DESPITE_FINDINGS
-from tests.flows.approving.transactions import Transaction, problems
+from tests.flows.approving.transactions import (
+    THREE_INPUTS,
+    Transaction,
+    approve_for_receipts,
+    problems,
+)
 
-THREE = Transaction(bitcoin_payment(inputs=3))
 FORMS = {
     "binary PSBT": Transaction(),
     "base64 PSBT": Transaction(base64.b64encode(bitcoin_payment())),
@@ -31,15 +34,7 @@ FORMS = {
 }
 
 
-def receipts(approver, transaction=THREE, sheet=None):
-    """Approve a transaction, optionally with a false first sheet, and return its receipts."""
-    paths = transaction.write(approver.drive)
-    transaction.write_part(approver.drive, 1, sheet)
-    signed = approver.approve(approver.flow.open(paths[0]), DESPITE_FINDINGS)
-    return [transaction.receipt(part.token, part.sheet) for part in signed.parts]
-
-
-def verify(approver, receipt, payload=THREE.payload):
+def verify(approver, receipt, payload=THREE_INPUTS.payload):
     approvers = {"user1": approver.store.card("user1").public}
     return verify_receipt(dump(receipt), approvers, need=1, payload=payload)
 
@@ -50,14 +45,14 @@ def match(approver, receipt, payload=None):
 
 
 def test_each_receipt_verifies_with_the_unsigned_file_and_states_its_signature_number(approver):
-    for part, receipt in enumerate(receipts(approver), 1):
+    for part, receipt in enumerate(approve_for_receipts(approver), 1):
         result = verify(approver, receipt)
         assert result
         assert f"created signature {part} of 3" in result.summary
 
 
 def test_receipt_verifies_only_with_the_transaction_file_that_was_approved(approver):
-    receipt = receipts(approver)[1]
+    receipt = approve_for_receipts(approver)[1]
     result = verify(approver, receipt, None)
     assert problems(result) == {"Q4": "doubt"}
     assert "provide the unsigned file" in result.summary
@@ -71,7 +66,7 @@ def test_receipt_verifies_only_with_the_transaction_file_that_was_approved(appro
 def test_receipt_check_refuses_the_signed_transaction_and_names_the_unsigned_file(
     approver, transaction
 ):
-    (receipt,) = receipts(approver, transaction)
+    (receipt,) = approve_for_receipts(approver, transaction)
     assert verify(approver, receipt, transaction.payload)
     signed = finish_transaction(
         transaction.payload, KEY.point, transaction.network, [receipt.signature]
@@ -87,19 +82,19 @@ def test_receipt_check_refuses_the_signed_transaction_and_names_the_unsigned_fil
         ({"signature": b""}, "does not verify"),
         ({"public_pem": b""}, "does not verify"),
         ({"digest": b"short"}, "does not verify"),
-        ({"signature": KEY.sign(THREE.digests[1])}, "does not verify"),
+        ({"signature": KEY.sign(THREE_INPUTS.digests[1])}, "does not verify"),
         (
-            {"signature": KEY.sign(THREE.digests[1]), "digest": THREE.digests[1]},
+            {"signature": KEY.sign(THREE_INPUTS.digests[1]), "digest": THREE_INPUTS.digests[1]},
             "something other",
         ),
         (
-            {"signature": COSIGNER.sign(THREE.digests[0]), "public_pem": COSIGNER.pem},
+            {"signature": COSIGNER.sign(THREE_INPUTS.digests[0]), "public_pem": COSIGNER.pem},
             "different key",
         ),
     ],
 )
 def test_changed_receipt_is_a_stop_even_without_the_file(approver, changes, words):
-    receipt = replace(receipts(approver)[0], **changes)
+    receipt = replace(approve_for_receipts(approver)[0], **changes)
     result = verify(approver, receipt, None)
     assert problems(result) == problems(match(approver, receipt)) == {"Q4": "stop"}
     assert words in result.summary
@@ -109,23 +104,25 @@ def test_changed_receipt_is_a_stop_even_without_the_file(approver, changes, word
 @pytest.mark.parametrize(
     "sheet",
     [
-        THREE.sheet(1, digest="11" * 32),
-        THREE.sheet(1, part="2"),
-        THREE.sheet(1, parts="1"),
-        THREE.sheet(1, network="eip155:1"),
-        THREE.sheet(1, public_key=COSIGNER.point.hex()),
-        replace(THREE.sheet(1), key=SheetKey("0x220d")),
+        THREE_INPUTS.sheet(1, digest="11" * 32),
+        THREE_INPUTS.sheet(1, part="2"),
+        THREE_INPUTS.sheet(1, parts="1"),
+        THREE_INPUTS.sheet(1, network="eip155:1"),
+        THREE_INPUTS.sheet(1, public_key=COSIGNER.point.hex()),
+        replace(THREE_INPUTS.sheet(1), key=SheetKey("0x220d")),
     ],
 )
 def test_incorrect_sheet_is_a_stop_even_if_it_was_approved(approver, sheet):
-    receipt = receipts(approver, sheet=sheet)[0]
+    receipt = approve_for_receipts(approver, sheet=sheet)[0]
     assert problems(verify(approver, receipt)) == {"Q4": "stop"}
     assert "Q4" in problems(match(approver, receipt))
-    assert problems(match(approver, receipt, approver.drive / THREE.name)) == {"Q4": "stop"}
+    assert problems(match(approver, receipt, approver.drive / THREE_INPUTS.name)) == {
+        "Q4": "stop"
+    }
 
 
 def test_approver_can_match_receipts_without_the_file_if_its_digests_were_verified(approver):
-    for part, receipt in enumerate(receipts(approver), 1):
+    for part, receipt in enumerate(approve_for_receipts(approver), 1):
         matched = record_match(match(approver, receipt), approver.journal)
         assert matched.recorded_at
         assert str(matched.headline).endswith(f"(signature {part} of 3)")

@@ -11,8 +11,10 @@ from approver_gui.flows.receipts.receipt_file import ReceiptFile
 from approver_gui.tokens import operation_file, request_file
 from approver_gui.tokens.sheet import SheetKey, SheetPayload
 from tests.builders import ISSUED_AT, KEY_HANDLE, NOW, a_file, a_record
-from tests.coins.wallet import KEY, WalletKey, bitcoin_payment
-from tests.flows.approving.operation import a_sheet, key_token
+from tests.coins.wallet import KEY, PAYEE, WalletKey, bitcoin_payment, ethereum_payment
+from tests.flows.approving.operation import DESPITE_FINDINGS, a_sheet, key_token
+
+LOOK_ALIKE_PAYEE = f"{PAYEE[:6]}{'0' * 32}{PAYEE[-4:]}"
 
 
 @dataclass(frozen=True)
@@ -102,3 +104,27 @@ def problems(checked):
     """Return the worst mark of each check that gave a warning or a stop."""
     marks = sorted((finding.mark, finding.check_id) for finding in checked.findings)
     return {check_id: mark for mark, check_id in marks if mark in ("doubt", "stop")}
+
+
+def open_with_new_tokens(approver, transaction):
+    """Write a transaction with new tokens to a new folder, and open it."""
+    attempt = len(list(approver.drive.iterdir())) + 1
+    paths = replace(transaction, attempt=attempt).write(approver.drive / str(attempt))
+    return approver.restart().open(paths[0])
+
+
+def ether_transaction(to=PAYEE, chain=1, **options):
+    return Transaction(
+        ethereum_payment(to, chain=chain, **options), f"eip155:{chain}", "tx.txt"
+    )
+
+
+THREE_INPUTS = Transaction(bitcoin_payment(inputs=3))
+
+
+def approve_for_receipts(approver, transaction=THREE_INPUTS, sheet=None):
+    """Approve a transaction, optionally with a false first sheet, and return its receipts."""
+    paths = transaction.write(approver.drive)
+    transaction.write_part(approver.drive, 1, sheet)
+    signed = approver.approve(approver.flow.open(paths[0]), DESPITE_FINDINGS)
+    return [transaction.receipt(part.token, part.sheet) for part in signed.parts]

@@ -5,6 +5,7 @@ import io
 import json
 import warnings
 import zipfile
+from datetime import timedelta
 from pathlib import Path
 
 import pytest
@@ -13,7 +14,7 @@ from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.kdf.hkdf import HKDF
 
 from approver_gui.flows.backup.archive import open_backup
-from approver_gui.flows.backup.creating import create_backup
+from approver_gui.flows.backup.creating import back_up_automatically, create_backup
 from approver_gui.flows.backup.restoring import restore_backup
 from approver_gui.journal import Act, Journal
 from approver_gui.keys.sealed import parse_code
@@ -104,3 +105,15 @@ def write_independently(file: Path, members, edit=lambda _archive: None, *, hold
     cipher = AESGCM(_derive(_KEY, b"file", bytes(32)))
     file.write_bytes(header + cipher.encrypt(bytes(12), content.getvalue(), header))
     return file
+
+
+def next_auto_backup(home, step=timedelta(seconds=-1)):
+    home.decide()
+    home.now += step  # The order of backups does not depend on the clock.
+    return back_up_automatically(home.places, home.journal, home.now).file
+
+
+def drop_newer_settings(home):
+    """Remove the settings that 0.4.0 did not have."""
+    stored = json.loads((file := home.places.backup_config_file).read_text())
+    file.write_text(json.dumps({name: it for name, it in stored.items() if name[0] != "_"}))

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for creating backups, for automatic backups and for the reminder."""
 
-import json
 from datetime import timedelta
 
 import pytest
@@ -9,20 +8,13 @@ import pytest
 from approver_gui.errors import FileAccessError, RefusedError
 from approver_gui.flows.backup.archive import open_backup
 from approver_gui.flows.backup.creating import (
-    back_up_automatically,
     create_backup,
     is_on_home_drive,
 )
 from approver_gui.flows.backup.schedule import BackupSchedule
 from approver_gui.flows.backup.status import backup_status
 from approver_gui.journal import Act
-from tests.flows.backup.homes import CODE, OTHER_CODE
-
-
-def automatic(home, step=timedelta(seconds=-1)):
-    home.decide()
-    home.now += step  # The order of backups does not depend on the clock.
-    return back_up_automatically(home.places, home.journal, home.now).file
+from tests.flows.backup.homes import CODE, OTHER_CODE, drop_newer_settings, next_auto_backup
 
 
 def test_new_code_is_not_saved_if_it_cannot_be_shown(old):
@@ -41,7 +33,7 @@ def test_backup_needs_a_code_and_an_automatic_one_also_a_folder(old):
         old.back_up(None)
     old.back_up()
     with pytest.raises(RefusedError):
-        automatic(old)
+        next_auto_backup(old)
 
 
 def test_folder_inside_the_home_is_refused(old):
@@ -53,7 +45,7 @@ def test_removed_drive_is_reported_and_the_decision_stays_unsaved(old):
     old.back_up(remember=True).file.unlink()
     old.drive.rmdir()
     with pytest.raises(FileAccessError):
-        automatic(old)
+        next_auto_backup(old)
     assert backup_status(old.places).first_unsaved
 
 
@@ -103,7 +95,7 @@ def test_rotation_keeps_manual_backups_and_those_of_others(old, new):
     diverged = new.back_up(None).file
     (renamed := old.drive / "before the audit.backup").write_bytes(diverged.read_bytes())
 
-    files = [automatic(old) for _ in range(12)]
+    files = [next_auto_backup(old) for _ in range(12)]
 
     others = {other_code, manual, diverged, renamed}
     assert set(old.drive.iterdir()) == {*others, files[0], *files[-10:]}
@@ -112,10 +104,10 @@ def test_rotation_keeps_manual_backups_and_those_of_others(old, new):
 @pytest.mark.long
 def test_burst_of_decisions_keeps_the_last_backup_of_each_earlier_period(old):
     old.back_up(remember=True)
-    daily = [automatic(old, timedelta(days=1)) for _ in range(70)]
-    good = automatic(old, timedelta(minutes=5))
+    daily = [next_auto_backup(old, timedelta(days=1)) for _ in range(70)]
+    good = next_auto_backup(old, timedelta(minutes=5))
     old.now += timedelta(hours=1)
-    burst = [automatic(old, timedelta(minutes=1)) for _ in range(12)]
+    burst = [next_auto_backup(old, timedelta(minutes=1)) for _ in range(12)]
 
     kept = set(old.drive.iterdir())
     assert {good, daily[0], *daily[-7:], *burst[-3:]} <= kept
@@ -124,31 +116,25 @@ def test_burst_of_decisions_keeps_the_last_backup_of_each_earlier_period(old):
 
 def test_few_decisions_keep_the_last_good_backup_of_the_same_hour(old):
     old.back_up(remember=True)
-    files = [automatic(old, timedelta(seconds=1)) for _ in range(15)]
+    files = [next_auto_backup(old, timedelta(seconds=1)) for _ in range(15)]
     assert [file.exists() for file in files] == [True] + [False] * 4 + [True] * 10
-
-
-def as_released(home):
-    """Remove the settings that 0.4.0 did not have."""
-    stored = json.loads((file := home.places.backup_config_file).read_text())
-    file.write_text(json.dumps({name: it for name, it in stored.items() if name[0] != "_"}))
 
 
 @pytest.mark.parametrize("is_released", [False, True])
 def test_automatic_backup_goes_only_to_the_chosen_drive(old, is_released):
     first = old.back_up(remember=True).file
     if is_released:
-        as_released(old)
+        drop_newer_settings(old)
     drawer = old.drive.rename(old.drive.with_name("drawer"))
     old.drive.mkdir()
     with pytest.raises(FileAccessError, match="another drive"):
-        automatic(old)
+        next_auto_backup(old)
     schedule = BackupSchedule(old.places, old.journal, lambda: old.now)
     assert schedule.run(is_closing=True).failure
     old.drive.rmdir()  # It is still empty.
     drawer.rename(old.drive)
     assert not schedule.run(is_closing=True).failure
-    assert all(automatic(old) and first.exists() for _ in range(6))
+    assert all(next_auto_backup(old) and first.exists() for _ in range(6))
 
 
 def test_manual_backup_does_not_choose_a_drive(old):
@@ -157,14 +143,14 @@ def test_manual_backup_does_not_choose_a_drive(old):
     old.drive.mkdir()
     old.back_up(None)
     with pytest.raises(FileAccessError):
-        automatic(old)
+        next_auto_backup(old)
 
 
 def test_released_settings_recognise_their_drive_after_a_new_code(old, tmp_path):
     old.back_up(remember=True)
-    as_released(old)
+    drop_newer_settings(old)
     create_backup(old.places, old.journal, old.now, tmp_path, OTHER_CODE)
-    assert open_backup(automatic(old), OTHER_CODE)
+    assert open_backup(next_auto_backup(old), OTHER_CODE)
 
 
 def test_restore_keeps_the_code_that_was_confirmed_on_this_computer(old, new):
@@ -173,7 +159,7 @@ def test_restore_keeps_the_code_that_was_confirmed_on_this_computer(old, new):
     notes = new.restore(old.back_up().file).notes
     assert "this computer's own recovery code" in " ".join(map(str, notes))
     assert backup_status(new.places).first_unsaved
-    assert open_backup(automatic(new), OTHER_CODE)
+    assert open_backup(next_auto_backup(new), OTHER_CODE)
 
 
 @pytest.mark.linux_only("links need a privilege on Windows")
@@ -183,16 +169,16 @@ def test_omitted_links_are_recorded_and_reported_by_the_restore(old, new, count)
     for number in range(count):
         (old.places.state / f"history/{number}").symlink_to(old.drive)
     expected = str(old.places.state / ("history/0" if count == 1 else "history"))
-    notes = new.restore(automatic(old)).notes
+    notes = new.restore(next_auto_backup(old)).notes
     assert [*old.journal.find(Act.RECORDS_BACKED_UP)][-1].text("not_included") == expected
     assert any(str(note).endswith(f"separately: {expected}") for note in notes)
 
 
 def test_broken_journal_is_copied_but_replaces_no_earlier_backup(old):
-    files = [old.back_up(remember=True).file, automatic(old), automatic(old)]
+    files = [old.back_up(remember=True).file, next_auto_backup(old), next_auto_backup(old)]
     old.journal.path.write_bytes(old.journal.path.read_bytes().replace(b'"old"', b'"odd"', 1))
 
-    files.append(automatic(old))
+    files.append(next_auto_backup(old))
 
     assert set(old.drive.iterdir()) == set(files)
     assert not open_backup(files[-1], CODE).backup.holds

@@ -19,8 +19,13 @@ from approver_gui.flows.backup.status import BackupConfig, backup_status
 from approver_gui.journal import Act
 from approver_gui.keys.records_cipher import code_id, key_of
 from approver_gui.settings import load, save
-from tests.flows.backup.homes import CODE, OTHER_CODE, read_independently
-from tests.flows.backup.test_creating import as_released, automatic
+from tests.flows.backup.homes import (
+    CODE,
+    OTHER_CODE,
+    drop_newer_settings,
+    next_auto_backup,
+    read_independently,
+)
 
 
 def parts_of(kind, action, *arguments, **options):
@@ -57,12 +62,14 @@ def test_refusals_state_the_problem_and_the_fix(old, new):
         f"{new.journal.path} does not exist.",
         "Check that you use the right account and home folder.",
     ]
-    assert parts_of(RefusedError, automatic, old) == [
+    assert parts_of(RefusedError, next_auto_backup, old) == [
         "Backups are not set up",
         "This computer has no recovery code or folder for its records.",
         "Back up your records with a new recovery code.",
     ]
-    assert parts_of(RefusedError, old.back_up, None) == parts_of(RefusedError, automatic, old)
+    assert parts_of(RefusedError, old.back_up, None) == parts_of(
+        RefusedError, next_auto_backup, old
+    )
     for folder in (old.places.config, old.places.data, old.places.state / "new"):
         assert parts_of(RefusedError, require_backup_folder, old.places, folder) == [
             "Cannot save in this folder",
@@ -91,17 +98,17 @@ def test_missing_folder_and_another_drive_have_their_own_messages(old):
         "Connect its drive, and the backup is made automatically.",
     ]
     configure(old, is_on_other_drive=True)  # The folder is now only a mount point.
-    assert parts_of(FileAccessError, automatic, old) == missing
+    assert parts_of(FileAccessError, next_auto_backup, old) == missing
     configure(old, is_on_other_drive=False)
     file.unlink()
     assert not is_backup_folder_available(old.places)
-    assert parts_of(FileAccessError, automatic, old) == [
+    assert parts_of(FileAccessError, next_auto_backup, old) == [
         "Cannot back up the records",
         f"{old.drive} does not contain your earlier backups, so it may be another drive.",
         "Connect your backup drive, or back up your records to choose this one.",
     ]
     old.drive.rmdir()
-    assert parts_of(FileAccessError, automatic, old) == missing
+    assert parts_of(FileAccessError, next_auto_backup, old) == missing
 
 
 @pytest.mark.parametrize("code", [None, OTHER_CODE])
@@ -129,10 +136,10 @@ def test_error_is_kept_if_the_backup_has_already_disappeared(old):
 def test_settings_list_only_the_automatic_backups_that_exist(old):
     old.back_up(remember=True).file.rename(old.drive / "first")
     configure(old, first_backup="first")
-    files = [automatic(old) for _ in range(3)]
+    files = [next_auto_backup(old) for _ in range(3)]
     (old.drive / "first").unlink()
     files.pop(0).unlink()
-    files.append(automatic(old))
+    files.append(next_auto_backup(old))
     assert BackupConfig.load(old.places).automatic_backups == tuple(it.name for it in files)
     files.pop(0).unlink()
     old.back_up(None, remember=True)
@@ -150,7 +157,7 @@ def test_rotation_forgets_but_keeps_a_backup_with_another_code_or_journal(old):
         names.append(f"records-20200101T0000{number:02}Z-{digits}.backup")
         (old.drive / names[-1]).write_bytes(content)
     configure(old, automatic_backups=tuple(names))
-    newest = automatic(old).name
+    newest = next_auto_backup(old).name
     assert [name for name in names if not (old.drive / name).exists()] == [names[3]]
     assert BackupConfig.load(old.places).automatic_backups == (names[0], *names[4:], newest)
 
@@ -160,11 +167,11 @@ def test_root_ca_folder_is_left_out_without_news_after_a_manual_backup(old, tmp_
     folders = (str(tmp_path / "ca1"), str(tmp_path / "ca2"))
     settings = replace(load(old.places.settings_file).settings, ca_folders=folders)
     save(old.places.settings_file, settings)
-    automatic(old)
+    next_auto_backup(old)
     assert BackupConfig.load(old.places).not_included == folders
     entry = [*old.journal.find(Act.RECORDS_BACKED_UP)][-1]
     assert entry.text("not_included") == "; ".join(folders)
-    for back_up in (lambda: old.back_up(None), lambda: automatic(old)):
+    for back_up in (lambda: old.back_up(None), lambda: next_auto_backup(old)):
         back_up()
         config = BackupConfig.load(old.places)
         assert (config.not_included, config.reported_ca_folders) == ((), folders)
@@ -172,7 +179,7 @@ def test_root_ca_folder_is_left_out_without_news_after_a_manual_backup(old, tmp_
 
 def test_released_settings_recognise_a_drive_by_its_code_but_not_by_other_files(old, tmp_path):
     file = old.back_up(remember=True).file
-    as_released(old)
+    drop_newer_settings(old)
     (old.drive / "a folder.backup").mkdir()
     renamed = file.rename(old.drive / "renamed.backup")
     assert is_backup_folder_available(old.places)

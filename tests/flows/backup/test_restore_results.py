@@ -22,7 +22,7 @@ from approver_gui.text import utc
 from approver_gui.tokens.sheet import SheetCluster
 from tests.builders import NOW
 from tests.flows.backup.homes import CODE, error_of, files_in, write_independently
-from tests.flows.people.test_forged_policy import FREE, extended
+from tests.flows.people.rosters import EMPTY_POLICY, with_policy_step
 
 MADE_AT = datetime(2026, 1, 2, 3, 4, 5, tzinfo=UTC)
 KEPT = "before-restore-20260314T120000Z"
@@ -277,7 +277,9 @@ def roster_of(*clusters):
     """Return a roster file with one policy change under each of these cluster names."""
     roster = Roster()
     for name in clusters:
-        roster = extended(roster, FREE, FREE, cluster=SheetCluster(name, "cluster-a"))
+        roster = with_policy_step(
+            roster, EMPTY_POLICY, EMPTY_POLICY, cluster=SheetCluster(name, "cluster-a")
+        )
     return dump(roster)
 
 

@@ -6,22 +6,17 @@ import pytest
 from approver_gui.errors import FileAccessError, HsmSessionLostError, RefusedError
 from approver_gui.flows.ceremony.batch import (
     MOST_FILES,
-    Batch,
-    BatchFile,
-    execute_one,
     files_in,
-    overview,
     read_chosen_file,
     request_next_token,
     save_together,
     send_batch,
 )
-from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.payload import of_bytes
 from approver_gui.flows.ceremony.signatures import OutputForm, SignatureStore
 from approver_gui.hsm.requests import ExportPublicKey, GenerateToken, Sign
+from tests.flows.ceremony.batch_harness import BATCH_FILES, BatchHarness, write_batch_files
 from tests.flows.cluster_harness import (
-    CoordinatorHarness,
     ecdsa,
     fail_before,
     hsm_refusal,
@@ -30,64 +25,11 @@ from tests.flows.cluster_harness import (
 )
 from tests.hsm.approvers import approved
 
-NAMES = ("a.json", "b.json", "c.json", "d.json")
 TOKEN_ONLY = "approved the token but not the sheet: user2, user3"
 
 
 def make(source):
     return ecdsa(source.data, source.name)
-
-
-def write_files(folder, *names):
-    folder.mkdir(exist_ok=True)
-    for name in names:
-        (folder / name).write_bytes(name.encode())
-    return folder
-
-
-class BatchHarness:
-    def __init__(self, folder) -> None:
-        self.coordinator = CoordinatorHarness(folder)
-        self.coordinator.log_in()
-        self.files = write_files(folder / "files", *NAMES)
-        key = self.coordinator.key("release-key")
-        items = tuple(
-            BatchFile(self.files / name, SignPayload(key, ecdsa(name.encode(), name)))
-            for name in NAMES
-        )
-        self.batch = Batch("files", items)
-
-    @property
-    def flow(self):
-        return self.coordinator.flow
-
-    @property
-    def summary(self):
-        state = self.flow.state
-        return overview(self.batch, (*state.ceremonies, *state.runs))
-
-    def _take(self, step):
-        self.batch = self.batch.after(step)
-        return step.halt
-
-    def ask(self):
-        while self.batch.next is not None:
-            if halt := self._take(request_next_token(self.flow, self.batch)):
-                return halt
-        return None
-
-    def approve(self, *names):
-        for ceremony in self.summary.live:
-            self.coordinator.approve(ceremony, *names)
-
-    def execute(self):
-        for at in self.summary.ready:
-            if halt := self._take(execute_one(self.flow, self.batch, at)):
-                return halt
-        return None
-
-    def statuses(self):
-        return [str(row.words) for row in self.summary.places]
 
 
 @pytest.fixture
@@ -100,9 +42,9 @@ def test_each_file_in_batch_gets_its_own_token_and_signature(harness, tmp_path):
     with pytest.raises(ValueError, match="all files have already been requested"):
         request_next_token(harness.flow, harness.batch)
     first, *others = harness.summary.live
-    assert len({ceremony.token.digest for ceremony in harness.summary.live}) == len(NAMES)
+    assert len({ceremony.token.digest for ceremony in harness.summary.live}) == len(BATCH_FILES)
     # files after the first need only a token request
-    assert harness.coordinator.asked_for(GenerateToken) == len(NAMES)
+    assert harness.coordinator.asked_for(GenerateToken) == len(BATCH_FILES)
     assert harness.coordinator.asked_for(ExportPublicKey) == 1
     assert {ceremony.public_pem for ceremony in others} == {first.public_pem}
     assert (
@@ -115,8 +57,8 @@ def test_each_file_in_batch_gets_its_own_token_and_signature(harness, tmp_path):
     signed = [
         request.payload for request in harness.coordinator.asked if isinstance(request, Sign)
     ]
-    assert signed == [name.encode() for name in NAMES]
-    output_folder = write_files(tmp_path / "there")
+    assert signed == [name.encode() for name in BATCH_FILES]
+    output_folder = write_batch_files(tmp_path / "there")
     (output_folder / "b.json.sig.b64").touch()
     executions, store = harness.flow.state.ceremonies, SignatureStore(tmp_path / "made")
     options = {"journal": harness.coordinator.journal, "made": store}
@@ -130,7 +72,7 @@ def test_each_file_in_batch_gets_its_own_token_and_signature(harness, tmp_path):
     assert [row.removesuffix(f"; {TOKEN_ONLY}") for row in harness.statuses()][:2] == names
     assert not harness.summary.unsaved
     assert (output_folder / "b.json.sig.b64").read_bytes() == b""
-    assert len(list(output_folder.glob("*.receipt.json"))) == len(NAMES)
+    assert len(list(output_folder.glob("*.receipt.json"))) == len(BATCH_FILES)
     assert not any(
         store.place(execution.id).exists() for execution in executions
     )  # no longer pending
@@ -203,7 +145,7 @@ def test_batch_tokens_are_exported_to_one_folder_that_inherits_its_permissions(
     harness, tmp_path
 ):
     harness.ask()
-    drive = write_files(tmp_path / "stick")
+    drive = write_batch_files(tmp_path / "stick")
     drive.chmod(0o777)
     executions, journal = harness.flow.state.ceremonies, harness.coordinator.journal
     handed_out = send_batch(harness.batch, executions, drive, journal)
@@ -222,23 +164,25 @@ def test_batch_tokens_are_exported_to_one_folder_that_inherits_its_permissions(
 
 def test_folder_expands_to_its_files_except_hidden_files_signatures_and_receipts(tmp_path):
     left_out = (".hidden", "b.json.sig.b64", "b.json-2.sig", "b.json.receipt.json", "c-3.sig")
-    folder = write_files(tmp_path / "files", "b.json", "a.json", "c-3", "alone.sig", *left_out)
+    folder = write_batch_files(
+        tmp_path / "files", "b.json", "a.json", "c-3", "alone.sig", *left_out
+    )
     (folder / "inner").mkdir()
-    other = write_files(tmp_path, "z.json") / "z.json"
+    other = write_batch_files(tmp_path, "z.json") / "z.json"
     paths = files_in([other, folder, folder / "a.json"])
     assert [path.name for path in paths] == ["z.json", "a.json", "alone.sig", "b.json", "c-3"]
 
 
 def test_empty_or_oversized_batch_is_refused(tmp_path):
     with pytest.raises(RefusedError, match="contains no files"):
-        files_in([write_files(tmp_path / "empty")])
+        files_in([write_batch_files(tmp_path / "empty")])
     assert len(files_in([tmp_path / f"{number}" for number in range(MOST_FILES)])) == MOST_FILES
     with pytest.raises(RefusedError, match=f"at most {MOST_FILES}"):
         files_in([tmp_path / f"{number}" for number in range(MOST_FILES + 1)])
 
 
 def test_read_chosen_file_returns_either_the_payload_or_the_read_error(tmp_path):
-    folder = write_files(tmp_path / "files", "good.json")
+    folder = write_batch_files(tmp_path / "files", "good.json")
     (folder / "empty.json").touch()
     good, empty, gone = (
         read_chosen_file(folder / f"{name}.json", make) for name in ("good", "empty", "gone")

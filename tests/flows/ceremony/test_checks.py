@@ -17,78 +17,45 @@ from approver_gui.flows.ceremony.checks import (
 )
 from approver_gui.flows.ceremony.operations import (
     ChangeKeyAttribute,
-    ChangePasswordOperation,
-    CreateUserOperation,
-    DeleteUserOperation,
-    KeyName,
     SetQuorum,
     ShareKeyWith,
     SignPayload,
     UnshareKeyFrom,
 )
 from approver_gui.flows.cluster.cluster_state import ClusterState, Drill, roster_with_cluster
-from approver_gui.hsm.answers import User
 from approver_gui.hsm.types import Role, Service
 from approver_gui.signing.checks import Verdict
-from tests.flows.cluster_harness import a_key, a_roster, a_user_ref, ecdsa, password_of
+from tests.flows.ceremony.cluster_states import (
+    CRYPTO_USER,
+    LOST_KEY,
+    RELEASE_KEY,
+    SIGN_OPERATION,
+    a_cluster_state,
+    a_password_change,
+    a_user,
+    a_user_creation,
+    a_user_deletion,
+    with_same_mfa_key,
+)
+from tests.flows.cluster_harness import a_key, a_roster, a_user_ref, ecdsa
 from tests.keys.stand_ins import Clock
 
-KEY, OTHER = KeyName("0x220d", "release-key"), KeyName("0x9", "lost-key")
-SIGN = SignPayload(KEY, ecdsa())
 ADMIN, CUSTODIAN = a_user_ref("admin"), a_user_ref("user1")
-CRYPTO_USER = Role.CRYPTO_USER
-
-
-def a_user(name: str, role: str = "crypto-user", **changed) -> User:
-    fields = {"is_locked": False, "has_mfa": False, "quorum": ("token-sign",)}
-    return User(name, role, **{**fields, "coverage": "full", **changed})
-
-
-def a_cluster_state(
-    admins: int = 5, *, user: int = 1, quorum: int = 1, keys=None, more=()
-) -> ClusterState:
-    names = [a_user(f"admin{at}", "admin") for at in range(admins)]
-    return ClusterState(
-        Clock()(),
-        users=(*names, *(a_user(f"user{at}") for at in (1, 2, 3)), *more),
-        quorum_values=(("user", user), ("quorum", quorum)),
-        keys=(a_key(manage_quorum=3),) if keys is None else keys,
-    )
-
-
-def with_one_key(cluster_state: ClusterState, username: str) -> ClusterState:
-    """Return a copy of the state in which a user's quorum key is also their MFA key."""
-    users = (
-        replace(u, has_mfa=True) if u.username == username else u for u in cluster_state.users
-    )
-    return replace(cluster_state, users=tuple(users))
-
-
-def delete(name: str, role: Role = Role.ADMIN) -> DeleteUserOperation:
-    return DeleteUserOperation(name, role)
-
-
-def new_password(name: str, role: Role = CRYPTO_USER) -> ChangePasswordOperation:
-    return ChangePasswordOperation(name, role, password_of("new"))
-
-
-def create(name: str) -> CreateUserOperation:
-    return CreateUserOperation(name, CRYPTO_USER, password_of(name))
 
 
 @pytest.mark.parametrize(
     ("operation", "who", "how_many"),
     [
-        (SIGN, CUSTODIAN, 2),
-        (ShareKeyWith(KEY, "user4"), CUSTODIAN, 3),
-        (UnshareKeyFrom(KEY, "user3"), CUSTODIAN, 3),
-        (ChangeKeyAttribute(KEY, "label", "x"), CUSTODIAN, 3),
-        (create("user4"), ADMIN, 2),
-        (delete("user3", CRYPTO_USER), ADMIN, 2),
+        (SIGN_OPERATION, CUSTODIAN, 2),
+        (ShareKeyWith(RELEASE_KEY, "user4"), CUSTODIAN, 3),
+        (UnshareKeyFrom(RELEASE_KEY, "user3"), CUSTODIAN, 3),
+        (ChangeKeyAttribute(RELEASE_KEY, "label", "x"), CUSTODIAN, 3),
+        (a_user_creation("user4"), ADMIN, 2),
+        (a_user_deletion("user3", CRYPTO_USER), ADMIN, 2),
         (SetQuorum(Service.USER, 3), ADMIN, 3),
-        (new_password("USER1"), CUSTODIAN, 0),  # own password
-        (new_password("USER1"), ADMIN, 2),
-        (new_password("user1", Role.ADMIN), CUSTODIAN, 2),  # same name, different role
+        (a_password_change("USER1"), CUSTODIAN, 0),  # own password
+        (a_password_change("USER1"), ADMIN, 2),
+        (a_password_change("user1", Role.ADMIN), CUSTODIAN, 2),  # same name, different role
     ],
 )
 def test_required_approvals_depend_on_key_and_service(operation, who, how_many):
@@ -96,7 +63,7 @@ def test_required_approvals_depend_on_key_and_service(operation, who, how_many):
 
 
 def test_no_approvals_are_needed_for_a_quorum_of_one_and_an_unknown_quorum_is_refused():
-    assert needed(create("user4"), a_cluster_state(), ADMIN) == 0
+    assert needed(a_user_creation("user4"), a_cluster_state(), ADMIN) == 0
     cluster_state = ClusterState(Clock()(), keys=())
     with pytest.raises(RefusedError, match="no quorum value for the quorum service"):
         needed(SetQuorum(Service.USER, 2), cluster_state, ADMIN)
@@ -105,29 +72,29 @@ def test_no_approvals_are_needed_for_a_quorum_of_one_and_an_unknown_quorum_is_re
 TWO, THREE = a_cluster_state(2, user=2, quorum=2), a_cluster_state(3, user=2, quorum=2)
 LOCKED = "lock out all admins"
 REFUSED = [
-    (SIGN, ADMIN, a_cluster_state(), "A different role is required"),
+    (SIGN_OPERATION, ADMIN, a_cluster_state(), "A different role is required"),
     *(
         (operation, CUSTODIAN, a_cluster_state(), "A different role is required")
         for operation in (
-            delete("user3", CRYPTO_USER),
+            a_user_deletion("user3", CRYPTO_USER),
             SetQuorum(Service.USER, 2),
-            new_password("user2"),
+            a_password_change("user2"),
         )
     ),
     *(
         (operation, CUSTODIAN, a_cluster_state(), "lost-key")
         for operation in (
-            SignPayload(OTHER, ecdsa()),
-            ChangeKeyAttribute(OTHER, "label", "x"),
-            ShareKeyWith(OTHER, "user2"),
-            UnshareKeyFrom(OTHER, "user2"),
+            SignPayload(LOST_KEY, ecdsa()),
+            ChangeKeyAttribute(LOST_KEY, "label", "x"),
+            ShareKeyWith(LOST_KEY, "user2"),
+            UnshareKeyFrom(LOST_KEY, "user2"),
         )
     ),
-    (ShareKeyWith(KEY, "user9"), CUSTODIAN, a_cluster_state(), "User not found"),
-    (ShareKeyWith(KEY, "admin1"), CUSTODIAN, a_cluster_state(), "User not found"),
-    (delete("user9", CRYPTO_USER), ADMIN, a_cluster_state(), "User not found"),
-    (new_password("user9"), ADMIN, a_cluster_state(), "User not found"),
-    (create("user3"), ADMIN, a_cluster_state(), "already exists"),
+    (ShareKeyWith(RELEASE_KEY, "user9"), CUSTODIAN, a_cluster_state(), "User not found"),
+    (ShareKeyWith(RELEASE_KEY, "admin1"), CUSTODIAN, a_cluster_state(), "User not found"),
+    (a_user_deletion("user9", CRYPTO_USER), ADMIN, a_cluster_state(), "User not found"),
+    (a_password_change("user9"), ADMIN, a_cluster_state(), "User not found"),
+    (a_user_creation("user3"), ADMIN, a_cluster_state(), "already exists"),
     # operations that would cause a lockout
     (SetQuorum(Service.USER, 3), ADMIN, TWO, f"{LOCKED}.* 3 approvals would be required,"),
     (SetQuorum(Service.QUORUM, 3), ADMIN, TWO, f"{LOCKED}.* only 2 users could approve"),
@@ -157,24 +124,24 @@ REFUSED = [
         "quorum service would require only 2",
     ),
     (SetQuorum(Service.CLUSTER, 2), ADMIN, a_cluster_state(), "no service named cluster"),
-    (delete("admin1"), ADMIN, TWO, "only 1 user could approve"),
+    (a_user_deletion("admin1"), ADMIN, TWO, "only 1 user could approve"),
     (
-        UnshareKeyFrom(KEY, "user3"),
+        UnshareKeyFrom(RELEASE_KEY, "user3"),
         CUSTODIAN,
         a_cluster_state(),
         "block key use or management.* only 2 users could approve",
     ),
     # with one key for MFA and approvals, a password change can remove the registration
     (
-        new_password("admin1", Role.ADMIN),
+        a_password_change("admin1", Role.ADMIN),
         ADMIN,
-        with_one_key(TWO, "admin1"),
+        with_same_mfa_key(TWO, "admin1"),
         "only 1 user could approve",
     ),
     (
-        new_password("ADMIN1", Role.ADMIN),
+        a_password_change("ADMIN1", Role.ADMIN),
         ADMIN,
-        with_one_key(TWO, "admin1"),
+        with_same_mfa_key(TWO, "admin1"),
         "only 1 user could approve",
     ),
 ]
@@ -194,27 +161,35 @@ FREE = a_key(use_quorum=0, manage_quorum=0)
 @pytest.mark.parametrize(
     ("operation", "who", "cluster_state"),
     [
-        (new_password("USER1"), CUSTODIAN, TWO),
-        (create("user4"), ADMIN, TWO),
+        (a_password_change("USER1"), CUSTODIAN, TWO),
+        (a_user_creation("user4"), ADMIN, TWO),
         (
-            create("x"),
+            a_user_creation("x"),
             ADMIN,
             a_cluster_state(more=(a_user("x", coverage="inconsistent"),)),
         ),  # repaired
         (SetQuorum(Service.QUORUM, 2), ADMIN, TWO),
         (SetQuorum(Service.QUORUM, 3), ADMIN, THREE),
-        (delete("admin1"), ADMIN, THREE),
-        (delete("admin0"), ADMIN, a_cluster_state(2)),
+        (a_user_deletion("admin1"), ADMIN, THREE),
+        (a_user_deletion("admin0"), ADMIN, a_cluster_state(2)),
         (
-            delete("idle"),
+            a_user_deletion("idle"),
             ADMIN,
             replace(TWO, users=(*TWO.users, a_user("idle", "admin", quorum=()))),
         ),
-        (UnshareKeyFrom(KEY, "user3"), CUSTODIAN, a_cluster_state(keys=(a_key(),))),
-        (UnshareKeyFrom(KEY, "user3"), CUSTODIAN, a_cluster_state(keys=(FREE,))),
-        (new_password("admin1", Role.ADMIN), ADMIN, with_one_key(THREE, "admin1")),
-        (new_password("admin1", Role.ADMIN), ADMIN, TWO),  # the registration is not affected
-        (new_password("admin1", Role.ADMIN), ADMIN, with_one_key(a_cluster_state(2), "admin1")),
+        (UnshareKeyFrom(RELEASE_KEY, "user3"), CUSTODIAN, a_cluster_state(keys=(a_key(),))),
+        (UnshareKeyFrom(RELEASE_KEY, "user3"), CUSTODIAN, a_cluster_state(keys=(FREE,))),
+        (a_password_change("admin1", Role.ADMIN), ADMIN, with_same_mfa_key(THREE, "admin1")),
+        (
+            a_password_change("admin1", Role.ADMIN),
+            ADMIN,
+            TWO,
+        ),  # the registration is not affected
+        (
+            a_password_change("admin1", Role.ADMIN),
+            ADMIN,
+            with_same_mfa_key(a_cluster_state(2), "admin1"),
+        ),
     ],
 )
 def test_harmless_operation_is_allowed(operation, who, cluster_state):
@@ -230,19 +205,23 @@ def test_harmless_operation_is_allowed(operation, who, cluster_state):
             "3 can approve, and 2 approvals are required. Having fewer than 4 approvers"
             " is risky",
         ),
-        (delete("admin1"), THREE, "2 can approve, and 2 approvals are required"),
+        (a_user_deletion("admin1"), THREE, "2 can approve, and 2 approvals are required"),
         (
-            UnshareKeyFrom(KEY, "user3"),
+            UnshareKeyFrom(RELEASE_KEY, "user3"),
             a_cluster_state(),
             "3 approvals would be required, but only 2 users could approve",
         ),
-        (delete("user3", CRYPTO_USER), a_cluster_state(keys=()), "has not seen the keys"),
+        (
+            a_user_deletion("user3", CRYPTO_USER),
+            a_cluster_state(keys=()),
+            "has not seen the keys",
+        ),
         (SetQuorum(Service.QUORUM, 4), a_cluster_state(6, user=2, quorum=2), ""),
-        (delete("admin1"), a_cluster_state(6, user=2, quorum=2), ""),
-        (delete("admin1"), a_cluster_state(1), ""),
-        (SIGN, THREE, ""),
-        (UnshareKeyFrom(KEY, "user3"), a_cluster_state(keys=(FREE,)), ""),
-        (new_password("user2"), a_cluster_state(keys=(a_key(),)), ""),
+        (a_user_deletion("admin1"), a_cluster_state(6, user=2, quorum=2), ""),
+        (a_user_deletion("admin1"), a_cluster_state(1), ""),
+        (SIGN_OPERATION, THREE, ""),
+        (UnshareKeyFrom(RELEASE_KEY, "user3"), a_cluster_state(keys=(FREE,)), ""),
+        (a_password_change("user2"), a_cluster_state(keys=(a_key(),)), ""),
     ],
 )
 def test_caution_is_given_only_with_fewer_than_two_spare_approvers(
@@ -254,17 +233,22 @@ def test_caution_is_given_only_with_fewer_than_two_spare_approvers(
 
 
 def test_password_change_caution_counts_remaining_approvers():
-    cluster_state = with_one_key(a_cluster_state(4, user=2, quorum=2), "admin1")
-    text = " ".join(map(str, cautions(new_password("admin1", Role.ADMIN), cluster_state)))
+    cluster_state = with_same_mfa_key(a_cluster_state(4, user=2, quorum=2), "admin1")
+    text = " ".join(map(str, cautions(a_password_change("admin1", Role.ADMIN), cluster_state)))
     assert "can remove the quorum registration" in text
     assert "3 can approve, and 2 approvals are required." in text
-    cluster_state = with_one_key(a_cluster_state(keys=(a_key(),)), "user2")
-    text = str(cautions(new_password("user2"), cluster_state)[1])
+    cluster_state = with_same_mfa_key(a_cluster_state(keys=(a_key(),)), "user2")
+    text = str(cautions(a_password_change("user2"), cluster_state)[1])
     assert "Key release-key: 2 can approve, and 2 approvals are required." in text
 
 
 @pytest.mark.parametrize(
-    "operation", [SIGN, ShareKeyWith(KEY, "user4"), ChangeKeyAttribute(KEY, "label", "new")]
+    "operation",
+    [
+        SIGN_OPERATION,
+        ShareKeyWith(RELEASE_KEY, "user4"),
+        ChangeKeyAttribute(RELEASE_KEY, "label", "new"),
+    ],
 )
 def test_extractable_quorum_key_gets_caution_with_advice(operation):
     for key, expects_caution in (
@@ -361,8 +345,8 @@ def test_overview_lists_quorum_keys_first_and_marks_those_at_risk(custodian):
     assert (seen.health, seen.drills, dict(seen.able)) == ((), (), {})
 
 
-RENAME = ChangeKeyAttribute(KEY, "label", "x")
-SHARE = ShareKeyWith(KEY, "user4")
+RENAME = ChangeKeyAttribute(RELEASE_KEY, "label", "x")
+SHARE = ShareKeyWith(RELEASE_KEY, "user4")
 
 
 @pytest.mark.parametrize(
@@ -370,13 +354,13 @@ SHARE = ShareKeyWith(KEY, "user4")
     [
         (RENAME, "user2", {}, "Have user1 log in"),
         (SHARE, "user2", {}, "Have user1 log in"),
-        (UnshareKeyFrom(KEY, "user3"), "user2", {}, "Have user1 log in"),
+        (UnshareKeyFrom(RELEASE_KEY, "user3"), "user2", {}, "Have user1 log in"),
         (RENAME, "user1", {"owners": ("User1",)}, ""),
         (RENAME, "user2", {"owners": ()}, ""),
         (RENAME, "user2", {"inconsistent_fields": ("key-owners",)}, ""),
-        (SIGN, "user2", {}, ""),
-        (SIGN, "user1", {"attributes": (("sign", "false"),)}, "sign=false"),
-        (SIGN, "user1", {"attributes": (("sign", '"inconsistent"'),)}, ""),
+        (SIGN_OPERATION, "user2", {}, ""),
+        (SIGN_OPERATION, "user1", {"attributes": (("sign", "false"),)}, "sign=false"),
+        (SIGN_OPERATION, "user1", {"attributes": (("sign", '"inconsistent"'),)}, ""),
         (RENAME, "user1", {"attributes": (("sign", "false"),)}, ""),
         (RENAME, "user1", {"attributes": (("modifiable", "false"),)}, "modifiable=false"),
         (SHARE, "user1", {"attributes": (("modifiable", "false"),)}, ""),

@@ -32,14 +32,14 @@ from approver_gui.journal.acts import act_of
 from approver_gui.settings import AppFolders
 from approver_gui.signing.checks import Verdict
 from approver_gui.tokens.voters import Policy
-from tests.flows.ceremony.test_checks import (
-    KEY,
+from tests.flows.ceremony.cluster_states import (
+    RELEASE_KEY,
     a_cluster_state,
+    a_password_change,
     a_user,
-    create,
-    delete,
-    new_password,
-    with_one_key,
+    a_user_creation,
+    a_user_deletion,
+    with_same_mfa_key,
 )
 from tests.flows.cluster_harness import (
     ADMINS,
@@ -52,8 +52,10 @@ from tests.flows.cluster_harness import (
 from tests.hsm.approvers import approved
 
 CRYPTO_USER = Role.CRYPTO_USER
-USER1, USER2, USER3 = (delete(f"user{at}", CRYPTO_USER) for at in (1, 2, 3))
-NO_SIGN, FIXED = (ChangeKeyAttribute(KEY, name, "false") for name in ("sign", "modifiable"))
+USER1, USER2, USER3 = (a_user_deletion(f"user{at}", CRYPTO_USER) for at in (1, 2, 3))
+NO_SIGN, FIXED = (
+    ChangeKeyAttribute(RELEASE_KEY, name, "false") for name in ("sign", "modifiable")
+)
 SWITCHES = (("sign", "true"), ("modifiable", "true"))
 ADMIN_VIEW = a_cluster_state(3, keys=(), more=(a_user("user4"),))
 LABELS = ("release-key", "seal-key")
@@ -74,11 +76,15 @@ def text_of(*changes, state=ADMIN_VIEW, known=None, roster=None) -> str:
     [
         ([USER3], {}, set()),
         ([USER3, USER2], {}, {1}),
-        ([UnshareKeyFrom(KEY, "user3"), USER2], {}, {1}),
-        ([USER3, UnshareKeyFrom(KEY, "user2")], {}, {1}),
-        ([USER3, create("user3"), USER2], {}, {2}),
-        ([ShareKeyWith(KEY, "user4"), USER3, USER2], {}, set()),
-        ([create("new"), ShareKeyWith(KEY, "new"), USER3, USER2], {}, set()),  # can register
+        ([UnshareKeyFrom(RELEASE_KEY, "user3"), USER2], {}, {1}),
+        ([USER3, UnshareKeyFrom(RELEASE_KEY, "user2")], {}, {1}),
+        ([USER3, a_user_creation("user3"), USER2], {}, {2}),
+        ([ShareKeyWith(RELEASE_KEY, "user4"), USER3, USER2], {}, set()),
+        (
+            [a_user_creation("new"), ShareKeyWith(RELEASE_KEY, "new"), USER3, USER2],
+            {},
+            set(),
+        ),  # can register
         ([USER3], {"manage_quorum": 3}, {0}),
         ([USER3], {"use_quorum": 3}, {0}),
         ([USER3], {"use_quorum": 4, "manage_quorum": 4}, set()),  # lost earlier
@@ -86,10 +92,18 @@ def text_of(*changes, state=ADMIN_VIEW, known=None, roster=None) -> str:
         ([USER1], {"manage_quorum": 3}, set()),  # The cluster refuses to delete an owner.
         ([NO_SIGN, FIXED], {}, {1}),
         ([FIXED, NO_SIGN], {}, {1}),
-        ([NO_SIGN, ChangeKeyAttribute(KEY, "sign", "true"), FIXED], {}, set()),
-        ([delete("admin1"), SetQuorum(Service.QUORUM, 3)], {}, {1}),
-        ([SetQuorum(Service.QUORUM, 2), delete("admin1"), delete("admin2")], {}, {2}),
-        ([delete(f"admin{at}") for at in range(3)], {}, {2}),
+        ([NO_SIGN, ChangeKeyAttribute(RELEASE_KEY, "sign", "true"), FIXED], {}, set()),
+        ([a_user_deletion("admin1"), SetQuorum(Service.QUORUM, 3)], {}, {1}),
+        (
+            [
+                SetQuorum(Service.QUORUM, 2),
+                a_user_deletion("admin1"),
+                a_user_deletion("admin2"),
+            ],
+            {},
+            {2},
+        ),
+        ([a_user_deletion(f"admin{at}") for at in range(3)], {}, {2}),
     ],
 )
 def test_only_the_change_that_causes_a_loss_is_a_stop(changes, key, stopped):
@@ -102,17 +116,17 @@ def test_admin_without_a_key_cannot_be_deleted_if_the_quorum_needs_one_more():
         replace(it, quorum=()) if it.username == "admin1" else it for it in ADMIN_VIEW.users
     ]
     state = replace(ADMIN_VIEW, users=tuple(users), quorum_values=((Service.QUORUM, 3),))
-    found = consequences([delete("admin1")], state, listed(), a_roster())
+    found = consequences([a_user_deletion("admin1")], state, listed(), a_roster())
     assert [item.name for item in found if item.verdict is Verdict.STOP] == ["quorum"]
 
 
 def test_warnings_name_owners_lost_registrations_and_the_last_admin():
     assert "user1 owns the key release-key" in text_of(USER1)
     assert "can ever be changed again" in text_of(FIXED)
-    assert "only one admin" in text_of(delete("admin1"), delete("admin2"))
-    state = with_one_key(ADMIN_VIEW, "user2")
-    assert "Remaining: user1, user3." in text_of(new_password("user2"), state=state)
-    assert not text_of(new_password("user2"))
+    assert "only one admin" in text_of(a_user_deletion("admin1"), a_user_deletion("admin2"))
+    state = with_same_mfa_key(ADMIN_VIEW, "user2")
+    assert "Remaining: user1, user3." in text_of(a_password_change("user2"), state=state)
+    assert not text_of(a_password_change("user2"))
 
 
 @pytest.mark.parametrize(
@@ -183,7 +197,7 @@ def test_admin_cannot_delete_the_last_approver_unless_the_keys_are_abandoned(log
     log_in("user1").close()
     flow = log_in("admin")
     flow.run(USER3)
-    flow.run(create("user3"))  # The new user has no shares.
+    flow.run(a_user_creation("user3"))  # The new user has no shares.
     with pytest.raises(KeyLossError, match="have user1 log in") as stop:
         flow.run(USER2, abandon=["seal-key"])
     assert stop.value.labels == ("release-key",)
@@ -194,9 +208,9 @@ def test_admin_cannot_delete_the_last_approver_unless_the_keys_are_abandoned(log
 def test_waiting_deletion_is_refused_after_another_admin_was_deleted(coordinator, log_in):
     coordinator.raise_m()
     first = log_in("admin")
-    waiting = coordinator.ready(delete("officer1"))
+    waiting = coordinator.ready(a_user_deletion("officer1"))
     second = log_in("officer1")
-    second.execute(coordinator.ready(delete("officer2")).id)
+    second.execute(coordinator.ready(a_user_deletion("officer2")).id)
     second.close()
     with pytest.raises(RefusedError, match="lock out all admins"):
         first.execute(waiting.id)
@@ -241,7 +255,7 @@ def test_missing_or_damaged_record_is_rebuilt_from_the_journal(log_in):
     flow.journal.record(done, share_with=("user2", "user3"), **facts)
     flow.journal.record(done, **{**facts, "key": "0xb", "cluster": "another"})
     flow.run(USER3)
-    flow.run(create("user3"))
+    flow.run(a_user_creation("user3"))
     store = flow.meeting.known_keys
     store.path.write_text("{")
     assert [(key.name, key.users) for key in store.load().keys] == [("k", {"user1", "user2"})]

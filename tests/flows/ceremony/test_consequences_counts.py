@@ -36,7 +36,12 @@ from approver_gui.text import Sentence
 from approver_gui.tokens.policy import PolicyApprover, QuorumPolicy
 from approver_gui.tokens.voters import Policy
 from tests.builders import NOW
-from tests.flows.ceremony.test_checks import a_user, create, delete, new_password
+from tests.flows.ceremony.cluster_states import (
+    a_password_change,
+    a_user,
+    a_user_creation,
+    a_user_deletion,
+)
 from tests.flows.cluster_harness import a_key
 from tests.hsm.approvers import key_of
 
@@ -81,7 +86,7 @@ def source(item: Consequence) -> tuple:
 
 
 def leave(name):
-    return delete(name, CRYPTO_USER)
+    return a_user_deletion(name, CRYPTO_USER)
 
 
 def enough(able, needed, what="Key pay"):
@@ -181,20 +186,20 @@ KEY_COUNTS = {
     ),
     "no quorum": ([leave("bob")], record("bob", use=1), []),
     "user without access": ([leave("dan")], record(), []),
-    "password of an MFA user": ([new_password("Max")], record("bob max"), [TWO_LEFT]),
+    "password of an MFA user": ([a_password_change("Max")], record("bob max"), [TWO_LEFT]),
     "password of a needed MFA user": (
-        [new_password("max")],
+        [a_password_change("max")],
         record("max"),
         [fewer(DOUBT, "ann", 2, risky(1, 2), "max")],
     ),
     "MFA user still exists after a new password": (
-        [new_password("max"), leave("bob")],
+        [a_password_change("max"), leave("bob")],
         record("bob max"),
         [TWO_LEFT, fewer(DOUBT, "ann", 2, risky(1, 2), "max", step=1)],
     ),
-    "password of another user": ([new_password("bob")], record(), []),
-    "password of an unknown user": ([new_password("zoe")], record(), []),
-    "existing user is created": ([create("cy"), leave("dan")], record(), []),
+    "password of another user": ([a_password_change("bob")], record(), []),
+    "password of an unknown user": ([a_password_change("zoe")], record(), []),
+    "existing user is created": ([a_user_creation("cy"), leave("dan")], record(), []),
     "registration": (
         [KeyRegistration("IDA", CRYPTO_USER)],
         record("bob ida"),
@@ -211,12 +216,12 @@ KEY_COUNTS = {
         ],
     ),
     "new user has no key yet": (
-        [create("Zoe"), ShareKeyWith(PAY, "zoe"), leave("bob")],
+        [a_user_creation("Zoe"), ShareKeyWith(PAY, "zoe"), leave("bob")],
         record("bob"),
         [fewer(DOUBT, "ann", 2, risky(1, 2), "zoe", step=2)],
     ),
     "re-created user has no shares": (
-        [leave("cy"), create("cy"), KeyRegistration("cy", CRYPTO_USER)],
+        [leave("cy"), a_user_creation("cy"), KeyRegistration("cy", CRYPTO_USER)],
         record(),
         [TWO_LEFT],
     ),
@@ -259,7 +264,7 @@ def admins(verdict, names, needed, words, step=0):
 
 ADMIN_COUNTS = {
     "two deletions": (
-        [delete("cat"), delete("bo")],
+        [a_user_deletion("cat"), a_user_deletion("bo")],
         WITH_M,
         [
             admins(DOUBT, "al bo", 2, risky(2, 2, FOR_USER)),
@@ -267,17 +272,17 @@ ADMIN_COUNTS = {
         ],
     ),
     "unregistered admin cannot approve": (
-        [delete("bo")],
+        [a_user_deletion("bo")],
         cluster("al bo", NEW_ADMIN, user=2),
         [admins(STOP, "al", 2, lost(1, 2, FOR_USER))],
     ),
     "unregistered admin can act without a quorum": (
-        [delete("bo")],
+        [a_user_deletion("bo")],
         cluster("al bo", NEW_ADMIN, user=1),
         [admins(GOOD, "al new odd", 1, enough(3, 1, FOR_USER))],
     ),
     "last admins": (
-        [delete("odd"), delete("bo"), delete("al")],
+        [a_user_deletion("odd"), a_user_deletion("bo"), a_user_deletion("al")],
         cluster("al bo", user=0),
         [
             admins(GOOD, "al bo", 1, enough(2, 1, FOR_USER)),
@@ -309,12 +314,12 @@ ADMIN_COUNTS = {
         ],
     ),
     "password of an MFA admin": (
-        [new_password("max", ADMIN)],
+        [a_password_change("max", ADMIN)],
         cluster("al", a_user("max", "admin", has_mfa=True), user=2),
         [admins(STOP, "al", 2, lost(1, 2, FOR_USER))],
     ),
     "registered key is not an MFA key": (
-        [KeyRegistration("al", ADMIN), new_password("al", ADMIN)],
+        [KeyRegistration("al", ADMIN), a_password_change("al", ADMIN)],
         WITH_M,
         [],
     ),
@@ -330,7 +335,7 @@ def test_change_is_counted_for_each_admin_service(changes, state, rows):
 
 
 def test_admin_with_the_name_of_an_owner_does_not_affect_the_key():
-    assert found_for([delete("ann")], record(), state=cluster("al ann")) == ()
+    assert found_for([a_user_deletion("ann")], record(), state=cluster("al ann")) == ()
 
 
 @pytest.mark.parametrize(
@@ -382,7 +387,7 @@ def switch(name, value="false"):
         (leave("ANN"), {"is_consistent": False}, [OWNER]),
         (leave("dan"), {"is_consistent": False}, [UNCERTAIN]),
         (leave("bob"), {}, []),
-        (delete("al"), {"is_consistent": False}, []),
+        (a_user_deletion("al"), {"is_consistent": False}, []),
     ],
 )
 def test_change_of_a_key_is_reported_if_it_is_final_or_uncertain(change, fields, messages):

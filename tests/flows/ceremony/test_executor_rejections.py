@@ -30,8 +30,7 @@ from approver_gui.tokens.operation_file import in_envelope
 from approver_gui.tokens.sheet import SheetCluster
 from tests.builders import NOW
 from tests.flows.approving.operation import CREATE_USER, a_sheet, key_token
-from tests.flows.evidence.test_receipt_forgeries import key
-from tests.flows.evidence.test_receipt_rejections import a_rejection
+from tests.flows.evidence.receipt_builders import a_rejection, private_key_of
 from tests.keys.stand_ins import Clock
 
 SHEET = a_sheet(key_token())
@@ -71,7 +70,7 @@ class Coordinator:
     def send(self, *answers, cluster=CLUSTER, users=("user1",), **options):
         """Return the requests that were sent, which must use up ``answers``."""
         self.answers, self.asked = list(answers), []
-        members = (RosterUser(name, key=key(name).public) for name in users)
+        members = (RosterUser(name, key=private_key_of(name).public) for name in users)
         self.session.send(cluster, Roster((*members, RosterUser("user3"))), **options)
         assert self.answers == []
         return self.asked

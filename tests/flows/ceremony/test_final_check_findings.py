@@ -44,7 +44,7 @@ from approver_gui.tokens.content import rejection_scope
 from approver_gui.tokens.voters import Policy
 from tests.builders import NOW
 from tests.flows.approving.operation import a_sheet, key_token
-from tests.flows.ceremony.test_checks import KEY, SIGN
+from tests.flows.ceremony.cluster_states import RELEASE_KEY, SIGN_OPERATION
 from tests.hsm.approvers import key_of
 from tests.keys.stand_ins import Clock
 from tests.tokens.fake_approvers import ORIGINAL, a_tally, signed
@@ -62,7 +62,9 @@ FOLDER = f"key-usage-pay-{OPERATION_ID}"
 
 def a_ceremony(*files, policy=None, **changed) -> Ceremony:
     tally = a_tally(*files, policy=Policy(2, **policy or {}))
-    ceremony = Ceremony("c1", SIGN, USER1, b"", ORIGINAL, NOW, DEADLINE, 2, tally, files)
+    ceremony = Ceremony(
+        "c1", SIGN_OPERATION, USER1, b"", ORIGINAL, NOW, DEADLINE, 2, tally, files
+    )
     return replace(ceremony, **{"sheet": SHEET, "operation_id": OPERATION_ID, **changed})
 
 
@@ -200,7 +202,9 @@ class Transaction:
         self.review = SimpleNamespace(findings=findings)
 
     def part(self) -> Ceremony:
-        return a_ceremony(operation=SignTransaction(KEY, SimpleNamespace(transaction=self)))
+        return a_ceremony(
+            operation=SignTransaction(RELEASE_KEY, SimpleNamespace(transaction=self))
+        )
 
 
 def test_warnings_list_every_finding_and_three_stops_of_each_transaction_once():

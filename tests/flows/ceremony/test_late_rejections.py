@@ -44,10 +44,14 @@ from approver_gui.text import say, utc
 from approver_gui.tokens.approval_count import SheetCount
 from approver_gui.tokens.content import RejectionScope, rejection_scope
 from approver_gui.tokens.rejection import parse_rejection
-from tests.flows.ceremony.test_review_requests import ReviewHarness, rejection_of
+from tests.flows.ceremony.replies import rejection_of
+from tests.flows.ceremony.review_harness import (
+    ReviewHarness,
+    execute_directly,
+    rejected_request,
+)
 from tests.flows.cluster_harness import a_roster, fail_after, unknown_outcome
-from tests.flows.evidence.test_rejections import execute, rejected_request
-from tests.flows.test_combining import refusal
+from tests.flows.refusals import refusal_texts
 from tests.hsm.approvers import approved_sheet, key_of
 
 
@@ -88,7 +92,7 @@ def test_closing_needs_a_reason_and_does_not_cover_a_further_rejection(coordinat
 
 def test_overridden_rejection_is_not_late(coordinator):
     rejected_request(coordinator)
-    execute(coordinator, "Agreed by phone")
+    execute_directly(coordinator, "Agreed by phone")
     assert states(coordinator) == []
 
 
@@ -100,7 +104,7 @@ def test_rejection_of_a_later_request_is_not_late(coordinator, executed):
 
 def test_rejection_stays_late_if_only_a_repetition_overrides_it(coordinator, executed):
     coordinator.add_replies(executed, rejection_of(executed.request, "user3"))
-    execute(coordinator, "Agreed by phone")
+    execute_directly(coordinator, "Agreed by phone")
     assert states(coordinator) == [("user3", None)]
 
 
@@ -122,7 +126,7 @@ def log_in_again(coordinator, name="user1"):
 def test_rejection_of_another_requesters_request_for_the_payload_is_late(coordinator):
     first = coordinator.create()
     log_in_again(coordinator, "user2")
-    execute(coordinator, "")
+    execute_directly(coordinator, "")
     coordinator.add_replies(first, rejection_of(first.request, "user3"))
     assert states(coordinator) == [("user3", None)]
 
@@ -166,7 +170,7 @@ def test_overridden_unverified_rejection_does_not_return_with_a_newer_roster(
 
 
 def test_two_honest_operations_raise_no_alarm(coordinator, executed, tmp_path):
-    execute(coordinator, "")
+    execute_directly(coordinator, "")
     folders = RecentFolders(coordinator.journal)
     assert [folders.scan([tmp_path], [], coordinator.clock()) for _ in range(2)] == [False] * 2
     assert (states(coordinator), folders.errors()) == ([], {})
@@ -241,7 +245,7 @@ def test_late_rejection_names_its_user_operation_and_reasons(coordinator, execut
         "Do not use the result until you have talked to this approver.",
     ]
     assert str(late_status([unsure, late])) == "Executed, then rejected"
-    assert refusal(close_late_rejections, journal, [late], "") == (
+    assert refusal_texts(close_late_rejections, journal, [late], "") == (
         "A reason is required",
         "The journal must show how the rejection was resolved.",
         "Describe what you agreed with the approver.",

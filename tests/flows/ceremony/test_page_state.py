@@ -20,7 +20,7 @@ from approver_gui.flows.ceremony.page_state import (
 )
 from approver_gui.flows.ceremony.returned_files import FinalReader
 from tests.builders import NOW
-from tests.flows.ceremony.test_batch import BatchHarness
+from tests.flows.ceremony.batch_harness import BatchHarness
 
 FOLDER = Path("drive/operation")
 NO_FOLDERS = FoundFolders(None, {}, {})

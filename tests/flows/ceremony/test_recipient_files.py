@@ -3,9 +3,7 @@
 
 import hashlib
 import re
-import subprocess
 from dataclasses import replace
-from pathlib import Path
 
 import pytest
 
@@ -14,6 +12,7 @@ from approver_gui.flows.ceremony.recipient_files import recipient_files, save_re
 from approver_gui.flows.ceremony.signatures import OutputForm
 from approver_gui.hsm.types import MAX_PAYLOAD_BYTES, Hash, Mechanism
 from approver_gui.keys.algorithms import KeyKind
+from tests.flows.ceremony.recipients import openssl_succeeds
 from tests.keys.stand_ins import openssl
 
 pytestmark = pytest.mark.linux_only("the commands are for a Unix shell")
@@ -23,14 +22,6 @@ DIGEST = hashlib.sha512(DATA).digest()
 LARGE = bytes(MAX_PAYLOAD_BYTES + 1)
 RSA = KeyKind.RSA_2048
 PSS = Mechanism.RSA_PKCS_PSS
-
-
-def succeeds(command: str, folder: Path) -> bool:
-    assert command.startswith("openssl ")
-    result = subprocess.run(
-        ["bash", "-c", command], cwd=folder, capture_output=True, check=False
-    )
-    return result.returncode == 0
 
 
 def execute(coordinator, payload, key="release-key"):
@@ -73,9 +64,9 @@ def test_command_verifies_only_the_signed_file(coordinator, tmp_path, kind, payl
     version = [int(number) for number in re.findall(rb"\d+", openssl("version"))]
     if "OpenSSL 3.5" in str(files.limitation) and version < [3, 5]:
         pytest.skip("needs OpenSSL 3.5")
-    assert succeeds(files.command, tmp_path)
+    assert openssl_succeeds(files.command, tmp_path)
     (tmp_path / "a").write_bytes(b"?" + payload.given_bytes[1:])
-    assert not succeeds(files.command, tmp_path)
+    assert not openssl_succeeds(files.command, tmp_path)
 
 
 def test_command_quotes_unusual_file_names(coordinator, tmp_path):
@@ -86,7 +77,7 @@ def test_command_quotes_unusual_file_names(coordinator, tmp_path):
         renamed = replace(files, payload=ecdsa_payload(name))
         command = save_recipient_files(renamed, tmp_path, coordinator.journal, None).command
         assert command.isprintable()
-        assert succeeds(command, tmp_path), command
+        assert openssl_succeeds(command, tmp_path), command
 
 
 def test_identical_files_are_reused_and_others_are_kept(coordinator, tmp_path):
@@ -96,7 +87,7 @@ def test_identical_files_are_reused_and_others_are_kept(coordinator, tmp_path):
     for path in others:
         path.write_bytes(bytes(100))
     files = publish(coordinator, execution, tmp_path)
-    assert succeeds(files.command, tmp_path)
+    assert openssl_succeeds(files.command, tmp_path)
     assert publish(coordinator, execution, tmp_path) == files
     assert {path.read_bytes() for path in others} == {bytes(100)}
 
@@ -105,7 +96,7 @@ def test_public_key_in_utf16_is_saved_as_plain_pem(coordinator, tmp_path):
     coordinator.log_in()
     execution = execute(coordinator, ecdsa_payload())
     execution = replace(execution, public_pem=execution.public_pem.decode().encode("utf-16"))
-    assert succeeds(publish(coordinator, execution, tmp_path).command, tmp_path)
+    assert openssl_succeeds(publish(coordinator, execution, tmp_path).command, tmp_path)
 
 
 def test_cms_signature_has_no_recipient_files(coordinator):

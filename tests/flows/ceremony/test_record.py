@@ -18,10 +18,17 @@ from approver_gui.flows.exchange.watched_folder import FolderContent
 from approver_gui.hsm.requests import Sign
 from approver_gui.hsm.types import Role
 from approver_gui.tokens.voters import Policy
-from tests.flows.ceremony.test_review_requests import ReviewHarness, rejection_of, reply
+from tests.flows.ceremony.replies import (
+    acceptance_of,
+    approval_files,
+    current_ceremony,
+    deliver_replies,
+    rejection_of,
+    token_rejection,
+)
+from tests.flows.ceremony.review_harness import ReviewHarness
 from tests.flows.cluster_harness import ecdsa, password_of
-from tests.hsm.approvers import approved, approved_sheet, key_of
-from tests.ui.coordinator.ceremony.test_objections import rejected
+from tests.hsm.approvers import approved_sheet, key_of
 
 
 @pytest.fixture
@@ -29,25 +36,9 @@ def coordinator(tmp_path):
     return ReviewHarness(tmp_path)
 
 
-def deliver(custodian, *files):
-    returned = [ReturnedFile(*file) for file in files]
-    return add_returned(custodian.flow, returned, custodian.reviews)
-
-
-def approval(ceremony, name):
-    return (
-        (f"{name}.signed.json", approved(ceremony.original, name)),
-        (f"{name}.signed.sheet.json", approved_sheet(ceremony.sheet, name)),
-    )
-
-
-def current(custodian, ceremony):
-    return custodian.state.ceremony(ceremony.id)
-
-
 def reject_and_restart(custodian):
     first = custodian.request()
-    deliver(custodian, rejected(first.token, "user3"))
+    deliver_replies(custodian, token_rejection(first.token, "user3"))
     custodian.flow.close()
     custodian.flow = custodian.new_flow()
     custodian.log_in()
@@ -55,17 +46,19 @@ def reject_and_restart(custodian):
 
 
 def execute(custodian, ceremony, reason=""):
-    deliver(custodian, *approval(ceremony, "user1"), *approval(ceremony, "user2"))
-    seen = acknowledge([current(custodian, ceremony)], reason, is_unattended=True)
+    deliver_replies(
+        custodian, *approval_files(ceremony, "user1"), *approval_files(ceremony, "user2")
+    )
+    seen = acknowledge([current_ceremony(custodian, ceremony)], reason, is_unattended=True)
     custodian.flow.execute(ceremony.id, acknowledged=seen)
     assert isinstance(custodian.stage_of(ceremony), Executed)
-    return receipt_of(current(custodian, ceremony))
+    return receipt_of(current_ceremony(custodian, ceremony))
 
 
 def test_rejection_reaches_the_next_token_and_its_receipt_after_a_restart(custodian):
     first = reject_and_restart(custodian)
     receipt = execute(custodian, custodian.request())
-    assert receipt.rejections == (rejected(first.token, "user3")[1],)
+    assert receipt.rejections == (token_rejection(first.token, "user3")[1],)
     (file,) = receipt.rejected_files
     assert (file.statement.body, file.token) == (first.sheet.body, first.token)
 
@@ -87,7 +80,9 @@ def test_rejection_does_not_apply_to_other_content(custodian):
 def test_execution_ends_a_rejection_only_with_a_reason(custodian, reason, names):
     first = reject_and_restart(custodian)
     execute(custodian, custodian.request(), reason)
-    deliver(custodian, rejected(first.token, "user3"))  # the file is still on the drive
+    deliver_replies(
+        custodian, token_rejection(first.token, "user3")
+    )  # the file is still on the drive
     assert rejected_by([custodian.request()]) == names
 
 
@@ -97,16 +92,18 @@ def test_approval_of_a_later_token_ends_a_rejection_only_with_the_sheet(
 ):
     reject_and_restart(custodian)
     second = custodian.request()
-    deliver(custodian, *approval(second, "user3")[:files])
-    assert rejected_by([current(custodian, second)]) == names
+    deliver_replies(custodian, *approval_files(second, "user3")[:files])
+    assert rejected_by([current_ceremony(custodian, second)]) == names
     assert rejected_by([custodian.request()]) == names
 
 
 def test_earlier_acceptance_and_approval_do_not_end_a_rejection(custodian):
     stored = custodian.create()
     first = custodian.issue(stored)
-    deliver(custodian, rejected(first.token, "user3"))
-    deliver(custodian, reply(stored.request, "user3"), *approval(first, "user3"))
+    deliver_replies(custodian, token_rejection(first.token, "user3"))
+    deliver_replies(
+        custodian, acceptance_of(stored.request, "user3"), *approval_files(first, "user3")
+    )
     custodian.flow.forget(first.id)
     assert rejected_by([custodian.issue(stored)]) == "user3"
     roster = custodian.keeper.roster
@@ -122,7 +119,7 @@ def test_late_rejection_from_another_instance_stops_the_execution(custodian):
     second, other = custodian.ready(), custodian.new_flow()
     other.open_session()
     other.log_in("user1", Role.CRYPTO_USER, password_of("user1"))
-    add_returned(other, [ReturnedFile(*rejected(first.token, "user3"))])
+    add_returned(other, [ReturnedFile(*token_rejection(first.token, "user3"))])
     with pytest.raises(RefusedError, match="user3 rejected"):
         custodian.execute(second)
     assert custodian.asked_for(Sign) == 0
@@ -131,7 +128,9 @@ def test_late_rejection_from_another_instance_stops_the_execution(custodian):
 def test_late_rejection_with_an_unknown_key_is_named_and_not_recorded(custodian):
     first = custodian.request()
     custodian.flow.forget(first.id)
-    (notice,) = deliver(custodian, rejected(first.token, "user3", "stranger")).notices
+    (notice,) = deliver_replies(
+        custodian, token_rejection(first.token, "user3", "stranger")
+    ).notices
     assert "in the name of user3 cannot be verified" in str(notice.words)
     assert custodian.request().verified_rejections == ()
 
@@ -139,7 +138,7 @@ def test_late_rejection_with_an_unknown_key_is_named_and_not_recorded(custodian)
 def test_rejection_of_a_withdrawn_request_applies_to_a_new_request(custodian):
     first = custodian.create()
     custodian.reviews.withdraw([first])
-    deliver(custodian, rejection_of(first.request, "user3"))
+    deliver_replies(custodian, rejection_of(first.request, "user3"))
     receipt = execute(custodian, custodian.issue(custodian.create()))
     assert [file.digest for file in receipt.rejected_files] == [first.request.digest]
     (record,) = index_of(custodian.journal).records
@@ -186,7 +185,7 @@ def test_start_up_deletes_only_payloads_that_no_open_request_needs(custodian):
 
 def test_final_reader_records_rejections_and_refuses_an_incomplete_file(custodian):
     ceremony, folder = custodian.ready(), custodian.new_folder("drive")
-    name, data = rejected(ceremony.token, "user3")
+    name, data = token_rejection(ceremony.token, "user3")
     (folder / name).write_bytes(data[:100])
     with pytest.raises(RefusedError, match=name):
         FinalReader(FolderContent(folder)).read(custodian.flow)
@@ -206,6 +205,6 @@ def test_rejection_ends_only_with_its_key_after_users_exchange_keys(custodian, a
     custodian.keeper.save(roster)
     custodian.flow.reload_roster()
     second = custodian.request()
-    deliver(custodian, ("sheet.json", approved_sheet(second.sheet, signers[approver])))
-    assert current(custodian, second).tally.sheet.names == {approver}
+    deliver_replies(custodian, ("sheet.json", approved_sheet(second.sheet, signers[approver])))
+    assert current_ceremony(custodian, second).tally.sheet.names == {approver}
     assert rejected_by([custodian.request()]) == names

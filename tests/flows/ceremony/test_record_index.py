@@ -1,31 +1,15 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for the coordinator's records, built directly from journal entries."""
 
-from datetime import timedelta
 from pathlib import Path
 
 import pytest
 
 from approver_gui.flows.ceremony.record import CoordinatorIndex
-from approver_gui.journal import Act, Entry
-from tests.builders import NOW
+from approver_gui.journal import Act
+from tests.flows.entry_feeder import EntryFeeder
 
 REQUEST, FOLDER = "a" * 64, Path("key-usage-pay-aaaaaaaa")
-
-
-class EntryFeeder:
-    """Adds numbered entries, one second apart, to a summary of a journal."""
-
-    def __init__(self, summary):
-        self.summary, self.count = summary, 0
-
-    def add(self, act, **facts):
-        self.count += 1
-        time, seal = NOW + timedelta(seconds=self.count), f"{self.count:012x}".ljust(64, "f")
-        entry = Entry(self.count, time, act, facts, "", seal)
-        if act in self.summary.ACTS:
-            self.summary.add(entry)
-        return entry
 
 
 @pytest.fixture

@@ -9,8 +9,8 @@ from approver_gui.flows.ceremony.objections import rejected_by
 from approver_gui.flows.ceremony.operations import DeleteUserOperation, UnshareKeyFrom
 from approver_gui.hsm.types import Role
 from approver_gui.tokens.content import rejection_scope
-from tests.flows.ceremony.test_record import deliver
-from tests.flows.ceremony.test_review_requests import ReviewHarness, rejection_of
+from tests.flows.ceremony.replies import deliver_replies, rejection_of
+from tests.flows.ceremony.review_harness import ReviewHarness
 from tests.flows.cluster_harness import ADMINS
 
 pytestmark = pytest.mark.linux_only("coordinators need Linux")
@@ -21,7 +21,7 @@ def test_rejection_of_a_deletion_ignores_the_case_of_the_user_name(tmp_path, use
     coordinator = ReviewHarness(tmp_path)
     coordinator.log_in(ADMINS[0])
     stored = coordinator.create(DeleteUserOperation("user3", Role.CRYPTO_USER))
-    deliver(coordinator, rejection_of(stored.request, ADMINS[1]))
+    deliver_replies(coordinator, rejection_of(stored.request, ADMINS[1]))
     ceremony = coordinator.request(DeleteUserOperation(username, Role.CRYPTO_USER))
     assert rejected_by([ceremony]) == (ADMINS[1] if applies else "")
 

@@ -5,14 +5,12 @@ import hashlib
 import json
 from base64 import b64decode, b64encode
 from dataclasses import replace
-from datetime import timedelta
 
 import pytest
 
 from approver_gui.codes.parcel import SignedAnswer
 from approver_gui.errors import HsmRefusedError, HsmSessionLostError, RefusedError
 from approver_gui.flows.approving.code_exchange import content_of
-from approver_gui.flows.approving.flow import ApproveFlow
 from approver_gui.flows.ceremony import objections, operations, sheets
 from approver_gui.flows.ceremony.ceremony import Collecting, Executed, OutcomeUnknown
 from approver_gui.flows.ceremony.mtls_checks import find_anchor
@@ -20,11 +18,8 @@ from approver_gui.flows.ceremony.operations import SignPayload, of_data
 from approver_gui.flows.ceremony.review_requests import (
     ReplyState,
     RequestState,
-    RequestStore,
-    ReviewRequests,
     ceremony_preview,
     file_name,
-    needs_password,
     reply_files,
     review_status,
     unsigned_file,
@@ -32,22 +27,24 @@ from approver_gui.flows.ceremony.review_requests import (
 from approver_gui.flows.ceremony.trust_anchors import parse_anchor
 from approver_gui.hsm import requests
 from approver_gui.hsm.types import Mechanism, MtlsLevel, Role, Service
-from approver_gui.journal import Journal
 from approver_gui.keys.algorithms import KeyKind
-from approver_gui.keys.operation_approvals import signature_of, signature_over
+from approver_gui.keys.operation_approvals import signature_of
 from approver_gui.keys.roster import Roster
-from approver_gui.keys.store import KeyStore, Protection
-from approver_gui.signing.approval import Decision
-from approver_gui.signing.checks import Verdict
 from approver_gui.signing.messages import Secret
-from approver_gui.tokens import operation_file, rejection, request_file
+from approver_gui.tokens import operation_file, request_file
 from approver_gui.tokens.voters import Policy
 from tests.cluster.certificate_builders import Ca, certificates, signed_by
+from tests.flows.ceremony.replies import acceptance_of, rejection_of
+from tests.flows.ceremony.review_harness import (
+    ANCHOR_CA,
+    EARLY_PASSWORD,
+    NEW_PASSWORD,
+    ReviewHarness,
+)
 from tests.flows.cluster_harness import (
     ADMINS,
     DOCUMENT,
     USERS,
-    CoordinatorHarness,
     a_roster,
     ecdsa,
     fail_after,
@@ -56,112 +53,9 @@ from tests.flows.cluster_harness import (
     lost_session,
     unknown_outcome,
 )
-from tests.flows.harness import pem_of
-from tests.hsm.approvers import approved, key_of
-from tests.keys.stand_ins import FAST_ARGON2, MemoryKeyring, secret
+from tests.hsm.approvers import key_of
 
 pytestmark = pytest.mark.long
-
-CA = Ca("First CA", "P-256")
-EARLY_PASSWORD, NEW_PASSWORD = "typed too early", "typed just in time"
-
-
-def reply(request, name):
-    """Return the file with which a user accepts a request."""
-    signed = replace(request, signatures=(signature_of(key_of(name), request),))
-    return f"r.{name}.signed.request.json", request_file.dump(signed)
-
-
-def rejection_of(request, name, signer=None, *, reason="wrong account", minutes=0):
-    """Return the file with which a user rejects a request."""
-    at = request.sheet.made_at + timedelta(minutes=minutes)
-    entry = rejection.Rejection(request.digest, name, reason, at)
-    body = rejection.body_of(entry)
-    signature = signature_over(key_of(signer or name), rejection.signed_bytes(body))
-    return f"r.{name}.rejected.json", rejection.dump(body, signature)
-
-
-class ReviewHarness(CoordinatorHarness):
-    """A coordinator with a request store, on a cluster that always needs two approvals."""
-
-    def __init__(self, folder) -> None:
-        super().__init__(folder)
-        self.folder = folder
-        values = dict.fromkeys((Service.USER, Service.QUORUM, Service.CLUSTER), 2)
-        self.cluster.state = replace(self.cluster.state, quorum_values=values)
-        self.store = RequestStore(folder / "open-requests")
-        self.reviews = ReviewRequests(self.store, self.journal, self.clock)
-
-    def new_folder(self, name):
-        (self.folder / name).mkdir()
-        return self.folder / name
-
-    def create(self, operation=None):
-        return self.reviews.create(self.flow, [operation or self.a_signing()], "Month end")[0]
-
-    def issue(self, stored, password=None):
-        return self.reviews.issue(self.flow, stored, password).ceremonies[-1]
-
-    def add_replies(self, stored, *files):
-        return self.reviews.add_replies([stored], files, self.keeper.roster)
-
-    def status(self, stored):
-        return review_status(self.store.find(stored.request), self.keeper.roster)
-
-    def approver(self, name):
-        folder, box = self.new_folder(name), MemoryKeyring()
-        store = KeyStore(folder / "keys", lambda: box, self.clock, FAST_ARGON2)
-        store.import_pem(name, pem_of(key_of(name)), None, secret(), Protection.KEYRING)
-        return ApproveFlow(store, Journal(folder / "journal.jsonl", self.clock), self.clock)
-
-    def review_and_execute(self, operation):
-        """Run every step, with a day and a new session between the review and the token."""
-        who, stored = self.state.who, self.create(operation)
-        (path,) = self.reviews.write([stored], self.new_folder("requests"))
-        names = ADMINS[1:] if operation.key is None else USERS[:2]
-        approvers = {name: self.approver(name) for name in names}
-
-        def sign(name, opened, acknowledgement=""):
-            flow = approvers[name]
-            decision = Decision(name, name, str(who.role), acknowledgement=acknowledgement)
-            signed = flow.approve(opened, decision, secret(), keep_unlocked=False)
-            saved = flow.save(signed, flow.propose_path(opened, name))
-            return [(p.name, p.read_bytes()) for p in (saved.path, saved.sheet_path) if p]
-
-        for name, flow in approvers.items():
-            self.add_replies(stored, *sign(name, flow.open(path), "I read the warnings"))
-        assert self.status(stored).is_ready
-        self.flow.close()
-        self.pass_time(24 * 60 * 60)
-        self.flow = self.new_flow()
-        self.log_in(who.username)
-        ceremony = self.issue(stored, Secret(NEW_PASSWORD) if needs_password(stored) else None)
-        token = sheets.write_token_files(
-            ceremony.original,
-            self.new_folder("token"),
-            self.journal,
-            ceremony.id,
-            together=sheets.attached_files(ceremony, with_payload=False),
-        )
-        for name, flow in approvers.items():
-            opened = flow.open(token.path)
-            warnings = [f.check_id for f in opened.findings if f.verdict is not Verdict.GOOD]
-            assert opened.review.request == stored.request.digest.hex()
-            assert opened.is_confirmation, warnings
-            self.flow.add(ceremony.id, sign(name, opened))
-        stage = self.execute(ceremony)
-        assert isinstance(stage, Executed), stage
-        assert self.store.find(stored.request).state is RequestState.EXECUTED
-        assert not self.store.payload_path(stored).exists()
-        return stored
-
-    def register_anchor(self):
-        operation = operations.RegisterAnchorOperation(
-            parse_anchor(certificates([CA])[0], "ca.pem")
-        )
-        ceremony = self.request(operation)
-        self.flow.add(ceremony.id, [("a", approved(ceremony.original, *ADMINS, role="admin"))])
-        self.execute(ceremony)
 
 
 @pytest.fixture
@@ -229,12 +123,12 @@ def test_reviewed_admin_operation_is_recognised_and_executed(coordinator, name):
     coordinator.log_in("admin")
     if name in ("deregister", "enforcement"):
         coordinator.register_anchor()
-        coordinator.cluster.client_certificate = signed_by(CA)
+        coordinator.cluster.client_certificate = signed_by(ANCHOR_CA)
     operation = {
         "delete": lambda: operations.DeleteUserOperation("user3", Role.CRYPTO_USER),
         "quorum": lambda: operations.SetQuorum(Service.QUORUM, 3),
         "register": lambda: operations.RegisterAnchorOperation(
-            parse_anchor(b"".join(certificates([CA, Ca("Root CA", "P-256")])), "ca.pem")
+            parse_anchor(b"".join(certificates([ANCHOR_CA, Ca("Root CA", "P-256")])), "ca.pem")
         ),
         "deregister": lambda: operations.DeregisterAnchorOperation(
             find_anchor(coordinator.state.survey, 1)
@@ -286,12 +180,12 @@ def test_forged_replies_are_reported_and_never_count(custodian, stored):
     request, other = stored.request, custodian.create(custodian.a_signing(ecdsa(b"other")))
     moved = request.signed(signature_of(key_of("user2"), other.request))
     forged = [
-        reply(request, "stranger"),
+        acceptance_of(request, "stranger"),
         ("moved.request.json", request_file.dump(moved)),
         rejection_of(request, "user2", signer="stranger"),
         *reply_files(SignedAnswer(request.digest[:8], "user3", "", (bytes(256),)), [stored]),
     ]
-    unsigned, unrelated = ("r", unsigned_file(stored)), reply(other.request, "user3")
+    unsigned, unrelated = ("r", unsigned_file(stored)), acceptance_of(other.request, "user3")
     added = custodian.add_replies(stored, *forged, unsigned, unrelated)
     assert added.unverified == tuple(name for name, _ in forged)
     assert (added.others, added.requests) == ((unrelated,), (stored,))
@@ -299,12 +193,12 @@ def test_forged_replies_are_reported_and_never_count(custodian, stored):
 
 
 def test_replies_from_users_who_cannot_approve_do_not_count(custodian, stored):
-    custodian.add_replies(stored, *(reply(stored.request, name) for name in ADMINS))
+    custodian.add_replies(stored, *(acceptance_of(stored.request, name) for name in ADMINS))
     assert custodian.status(stored).accepted == ()
 
 
 def test_one_person_with_two_users_counts_once_if_the_policy_says_so(custodian, stored):
-    custodian.add_replies(stored, *(reply(stored.request, name) for name in USERS[1:]))
+    custodian.add_replies(stored, *(acceptance_of(stored.request, name) for name in USERS[1:]))
     members = tuple(replace(user, person="Ada") for user in a_roster().members)
     custodian.keeper.roster = Roster(members, policy=Policy(one_vote_a_person=True))
     status = custodian.status(stored)
@@ -315,7 +209,7 @@ def test_reply_counts_once_and_only_for_the_owner_of_the_key(custodian, stored):
     signature = signature_of(key_of("user2"), stored.request)
     answer = SignedAnswer(stored.request.digest[:8], "user3", "", (signature.signature,))
     custodian.add_replies(
-        stored, *reply_files(answer, [stored]), reply(stored.request, "user2")
+        stored, *reply_files(answer, [stored]), acceptance_of(stored.request, "user2")
     )
     status = custodian.status(stored)
     assert (status.accepted, status.is_ready) == (("user2",), False)
@@ -331,7 +225,7 @@ def test_copies_of_a_reply_with_other_key_ids_do_not_damage_the_record(custodian
 
 
 def test_reply_stops_counting_if_the_registered_key_changes(custodian, stored):
-    custodian.add_replies(stored, *(reply(stored.request, name) for name in USERS[1:]))
+    custodian.add_replies(stored, *(acceptance_of(stored.request, name) for name in USERS[1:]))
     members = (
         replace(user, key=key_of("stranger").public) if user.username == "user3" else user
         for user in a_roster().members
@@ -348,7 +242,7 @@ def test_rejection_of_the_request_must_be_acknowledged_in_the_ceremony(
 ):
     file = rejection_of(stored.request, "user3")
     if moment == "before the token":
-        custodian.add_replies(stored, file, reply(stored.request, "user3"))
+        custodian.add_replies(stored, file, acceptance_of(stored.request, "user3"))
         assert custodian.status(stored).names(ReplyState.REJECTED) == ("user3",)
     ceremony = custodian.approve(custodian.issue(stored), "user1", "user2")
     if moment == "in the ceremony":
@@ -379,7 +273,7 @@ def test_signature_on_a_request_never_counts_in_the_ceremony(custodian, stored, 
         pasted = (signature.signature,) * 2
         answer = SignedAnswer(ceremony.token.digest[:8], name, "crypto-user", pasted)
         files += {
-            "reply": [reply(stored.request, name)],
+            "reply": [acceptance_of(stored.request, name)],
             "sheet": [(name, operation_file.dump(ceremony.sheet.signed(signature)))],
             "QR code": sheets.answer_files(answer, ceremony),
         }[form]
@@ -394,7 +288,7 @@ def test_ceremony_without_a_review_request_reports_a_reply_and_does_not_count_it
     custodian, stored
 ):
     ceremony = custodian.request()
-    state = custodian.flow.add(ceremony.id, [reply(stored.request, "user2")])
+    state = custodian.flow.add(ceremony.id, [acceptance_of(stored.request, "user2")])
     tally = state.ceremony(ceremony.id).tally
     assert ([finding.check_id for finding in tally.findings], tally.votes) == (["M31"], ())
 
@@ -493,7 +387,7 @@ def test_token_is_not_requested_if_the_stored_payload_changed(custodian, stored)
 def test_packed_parcel_contains_the_unsigned_request_and_optionally_the_payload(
     custodian, stored
 ):
-    (current,) = custodian.add_replies(stored, reply(stored.request, "user2")).requests
+    (current,) = custodian.add_replies(stored, acceptance_of(stored.request, "user2")).requests
     only_request = {file_name(stored): request_file.dump(stored.request)}
     packed = custodian.reviews.pack([current])
     assert content_of(packed.parcel).files == {**only_request, "payment-0042.json": DOCUMENT}
@@ -513,7 +407,9 @@ def test_previews_of_request_and_ceremony_show_the_payload(custodian, stored):
 def test_payload_is_omitted_only_if_every_approver_accepted_the_request(
     custodian, stored, count
 ):
-    custodian.add_replies(stored, *(reply(stored.request, name) for name in USERS[:count]))
+    custodian.add_replies(
+        stored, *(acceptance_of(stored.request, name) for name in USERS[:count])
+    )
     assert custodian.issue(stored).needs_payload is (count < len(USERS))
     assert not review_status(stored, Roster(())).everyone_has_payload
 

@@ -2,7 +2,6 @@
 """Tests for the coordinator's flow with a transaction, whose tokens are one decision."""
 
 from base64 import b64encode
-from dataclasses import replace
 from itertools import count
 
 import pytest
@@ -23,27 +22,18 @@ from approver_gui.hsm.requests import GenerateToken, Sign
 from approver_gui.keys.algorithms import KeyKind, kind_of
 from tests.coins import wallet
 from tests.flows import cluster_harness
-from tests.flows.ceremony.test_batch import BatchHarness
+from tests.flows.ceremony.batch_harness import BatchHarness
+from tests.flows.ceremony.replies import token_rejection
 from tests.flows.cluster_harness import (
     CoordinatorHarness,
-    alter_response,
     fail_before,
+    fault_on_request,
     hsm_refusal,
     lost_session,
+    zeroed_signature,
 )
-from tests.ui.coordinator.ceremony.test_objections import rejected
 
 pytestmark = pytest.mark.long
-
-zeroed = alter_response(lambda answer: replace(answer, signature=bytes(64)))
-
-
-def on_request(number, fault):
-    """Return a fault that affects only one of the requests, counted from 1."""
-    numbers = count(1)
-    return lambda hsm, request: (
-        fault(hsm, request) if next(numbers) == number else hsm.ask(request)
-    )
 
 
 class TransactionHarness(BatchHarness):
@@ -131,7 +121,7 @@ def test_no_more_tokens_are_requested_once_the_first_token_has_expired(harness):
         harness.coordinator.pass_time(601)
         return hsm.ask(request)
 
-    harness.coordinator.faults[GenerateToken] = on_request(2, too_slowly)
+    harness.coordinator.faults[GenerateToken] = fault_on_request(2, too_slowly)
     assert "became invalid before all of them had been requested" in str(harness.ask())
     assert (harness.summary.live, harness.coordinator.asked_for(GenerateToken)) == ((), 2)
 
@@ -159,13 +149,13 @@ def test_first_token_is_voided_if_the_cluster_refuses_a_second(harness):
     [
         (fail_before(hsm_refusal()), HsmRefusedError, 2),
         (fail_before(lost_session()), HsmSessionLostError, 0),
-        (zeroed, RefusedError, 0),
+        (zeroed_signature, RefusedError, 0),
     ],
 )
 def test_transaction_halts_and_saves_nothing_if_the_second_signature_fails(
     harness, fault, error, live
 ):
-    harness.coordinator.faults[Sign] = on_request(2, fault)
+    harness.coordinator.faults[Sign] = fault_on_request(2, fault)
     harness.ask()
     harness.approve("user2", "user3")
     assert isinstance(harness.execute(), error)
@@ -224,7 +214,7 @@ def test_secp256k1_is_recognised_by_its_public_point_if_the_curve_name_is_unknow
 def test_rejection_applies_to_a_transaction_that_was_saved_again(harness, inputs, names):
     harness.ask()
     last = harness.summary.live[-1]
-    add_returned(harness.flow, [ReturnedFile(*rejected(last.token, "user3"))])
+    add_returned(harness.flow, [ReturnedFile(*token_rejection(last.token, "user3"))])
     harness.flow.forget(last.id)
     pem, key = last.public_pem, last.operation.key
     saved_again = b64encode(wallet.bitcoin_payment(public_key_of(pem), inputs))

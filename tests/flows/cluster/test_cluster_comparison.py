@@ -15,7 +15,7 @@ from approver_gui.keys.policy import PolicyStep
 from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.tokens.sheet import SheetCluster
 from tests.builders import NOW
-from tests.flows.ceremony.test_checks import a_user
+from tests.flows.ceremony.cluster_states import a_user
 from tests.hsm.approvers import key_of
 from tests.tokens.policies import a_policy_token
 

@@ -4,7 +4,6 @@
 Each cluster has its own roster and its own journal entries.
 """
 
-from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -18,7 +17,6 @@ from approver_gui.errors import (
 )
 from approver_gui.flows.ceremony.ceremony import SignedOut
 from approver_gui.flows.ceremony.collecting import public_key
-from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.cluster.cluster_connection import Embedded, Local, OverSsh
 from approver_gui.flows.cluster.cluster_identity import (
     ClusterIdentity,
@@ -29,65 +27,25 @@ from approver_gui.flows.cluster.cluster_identity import (
     identity_of,
     require_same,
 )
-from approver_gui.flows.cluster.cluster_selection import ClusterRecognition, first_roster
+from approver_gui.flows.cluster.cluster_selection import first_roster
 from approver_gui.flows.evidence.report import ReportContext, report_of
 from approver_gui.hsm.answers import HsmInfo, User
 from approver_gui.hsm.requests import DescribeHsms, ExportPublicKey, GenerateToken, Sign
 from approver_gui.journal import Act, examine
 from approver_gui.keys.roster import Roster, RosterUser, dump, terms_of
 from approver_gui.retired import ceremonies_in_journal
-from approver_gui.settings import AppFolders
 from approver_gui.tokens.voters import Policy
-from tests.flows.cluster_harness import CoordinatorHarness, a_roster, alter_response
-from tests.flows.people.test_forged_policy import FREE, extended
+from tests.flows.cluster.identity_harness import IdentityHarness, as_cluster
+from tests.flows.cluster_harness import a_roster, alter_response
+from tests.flows.people.rosters import EMPTY_POLICY, with_policy_step
 from tests.keys.stand_ins import a_key, another_key
 
 PRODUCTION, TEST = Local(cluster_id="cluster-a"), Local(cluster_id="cluster-b")
 
 
-def as_cluster(letter: str):
-    return alter_response(
-        lambda hsms: tuple(
-            replace(hsm_info, serial_number=f"3.0{letter}{at}")
-            for at, hsm_info in enumerate(hsms)
-        )
-    )
-
-
-class Harness(CoordinatorHarness):
-    """A coordinator harness with several clusters.
-
-    All of them use the same user names, key labels and key handles.
-    """
-
-    def __init__(self, folder) -> None:
-        self.places = AppFolders.under(folder / "home")
-        super().__init__(folder)
-
-    def new_flow(self) -> CoordinateFlow:
-        self.meeting = ClusterRecognition(self.places, self.clock)
-        return CoordinateFlow(
-            self._connect, self.meeting.journal, self.clock, self.meeting.keeper, self.meeting
-        )
-
-    def go_to(self, way: Local, letter: str):
-        self.flow.close()
-        self.meeting.approach(way)
-        self.faults[DescribeHsms] = as_cluster(letter)
-        return self.log_in()
-
-    def trust(self, *names: str) -> None:
-        roster = self.meeting.keeper.load()
-        known = {
-            member.ident: member for member in a_roster().members if member.username in names
-        }
-        members = {member.ident: member for member in roster.members} | known
-        self.meeting.keeper.save(replace(roster, members=tuple(members.values())), known)
-
-
 @pytest.fixture
 def coordinator(tmp_path):
-    return Harness(tmp_path)
+    return IdentityHarness(tmp_path)
 
 
 def test_each_cluster_has_its_own_roster(coordinator):
@@ -172,7 +130,9 @@ def test_legacy_roster_is_migrated_only_to_its_own_cluster(coordinator):
 
 def test_numbered_policy_in_the_legacy_file_keeps_its_history(coordinator):
     cluster = cluster_of(coordinator.go_to(PRODUCTION, "A").face)
-    roster = extended(a_roster(), FREE, terms_of(Policy(2), a_roster()), cluster=cluster)
+    roster = with_policy_step(
+        a_roster(), EMPTY_POLICY, terms_of(Policy(2), a_roster()), cluster=cluster
+    )
     coordinator.places.roster_file.write_bytes(dump(roster))
     assert coordinator.go_to(PRODUCTION, "A").roster.steps == roster.steps
 

@@ -17,7 +17,7 @@ from approver_gui.flows.cluster.known_keys import (
 )
 from approver_gui.journal import Act, Journal, Task, TaskOutcome, act_of
 from tests.builders import NOW
-from tests.flows.ceremony.test_checks import a_user
+from tests.flows.ceremony.cluster_states import a_user
 from tests.flows.cluster_harness import a_key
 from tests.keys.stand_ins import Clock
 

@@ -16,7 +16,7 @@ from approver_gui.hsm.requests import DescribeHsms, ExportPublicKey
 from approver_gui.hsm.types import Role
 from approver_gui.journal import Act
 from approver_gui.tokens.voters import Policy
-from tests.flows.cluster.test_cluster_identity import Harness
+from tests.flows.cluster.identity_harness import IdentityHarness
 from tests.flows.cluster_harness import alter_response, password_of, public_key_of
 
 pytestmark = pytest.mark.long
@@ -24,7 +24,7 @@ pytestmark = pytest.mark.long
 WAY, OTHER_WAY = Local(), OverSsh(("ssh", "staging"))
 
 
-class Team(Harness):
+class Team(IdentityHarness):
     """A coordinator who has a policy and has used a key, on a cluster without an ID."""
 
     def __init__(self, folder) -> None:

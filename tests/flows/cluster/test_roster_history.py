@@ -27,7 +27,7 @@ from approver_gui.tokens.sheet import SheetCluster
 from approver_gui.tokens.voters import Policy
 from tests.builders import NOW
 from tests.flows.people.harness import CoordinatorEnv
-from tests.flows.people.test_forged_policy import FREE, cut, extended
+from tests.flows.people.rosters import EMPTY_POLICY, with_last_steps, with_policy_step
 from tests.hsm.approvers import key_of
 from tests.tokens.policies import NAMES, PAYMENTS, STRICT, terms
 
@@ -49,15 +49,15 @@ def version(number: int) -> Roster:
         return Roster(tuple(map(user, NAMES)))
     old = version(number - 1)
     if number == 1:
-        return extended(old, FREE, terms())
-    return extended(old, present_terms(old), terms(Policy(needed=number + 1)), NAMES)
+        return with_policy_step(old, EMPTY_POLICY, terms())
+    return with_policy_step(old, present_terms(old), terms(Policy(needed=number + 1)), NAMES)
 
 
 @cache
 def fork(cluster=PAYMENTS) -> Roster:
     """Return a roster with two policies, neither of which is in :func:`version`."""
-    first = extended(version(0), FREE, terms(THREE), cluster=cluster)
-    return extended(first, terms(THREE), terms(), NAMES, cluster=cluster)
+    first = with_policy_step(version(0), EMPTY_POLICY, terms(THREE), cluster=cluster)
+    return with_policy_step(first, terms(THREE), terms(), NAMES, cluster=cluster)
 
 
 def digest(roster) -> str:
@@ -170,7 +170,7 @@ def test_entry_of_an_earlier_version_is_completed_when_the_journal_allows_it(env
 
 def test_stored_roster_supplies_the_terms_that_an_earlier_version_did_not_record(env, memory):
     env.journal.record(SEEN, **policy_facts(version(2).steps[-1]))
-    successor = cut(version(3))
+    successor = with_last_steps(version(3))
     for stored in (None, version(1), fork()):
         assert "(P8)" in refusal(memory.check, successor, PAYMENTS, stored)
     assert memory.check(successor, PAYMENTS, version(3)) == successor.steps[0]
@@ -201,7 +201,9 @@ FOREIGN = (
 
 def after_second(before=None, **fields) -> Roster:
     """Return a roster with only a change that claims to follow the second policy."""
-    return cut(extended(version(2), before or terms(THREE), terms(), NAMES, **fields))
+    return with_last_steps(
+        with_policy_step(version(2), before or terms(THREE), terms(), NAMES, **fields)
+    )
 
 
 @pytest.mark.parametrize(
@@ -210,7 +212,7 @@ def after_second(before=None, **fields) -> Roster:
         (lambda: version(0), OUTDATED.format("an unnumbered approval policy")),
         (lambda: version(1), OUTDATED.format("approval policy number 1")),
         (fork, DIFFERENT.format(2)),
-        (lambda: cut(version(4)), DIFFERENT.format(4)),
+        (lambda: with_last_steps(version(4)), DIFFERENT.format(4)),
         (lambda: after_second(number=4), DIFFERENT.format(4)),
         (lambda: after_second(present=bytes(32)), DIFFERENT.format(3)),
         (lambda: after_second(terms(STRICT)), DIFFERENT.format(3)),
@@ -223,7 +225,7 @@ def test_policy_that_does_not_follow_the_latest_is_refused(memory, roster, messa
     assert refusal(memory.check, roster(), PAYMENTS) == message
     assert refusal(memory.require_latest, roster(), PAYMENTS) == message
     assert memory.check(after_second(), PAYMENTS) == after_second().steps[0]
-    assert memory.check(cut(version(4), 2), PAYMENTS) == version(4).steps[3]
+    assert memory.check(with_last_steps(version(4), 2), PAYMENTS) == version(4).steps[3]
 
 
 def test_roster_is_compared_with_its_own_cluster_if_none_is_given(memory):
@@ -249,11 +251,11 @@ def unnumbered(policy=STRICT) -> Roster:
 
 
 def numbered(after, *members) -> Roster:
-    return extended(Roster((*version(0).members, *members)), FREE, after)
+    return with_policy_step(Roster((*version(0).members, *members)), EMPTY_POLICY, after)
 
 
 def then(roster, *signers) -> Roster:
-    return extended(roster, present_terms(roster), terms(Policy(needed=1)), signers)
+    return with_policy_step(roster, present_terms(roster), terms(Policy(needed=1)), signers)
 
 
 STRANGERS = ("stranger", "new")
@@ -261,8 +263,8 @@ CHANGES = {
     "unchanged": (unnumbered, unnumbered, True),
     "free policy": (lambda: version(0), unnumbered, True),
     "successor": (lambda: version(1), lambda: version(3), True),
-    "direct successor": (lambda: version(3), lambda: cut(version(4)), True),
-    "gap": (lambda: version(1), lambda: cut(version(3)), False),
+    "direct successor": (lambda: version(3), lambda: with_last_steps(version(4)), True),
+    "gap": (lambda: version(1), lambda: with_last_steps(version(3)), False),
     "predecessor": (lambda: version(3), lambda: version(2), False),
     "fork": (lambda: version(1), fork, False),
     "history removed": (lambda: version(1), unnumbered, False),
@@ -298,7 +300,7 @@ CHANGES = {
     ),
     "changed with approvals": (
         unnumbered,
-        lambda: extended(unnumbered(), terms(), terms(STRICT, 1, *STRANGERS), NAMES),
+        lambda: with_policy_step(unnumbered(), terms(), terms(STRICT, 1, *STRANGERS), NAMES),
         True,
     ),
 }
@@ -467,7 +469,7 @@ def test_successor_is_saved_if_only_the_stored_roster_has_the_terms(env):
     env.keep(version(2))
     env.journal.set_aside()
     env.journal.record(SEEN, **policy_facts(version(2).steps[-1]))
-    env.keeper.save(cut(version(3)))
+    env.keeper.save(with_last_steps(version(3)))
     assert facts_of(env, SEEN)[1:] == [seen(version(3), old_sha256=digest(version(2)))]
 
 

@@ -1,12 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for exporting a period, verifying the export, and the rosters of old receipts."""
 
-import csv
 import re
 import shutil
 from dataclasses import replace
 from datetime import date, timedelta
-from io import StringIO
 from pathlib import Path
 
 import pytest
@@ -15,67 +13,33 @@ from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony._late_rejections import close_late_rejections, late_rejections
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.request_store import RequestStore
-from approver_gui.flows.ceremony.review_requests import ReviewRequests
 from approver_gui.flows.ceremony.signatures import SignatureStore
 from approver_gui.flows.cluster.cluster_connection import Local
 from approver_gui.flows.cluster.cluster_identity import KnownClusters
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.flows.evidence.past_rosters import RosterHistory
-from approver_gui.flows.evidence.period import file_sha256, usual_periods
-from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy
+from approver_gui.flows.evidence.period import usual_periods
 from approver_gui.flows.receipts.receipt_file import parse as parse_receipt
 from approver_gui.headless.roster_command import GivenRoster
-from approver_gui.keys.operation_approvals import signature_of
 from approver_gui.keys.roster import dump
 from approver_gui.settings import AppFolders
 from approver_gui.tokens.voters import Policy
 from tests.flows.backup.homes import RecordsHome
-from tests.flows.ceremony.test_review_requests import ReviewHarness, rejection_of
-from tests.flows.cluster_harness import a_roster, ecdsa
+from tests.flows.ceremony.replies import rejection_of
+from tests.flows.cluster_harness import a_roster
+from tests.flows.evidence.exports import (
+    PAYMENTS_TEMPLATE,
+    YEAR_OPTIONS,
+    StoringCoordinator,
+    index_rows,
+    row_warnings,
+    update_checksums,
+)
 from tests.headless.codes import DONE, FILE, REFUSED, USAGE
 from tests.headless.console import Console, everything_below
-from tests.hsm.approvers import approved_sheet, key_of
+from tests.hsm.approvers import approved_sheet
 
 pytestmark = pytest.mark.long
-
-PAYMENTS = b"name,iban,amount,currency\nAda,DE89370400440532013000,%d.50,EUR\n"
-YEAR = ("--from", "2026-01-01", "--to", "2026-12-31")
-
-
-class StoringCoordinator(ReviewHarness):
-    """A coordinator that keeps its records in a home, as the program does."""
-
-    def __init__(self, home: Path, *, has_roster: bool = True) -> None:
-        super().__init__(home)
-        self.places = AppFolders.under(home)
-        self.places.data.mkdir(parents=True)
-        if has_roster:
-            self.places.roster_file.write_bytes(dump(a_roster()))
-        recognition = ClusterRecognition(self.places, self.clock)
-        recognition.approach(Local())
-        self.journal, self.keeper = recognition.journal, recognition.keeper
-        self.reviews = ReviewRequests(self.store, self.journal, self.clock)
-        store = SignatureStore(self.places.signatures_folder)
-        means = self._connect, self.journal, self.clock, self.keeper, recognition
-        self.flow = CoordinateFlow(*means, made=store)
-        self.log_in()
-
-    def payment(self, amount: int, name: str = "pay.csv"):
-        return self.a_signing(ecdsa(PAYMENTS % amount, name))
-
-    def sign(self, amount: int, *names: str, meanwhile=lambda: None) -> str:
-        self.clock.move(seconds=1)
-        ceremony = self.approve(self.request(self.payment(amount)), *names)
-        self.flow.add(ceremony.id, [("sheet.json", approved_sheet(ceremony.sheet, *names))])
-        meanwhile()
-        self.execute(ceremony)
-        return ceremony.id
-
-    def change_policy(self, policy: Policy, *names: str) -> None:
-        changing = PolicyChanging(self.keeper, self.journal, self.clock)
-        token = changing.draft(WantedPolicy(policy, "user1"))
-        changing.put_into_force(token.signed(*(signature_of(key_of(n), token) for n in names)))
-        self.flow.reload_roster()
 
 
 @pytest.fixture(scope="module")
@@ -118,36 +82,19 @@ def auditor(tmp_path) -> Console:
     return Console(tmp_path / "auditor")
 
 
-def rows_of(folder: Path) -> list[dict[str, str]]:
-    return [*csv.DictReader(StringIO((folder / "index.csv").read_text("utf-8-sig")))]
-
-
-def row_warnings(ended) -> list[str]:
-    """Return the warnings of a command's JSON output, except those about gaps."""
-    gaps = [gap["words"] for gap in ended.json["coverage"]["gaps"]]
-    return [warning for warning in ended.json["warnings"] if warning not in gaps]
-
-
 def needed_in(report: Path) -> str:
     return re.search(r"--need\)(?:<[^>]*>|\s)*(\d+)", report.read_text("utf-8"))[1]
-
-
-def update_checksums(folder: Path) -> None:
-    files = (path for path in folder.rglob("*.*") if path.is_file())
-    (folder / "SHA256SUMS").write_text(
-        "".join(f"{file_sha256(it)}  {it.relative_to(folder).as_posix()}\n" for it in files)
-    )
 
 
 def test_export_of_a_year_verifies_in_an_empty_home_by_its_instructions(
     year, coordinator, auditor, out, monkeypatch
 ):
     before = everything_below(coordinator.home)
-    ended = coordinator.run("report", *YEAR, "--out", out, "--json")
+    ended = coordinator.run("report", *YEAR_OPTIONS, "--out", out, "--json")
     assert (ended.code, ended.json["operations"], row_warnings(ended)) == (DONE, 4, [])
     assert everything_below(coordinator.home) == before | {"state/in-use.lock": b""}
     shutil.rmtree(coordinator.home)
-    rows = rows_of(out)
+    rows = index_rows(out)
     assert " ".join(rows[0]) == (
         "time id cluster key file sha256 total requester approvers rejections outcome receipt"
         " roster report operation operation_id"
@@ -175,7 +122,7 @@ def test_export_of_a_year_verifies_in_an_empty_home_by_its_instructions(
     ):
         assert text in verified.out
     for row, amount in zip((rows[3], rows[0], rows[2]), (300, 100, 200), strict=True):
-        (payload := out.parent / "pay.csv").write_bytes(PAYMENTS % amount)
+        (payload := out.parent / "pay.csv").write_bytes(PAYMENTS_TEMPLATE % amount)
         values = {"RECEIPT": row["receipt"], "ROSTER": row["roster"], "FILE": payload}
         values["NUMBER"] = needed_in(Path(row["report"]))
         ended = auditor.run(*(values.get(word, word) for word in single), "--strict")
@@ -187,8 +134,8 @@ def test_export_of_a_year_verifies_in_an_empty_home_by_its_instructions(
     "change", ["report", "row", "total", "journal", "archive", "receipt", "roster"]
 )
 def test_changed_export_fails_verification(coordinator, auditor, out, change):
-    coordinator.run("report", *YEAR, "--out", out)
-    rows, index = rows_of(out), out / "index.csv"
+    coordinator.run("report", *YEAR_OPTIONS, "--out", out)
+    rows, index = index_rows(out), out / "index.csv"
     (archive,) = out.glob("journal.set-aside-*")
     path, data = {
         "report": (out / rows[0]["report"], b"changed"),
@@ -210,11 +157,11 @@ def test_changed_export_fails_verification(coordinator, auditor, out, change):
 def test_missing_roster_and_receipt_are_reported(year, coordinator, auditor, out):
     shutil.rmtree(coordinator.places.rosters_folder / "earlier")
     SignatureStore(coordinator.places.signatures_folder).receipt_path(year[1][2]).unlink()
-    ended = coordinator.run("report", *YEAR, "--out", out, "--json")
+    ended = coordinator.run("report", *YEAR_OPTIONS, "--out", out, "--json")
     gone, missing = row_warnings(ended)
     assert gone.startswith(f"{year[1][0]}: The roster that was in effect")
     assert missing.startswith(f"{year[1][2]}: No receipt is stored")
-    rows = rows_of(out)
+    rows = index_rows(out)
     assert [bool(row["roster"]) for row in rows] == [False, False, False, True]
     assert "no longer stored" in (out / rows[0]["report"]).read_text("utf-8")
     assert missing in " ".join((out / "README.txt").read_text("utf-8").split())
@@ -225,7 +172,7 @@ def test_missing_roster_and_receipt_are_reported(year, coordinator, auditor, out
 def test_broken_journal_is_exported_and_reported(coordinator, out):
     journal = coordinator.places.journal_file
     journal.write_bytes(journal.read_bytes().replace(b"300.50", b"3.50"))
-    ended = coordinator.run("report", *YEAR, "--out", out)
+    ended = coordinator.run("report", *YEAR_OPTIONS, "--out", out)
     assert (ended.code, "fails verification" in ended.err) == (FILE, True)
     assert (out / "journal.jsonl").read_bytes() == journal.read_bytes()
 
@@ -233,17 +180,18 @@ def test_broken_journal_is_exported_and_reported(coordinator, out):
 def test_missing_archive_is_reported(coordinator, out):
     next(coordinator.places.state.glob("journal.set-aside-*")).unlink()
     assert (
-        "is missing, with its operations" in coordinator.run("report", *YEAR, "--out", out).err
+        "is missing, with its operations"
+        in coordinator.run("report", *YEAR_OPTIONS, "--out", out).err
     )
 
 
 @pytest.mark.parametrize(("days", "count"), [((0, 0), 4), ((-9, -1), 0), ((1, 9), 0)])
 def test_period_includes_both_days_and_an_empty_one_is_reported(coordinator, out, days, count):
-    coordinator.run("report", *YEAR, "--out", whole := out.with_name("whole"))
-    day = date.fromisoformat(rows_of(whole)[0]["time"][:10]).toordinal()
+    coordinator.run("report", *YEAR_OPTIONS, "--out", whole := out.with_name("whole"))
+    day = date.fromisoformat(index_rows(whole)[0]["time"][:10]).toordinal()
     first, last = (date.fromordinal(day + offset) for offset in days)
     ended = coordinator.run("report", "--from", first, "--to", last, "--out", out)
-    assert (ended.code, len(rows_of(out))) == (DONE, count)
+    assert (ended.code, len(index_rows(out))) == (DONE, count)
     assert ("no operations in this period" in ended.err) is (count == 0)
 
 
@@ -252,18 +200,19 @@ def test_failed_export_leaves_nothing(coordinator, auditor, out, tmp_path):
         ("--from", "2026-02-01", "--to", "2026-01-31", "--out", out),
         ("--from", "2026-02-30", "--to", "2026-03-31", "--out", out),
         ("--from", "2026-02-01", "--out", out),
-        ("abc", *YEAR, "--out", out),
+        ("abc", *YEAR_OPTIONS, "--out", out),
         ("--verify", out, "--out", out),
         (),
     ):
         assert coordinator.run("report", *options).code == USAGE, options
-    assert auditor.run("report", *YEAR, "--out", out).code == REFUSED
+    assert auditor.run("report", *YEAR_OPTIONS, "--out", out).code == REFUSED
     assert (
-        coordinator.run("report", *YEAR, "--out", coordinator.places.data / "x").code == REFUSED
+        coordinator.run("report", *YEAR_OPTIONS, "--out", coordinator.places.data / "x").code
+        == REFUSED
     )
-    assert coordinator.run("report", *YEAR, "--out", tmp_path).code == FILE
+    assert coordinator.run("report", *YEAR_OPTIONS, "--out", tmp_path).code == FILE
     coordinator.places.clusters_file.write_text("damaged")  # read after the journals are copied
-    assert coordinator.run("report", *YEAR, "--out", out).code == FILE
+    assert coordinator.run("report", *YEAR_OPTIONS, "--out", out).code == FILE
     assert [*tmp_path.iterdir()] == [coordinator.home]
 
 
@@ -325,11 +274,13 @@ def test_unrecorded_roster_is_found_among_the_kept_ones(tmp_path, auditor, out):
     )
     home.flow.reload_roster()
     home.sign(2, "user1", "user3")
-    (warning,) = row_warnings(Console(home.folder).run("report", *YEAR, "--out", out, "--json"))
+    (warning,) = row_warnings(
+        Console(home.folder).run("report", *YEAR_OPTIONS, "--out", out, "--json")
+    )
     assert "was not recorded" in warning
     assert auditor.run("report", "--verify", out).code == DONE
-    row = rows_of(out)[0]
-    (payload := tmp_path / "pay.csv").write_bytes(PAYMENTS % 1)
+    row = index_rows(out)[0]
+    (payload := tmp_path / "pay.csv").write_bytes(PAYMENTS_TEMPLATE % 1)
     files = out / row["receipt"], "--roster", out / row["roster"], "--payload", payload
     need = needed_in(out / row["report"])
     assert auditor.run("receipt", "verify", *files, "--need", need, "--strict").code == DONE
@@ -346,8 +297,8 @@ def test_restore_explains_its_open_requests_and_its_gap(tmp_path, out, seconds):
     assert "send again: 1." in " ".join(map(str, new.restore(old.back_up().file).notes))
     with pytest.raises(RefusedError, match="before the records were restored"):
         RequestStore.of(new.places).find(pending.request)
-    ended = Console(new.folder).run("report", *YEAR, "--out", out)
-    assert [row["id"].removeprefix("'") for row in rows_of(out)] == [withdrawn.id]
+    ended = Console(new.folder).run("report", *YEAR_OPTIONS, "--out", out)
+    assert [row["id"].removeprefix("'") for row in index_rows(out)] == [withdrawn.id]
     assert (ended.code, "between these times" in ended.err) == (DONE, True)
 
 
@@ -389,10 +340,10 @@ def test_late_rejection_is_in_the_export_and_the_report_command(tmp_path, out):
     )
     close_late_rejections(home.journal, late_rejections(home.journal), "Payment recalled")
     console = Console(home.folder)
-    assert console.run("report", *YEAR, "--out", out).code == DONE
+    assert console.run("report", *YEAR_OPTIONS, "--out", out).code == DONE
     (late,) = console.run("report", ceremony.id, "--json").json["late_rejections"]
     assert (late["username"], late["closed_reason"]) == ("user3", "Payment recalled")
-    (row,) = (row for row in rows_of(out) if row["id"].endswith(ceremony.id))
+    (row,) = (row for row in index_rows(out) if row["id"].endswith(ceremony.id))
     assert row["outcome"] == "done"
     assert row["rejections"].endswith("(executed, then rejected)")
     for name in ("README.txt", row["report"]):
@@ -413,13 +364,13 @@ def test_export_names_only_the_rehearsals_and_still_verifies_them(tmp_path, audi
     rehearsed = home.sign(200, "user1", "user2")
     home.flow.close()
 
-    exported = Console(home.folder).run("report", *YEAR, "--out", out, "--json")
+    exported = Console(home.folder).run("report", *YEAR_OPTIONS, "--out", out, "--json")
     verified = auditor.run("report", "--verify", out, "--json")
 
     assert exported.json["rehearsals"] == verified.json["rehearsals"] == [rehearsed]
     assert (verified.code, verified.json["receipts"], row_warnings(verified)) == (DONE, 2, [])
     for text in ((out / "README.txt").read_text(), auditor.run("report", "--verify", out).out):
         assert (rehearsed in text, real in text) == (True, False)
-    (out / rows_of(out)[1]["receipt"]).write_text("{}")
+    (out / index_rows(out)[1]["receipt"]).write_text("{}")
     update_checksums(out)
     assert auditor.run("report", "--verify", out).code == REFUSED

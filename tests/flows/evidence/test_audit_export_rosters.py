@@ -14,17 +14,17 @@ from approver_gui.journal import Act, Journal
 from approver_gui.keys.roster import dump
 from approver_gui.settings import AppFolders
 from tests.builders import NOW
-from tests.flows.evidence.test_receipt_forgeries import a_receipt as ALIAS_a_receipt
-from tests.flows.evidence.test_receipt_forgeries import roster as ALIAS_roster
+from tests.flows.evidence import receipt_builders
+from tests.flows.evidence.receipt_builders import receipt_roster
 from tests.keys.stand_ins import Clock
 
-a_receipt = cache(ALIAS_a_receipt)
+a_receipt = cache(receipt_builders.a_receipt)
 LOOSE, FITTING, STRICT, STRICTER = 1, 2, 3, 4  # the quorum; a receipt has two approvals
 
 
 @cache
 def data(needed):
-    return dump(ALIAS_roster(needed=needed))
+    return dump(receipt_roster(needed=needed))
 
 
 def digest(needed):
@@ -55,7 +55,7 @@ class Home:
         return RosterHistory(self.places).of_ceremony(ceremony_id, receipt)
 
     def past(self, needed, **fields):
-        roster = ALIAS_roster(needed=needed)
+        roster = receipt_roster(needed=needed)
         return PastRoster(self.places.roster_file, roster, data(needed), **fields)
 
 

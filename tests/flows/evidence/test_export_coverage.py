@@ -14,11 +14,11 @@ from approver_gui.flows.files import spreadsheet
 from approver_gui.journal import Act
 from approver_gui.settings import AppFolders
 from tests.flows.backup.homes import RecordsHome
-from tests.flows.ceremony.test_review_requests import rejection_of
-from tests.flows.evidence.test_audit_export import (
+from tests.flows.ceremony.replies import rejection_of
+from tests.flows.evidence.exports import (
     StoringCoordinator,
+    index_rows,
     row_warnings,
-    rows_of,
     update_checksums,
 )
 from tests.headless.codes import DONE, FILE, REFUSED
@@ -48,7 +48,7 @@ class ExportingCoordinator(StoringCoordinator):
         return self.auditor.run("report", "--verify", self.out, *options)
 
     def outcomes(self) -> list[str]:
-        return [row["outcome"] for row in rows_of(self.out)]
+        return [row["outcome"] for row in index_rows(self.out)]
 
 
 @pytest.fixture
@@ -105,7 +105,9 @@ def test_ceremony_that_waited_during_a_restored_backup_is_unknown(home, tmp_path
     assert "outcome is unknown" in row_warnings(ended)[0]
     report = Console(new.folder).run("report", ceremony.id, "--json").json
     assert (report["stands"], bool(report["checks"])) == (home.outcomes()[0], True)
-    assert "Nothing was executed" not in (home.out / rows_of(home.out)[0]["report"]).read_text()
+    assert (
+        "Nothing was executed" not in (home.out / index_rows(home.out)[0]["report"]).read_text()
+    )
 
 
 def test_unfinished_ceremony_in_an_export_of_version_0_4_0_verifies(home):
@@ -113,7 +115,7 @@ def test_unfinished_ceremony_in_an_export_of_version_0_4_0_verifies(home):
     home.export(0, 0)
     (home.out / "coverage.json").unlink()
     index = home.out / "index.csv"
-    (row,) = rows_of(home.out)
+    (row,) = index_rows(home.out)
     del row["operation"], row["operation_id"]
     row |= {"id": row["id"].removeprefix("'"), "outcome": "token issued, never executed"}
     index.write_bytes(spreadsheet([*row], [[*row.values()]], escape=str))

@@ -1,24 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for the commands that verify an export of version 0.4.0. They also run on Wine."""
 
-import tarfile
-from pathlib import Path
-
 import pytest
 
+from tests.flows.evidence.released_exports import REPLACED_KEY_ARCHIVE, extract_team_files
 from tests.headless.codes import DONE, FILE, REFUSED, USAGE
-from tests.headless.console import ROOT, Console
-
-REPLACED_KEY = "released-replaced-key-0.4.0.tar.xz"
-
-
-def unpacked(archive: str, part: str, folder: Path) -> Path:
-    with tarfile.open(ROOT / "tests/data" / archive) as tar:
-        for member in tar:
-            if member.isfile() and member.name.startswith(f"team/{part}/"):
-                (path := folder / member.name).parent.mkdir(parents=True, exist_ok=True)
-                path.write_bytes(tar.extractfile(member).read())
-    return folder / "team" / part
+from tests.headless.console import Console
 
 
 @pytest.fixture
@@ -29,10 +16,10 @@ def auditor(tmp_path) -> Console:
 
 
 @pytest.mark.parametrize(
-    ("archive", "count"), [("released-0.4.0.tar.xz", 2), (REPLACED_KEY, 1)]
+    ("archive", "count"), [("released-0.4.0.tar.xz", 2), (REPLACED_KEY_ARCHIVE, 1)]
 )
 def test_released_export_verifies_until_it_is_changed(auditor, tmp_path, archive, count):
-    export = unpacked(archive, "export", tmp_path)
+    export = extract_team_files(archive, "export", tmp_path)
     ended = auditor.run("report", "--verify", export, "--json")
     assert (ended.code, ended.json["receipts"]) == (DONE, count), ended.out
     assert "Last seal" in auditor.run("report", "--verify", export).out
@@ -41,7 +28,7 @@ def test_released_export_verifies_until_it_is_changed(auditor, tmp_path, archive
 
 
 def test_replaced_key_counts_only_if_the_journal_shows_an_earlier_execution(auditor, tmp_path):
-    export = unpacked(REPLACED_KEY, "export", tmp_path)
+    export = extract_team_files(REPLACED_KEY_ARCHIVE, "export", tmp_path)
     (receipt,), (roster,) = export.glob("receipts/*"), export.glob(f"rosters/{'?' * 64}.json")
     ended = auditor.run("receipt", "verify", receipt, "--roster", roster)
     assert ended.code == DONE, ended.out + ended.err

@@ -21,15 +21,13 @@ from approver_gui.journal import Act, summarise
 from approver_gui.text import say, utc
 from approver_gui.tokens.voters import Policy
 from tests.flows.backup.homes import RecordsHome
-from tests.flows.evidence.test_audit_export import (
-    PAYMENTS,
+from tests.flows.evidence.exports import (
+    PAYMENTS_TEMPLATE,
     StoringCoordinator,
-    coordinator,
-    out,
-    rows_of,
+    index_rows,
     update_checksums,
-    year,
 )
+from tests.flows.evidence.test_audit_export import coordinator, out, year
 from tests.hsm.approvers import key_of
 
 pytestmark = pytest.mark.long
@@ -423,9 +421,9 @@ def test_year_has_the_files_and_fingerprints_of_each_operation(year, coordinator
     now = datetime(2027, 1, 1, tzinfo=UTC)
     result = export_period(coordinator.places, WHOLE_YEAR, out, lambda: now, language="de")
     assert (result.operations, result.holds, len(result.notes)) == (4, True, 1)
-    rows, rosters = rows_of(out), set()
+    rows, rosters = index_rows(out), set()
     for row, name, amount in zip(rows, year[1], (100, 9000, 200, 300), strict=True):
-        assert row["sha256"].removeprefix("'") == sha256(PAYMENTS % amount).hexdigest()
+        assert row["sha256"].removeprefix("'") == sha256(PAYMENTS_TEMPLATE % amount).hexdigest()
         assert row["report"] == f"reports/{name}.html"
         report = (out / row["report"]).read_text("utf-8")
         assert 'lang="de"' in report
@@ -486,7 +484,7 @@ def test_notes_explain_an_unknown_file_and_total_of_a_request(tmp_path, out):
         f"{stored.id}: The request is no longer stored, so its file is unknown.",
         f"{stored.id}: An earlier version created this request and did not record its total.",
     ]
-    assert (rows_of(out)[0]["total"], verify_export(out).damage) == ("", ())
+    assert (index_rows(out)[0]["total"], verify_export(out).damage) == ("", ())
 
 
 def test_current_roster_replaces_a_lost_one_and_each_doubt_is_a_note(tmp_path, out):
@@ -505,7 +503,7 @@ def test_current_roster_replaces_a_lost_one_and_each_doubt_is_a_note(tmp_path, o
         lost == f"{ceremony.id}: {RosterHistory(home.places).of_ceremony(ceremony.id).words()}"
     )
     assert doubt.startswith(token_only)
-    (row,) = rows_of(out)
+    (row,) = index_rows(out)
     assert (out / row["roster"]).read_bytes() == home.keeper.path.read_bytes()
     assert (out / row["report"]).read_text("utf-8").count(">Warning<") >= 2
     assert texts(verify_export(out).warnings[2:]) == [doubt]

@@ -13,17 +13,14 @@ from approver_gui.flows.evidence.past_rosters import RosterHistory
 from approver_gui.flows.evidence.period import ExportPeriod, PeriodJournals
 from approver_gui.hsm.types import Role
 from approver_gui.tokens.voters import Policy
-from tests.flows.evidence.test_audit_export import (
-    YEAR,
+from tests.flows.evidence.exports import (
+    YEAR_OPTIONS,
     StoringCoordinator,
-    auditor,
-    coordinator,
-    out,
-    rows_of,
+    index_rows,
     update_checksums,
-    year,
 )
-from tests.flows.evidence.test_export_on_windows import REPLACED_KEY, unpacked
+from tests.flows.evidence.released_exports import REPLACED_KEY_ARCHIVE, extract_team_files
+from tests.flows.evidence.test_audit_export import auditor, coordinator, out, year
 from tests.headless.codes import DONE, FILE, REFUSED
 from tests.headless.console import Console
 from tests.hsm.approvers import key_of
@@ -48,8 +45,8 @@ def test_rows_name_their_operation_and_have_the_id_of_the_windows(home, auditor,
     home.log_in("admin")
     home.clock.move(seconds=1)
     deletion = home.request(DeleteUser("officer1", Role.ADMIN))
-    Console(home.folder).run("report", *YEAR, "--out", out)
-    rows = rows_of(out)
+    Console(home.folder).run("report", *YEAR_OPTIONS, "--out", out)
+    rows = index_rows(out)
     ids = [row["operation_id"].removeprefix("'") for row in rows]
     assert ids == [ceremony.operation_id, request.id[:8], deletion.operation_id]
     for row, op_id, words in zip(
@@ -79,7 +76,7 @@ def test_ids_stay_text_in_a_spreadsheet(coordinator, value):
 
 
 def test_every_file_has_a_portable_name(coordinator, out):
-    coordinator.run("report", *YEAR, "--out", out)
+    coordinator.run("report", *YEAR_OPTIONS, "--out", out)
     names = [path.name for path in out.rglob("*")]
     assert [name for name in names if not re.fullmatch(r"[\w.-]+\w", name, re.ASCII)] == []
     assert "approver-gui.exe' report --verify ." in (out / "README.txt").read_text("utf-8")
@@ -88,22 +85,22 @@ def test_every_file_has_a_portable_name(coordinator, out):
 def test_token_without_signed_sheets_is_judged_by_the_policy_of_its_time(home, auditor, out):
     home.execute(home.approve(home.request(home.payment(1)), "user1", "user2"))
     home.change_policy(Policy(needed=2, requires_sheet=True))
-    Console(home.folder).run("report", *YEAR, "--out", out)
+    Console(home.folder).run("report", *YEAR_OPTIONS, "--out", out)
     ended = auditor.run("report", "--verify", out, "--json")
     assert (ended.code, ended.json["problems"]) == (DONE, [])
     assert "user1, user2 approved the token" in " ".join(ended.json["warnings"])
-    (out / rows_of(out)[0]["roster"]).write_bytes(home.keeper.path.read_bytes())
+    (out / index_rows(out)[0]["roster"]).write_bytes(home.keeper.path.read_bytes())
     update_checksums(out)
     assert auditor.run("report", "--verify", out).code == REFUSED
 
 
 def test_receipt_that_0_4_0_executed_with_a_replaced_key_verifies(tmp_path, auditor, out):
-    console = Console(unpacked(REPLACED_KEY, "home", tmp_path))
-    console.run("report", *YEAR, "--out", out)
+    console = Console(extract_team_files(REPLACED_KEY_ARCHIVE, "home", tmp_path))
+    console.run("report", *YEAR_OPTIONS, "--out", out)
     ended = auditor.run("report", "--verify", out, "--json")
     assert (ended.code, ended.json["receipts"]) == (DONE, 1)
     (stored,) = console.places.rosters_folder.glob("*.json")
-    receipt = out / rows_of(out)[0]["receipt"]
+    receipt = out / index_rows(out)[0]["receipt"]
     assert console.run("receipt", "verify", receipt, "--roster", stored).code == DONE
 
 

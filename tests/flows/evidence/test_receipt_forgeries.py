@@ -8,8 +8,6 @@ import base64
 import json
 from dataclasses import replace
 from datetime import timedelta
-from functools import cache
-from hashlib import sha256
 from random import Random
 
 import pytest
@@ -17,119 +15,79 @@ import pytest
 from approver_gui.errors import ApproverError
 from approver_gui.flows.receipts.receipt import check_receipt, claims_of
 from approver_gui.flows.receipts.receipt_file import ReceiptFile, dump, parse
-from approver_gui.keys.operation_approvals import signature_of, signature_over
-from approver_gui.keys.roster import Roster, RosterUser
+from approver_gui.keys.operation_approvals import signature_over
 from approver_gui.signing.checks import Verdict, worst_verdict
-from approver_gui.signing.rsa_key import PrivateKey
 from approver_gui.text import utc
 from approver_gui.tokens import rejection
-from approver_gui.tokens.operation_file import new
-from approver_gui.tokens.sheet import SheetKey, SheetPayload
-from approver_gui.tokens.voters import Policy
-from tests.builders import KEY_REFERENCE, a_record, a_service_token, an_approval
-from tests.flows.evidence.test_receipt import RECEIPT, marks
-from tests.hsm.embedded.owned import a_key
-
-NOW = RECEIPT.done_at
-PEOPLE = {"user1": "Ann", "user2": "Bob", "user3": "Carol", "user4": "Bob"}
-BOTH = ("user2", "user3")
-
-
-@cache
-def key(name):
-    return PrivateKey(a_key(name))
-
-
-def roster(**rules):
-    users = (
-        RosterUser(name, "crypto-user", who, key(name).public) for name, who in PEOPLE.items()
-    )
-    return Roster(tuple(users), policy=Policy(**{"needed": 2, **rules}))
-
-
-def a_signed_sheet(signers, **fields):
-    sheet = new(replace(RECEIPT.sheet.sheet, **fields))
-    return sheet.signed(*(signature_of(key(name), sheet) for name in signers))
-
-
-def a_receipt(payload=b"pay 10", *, on_sheet=BOTH, on_token=BOTH, hsm="hsm", at=NOW, **fields):
-    token = a_service_token(service="key-usage", requester="user1", issued_at=at)
-    approvals = (an_approval(name, signature=key(name).sign(token.digest)) for name in on_token)
-    digest, public = sha256(payload).digest(), key(hsm).public
-    arguments = {**dict(RECEIPT.sheet.sheet.arguments), "mechanism": "rsa-pkcs"}
-    fields = {
-        "arguments": tuple(arguments.items()),
-        "key": SheetKey(hex(int(KEY_REFERENCE, 16)), "key", sha256(public.spki).digest()),
-        "payload": SheetPayload("pay.txt", len(payload), digest),
-        "token": token.digest,
-        **fields,
-    }
-    sheet = a_signed_sheet(on_sheet, **fields)
-    token = replace(token, approvals=tuple(approvals))
-    signature = key(hsm).sign(digest)
-    return ReceiptFile(sheet, token, NOW, f"Done: {payload}", signature, public.pem(), digest)
-
-
-def a_user_receipt():
-    token = a_service_token(service="user", requester="user1", issued_at=NOW)
-    approvals = tuple(an_approval(name, "admin", key(name).sign(token.digest)) for name in BOTH)
-    sheet = a_signed_sheet(
-        BOTH,
-        service="user",
-        operation="delete-user",
-        arguments=(("username", "user9"), ("role", "admin")),
-        key=None,
-        payload=None,
-        token=token.digest,
-    )
-    return ReceiptFile(sheet, replace(token, approvals=approvals), NOW, "Deleted")
+from approver_gui.tokens.sheet import SheetKey
+from tests.builders import a_record, a_service_token, an_approval
+from tests.flows.evidence.receipt_builders import (
+    PERSONS,
+    SIGNED_AT,
+    SIGNERS,
+    a_receipt,
+    a_signed_sheet,
+    a_user_receipt,
+    private_key_of,
+    receipt_roster,
+)
+from tests.flows.evidence.sample_receipt import marks_by_check
 
 
 def a_rejection(token_digest, signer="user1"):
-    body = rejection.body_of(rejection.Rejection(token_digest, "user1", "Wrong account", NOW))
-    return rejection.dump(body, signature_over(key(signer), rejection.signed_bytes(body)))
+    body = rejection.body_of(
+        rejection.Rejection(token_digest, "user1", "Wrong account", SIGNED_AT)
+    )
+    return rejection.dump(
+        body, signature_over(private_key_of(signer), rejection.signed_bytes(body))
+    )
 
 
 @pytest.mark.parametrize(
     "fields", [{"requester": "user4"}, {"key": SheetKey("0x999")}, {"service": "user"}]
 )
 def test_token_for_another_requester_key_or_service_is_a_stop(fields):
-    assert marks(check_receipt(a_receipt(**fields), roster()))["Q2"] == "stop"
+    assert marks_by_check(check_receipt(a_receipt(**fields), receipt_roster()))["Q2"] == "stop"
 
 
 def test_approvals_of_another_token_are_a_stop():
-    receipt, other = a_receipt(), a_receipt(at=NOW + timedelta(seconds=1)).token
+    receipt, other = a_receipt(), a_receipt(at=SIGNED_AT + timedelta(seconds=1)).token
     token = replace(receipt.token, digest=other.digest, approvals=other.approvals)
-    assert marks(check_receipt(replace(receipt, token=token), roster()))["Q2"] == "stop"
+    assert (
+        marks_by_check(check_receipt(replace(receipt, token=token), receipt_roster()))["Q2"]
+        == "stop"
+    )
 
 
 @pytest.mark.parametrize("requires_sheet", [False, True])
 @pytest.mark.parametrize(
     ("on_sheet", "on_token", "rules"),
     [
-        (("user1", "user4"), BOTH, {}),
-        (("user1", "user2"), PEOPLE, {"excludes_requester": True}),
-        (("user2", "user4"), PEOPLE, {"one_vote_a_person": True}),
-        (("user1", "user2"), PEOPLE, {"required_persons": frozenset({"Carol"})}),
+        (("user1", "user4"), SIGNERS, {}),
+        (("user1", "user2"), PERSONS, {"excludes_requester": True}),
+        (("user2", "user4"), PERSONS, {"one_vote_a_person": True}),
+        (("user1", "user2"), PERSONS, {"required_persons": frozenset({"Carol"})}),
     ],
 )
 def test_people_who_signed_both_token_and_sheet_must_satisfy_the_policy(
     on_sheet, on_token, rules, requires_sheet
 ):
     receipt = a_receipt(on_sheet=on_sheet, on_token=on_token)
-    checked = check_receipt(receipt, roster(requires_sheet=requires_sheet, **rules))
+    checked = check_receipt(receipt, receipt_roster(requires_sheet=requires_sheet, **rules))
     assert not checked.is_approved
-    assert marks(checked)["Q1"] == ("stop" if requires_sheet else "doubt")
+    assert marks_by_check(checked)["Q1"] == ("stop" if requires_sheet else "doubt")
 
 
 def test_person_with_two_accounts_counts_if_one_account_signed_token_and_sheet():
-    receipt = a_receipt(on_sheet=("user3", "user4"), on_token=PEOPLE)
-    assert check_receipt(receipt, roster(one_vote_a_person=True)).verdict is Verdict.GOOD
+    receipt = a_receipt(on_sheet=("user3", "user4"), on_token=PERSONS)
+    assert (
+        check_receipt(receipt, receipt_roster(one_vote_a_person=True)).verdict is Verdict.GOOD
+    )
 
 
 def test_quorum_stated_only_by_the_receipt_is_a_warning():
     forged = a_receipt(on_sheet=["user2"], on_token=["user2"], needed=1)
-    checked = check_receipt(forged, roster(needed=None))
+    checked = check_receipt(forged, receipt_roster(needed=None))
     assert (checked.verdict, checked.is_approved) == (Verdict.DOUBT, True)
     assert "--need" in str(checked.words())
 
@@ -141,9 +99,9 @@ def test_quorum_stated_only_by_the_receipt_is_a_warning():
 def test_receipt_is_a_warning_if_its_execution_time_is_outside_the_tokens_lifetime(
     hsm_skew, minutes, is_good
 ):
-    receipt = a_receipt(at=NOW + timedelta(minutes=hsm_skew))
+    receipt = a_receipt(at=SIGNED_AT + timedelta(minutes=hsm_skew))
     checked = check_receipt(
-        replace(receipt, done_at=NOW + timedelta(minutes=minutes)), roster()
+        replace(receipt, done_at=SIGNED_AT + timedelta(minutes=minutes)), receipt_roster()
     )
     assert checked.verdict is (Verdict.GOOD if is_good else Verdict.DOUBT)
 
@@ -159,7 +117,7 @@ def test_rejections_are_verified_and_always_cause_a_warning():
     ):
         rejected = replace(receipt, rejections=(data,), override_reason="Agreed by phone")
         assert parse(dump(rejected)) == rejected
-        checked = check_receipt(rejected, roster())
+        checked = check_receipt(rejected, receipt_roster())
         assert checked.verdict is Verdict.DOUBT
         assert checked.rejections == ((("user1", "Wrong account"),) if data == genuine else ())
 
@@ -204,11 +162,11 @@ def variants(value, generator):
 @pytest.mark.parametrize("signs", [True, False])
 def test_changed_receipt_field_fails_the_check_unless_it_is_shown_as_unverified(signs):
     receipt = a_receipt() if signs else a_user_receipt()
-    other = a_receipt(b"pay 900000", hsm="other hsm", at=NOW + timedelta(seconds=1))
+    other = a_receipt(b"pay 900000", hsm="other hsm", at=SIGNED_AT + timedelta(seconds=1))
     other = replace(
         other, rejections=(a_rejection(other.token.digest),), override_reason="Urgent"
     )
-    trusted, generator, tried = roster(), Random(41), 0
+    trusted, generator, tried = receipt_roster(), Random(41), 0
     if not signs:
         admins = tuple(replace(user, role="admin") for user in trusted.members)
         trusted = replace(trusted, members=admins)
@@ -242,25 +200,27 @@ def test_changed_receipt_field_fails_the_check_unless_it_is_shown_as_unverified(
 def test_receipt_check_accepts_the_quorum_service_code_and_small_clock_differences(
     spread_s, verdict
 ):
-    issued_at = NOW + timedelta(minutes=5)
+    issued_at = SIGNED_AT + timedelta(minutes=5)
     times = (issued_at + timedelta(seconds=spread_s), issued_at)
     records = (a_record(service_code=4, requester="user1", issued_at=time) for time in times)
     token = a_service_token(service="quorum", data=b"".join(records))
-    approvals = tuple(an_approval(name, "admin", key(name).sign(token.digest)) for name in BOTH)
+    approvals = tuple(
+        an_approval(name, "admin", private_key_of(name).sign(token.digest)) for name in SIGNERS
+    )
     sheet = a_signed_sheet(
-        BOTH,
+        SIGNERS,
         service="quorum",
         operation="set-quorum-value",
         arguments=(("target", "user"), ("value", "2")),
         key=None,
         payload=None,
         token=token.digest,
-        made_at=NOW,
-        valid_until=NOW + timedelta(minutes=10),
+        made_at=SIGNED_AT,
+        valid_until=SIGNED_AT + timedelta(minutes=10),
     )
-    receipt = ReceiptFile(sheet, replace(token, approvals=approvals), NOW, "Set")
-    admins = tuple(replace(user, role="admin") for user in roster().members)
+    receipt = ReceiptFile(sheet, replace(token, approvals=approvals), SIGNED_AT, "Set")
+    admins = tuple(replace(user, role="admin") for user in receipt_roster().members)
 
-    findings = check_receipt(receipt, replace(roster(), members=admins)).findings
+    findings = check_receipt(receipt, replace(receipt_roster(), members=admins)).findings
 
     assert worst_verdict(findings) is verdict, findings

@@ -3,7 +3,6 @@
 
 import json
 from dataclasses import replace
-from datetime import timedelta
 
 import pytest
 
@@ -17,37 +16,26 @@ from approver_gui.flows.receipts.receipt_file import (
     parse,
     with_rejections,
 )
-from approver_gui.keys.operation_approvals import signature_over
 from approver_gui.signing.checks import Verdict
-from approver_gui.tokens import rejection, request_file
 from approver_gui.verify import verify_receipt
-from tests.flows.evidence.test_receipt_forgeries import NOW, a_receipt, key, roster
-
-
-def a_rejection(digest, user="user1", reason="Wrong account", *, signer=None, padding=0):
-    body = rejection.body_of(rejection.Rejection(digest, user, reason, NOW)) + b" " * padding
-    signature = signature_over(key(signer or user), rejection.signed_bytes(body))
-    return rejection.parse_rejection(rejection.dump(body, signature))
-
-
-def an_earlier_token(payload=b"pay 10", minutes=20):
-    earlier = a_receipt(payload, at=NOW - timedelta(minutes=minutes))
-    return RejectedFile(earlier.sheet, earlier.token)
-
-
-def a_request(payload=b"pay 10"):
-    return RejectedFile(request_file.new(a_receipt(payload).sheet.sheet))
+from tests.flows.evidence.receipt_builders import (
+    a_receipt,
+    a_rejected_request,
+    a_rejection,
+    an_earlier_token,
+    receipt_roster,
+)
 
 
 def warnings(receipt, **rules):
-    checked = check_receipt(parse(dump(receipt)), roster(**rules))
+    checked = check_receipt(parse(dump(receipt)), receipt_roster(**rules))
     assert checked.verdict is Verdict.DOUBT
     texts = [str(item.words) for item in checked.findings if item.verdict is Verdict.DOUBT]
     return checked.rejections, " ".join(texts)
 
 
 @pytest.mark.parametrize(
-    ("build", "text"), [(a_request, "a request"), (an_earlier_token, "another token")]
+    ("build", "text"), [(a_rejected_request, "a request"), (an_earlier_token, "another token")]
 )
 def test_rejection_of_the_same_content_is_linked_and_is_a_warning(build, text):
     file = build()
@@ -58,10 +46,10 @@ def test_rejection_of_the_same_content_is_linked_and_is_a_warning(build, text):
         f"user1 rejected {text} for this operation, and it was executed anyway. Reason:"
         " Wrong account",
     )
-    assert not verify_receipt(dump(receipt), roster())
+    assert not verify_receipt(dump(receipt), receipt_roster())
 
 
-@pytest.mark.parametrize("build", [a_request, an_earlier_token])
+@pytest.mark.parametrize("build", [a_rejected_request, an_earlier_token])
 def test_rejection_is_reported_but_not_linked_if_its_file_or_signature_is_wrong(build):
     file, other = build(), build(b"pay 99")
     for signed, files, text in (
@@ -80,7 +68,7 @@ def test_rejection_is_not_linked_if_the_sheet_is_for_another_token():
 
 
 def test_rejected_file_without_its_rejection_is_a_warning():
-    receipt = replace(a_receipt(), rejected_files=(a_request(),))
+    receipt = replace(a_receipt(), rejected_files=(a_rejected_request(),))
     assert "but no rejection" in warnings(receipt)[1]
 
 
@@ -96,7 +84,7 @@ def test_missing_override_reason_is_reported_if_rejection_blocks(reason):
 
 def test_receipt_has_only_the_fields_of_version_0_2_unless_another_file_was_rejected():
     receipt = a_receipt()
-    files = [RejectedFile(receipt.sheet, receipt.token), a_request()]
+    files = [RejectedFile(receipt.sheet, receipt.token), a_rejected_request()]
     assert dump(with_rejections(receipt, [], files)) == dump(receipt)
     rejected = with_rejections(receipt, [a_rejection(receipt.token.digest)], files)
     assert json.loads(dump(rejected)).keys() - json.loads(dump(receipt)).keys() == {
@@ -120,7 +108,7 @@ def test_receipt_with_twenty_rejected_tokens_fits_in_qr_codes():
 
 @pytest.mark.long
 def test_rejections_beyond_the_size_limit_are_counted_and_each_user_is_kept():
-    file = a_request()
+    file = a_rejected_request()
     flood = [a_rejection(file.digest, reason=str(n), padding=45_000) for n in range(70)]
     receipt = with_rejections(a_receipt(), [*flood, a_rejection(file.digest, "user4")], [file])
     assert len(dump(receipt)) <= MAX_FILE_BYTES

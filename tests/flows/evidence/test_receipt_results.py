@@ -32,20 +32,29 @@ from approver_gui.tokens.sheet import SheetKey, SheetPayload
 from tests.builders import a_service_token, an_approval
 from tests.coins.wallet import COSIGNER, bitcoin_payment
 from tests.flows.approving.transactions import Transaction
-from tests.flows.evidence.test_receipt import FILE, PAYLOAD, RECEIPT, ROSTER, SAMPLES
-from tests.flows.evidence.test_receipt_forgeries import NOW, a_user_receipt, key, roster
-from tests.flows.evidence.test_receipt_forgeries import a_receipt as ALIAS_a_receipt
-from tests.flows.evidence.test_receipt_rejections import (
+from tests.flows.evidence import receipt_builders
+from tests.flows.evidence.receipt_builders import (
+    SIGNED_AT,
+    a_rejected_request,
     a_rejection,
-    a_request,
+    a_user_receipt,
     an_earlier_token,
+    private_key_of,
+    receipt_roster,
+)
+from tests.flows.evidence.sample_receipt import (
+    SAMPLE_FOLDER,
+    SAMPLE_PAYLOAD,
+    SAMPLE_RECEIPT,
+    SAMPLE_RECEIPT_FILE,
+    SAMPLE_ROSTER,
 )
 from tests.hsm.embedded.owned import a_key
 from tests.pki.foreign_drafts import ED25519_SHA512, ROOT_DRAFT, STRANGER, STRANGER_PEM
 from tests.recorded import RecordedResults
 
 APPROVED, OTHER = b"pay 10", b"pay 900000"
-a_receipt = cache(ALIAS_a_receipt)
+a_receipt = cache(receipt_builders.a_receipt)
 
 
 def with_sheet(receipt, **changes):
@@ -56,7 +65,7 @@ def signed_by(pem, payload, result, **arguments):
     """Return a receipt for a payload. ``result`` is the signature and the signed digest."""
     named = {"mechanism": "rsa-pkcs", "hash": "sha512", "sent_as": "data", "salt_bytes": ""}
     return with_sheet(
-        replace(RECEIPT, signature=result[0], digest=result[1], public_pem=pem),
+        replace(SAMPLE_RECEIPT, signature=result[0], digest=result[1], public_pem=pem),
         arguments=tuple((named | arguments).items()),
         key=SheetKey("0x1", "key", key_fingerprint(pem)),
         payload=SheetPayload("file", len(payload), hashlib.sha256(payload).digest()),
@@ -67,7 +76,9 @@ def rsa_receipt(approved, signed, hash_name, scheme=None, **arguments):
     algorithm = getattr(hashes, hash_name.upper())()
     signature = a_key("hsm").sign(signed, scheme or padding.PKCS1v15(), algorithm)
     result = signature, hashlib.new(hash_name, signed).digest()
-    return signed_by(key("hsm").public.pem(), approved, result, hash=hash_name, **arguments)
+    return signed_by(
+        private_key_of("hsm").public.pem(), approved, result, hash=hash_name, **arguments
+    )
 
 
 def executed(receipt, payload=None, **options):
@@ -94,35 +105,40 @@ def test_genuine_signature_passes_q4_only_if_it_covers_the_approved_file(
 def test_verify_reads_both_files_and_applies_the_quorum_and_fingerprint():
     options = {"need": 3, "hsm_key": bytes(32)}
     receipt, checked = receipts.verify(
-        SAMPLES / "receipt.json", ROSTER, payload=PAYLOAD, **options
+        SAMPLE_FOLDER / "receipt.json", SAMPLE_ROSTER, payload=SAMPLE_PAYLOAD, **options
     )
-    seen = hash_payload([PAYLOAD.read_bytes()], RECEIPT)
+    seen = hash_payload([SAMPLE_PAYLOAD.read_bytes()], SAMPLE_RECEIPT)
     assert (receipt, checked) == (
-        RECEIPT,
-        check_receipt(RECEIPT, ROSTER, payload=seen, **options),
+        SAMPLE_RECEIPT,
+        check_receipt(SAMPLE_RECEIPT, SAMPLE_ROSTER, payload=seen, **options),
     )
-    assert receipts.verify(SAMPLES / "receipt.json", ROSTER)[1] == check_receipt(
-        RECEIPT, ROSTER
+    assert receipts.verify(SAMPLE_FOLDER / "receipt.json", SAMPLE_ROSTER)[1] == check_receipt(
+        SAMPLE_RECEIPT, SAMPLE_ROSTER
     )
 
 
 def test_repr_omits_payloads_keys_and_signatures():
     seen = hash_payload([TWO.payload], part())
-    values = seen.data, RECEIPT.signature, RECEIPT.public_pem, RECEIPT.sheet.body
-    text = repr((seen, RECEIPT.sheet, replace(RECEIPT, token=None)))
+    values = (
+        seen.data,
+        SAMPLE_RECEIPT.signature,
+        SAMPLE_RECEIPT.public_pem,
+        SAMPLE_RECEIPT.sheet.body,
+    )
+    text = repr((seen, SAMPLE_RECEIPT.sheet, replace(SAMPLE_RECEIPT, token=None)))
     assert not [
-        it for it in (*values, RECEIPT.sheet.signatures[0].signature) if repr(it) in text
+        it for it in (*values, SAMPLE_RECEIPT.sheet.signatures[0].signature) if repr(it) in text
     ]
 
 
 def report(receipt, trusted=None, **options):
-    checked = check_receipt(receipt, trusted or roster(), **options)
+    checked = check_receipt(receipt, trusted or receipt_roster(), **options)
     questions = [checked.question(finding) for finding in checked.findings]
     return checked, checked.words(), checked.is_approved, questions
 
 
 def findings(check_id, receipt, trusted=None, **options):
-    checked = check_receipt(receipt, trusted or roster(), **options)
+    checked = check_receipt(receipt, trusted or receipt_roster(), **options)
     return [
         (finding, checked.question(finding))
         for finding in checked.findings
@@ -134,7 +150,7 @@ def rejected(digest=None, files=(), reason="", **rules):
     receipt = a_receipt()
     rejection = a_rejection(digest or receipt.token.digest, "USER1", signer="user1")
     receipt = with_rejections(receipt, [rejection], files, reason)
-    checked = check_receipt(parse(dump(receipt)), roster(**rules))
+    checked = check_receipt(parse(dump(receipt)), receipt_roster(**rules))
     return checked.findings[4:], checked.rejections
 
 
@@ -151,9 +167,13 @@ def for_token(token):
 
 
 def late(minutes, seconds):
-    receipt = with_sheet(RECEIPT, made_at=NOW, valid_until=NOW + timedelta(minutes=minutes))
-    done_at = NOW + timedelta(seconds=seconds)
-    return executed(replace(receipt, token=a_service_token(issued_at=NOW), done_at=done_at))[1:]
+    receipt = with_sheet(
+        SAMPLE_RECEIPT, made_at=SIGNED_AT, valid_until=SIGNED_AT + timedelta(minutes=minutes)
+    )
+    done_at = SIGNED_AT + timedelta(seconds=seconds)
+    return executed(
+        replace(receipt, token=a_service_token(issued_at=SIGNED_AT), done_at=done_at)
+    )[1:]
 
 
 def pss(salt_bytes):
@@ -183,28 +203,36 @@ def signed_transaction(encode):
 
 
 def field(name, value):
-    return dump(parse(json.dumps(json.loads(FILE) | {name: value}).encode()))
+    return dump(parse(json.dumps(json.loads(SAMPLE_RECEIPT_FILE) | {name: value}).encode()))
 
 
 CASES = {
     "sample": lambda: report(
-        RECEIPT, ROSTER, need=2, payload=hash_payload([PAYLOAD.read_bytes()], RECEIPT)
+        SAMPLE_RECEIPT,
+        SAMPLE_ROSTER,
+        need=2,
+        payload=hash_payload([SAMPLE_PAYLOAD.read_bytes()], SAMPLE_RECEIPT),
     ),
     "no signature": lambda: report(
         a_user_receipt(),
-        replace(roster(), members=tuple(replace(it, role="admin") for it in roster().members)),
+        replace(
+            receipt_roster(),
+            members=tuple(replace(it, role="admin") for it in receipt_roster().members),
+        ),
     ),
     "summary of a part": lambda: [
         replace(
-            check_receipt(part(), roster()), findings=(), sheet_approvers=("a", "b")
+            check_receipt(part(), receipt_roster()), findings=(), sheet_approvers=("a", "b")
         ).words(),
         receipts.CheckedReceipt(("a",), ("a",), 1, (), position=(1, 1)).words(),
     ],
-    "unknown quorum": lambda: report(a_receipt(), roster(needed=None))[:2],
-    "quorum of 0": lambda: check_receipt(a_receipt(needed=0), roster(needed=None)).needed,
+    "unknown quorum": lambda: report(a_receipt(), receipt_roster(needed=None))[:2],
+    "quorum of 0": lambda: (
+        check_receipt(a_receipt(needed=0), receipt_roster(needed=None)).needed
+    ),
     "no approvals": lambda: report(a_receipt(on_sheet=(), on_token=()))[:3],
     "one sheet signature": lambda: report(a_receipt(on_sheet=("user2",)))[:3],
-    "missing person": lambda: report(a_receipt(), roster(required_persons={"Ann"}))[:3],
+    "missing person": lambda: report(a_receipt(), receipt_roster(required_persons={"Ann"}))[:3],
     "other approval data": lambda: findings("Q2", with_token(approval_data=b"x")),
     "other digest": lambda: findings("Q2", with_token(digest=bytes(32))),
     "other key label": lambda: findings("Q2", with_token(key_reference="0x1")),
@@ -230,14 +258,16 @@ CASES = {
             ),
         )
         for name, sign in {
-            "with another key": lambda digest: key("user4").sign(digest),
-            "of another digest": lambda _digest: key("user1").sign(bytes(32)),
-            "hashed twice": lambda digest: key("user1").sign(hashlib.sha256(digest).digest()),
+            "with another key": lambda digest: private_key_of("user4").sign(digest),
+            "of another digest": lambda _digest: private_key_of("user1").sign(bytes(32)),
+            "hashed twice": lambda digest: private_key_of("user1").sign(
+                hashlib.sha256(digest).digest()
+            ),
             "that is random": lambda _digest: b"\1" * 256,
         }.items()
     },
     "expected key": lambda: findings(
-        "Q5", a_receipt(), hsm_key=key("hsm").public.fingerprint()
+        "Q5", a_receipt(), hsm_key=private_key_of("hsm").public.fingerprint()
     ),
     "unexpected key": lambda: findings("Q5", a_receipt(), hsm_key=bytes(32)),
     "no key": lambda: findings("Q5", a_receipt(key=None), hsm_key=bytes(32)),
@@ -248,15 +278,15 @@ CASES = {
         for seconds in (limit, limit + 1)
     },
     "question about the time": lambda: findings(
-        "Q6", replace(a_receipt(), done_at=NOW.replace(year=2090))
+        "Q6", replace(a_receipt(), done_at=SIGNED_AT.replace(year=2090))
     ),
     "rejection": rejected,
     "rejection that blocks": lambda: rejected(reason=" ", rejection_blocks=True),
     "overridden rejection": lambda: rejected(reason="Agreed", rejection_blocks=True),
     "unlinked rejection": lambda: rejected(bytes(32)),
-    "rejected request": lambda: rejected_file(a_request()),
+    "rejected request": lambda: rejected_file(a_rejected_request()),
     "rejected token": lambda: rejected_file(an_earlier_token()),
-    "rejected other content": lambda: rejected_file(a_request(OTHER)),
+    "rejected other content": lambda: rejected_file(a_rejected_request(OTHER)),
     "rejected sheet with another token": lambda: rejected_file(
         replace(an_earlier_token(), token=a_receipt().token)
     ),
@@ -268,7 +298,7 @@ CASES = {
         replace(a_receipt(), rejections=(b"?", a_rejection(bytes(32), signer="stranger").data)),
     ),
     "missing rejections": lambda: findings(
-        "Q7", replace(a_receipt(), omitted_rejections=2, rejected_files=(a_request(),))
+        "Q7", replace(a_receipt(), omitted_rejections=2, rejected_files=(a_rejected_request(),))
     ),
     "other file": lambda: executed(a_receipt(), OTHER),
     "file without a payload": lambda: executed(a_user_receipt(), OTHER),
@@ -330,7 +360,7 @@ CASES = {
         )[0]
         for more in (0, 1)
     },
-    "claims": lambda: receipts.claims_of(replace(RECEIPT, override_reason="Agreed")),
+    "claims": lambda: receipts.claims_of(replace(SAMPLE_RECEIPT, override_reason="Agreed")),
     **{
         f"fingerprint {text!r}": partial(receipts.parse_fingerprint, text)
         for text in ("aB: " * 32, "ab" * 31)
@@ -347,7 +377,8 @@ CASES = {
     },
     **{f"{n} bytes": partial(parse, b"{".ljust(n)) for n in (4 << 20, (4 << 20) + 1)},
     "defaults": lambda: (
-        json.loads(dump(ReceiptFile(RECEIPT.sheet, RECEIPT.token, NOW, ""))) | {"sheet": None}
+        json.loads(dump(ReceiptFile(SAMPLE_RECEIPT.sheet, SAMPLE_RECEIPT.token, SIGNED_AT, "")))
+        | {"sheet": None}
     ),
 }
 RESULTS = RecordedResults("receipts", CASES)

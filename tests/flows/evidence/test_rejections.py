@@ -3,7 +3,6 @@
 
 import pytest
 
-from approver_gui.flows.ceremony import objections
 from approver_gui.flows.ceremony._late_rejections import close_late_rejections, late_rejections
 from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.evidence.history import History
@@ -13,7 +12,12 @@ from approver_gui.keys.operation_approvals import signature_of
 from approver_gui.keys.roster import Roster
 from approver_gui.signing.checks import Verdict
 from approver_gui.tokens import operation_file
-from tests.flows.ceremony.test_review_requests import ReviewHarness, rejection_of, reply
+from tests.flows.ceremony.replies import acceptance_of, rejection_of
+from tests.flows.ceremony.review_harness import (
+    ReviewHarness,
+    execute_directly,
+    rejected_request,
+)
 from tests.hsm.approvers import key_of
 
 
@@ -47,23 +51,9 @@ def coordinator(tmp_path):
     return coordinator
 
 
-def rejected_request(coordinator, name="user3"):
-    stored = coordinator.create()
-    coordinator.add_replies(stored, rejection_of(stored.request, name))
-    return stored
-
-
-def execute(coordinator, reason=""):
-    """Execute the operation with a direct token, and return the ceremony ID."""
-    ceremony = coordinator.approve(coordinator.request(), "user1", "user2")
-    seen = objections.acknowledge([ceremony], reason, is_unattended=True)
-    coordinator.flow.execute(ceremony.id, acknowledged=seen)
-    return ceremony.id
-
-
 def test_only_rejected_and_withdrawn_requests_are_listed(coordinator, evidence):
     accepted, withdrawn = coordinator.create(), coordinator.create()
-    coordinator.add_replies(accepted, reply(accepted.request, "user2"))
+    coordinator.add_replies(accepted, acceptance_of(accepted.request, "user2"))
     rejected, both = rejected_request(coordinator), rejected_request(coordinator, "user2")
     coordinator.reviews.withdraw([withdrawn, both])
     rows = evidence()
@@ -78,7 +68,10 @@ def test_only_rejected_and_withdrawn_requests_are_listed(coordinator, evidence):
 
 def test_overridden_rejection_is_a_warning_only_for_that_execution(coordinator, evidence):
     stored = rejected_request(coordinator)
-    first, second = execute(coordinator, "Checked <by> phone"), execute(coordinator)
+    first, second = (
+        execute_directly(coordinator, "Checked <by> phone"),
+        execute_directly(coordinator),
+    )
     rows = evidence()
     assert rows[first][:2] == ("done despite a rejection", Verdict.DOUBT)
     assert rows[second][:2] == ("done", Verdict.GOOD)
@@ -91,7 +84,7 @@ def test_overridden_rejection_is_a_warning_only_for_that_execution(coordinator, 
 
 def test_rejection_still_applies_after_an_execution_without_a_reason(coordinator, evidence):
     rejected_request(coordinator)
-    ceremony_id = execute(coordinator)
+    ceremony_id = execute_directly(coordinator)
     status, _verdict, html = evidence()[ceremony_id]
     assert (status, "still applies" in html) == ("done despite a rejection", True)
 
@@ -107,7 +100,7 @@ def test_rejection_is_not_a_warning_if_the_same_user_approved_later(coordinator,
 
 
 def test_rejection_of_a_repeat_does_not_change_the_earlier_report(coordinator, evidence):
-    ceremony_id = execute(coordinator)
+    ceremony_id = execute_directly(coordinator)
     rejected_request(coordinator)
     status, verdict, html = evidence()[ceremony_id]
     assert (status, verdict, "Rejected by" in html) == ("done", Verdict.GOOD, False)

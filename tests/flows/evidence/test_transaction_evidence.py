@@ -19,8 +19,8 @@ from approver_gui.retired import ceremonies_in_journal
 from approver_gui.verify import verify_receipt
 from tests.coins import wallet
 from tests.flows.cluster_harness import USERS, public_key_of
-from tests.flows.evidence.test_audit_export import YEAR, StoringCoordinator, row_warnings
-from tests.flows.evidence.test_report import journal_limits, rows
+from tests.flows.evidence.exports import YEAR_OPTIONS, StoringCoordinator, row_warnings
+from tests.flows.evidence.report_text import journal_limits, report_rows
 from tests.headless.console import Console
 from tests.headless.test_execute_transaction import TransactionTerminal
 from tests.hsm.approvers import approved_sheet
@@ -61,7 +61,7 @@ def test_report_lists_each_signature_and_marks_it_as_lost_only_if_it_has_no_rece
                 made_at=terminal.desk.clock(),
             )
             report = report_of_journalled_ceremony(ceremony, context)
-            fields = rows(report)
+            fields = report_rows(report)
             assert (fields["Network"], str(fields["Signature"])) == ("bitcoin", f"{part} of 3")
             assert ("It may be lost" in journal_limits(report)) is (known is unsaved)
 
@@ -82,7 +82,7 @@ def test_export_has_no_warning_for_a_transaction_but_checks_its_signature(tmp_pa
         path = SignatureStore(home.places.signatures_folder).receipt_path(ceremony.id)
         fields = json.loads(path.read_bytes()) | {"signature": b64encode(b"\1" * 64).decode()}
         path.write_text(json.dumps(fields))
-    Console(home.folder).run("report", *YEAR, "--out", tmp_path / "export")
+    Console(home.folder).run("report", *YEAR_OPTIONS, "--out", tmp_path / "export")
     ended = Console(tmp_path / "auditor").run(
         "report", "--verify", tmp_path / "export", "--json"
     )

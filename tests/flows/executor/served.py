@@ -19,6 +19,7 @@ from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.payload import Payload, of_data
 from approver_gui.flows.cluster.cluster_state import KeyName
 from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
+from approver_gui.flows.executor.archiving import archive_journal
 from approver_gui.flows.executor.folder import PASSWORD, ExecutorConfig, ExecutorFolder
 from approver_gui.flows.executor.serving import ServingPorts, serve
 from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy
@@ -57,6 +58,11 @@ MEMBERS = tuple(
     for name in USERS
 )
 _PATIENCE_S = 60
+SHARING_FIELDS = {
+    "operation": "share-key",
+    "arguments": (("username", "outsider"),),
+    "payload": None,
+}
 
 
 def _generate(cluster: MemoryCluster, label: str, kind: KeyKind, quorum: int = 2) -> None:
@@ -307,3 +313,22 @@ class ServedSession:
         if not line:
             raise AssertionError("the session ended without a response") from self.error
         return protocol.read_response(ask, line)
+
+
+def damage_and_archive(host, damaged=Act.SESSION_OPENED):
+    """Alter the entries of one event, and archive the journal."""
+    host.close()
+    path, start = host.journal.path, b'{"act":"%b","at":"' % damaged.encode()
+    if path.exists():
+        path.write_bytes(path.read_bytes().replace(start + b"2", start + b"3"))
+    folder = ExecutorFolder(host.places, Journal(path, host.clock))
+    return archive_journal(folder, "Disk fault", host.clock)
+
+
+def deliver_rejections(session, *names):
+    """Deliver rejections of a new token without approvals, and return its proposal."""
+    proposal = session.propose()
+    files = {"token": proposal.token, "sheet": approved_sheet(proposal.sheet)}
+    rejections = tuple(map(proposal.rejection, names))
+    session.refusal("E4", proposal.approved(rejections=rejections, **files))
+    return proposal

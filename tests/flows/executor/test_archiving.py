@@ -6,11 +6,14 @@ from contextlib import closing
 
 import pytest
 
-from approver_gui.flows.executor.archiving import archive_journal
-from approver_gui.flows.executor.folder import ExecutorFolder
-from approver_gui.journal import Act, Journal
-from tests.flows.executor.served import OTHER_PAYLOAD, QUORUM, ServedExecutor
-from tests.flows.executor.test_rejections import reject
+from approver_gui.journal import Act
+from tests.flows.executor.served import (
+    OTHER_PAYLOAD,
+    QUORUM,
+    ServedExecutor,
+    damage_and_archive,
+    deliver_rejections,
+)
 
 pytestmark = [pytest.mark.linux_only("the executor requires Linux"), pytest.mark.long]
 
@@ -21,23 +24,13 @@ def host(tmp_path):
         yield host
 
 
-def archive(host, damaged=Act.SESSION_OPENED):
-    """Alter the entries of one event, and archive the journal."""
-    host.close()
-    path, start = host.journal.path, b'{"act":"%b","at":"' % damaged.encode()
-    if path.exists():
-        path.write_bytes(path.read_bytes().replace(start + b"2", start + b"3"))
-    folder = ExecutorFolder(host.places, Journal(path, host.clock))
-    return archive_journal(folder, "Disk fault", host.clock)
-
-
 @pytest.mark.parametrize("damaged", [Act.SESSION_OPENED, Act.REJECTION_ADDED, None])
 def test_rejection_still_applies_and_can_be_ended(host, damaged):
-    reject(host.connect(), "user3")
+    deliver_rejections(host.connect(), "user3")
     if damaged is None:
         host.close()
         host.journal.path.unlink()
-    result = archive(host, damaged or Act.SESSION_OPENED)
+    result = damage_and_archive(host, damaged or Act.SESSION_OPENED)
     assert (result.standing, len(result.warnings)) == (1, damaged != Act.SESSION_OPENED)
     entry = host.last(Act.JOURNAL_ARCHIVED)
     digest = hashlib.sha256(result.archive.read_bytes()).hexdigest() if damaged else ""
@@ -53,16 +46,16 @@ def test_rejection_still_applies_and_can_be_ended(host, damaged):
 )
 def test_rejection_stays_ended_only_if_the_approval_is_intact(host, damaged, standing):
     session = host.connect()
-    reject(session, "user3")
+    deliver_rejections(session, "user3")
     session.sign(session.propose().approved(*QUORUM, "user3"))
-    assert [archive(host, damaged).standing for _ in range(2)] == [standing] * 2
+    assert [damage_and_archive(host, damaged).standing for _ in range(2)] == [standing] * 2
 
 
 def test_rejection_without_entry_and_file_content_is_reported(host):
-    reject(host.connect(), "user3")
+    deliver_rejections(host.connect(), "user3")
     (path,) = host.journal.path.parent.glob("operations/*.rejected.json")
     path.write_text("damaged")
-    (warning,) = archive(host, Act.REJECTION_ADDED).warnings
+    (warning,) = damage_and_archive(host, Act.REJECTION_ADDED).warnings
     assert "cannot be recovered" in str(warning)
 
 
@@ -71,6 +64,6 @@ def test_older_policy_is_still_refused(host, damaged):
     older = host.roster
     host.change_policy(needed=3)
     host.connect().propose()
-    archive(host, damaged)
+    damage_and_archive(host, damaged)
     host.write_roster(older)
     assert "(P7)" in host.connect().refusal("E2", "token", host.key())

@@ -20,10 +20,10 @@ from tests.flows.executor.served import (
     OWNER,
     PAYLOAD,
     QUORUM,
+    SHARING_FIELDS,
     ServedExecutor,
+    damage_and_archive,
 )
-from tests.flows.executor.test_archiving import archive
-from tests.flows.executor.test_signing import SHARING
 from tests.hsm.approvers import approved_sheet, key_of
 
 pytestmark = [pytest.mark.linux_only("the executor requires Linux"), pytest.mark.long]
@@ -145,7 +145,7 @@ def test_rejection_with_an_unknown_key_is_refused(session, name, signer):
 
 def test_incomplete_delivery_is_refused_and_keeps_the_session(host, session):
     proposal = session.propose()
-    message, sharing = of_sheet(proposal), proposal.with_sheet(**SHARING)
+    message, sharing = of_sheet(proposal), proposal.with_sheet(**SHARING_FIELDS)
     for reason, fields in (
         *(("no readable sheet", {"sheet": sheet}) for sheet in (None, b"{}", b"\xff")),
         ("one rejection", {"rejections": None}),
@@ -242,7 +242,7 @@ def test_false_claim_cannot_end_an_honest_one(host, session, claim, order):
         assert steps[step]()
     assert standing(session, proposal) == of_sheet(proposal).rejections
     dishonest.refusal("E4", dishonest.propose().approved())
-    assert archive(host).standing == 1
+    assert damage_and_archive(host).standing == 1
     later = host.connect()
     later.refusal("E4", later.propose().approved())
     later.sign(later.propose().approved("user1", "user3"))
@@ -254,7 +254,7 @@ def test_false_sheet_does_not_replace_the_one_from_which_a_rejection_is_recovere
     proposal = session.propose()
     session.ask(of_sheet(proposal))
     session.ask(false_claims(proposal)["other sheet"])
-    archive(host, Act.REJECTION_ADDED)
+    damage_and_archive(host, Act.REJECTION_ADDED)
     later = host.connect()
     later.refusal("E4", later.propose().approved())
 
@@ -303,7 +303,7 @@ def test_archive_keeps_standing_and_ended_rejections(host, session, delivery):
     assert (session.ask(stands), session.ask(ended)) == (True, True)
     session.sign(session.propose(OTHER_PAYLOAD).approved(*QUORUM, OWNER))
     for _ in range(2):
-        result = archive(host)
+        result = damage_and_archive(host)
         assert (result.standing, result.warnings) == (1, ())
     later = host.connect()
     assert (standing(later, proposal), standing(later, other)) == (stands.rejections, ())
@@ -317,7 +317,7 @@ def test_archive_keeps_standing_and_ended_rejections(host, session, delivery):
 def test_archive_recovers_a_rejection_whose_entry_is_damaged(host, session, delivery):
     message = delivery(proposal := session.propose())
     session.ask(message)
-    assert archive(host, Act.REJECTION_ADDED).standing == 1
+    assert damage_and_archive(host, Act.REJECTION_ADDED).standing == 1
     later = host.connect()
     assert standing(later, proposal) == message.rejections
     later.sign(later.propose().approved("user1", "user3"))

@@ -28,7 +28,8 @@ from tests.flows.executor.harness import (
     USERS,
     secrets_of,
 )
-from tests.flows.people.test_forged_policy import FREE, cut, extended
+from tests.flows.executor.init_findings import assert_init_refused, stop_lines, warning_lines
+from tests.flows.people.rosters import EMPTY_POLICY, with_last_steps, with_policy_step
 from tests.headless.codes import DONE, FILE, REFUSED, USAGE
 from tests.headless.console import everything_below
 from tests.hsm.approvers import key_of, public_pem, signed
@@ -39,24 +40,8 @@ pytestmark = pytest.mark.long
 OTHER_CLUSTER = SheetCluster("Test", "cluster-other", ("OTHER-0001",))
 
 
-def stops(ended) -> list[str]:
-    return [line for line in ended.err.splitlines() if line.startswith("Stop: ")]
-
-
-def warnings(ended) -> list[str]:
-    return [line for line in ended.err.splitlines() if line.startswith("Warning: ")]
-
-
 def logins(host, name) -> int:
     return sum(isinstance(r, requests.LogIn) and r.username == name for r in host.asked)
-
-
-def assert_refused(host, ended, *reasons) -> None:
-    assert (ended.code, ended.out) == (REFUSED, "")
-    assert len(stops(ended)) == len(reasons), ended.err
-    assert all(any(reason in stop for stop in stops(ended)) for reason in reasons), ended.err
-    assert not any(isinstance(request, requests.ChangePassword) for request in host.asked)
-    assert not host.folder.path.exists()
 
 
 def keyboard(asked: list[str], **wrong: list[str]):
@@ -75,7 +60,7 @@ def keyboard(asked: list[str], **wrong: list[str]):
 
 def test_init_locks_every_user_and_keeps_only_the_owners_password(host):
     ended = host.init()
-    assert (ended.code, warnings(ended)) == (DONE, [])
+    assert (ended.code, warning_lines(ended)) == (DONE, [])
     assert ended.out.startswith('restrict,command="')
     assert ended.out.endswith(f' executor serve --coordinator carol" {SSH_KEY} carol@desk\n')
     assert ended.out.count("\n") == 1
@@ -110,7 +95,7 @@ def test_all_failed_conditions_are_reported_together(host):
     host.ssh_key.write_text(f"no-pty {SSH_KEY}\n")
     secrets = secrets_of(OWNER, "user1", user2="not the password")
     ended = host.init("--roster", roster, "--coordinator", "a b", secrets=secrets)
-    assert_refused(
+    assert_init_refused(
         host,
         ended,
         *("(E2)", "(P9)", "does not require signed sheets", "exactly one OpenSSH public key"),
@@ -130,7 +115,7 @@ def test_all_failed_conditions_are_reported_together(host):
 def test_roster_that_cannot_reach_the_quorum_is_refused(host, users, policy):
     roster = host.write_roster("few.json", users, policy)
     ended = host.init("--roster", roster, "--confirm", "stranger")
-    assert_refused(host, ended, "cannot reach the quorum of key release-key")
+    assert_init_refused(host, ended, "cannot reach the quorum of key release-key")
 
 
 def test_unnumbered_policy_is_pinned_with_a_warning(host):
@@ -141,7 +126,7 @@ def test_unnumbered_policy_is_pinned_with_a_warning(host):
 
 
 def test_user_without_a_quorum_key_of_their_own_is_refused(host):
-    assert_refused(host, host.init("--as", "user1"), "user1 owns no key")
+    assert_init_refused(host, host.init("--as", "user1"), "user1 owns no key")
 
 
 def test_extractable_key_is_named_and_does_not_count(host):
@@ -150,16 +135,16 @@ def test_extractable_key_is_named_and_does_not_count(host):
 
     host.faults[requests.ListKeys] = alter_response(extractable)
     ended = host.init()
-    assert_refused(host, ended, "owner owns no key")
-    assert all(text in warnings(ended)[0] for text in ("release-key", "exported", "(E2)"))
-    assert "release-key: This private key is extractable" in warnings(ended)[1]
+    assert_init_refused(host, ended, "owner owns no key")
+    assert all(text in warning_lines(ended)[0] for text in ("release-key", "exported", "(E2)"))
+    assert "release-key: This private key is extractable" in warning_lines(ended)[1]
 
 
 def test_keys_that_become_unusable_are_named(host):
     host.make_key("free", users=(OWNER,), quorum=0)
     host.make_key("personal", users=("user2",), quorum=0)
     ended = host.init()
-    first, second = warnings(ended)
+    first, second = warning_lines(ended)
     assert ended.code == DONE
     assert all(text in first for text in ("key free", "will refuse"))
     assert "user2 can no longer log in to use key personal" in second
@@ -178,7 +163,9 @@ def test_mfa_user_and_locked_out_user_are_refused_without_a_login(host):
         hsm.ask(requests.FinishMfa(signed(challenge.file, "user1"), public_pem("user1")))
     for _ in range(5):
         host.can_log_in("user2", Secret("not the password"))
-    assert_refused(host, host.init(), "user1 logs in with MFA", "account of user2 is locked")
+    assert_init_refused(
+        host, host.init(), "user1 logs in with MFA", "account of user2 is locked"
+    )
     assert logins(host, "user1") == logins(host, "user2") == 0
 
 
@@ -194,45 +181,47 @@ def test_update_warns_about_a_leavers_key_before_it_is_confirmed(executor):
 
 def test_inconsistent_owner_is_refused(host):
     host.cluster.set_fault(Fault(FaultKind.INCONSISTENT_ATTRIBUTES))
-    assert_refused(host, host.init(), "owner is inconsistent")
+    assert_init_refused(host, host.init(), "owner is inconsistent")
 
 
 def test_data_folder_that_is_a_file_is_refused(host):
     host.home.mkdir()
     host.places.data.write_text("")
-    assert_refused(host, host.init(), "not a writable folder")
+    assert_init_refused(host, host.init(), "not a writable folder")
 
 
 def test_connection_to_an_executor_is_refused(host):
-    assert_refused(host, host.init("--connect", host.via), "not through an executor")
+    assert_init_refused(host, host.init("--connect", host.via), "not through an executor")
     assert host.asked == []
 
 
 def test_relative_tool_path_is_refused(host):
     ended = host.init("--connect", "local: tool=cloudhsm-cli")
-    assert_refused(host, ended, "must be absolute")
+    assert_init_refused(host, ended, "must be absolute")
 
 
 def test_failed_checks_are_also_shown_if_the_cluster_is_missing(host):
     ended = host.init("--connect", f"embedded:{host.base / 'none'}", "--coordinator", "a b")
-    assert (ended.code, len(stops(ended))) == (FILE, 1)
+    assert (ended.code, len(stop_lines(ended))) == (FILE, 1)
 
 
 def test_unknown_user_is_refused_without_a_warning_about_their_key(executor):
     ended = executor.run("update", "--lock", "missing", secrets=secrets_of(*USERS))
     assert "no crypto user named missing" in ended.err
-    assert not warnings(ended)
+    assert not warning_lines(ended)
 
 
 def test_coordinator_without_ssh_key_is_refused(host):
     ended = host.run(*host.init_arguments()[:-2], secrets=secrets_of(*USERS))
-    assert_refused(host, ended, "must be specified together")
+    assert_init_refused(host, ended, "must be specified together")
 
 
 def test_unconfirmed_key_is_refused_in_a_script(host):
     arguments = ["init", "--connect", host.connect, "--as", OWNER, "--roster", host.roster]
     ended = host.run(*arguments, "--confirm", "OWNER", secrets=secrets_of(*USERS))
-    assert_refused(host, ended, *(f"key of {name} was not confirmed" for name in APPROVERS))
+    assert_init_refused(
+        host, ended, *(f"key of {name} was not confirmed" for name in APPROVERS)
+    )
 
 
 def test_terminal_asks_for_keys_then_passwords_then_the_cluster_name(host):
@@ -251,7 +240,7 @@ def test_terminal_asks_for_keys_then_passwords_then_the_cluster_name(host):
 
 def test_wrong_cluster_name_changes_nothing(host):
     ended = host.run(*host.init_arguments(), typed=keyboard([], Production=["yes"]))
-    assert_refused(host, ended)
+    assert_init_refused(host, ended)
 
 
 def test_finished_init_only_admits_another_coordinator(executor):
@@ -259,7 +248,7 @@ def test_finished_init_only_admits_another_coordinator(executor):
     ended = executor.run(*executor.init_arguments(), "--coordinator", "dave")
     assert (ended.code, executor.asked) == (DONE, [])
     assert "--coordinator dave" in ended.out
-    assert "dave is neither a person nor a user" in warnings(ended)[0]
+    assert "dave is neither a person nor a user" in warning_lines(ended)[0]
     before = everything_below(executor.home)
     assert executor.init().code == DONE
     for other in (("--as", "user1"), ("--connect", "local:")):
@@ -278,7 +267,7 @@ def test_finished_init_refuses_a_roster_that_is_not_the_pinned_one(executor):
         path.write_bytes(dump(roster))
         ended = executor.init("--roster", path)
         assert (ended.code, ended.out) == (REFUSED, "")
-        assert "executor update --roster" in stops(ended)[0]
+        assert "executor update --roster" in stop_lines(ended)[0]
     path.write_bytes(
         dump(pinned.proved(["crypto-user/user1"], executor.cluster.status().created_at))
     )
@@ -339,7 +328,7 @@ def test_update_can_remove_approvers_below_the_quorum(executor):
     path.write_bytes(dump(replace(old, members=old.members[:1])))
     ended = executor.run("update", "--roster", path)
     assert (ended.code, len(executor.folder.keeper.load().members)) == (DONE, 1)
-    assert "cannot reach the quorum" in warnings(ended)[0]
+    assert "cannot reach the quorum" in warning_lines(ended)[0]
 
 
 def test_update_refuses_policies_that_do_not_follow_the_pinned_one(executor):
@@ -352,16 +341,22 @@ def test_update_refuses_policies_that_do_not_follow_the_pinned_one(executor):
         ("P9", executor.write_roster("other.json", cluster=OTHER_CLUSTER)),
     ):
         ended = executor.run("update", "--roster", path)
-        assert (ended.code, f"({check_id})" in stops(ended)[0]) == (REFUSED, True)
+        assert (ended.code, f"({check_id})" in stop_lines(ended)[0]) == (REFUSED, True)
     assert executor.folder.keeper.load() == old
 
 
 def test_update_refuses_unsigned_change_that_claims_the_pinned_policy_had_no_rules(executor):
     pinned, path = executor.folder.keeper.load(), executor.base / "forged.json"
     cluster = pinned.steps[-1].change.cluster
-    path.write_bytes(dump(cut(extended(pinned, FREE, present_terms(pinned), cluster=cluster))))
+    path.write_bytes(
+        dump(
+            with_last_steps(
+                with_policy_step(pinned, EMPTY_POLICY, present_terms(pinned), cluster=cluster)
+            )
+        )
+    )
     ended = executor.run("update", "--roster", path)
-    assert (ended.code, stops(ended)[0].count("(P")) == (REFUSED, 1)
+    assert (ended.code, stop_lines(ended)[0].count("(P")) == (REFUSED, 1)
     assert "(P8)" in ended.err or "(P11)" in ended.err
     assert executor.folder.keeper.load() == pinned
 
@@ -374,9 +369,9 @@ def test_update_warns_of_a_cut_history_and_the_pinned_cluster_cannot_be_swapped(
     with pytest.raises(RefusedError, match="P9"):
         keeper.load()
     cluster = pinned.steps[-1].change.cluster
-    forged = extended(pinned, FREE, present_terms(pinned), cluster=cluster)
-    keeper.path.write_bytes(dump(cut(forged)))
-    assert "(P12)" in warnings(executor.run("update", "--roster", executor.roster))[0]
+    forged = with_policy_step(pinned, EMPTY_POLICY, present_terms(pinned), cluster=cluster)
+    keeper.path.write_bytes(dump(with_last_steps(forged)))
+    assert "(P12)" in warning_lines(executor.run("update", "--roster", executor.roster))[0]
 
 
 def test_update_locks_a_new_user_and_one_whose_password_was_reset(executor):
@@ -386,7 +381,7 @@ def test_update_locks_a_new_user_and_one_whose_password_was_reset(executor):
     ended = executor.run(
         "update", "--lock", "User1", "--lock", "user4", secrets=secrets_of(*names)
     )
-    assert (ended.code, ended.out, warnings(ended)) == (DONE, "", [])
+    assert (ended.code, ended.out, warning_lines(ended)) == (DONE, "", [])
     assert not any(map(executor.can_log_in, names))
     assert set(executor.folder.config().locked) == {*USERS, "user4"}
 
@@ -408,7 +403,7 @@ def test_update_with_a_wrong_password_or_name_changes_nothing(executor):
     ended = executor.run(
         "update", "--lock", "user1", "--lock", "x", secrets=secrets_of("user1")
     )
-    assert (ended.code, len(stops(ended))) == (REFUSED, 2)
+    assert (ended.code, len(stop_lines(ended))) == (REFUSED, 2)
     assert everything_below(executor.folder.path) == before
 
 

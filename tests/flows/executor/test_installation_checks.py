@@ -33,7 +33,7 @@ from approver_gui.text import say
 from approver_gui.tokens.sheet import SheetCluster
 from approver_gui.tokens.voters import Policy
 from tests.builders import NOW
-from tests.flows.people.test_forged_policy import FREE, extended
+from tests.flows.people.rosters import EMPTY_POLICY, with_policy_step
 from tests.hsm.approvers import key_of
 from tests.hsm.embedded.owned import fast_certificates
 
@@ -65,7 +65,11 @@ def a_roster(policy=SHEETS, cluster=CLUSTER, number=1):
     users = (RosterUser(n, "crypto-user", n.title(), key_of(n).public) for n in NAMES)
     roster = Roster(tuple(users), policy=policy)
     terms = terms_of(policy, roster)
-    return extended(roster, FREE, terms, cluster=cluster, number=number) if number else roster
+    return (
+        with_policy_step(roster, EMPTY_POLICY, terms, cluster=cluster, number=number)
+        if number
+        else roster
+    )
 
 
 def a_user(name, **changes):

@@ -16,8 +16,7 @@ from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.tokens import operation_file, request_file
 from approver_gui.tokens.content import RejectionScope, json_digest, rejection_scope
 from tests.flows.approving.operation import CREATE_USER, a_sheet, key_token
-from tests.flows.evidence.test_receipt_forgeries import key
-from tests.flows.evidence.test_receipt_rejections import a_rejection
+from tests.flows.evidence.receipt_builders import a_rejection, private_key_of
 from tests.keys.stand_ins import Clock
 
 pytestmark = pytest.mark.linux_only("the executor requires Linux")
@@ -34,8 +33,8 @@ def journal(tmp_path):
 
 def pinned(journal, name="user1", signer="user1"):
     users = (
-        RosterUser(name, "crypto-user", key=key(signer).public),
-        RosterUser(name, "admin", key=key("user3").public),
+        RosterUser(name, "crypto-user", key=private_key_of(signer).public),
+        RosterUser(name, "admin", key=private_key_of("user3").public),
         RosterUser("keyless", "crypto-user"),
     )
     return PinnedRejections(journal, Roster(users))

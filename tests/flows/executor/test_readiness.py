@@ -13,7 +13,7 @@ from approver_gui.flows.files import changing
 from approver_gui.journal import Act
 from approver_gui.keys.roster import Roster, RosterUser, dump
 from tests.flows.executor.harness import OWNER, SHEETS, USERS, secrets_of
-from tests.flows.executor.test_installation import assert_refused, stops, warnings
+from tests.flows.executor.init_findings import assert_init_refused, stop_lines, warning_lines
 from tests.headless.codes import DONE, REFUSED, USAGE
 from tests.hsm.approvers import key_of
 
@@ -61,15 +61,17 @@ def test_coordinator_name_denotes_all_users_of_one_person(name, is_declared, use
 
 def test_unknown_coordinator_is_refused_if_the_policy_excludes_the_requester(make_executor):
     host = make_executor(policy=EXCLUDING, is_initialised=False)
-    assert_refused(host, host.init("--coordinator", "dave"), "dave is neither a person nor")
+    assert_init_refused(
+        host, host.init("--coordinator", "dave"), "dave is neither a person nor"
+    )
     assert host.init("--coordinator", "person_user1").code == DONE
     ended = host.init("--coordinator", "dave")
     assert (ended.code, ended.out) == (REFUSED, "")
     ended = host.init("--coordinator", "dave", "--not-an-approver", "Dave")
-    assert (ended.code, warnings(ended)) == (DONE, [])
+    assert (ended.code, warning_lines(ended)) == (DONE, [])
     assert host.folder.config().coordinators == {"person_user1", "dave"}
     ended = host.init("--coordinator", "user2", "--not-an-approver", "user2")
-    assert (ended.code, "user2 is an approver" in stops(ended)[0]) == (REFUSED, True)
+    assert (ended.code, "user2 is an approver" in stop_lines(ended)[0]) == (REFUSED, True)
 
 
 def test_update_reports_coordinator_of_an_earlier_version_until_declared(executor):
@@ -77,9 +79,9 @@ def test_update_reports_coordinator_of_an_earlier_version_until_declared(executo
     executor.folder.write("executor.json", json.dumps(old).encode())
     executor.journal.record(Act.SESSION_OPENED, coordinator="dave")
     ended = executor.run("update", "--roster", executor.roster)
-    assert (ended.code, "dave is neither" in warnings(ended)[0]) == (DONE, True)
+    assert (ended.code, "dave is neither" in warning_lines(ended)[0]) == (DONE, True)
     assert executor.run("update", "--not-an-approver", "dave").code == DONE
-    assert warnings(executor.run("update", "--roster", executor.roster)) == []
+    assert warning_lines(executor.run("update", "--roster", executor.roster)) == []
     changed = executor.folder.keeper.load().with_key("crypto-user/user1", key_of("new").public)
     assert update(executor, changed, "--confirm", "user1").code == DONE
     assert executor.folder.config().locked == set(USERS) - {"user1"}
@@ -89,20 +91,20 @@ def test_init_refuses_coordinator_who_is_a_required_approver(make_executor):
     policy = replace(EXCLUDING, required_persons=frozenset({"Person user1"}))
     host = make_executor(policy=policy, is_initialised=False)
     ended = host.init("--coordinator", "user1")
-    assert_refused(host, ended, "does not allow the coordinator user1")
+    assert_init_refused(host, ended, "does not allow the coordinator user1")
 
 
 def test_required_approver_who_leaves_is_reported_and_the_policy_can_be_reset(make_executor):
     host = make_executor(policy=replace(SHEETS, required_persons=frozenset({"Person user3"})))
     ended = update(host, without(host.folder.keeper.load(), "user3"))
-    assert (ended.code, "approval from Person user3" in warnings(ended)[0]) == (DONE, True)
+    assert (ended.code, "approval from Person user3" in warning_lines(ended)[0]) == (DONE, True)
     fresh = ("update", "--roster", host.write_roster("fresh.json", USERS[:3]))
     ended = host.run(*fresh)
     assert (ended.code, "add --reset-policy REASON" in ended.err) == (REFUSED, True)
     assert host.run(*fresh, "--reset-policy", " ").code == USAGE
     assert host.run("update", "--lock", "user1", "--reset-policy", "Left").code == USAGE
     ended = host.run(*fresh, "--reset-policy", "user3 has left")
-    assert (ended.code, warnings(ended)) == (DONE, [])
+    assert (ended.code, warning_lines(ended)) == (DONE, [])
     assert host.folder.keeper.load().policy == SHEETS
     assert host.journal.find(Act.POLICY_RESET, reason="user3 has left")
 
@@ -111,14 +113,18 @@ def test_required_approver_who_leaves_is_reported_and_the_policy_can_be_reset(ma
 def test_user_with_a_changed_key_is_not_locked_until_locked_again(executor, leaves_first):
     old = executor.folder.keeper.load()
     if leaves_first:
-        assert warnings(update(executor, without(old, "user1"))) == []
+        assert warning_lines(update(executor, without(old, "user1"))) == []
     executor.reset_password("user1")
     new = old.with_key("crypto-user/user1", key_of("new").public)
     ended = update(executor, new, "--confirm", "user1")
-    assert (ended.code, "user1 has changed" in warnings(ended)[-1]) == (DONE, True)
+    assert (ended.code, "user1 has changed" in warning_lines(ended)[-1]) == (DONE, True)
     assert executor.folder.config().locked == set(USERS) - {"user1"}
     ended = executor.run("update", "--lock", "user1", secrets=secrets_of("user1"))
-    assert (ended.code, warnings(ended), warnings(update(executor, new))) == (DONE, [], [])
+    assert (ended.code, warning_lines(ended), warning_lines(update(executor, new))) == (
+        DONE,
+        [],
+        [],
+    )
     assert executor.folder.config().locked == set(USERS)
 
 
@@ -127,7 +133,11 @@ def test_changed_key_that_is_pinned_and_locked_together_raises_no_warning(execut
     new = executor.folder.keeper.load().with_key("crypto-user/user1", key_of("new").public)
     options = ("--confirm", "user1", "--lock", "user1")
     ended = update(executor, new, *options, secrets=secrets_of("user1"))
-    assert (ended.code, warnings(ended), warnings(update(executor, new))) == (DONE, [], [])
+    assert (ended.code, warning_lines(ended), warning_lines(update(executor, new))) == (
+        DONE,
+        [],
+        [],
+    )
 
 
 def test_temporary_files_of_a_killed_run_are_removed_except_in_a_dry_run(host):
@@ -159,7 +169,7 @@ def test_archive_command_needs_a_reason_and_makes_a_broken_journal_usable(host):
     assert host.run("update", "--roster", host.roster).code != DONE
     assert host.run("archive-journal", "--reason", " ").code == USAGE
     ended = host.run("archive-journal", "--reason", "Disk fault")
-    assert (ended.code, ended.out, warnings(ended)) == (DONE, "", [])
+    assert (ended.code, ended.out, warning_lines(ended)) == (DONE, "", [])
     assert host.run("update", "--roster", host.roster).code == DONE
 
 

@@ -20,6 +20,7 @@ from tests.flows.executor.served import (
     PAYLOAD,
     QUORUM,
     ServedExecutor,
+    deliver_rejections,
 )
 from tests.hsm.approvers import approved, approved_sheet, key_of
 
@@ -35,15 +36,6 @@ def host(tmp_path):
 @pytest.fixture
 def session(host):
     return host.connect()
-
-
-def reject(session, *names):
-    """Deliver rejections of a new token without approvals, and return its proposal."""
-    proposal = session.propose()
-    files = {"token": proposal.token, "sheet": approved_sheet(proposal.sheet)}
-    rejections = tuple(map(proposal.rejection, names))
-    session.refusal("E4", proposal.approved(rejections=rejections, **files))
-    return proposal
 
 
 def test_rejection_discards_approved_token_and_is_recorded(host, session):
@@ -82,14 +74,14 @@ def test_rejection_that_version_0_3_0_recorded_still_applies_and_can_end(host, s
 
 
 def test_rejection_applies_to_new_token_which_is_discarded(session):
-    reject(session, "user3")
+    deliver_rejections(session, "user3")
     proposal = session.propose()
     assert "rejected by user3." in session.refusal("E4", proposal.approved())
     session.refusal("E3", proposal.approved("user1", "user3"))
 
 
 def test_rejection_applies_to_new_connection(host, session):
-    reject(session, "user3")
+    deliver_rejections(session, "user3")
     session.close()
     later = host.connect()
     later.refusal("E4", later.propose().approved())
@@ -99,7 +91,7 @@ def test_rejection_applies_to_open_session_of_coordinator_with_other_names(host,
     other = host.connect("dave")
     proposal = other.propose()
     other.sign(other.propose().approved())
-    reject(session, "user3")
+    deliver_rejections(session, "user3")
     renamed = proposal.with_sheet(
         cluster=SheetCluster("executor@host", "cluster-here-0123456789ab", CLUSTER.hsms[:1]),
         payload=replace(proposal.sheet.sheet.payload, name="other.json"),
@@ -111,7 +103,7 @@ def test_rejection_applies_to_open_session_of_coordinator_with_other_names(host,
 
 
 def test_rejection_applies_after_key_is_renamed(host, session):
-    reject(session, "user3")
+    deliver_rejections(session, "user3")
     proposal = session.propose()
     host.change_key(label="renamed")
     key = replace(proposal.sheet.sheet.key, label="renamed")
@@ -119,7 +111,7 @@ def test_rejection_applies_after_key_is_renamed(host, session):
 
 
 def test_rejection_applies_to_the_same_file_with_another_hash_function(session):
-    reject(session, "user3")
+    deliver_rejections(session, "user3")
     other = of_data("payment.json", PAYLOAD.given_bytes, Mechanism.ECDSA, Hash.SHA384)
     session.refusal("E4", session.propose(other).approved())
     session.sign(session.propose(other).approved("user1", "user3"))
@@ -129,20 +121,20 @@ def test_rejection_applies_to_the_same_file_with_another_hash_function(session):
 def test_rejection_does_not_affect_other_payload_or_key(host):
     host.generate("other-key")
     session = host.connect()
-    reject(session, "user3")
+    deliver_rejections(session, "user3")
     session.sign(session.propose(OTHER_PAYLOAD).approved())
     session.sign(session.propose(label="other-key").approved())
 
 
 def test_rejection_ends_when_its_user_approves_later_token_with_its_sheet(host, session):
-    reject(session, "user3")
+    deliver_rejections(session, "user3")
     session.sign(session.propose().approved("user1", "user3"))
     later = host.connect()
     later.sign(later.propose().approved())
 
 
 def test_each_rejection_must_end(session):
-    reject(session, "user3", "carol")
+    deliver_rejections(session, "user3", "carol")
     assert "by user3, carol." in session.refusal("E4", session.propose().approved())
     assert "by carol." in session.refusal("E4", session.propose().approved("user1", "user3"))
     session.sign(session.propose().approved("user1", "carol"))
@@ -150,38 +142,38 @@ def test_each_rejection_must_end(session):
 
 def test_rejection_does_not_end_with_approval_of_earlier_token(session):
     earlier = session.propose().approved("user1", "user3")
-    reject(session, "user3")
+    deliver_rejections(session, "user3")
     session.refusal("E4", earlier)
     session.refusal("E4", session.propose().approved())
 
 
 def test_rejection_ends_with_a_signature_over_the_sheet_but_not_only_the_token(session):
-    reject(session, "user3")
+    deliver_rejections(session, "user3")
     first, second = session.propose(), session.propose()
     session.refusal("E4", first.approved(token=approved(first.token, *QUORUM, "user3")))
     session.sign(second.approved(sheet=approved_sheet(second.sheet, *QUORUM, "user3")))
 
 
 def test_rejection_does_not_end_with_approval_of_another_payload(session):
-    reject(session, "user3")
+    deliver_rejections(session, "user3")
     session.sign(session.propose(OTHER_PAYLOAD).approved("user1", "user3"))
     session.refusal("E4", session.propose().approved())
 
 
 def test_rejection_does_not_end_with_approval_by_another_user_of_the_person(session):
-    reject(session, "carol")
+    deliver_rejections(session, "carol")
     session.refusal("E4", session.propose().approved("user1", "carol2"))
 
 
 def test_rejection_ends_when_its_user_leaves_the_pinned_roster(host, session):
-    reject(session, "user3")
+    deliver_rejections(session, "user3")
     others = tuple(user for user in host.roster.members if user.username != "user3")
     host.write_roster(replace(host.roster, members=others))
     session.sign(session.propose().approved())
 
 
 def test_rejection_does_not_end_with_approval_by_a_new_holder_of_the_user_name(host, session):
-    reject(session, "user3")
+    deliver_rejections(session, "user3")
     host.write_roster(host.roster.with_key("crypto-user/user3", key_of("outsider").public))
     proposal = session.propose()
     sheet = approved_sheet(proposal.sheet, *QUORUM, "outsider")
@@ -190,7 +182,7 @@ def test_rejection_does_not_end_with_approval_by_a_new_holder_of_the_user_name(h
 
 def test_rejection_applies_although_its_user_was_deleted_from_the_cluster(host, session):
     host.delete_user("user3")
-    reject(session, "user3")
+    deliver_rejections(session, "user3")
     session.refusal("E4", session.propose().approved())
 
 

@@ -38,6 +38,7 @@ from tests.flows.executor.served import (
     OTHER_PAYLOAD,
     OWNER,
     QUORUM,
+    SHARING_FIELDS,
     USERS,
     ServedExecutor,
 )
@@ -423,7 +424,6 @@ def with_cluster(**fields):
 
 
 LOCAL_ID = "cluster-here-0123456789ab"
-SHARING = {"operation": "share-key", "arguments": (("username", "outsider"),), "payload": None}
 WRONG_SIZE = SheetPayload("payment.json", 1, hashlib.sha256(DOCUMENT).digest())
 MISMATCHES = {
     "token": (with_sheet(token=bytes(32)), "another token"),
@@ -442,7 +442,7 @@ MISMATCHES = {
         "Test, but the executor's roster has Production",
     ),
     "name as an HSM": (with_cluster(name="Test", hsms=("Test", *CLUSTER.hsms)), "cluster Test"),
-    "operation": (with_sheet(**SHARING), "does not describe a signature"),
+    "operation": (with_sheet(**SHARING_FIELDS), "does not describe a signature"),
     "service": (with_sheet(service="key-management"), "not possible"),
     "size": (with_sheet(payload=WRONG_SIZE), "not possible"),
     "mechanism": (with_arguments(mechanism="none"), "unknown mechanism"),

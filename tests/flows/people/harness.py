@@ -1,13 +1,24 @@
 # SPDX-License-Identifier: Apache-2.0
 """Test harness with a roster file, its journal and files to import."""
 
+from dataclasses import replace
+
 import pytest
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
-from approver_gui.keys.roster import Roster, dump
+from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy
+from approver_gui.flows.people.roster import RosterChanges, shown
+from approver_gui.keys.operation_approvals import signature_of
+from approver_gui.keys.roster import Roster, RosterUser, dump
+from approver_gui.tokens.voters import Policy
+from tests.flows.cluster_harness import CoordinatorHarness, a_roster
 from tests.flows.harness import FailingJournal
+from tests.hsm.approvers import key_of
 from tests.keys.stand_ins import Clock
+from tests.tokens.policies import PAYMENTS
+
+USER3_ID = "crypto-user/user3"
 
 
 class CoordinatorEnv:
@@ -39,3 +50,38 @@ def refusal(function, *arguments) -> tuple[str, str, str]:
     with pytest.raises(RefusedError) as caught:
         function(*arguments)
     return texts_of(caught.value)
+
+
+class PolicyEnv(CoordinatorEnv):
+    def __init__(self, folder, cluster=PAYMENTS) -> None:
+        folder.mkdir(exist_ok=True)
+        super().__init__(folder)
+        self.keeper.cluster = cluster
+        self.changing = PolicyChanging(self.keeper, self.journal, self.clock)
+        self.keep(a_roster())
+
+    def change(self, policy: Policy, *names: str, **more) -> Roster:
+        token = self.changing.draft(WantedPolicy(policy, "user1", **more))
+        signed = token.signed(*(signature_of(key_of(name), token) for name in names))
+        return self.changing.put_into_force(signed)
+
+    def without(self, *names: str) -> Roster:
+        roster = self.keeper.load()
+        left = tuple(member for member in roster.members if member.username not in names)
+        return replace(roster, members=left)
+
+
+class RosterEnv(CoordinatorEnv):
+    def __init__(self, folder) -> None:
+        self.desk = CoordinatorHarness(folder)
+        super().__init__(folder, self.desk.clock, self.desk.journal)
+        self.desk.keeper = self.keeper
+        self.flow = self.desk.flow = self.desk.new_flow()
+        self.people = RosterChanges(self.keeper)
+
+    def pem_of(self, name: str):
+        return self.write_file(key_of(name).public.pem(), f"{name}.pem")
+
+    def member(self, ident: str) -> RosterUser:
+        roster = shown(self.flow.state, self.keeper.load())
+        return next(member for member in roster.members if member.ident == ident)

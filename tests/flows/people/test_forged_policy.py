@@ -19,42 +19,29 @@ from approver_gui.flows.cluster.roster_keeper import (
 )
 from approver_gui.flows.people.policy import policy_warnings
 from approver_gui.journal import Act
-from approver_gui.keys.operation_approvals import signature_of
-from approver_gui.keys.policy import MOST_STEPS, PolicyStep
+from approver_gui.keys.policy import MOST_STEPS
 from approver_gui.keys.roster import Roster, RosterError, dump, present_terms
-from approver_gui.tokens.policy import NO_POLICY, QuorumPolicy
-from approver_gui.tokens.voters import Policy
 from tests.flows.cluster_harness import a_roster
-from tests.flows.people.test_policy import STRICT, STRICTER, PolicyEnv
-from tests.hsm.approvers import key_of
-from tests.tokens.policies import PAYMENTS, a_policy_token, terms
+from tests.flows.people.harness import PolicyEnv
+from tests.flows.people.rosters import (
+    EMPTY_POLICY,
+    SHEET_POLICY,
+    STRICTER_POLICY,
+    with_last_steps,
+    with_policy_step,
+)
+from tests.tokens.policies import PAYMENTS, terms
 
 THREE = ("user1", "user2", "user3")
 TOO_FEW = ("user1", "user2", "stranger")  # the policy in effect needs three of its own people
-FREE = QuorumPolicy(Policy())
-
-
-def extended(roster, before, after, signers=(), **fields) -> Roster:
-    """Return the roster with one more change, which claims that ``before`` was in effect."""
-    present = roster.steps[-1].digest if roster.steps else NO_POLICY
-    fields = {"number": roster.policy_number + 1, "present": present, **fields}
-    token = a_policy_token(before=before, after=after, **fields)
-    keys = [key_of(name) for name in signers]
-    signed = token.signed(*(signature_of(key, token) for key in keys))
-    step = PolicyStep(signed, tuple(key.public for key in keys))
-    return replace(roster, policy=after.policy, steps=(*roster.steps, step))
-
-
-def cut(roster, count=1) -> Roster:
-    return replace(roster, steps=roster.steps[-count:])
 
 
 def in_effect(folder, kind) -> PolicyEnv:
     env = PolicyEnv(folder)
     if kind == "unnumbered":
-        env.path.write_bytes(dump(replace(a_roster(), policy=STRICTER)))
+        env.path.write_bytes(dump(replace(a_roster(), policy=STRICTER_POLICY)))
         return env
-    roster = env.change(STRICTER)
+    roster = env.change(STRICTER_POLICY)
     if kind != "recorded":
         env.journal.set_aside()
     if kind == "recorded by 0.3.0":
@@ -91,12 +78,14 @@ def test_change_that_misstates_the_policy_in_effect_is_refused(tmp_path, kind, w
     env = in_effect(tmp_path, kind)
     roster = env.keeper.stored()
     before, signers = {
-        "no rules": (FREE, ()),
+        "no rules": (EMPTY_POLICY, ()),
         "lower quorum": (replace(present_terms(roster), to_change=2), THREE[:2]),
-        "other keys": (terms(STRICTER, 3, *TOO_FEW), TOO_FEW),
+        "other keys": (terms(STRICTER_POLICY, 3, *TOO_FEW), TOO_FEW),
     }[claim]
     with pytest.raises(RefusedError, match=r"P8|P11"):
-        way(env, cut(extended(roster, before, terms(STRICT), signers)))
+        way(
+            env, with_last_steps(with_policy_step(roster, before, terms(SHEET_POLICY), signers))
+        )
 
 
 @pytest.mark.long
@@ -108,18 +97,20 @@ def test_nobody_with_too_few_keys_gets_a_weaker_policy_accepted(case, data):
         roster = env.keeper.stored()
         real = present_terms(roster)
         own = [
-            terms(rules, count, *TOO_FEW) for rules in (STRICTER, STRICT) for count in (1, 3)
+            terms(rules, count, *TOO_FEW)
+            for rules in (STRICTER_POLICY, SHEET_POLICY)
+            for count in (1, 3)
         ]
-        weaker = st.sampled_from([FREE, replace(real, to_change=2), *own])
+        weaker = st.sampled_from([EMPTY_POLICY, replace(real, to_change=2), *own])
         for _attempt in range(2):  # a first file must not prepare the way for a second
             for _change in range(data.draw(st.integers(1, 2))):
                 before = data.draw(st.just(present_terms(roster)) | weaker)
                 fields = data.draw(st.sampled_from([{}, {}, {"number": 1}, {"number": 9}]))
-                roster = extended(roster, before, data.draw(weaker), TOO_FEW, **fields)
+                roster = with_policy_step(roster, before, data.draw(weaker), TOO_FEW, **fields)
             for count in range(len(roster.steps), 0, -1):
                 with suppress(RefusedError, RosterError):
-                    accepted = present_terms(way(env, cut(roster, count)))
-                    assert (accepted.policy, accepted.to_change) == (STRICTER, 3)
+                    accepted = present_terms(way(env, with_last_steps(roster, count)))
+                    assert (accepted.policy, accepted.to_change) == (STRICTER_POLICY, 3)
                     assert {*accepted.people} <= {*real.people}
 
 
@@ -129,9 +120,11 @@ def test_skipped_changes_by_people_who_came_and_went_are_accepted(tmp_path, kind
     env, successors = in_effect(tmp_path, kind), ("stranger", "new")
     roster = env.keeper.stored()
     if kind == "unnumbered":
-        roster = extended(roster, FREE, present_terms(roster))
-    roster = extended(roster, present_terms(roster), terms(STRICT, 2, *successors), THREE)
-    roster = extended(roster, present_terms(roster), terms(STRICT), successors)
+        roster = with_policy_step(roster, EMPTY_POLICY, present_terms(roster))
+    roster = with_policy_step(
+        roster, present_terms(roster), terms(SHEET_POLICY, 2, *successors), THREE
+    )
+    roster = with_policy_step(roster, present_terms(roster), terms(SHEET_POLICY), successors)
     assert way(env, roster) == roster
 
 
@@ -142,9 +135,9 @@ def test_full_history_that_starts_after_the_known_policy_is_accepted(tmp_path, k
     env = in_effect(tmp_path, kind)
     roster = env.keeper.stored() if way is imported else env.keeper.load()
     for _ in range(MOST_STEPS):
-        roster = extended(roster, present_terms(roster), terms(STRICT), THREE)
-    accepted = way(env, cut(roster, MOST_STEPS))
-    assert accepted.policy == STRICT
+        roster = with_policy_step(roster, present_terms(roster), terms(SHEET_POLICY), THREE)
+    accepted = way(env, with_last_steps(roster, MOST_STEPS))
+    assert accepted.policy == SHEET_POLICY
     assert not any("P12" in str(text) for text in policy_warnings(accepted, has_cluster=True))
 
 
@@ -152,9 +145,11 @@ def test_policy_seen_under_a_new_hsm_does_not_replace_the_one_in_effect(tmp_path
     env = in_effect(tmp_path, "recorded")
     env.keeper.cluster = replace(PAYMENTS, hsms=(*PAYMENTS.hsms, "new"))
     alias = replace(PAYMENTS, name="Other", ident="", hsms=("new",))
-    forged = extended(a_roster(), FREE, terms(STRICT), number=9, cluster=alias)
+    forged = with_policy_step(
+        a_roster(), EMPTY_POLICY, terms(SHEET_POLICY), number=9, cluster=alias
+    )
     read_roster(env.write_file(forged), PolicyMemory(env.journal))
-    assert env.keeper.load().policy == STRICTER
+    assert env.keeper.load().policy == STRICTER_POLICY
     with pytest.raises(RefusedError, match="P8"):
         edited_in_place(env, forged)
 
@@ -162,15 +157,19 @@ def test_policy_seen_under_a_new_hsm_does_not_replace_the_one_in_effect(tmp_path
 def test_only_roster_of_a_journal_cannot_escape_by_naming_another_cluster(tmp_path):
     env = in_effect(tmp_path, "recorded")
     env.keeper = FileRosterKeeper(env.path, env.journal, is_only=True)
-    assert env.keeper.load().policy == STRICTER
+    assert env.keeper.load().policy == STRICTER_POLICY
     other = replace(PAYMENTS, ident="other", hsms=())
     with pytest.raises(RefusedError, match="P9"):
-        edited_in_place(env, extended(a_roster(), FREE, terms(STRICT), cluster=other))
+        edited_in_place(
+            env, with_policy_step(a_roster(), EMPTY_POLICY, terms(SHEET_POLICY), cluster=other)
+        )
 
 
 def test_forged_policy_that_an_earlier_version_accepted_is_reported(tmp_path):
     env = in_effect(tmp_path, "recorded by 0.3.0")
-    forged = cut(extended(env.keeper.stored(), FREE, terms(STRICT)))
+    forged = with_last_steps(
+        with_policy_step(env.keeper.stored(), EMPTY_POLICY, terms(SHEET_POLICY))
+    )
     env.journal.record(Act.RULES_SEEN, **policy_facts(forged.steps[-1]))
     warning = next(policy_warnings(edited_in_place(env, forged), has_cluster=True))
     assert str(warning).startswith("The policy history starts at number 2")

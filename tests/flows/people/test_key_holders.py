@@ -14,7 +14,7 @@ from approver_gui.tokens.policy import QuorumPolicy
 from approver_gui.tokens.voters import Policy
 from tests.builders import ISSUED_AT
 from tests.flows.people.harness import CoordinatorEnv, texts_of
-from tests.flows.people.test_forged_policy import FREE, extended
+from tests.flows.people.rosters import EMPTY_POLICY, with_policy_step
 from tests.hsm.approvers import key_of
 from tests.tokens.policies import terms
 
@@ -170,9 +170,12 @@ def test_other_role_cannot_have_a_key_that_is_being_removed(journal, history, ex
 
 
 def test_key_that_left_the_policy_cannot_be_added_again(journal):
-    user, listed = replace(USER, username="user1"), extended(Roster(), FREE, terms())
+    user, listed = (
+        replace(USER, username="user1"),
+        with_policy_step(Roster(), EMPTY_POLICY, terms()),
+    )
     assert holders(journal, listed, user) == ""
-    left = extended(listed, terms(), QuorumPolicy(Policy(2), 2, terms().people[1:]))
+    left = with_policy_step(listed, terms(), QuorumPolicy(Policy(2), 2, terms().people[1:]))
     assert holders(journal, left, user) == "crypto-user/user1"
 
 

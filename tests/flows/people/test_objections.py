@@ -26,8 +26,8 @@ from approver_gui.tokens.policy import change_of, dump, new, question, terms_fie
 from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
 from approver_gui.tokens.voters import Policy
 from tests.builders import ISSUED_AT
-from tests.flows.people.harness import refusal
-from tests.flows.people.test_policy import STRICT, PolicyEnv
+from tests.flows.people.harness import PolicyEnv, refusal
+from tests.flows.people.rosters import SHEET_POLICY
 from tests.hsm.approvers import key_of
 from tests.tokens.policies import PAYMENTS, a_policy_token
 
@@ -54,11 +54,11 @@ def signed(token, *names):
 class ChangeEnv(PolicyEnv):
     def __init__(self, folder) -> None:
         super().__init__(folder)
-        self.roster = self.change(replace(STRICT, rejection_blocks=True))
+        self.roster = self.change(replace(SHEET_POLICY, rejection_blocks=True))
         self.token, self.rejections = self.propose("Why"), PolicyRejections(self.journal)
 
     def propose(self, reason):
-        return self.changing.draft(WantedPolicy(STRICT, " User1 ", f" {reason} "))
+        return self.changing.draft(WantedPolicy(SHEET_POLICY, " User1 ", f" {reason} "))
 
     def check(self, *given, nearby=()):
         return self.rejections.check(self.token, self.roster, (), given, nearby)
@@ -304,7 +304,7 @@ def test_change_is_refused_without_approvals_or_at_its_deadline(env):
 def test_signature_that_does_not_count_is_reported_and_dropped(tmp_path):
     env = PolicyEnv(tmp_path)
     env.change(Policy(excludes_requester=True))
-    token = env.changing.draft(WantedPolicy(STRICT, "user1"))
+    token = env.changing.draft(WantedPolicy(SHEET_POLICY, "user1"))
     approvals = env.changing.collect([("a", dump(signed(token, "user1", "user2")))])
     assert [(it.check_id, it.verdict, it.username) for it in approvals.findings] == [
         ("P4", Verdict.GOOD, "user2"),
@@ -323,13 +323,13 @@ def test_rejection_is_found_in_the_folder_of_earlier_approvals(env):
 
 
 def test_request_is_refused_without_a_requester_or_a_cluster(env):
-    title, detail, hint = refusal(env.changing.draft, WantedPolicy(STRICT))
+    title, detail, hint = refusal(env.changing.draft, WantedPolicy(SHEET_POLICY))
     assert (title, hint) == (
         "Cannot request this operation",
         "Enter your HSM user name, and shorten any text that is too long.",
     )
     assert "requester" in detail.partition("for the approvers. ")[2]
-    assert refusal(PolicyEnv(env.folder / "new", None).change, STRICT) == (
+    assert refusal(PolicyEnv(env.folder / "new", None).change, SHEET_POLICY) == (
         "No cluster is known yet",
         "An approval policy must name the cluster that it applies to.",
         "Connect to the cluster once, then change the policy.",
@@ -348,9 +348,9 @@ def test_only_a_forked_roster_is_joined(env):
 def test_join_needs_no_saved_request_and_keeps_only_this_computers_proofs(env):
     other = PolicyEnv(env.folder / "other")
     other.keep(other.keeper.load().proved(["crypto-user/user2"], ISSUED_AT))
-    digest = other.change(STRICT).steps[-1].digest.hex()
+    digest = other.change(SHEET_POLICY).steps[-1].digest.hex()
     env.keep(own := env.roster.proved(["crypto-user/user1"], ISSUED_AT))
     token = env.changing.draft_join(other.path, "user1", "Agreed")
     assert change_of(token).reason == f"Joins policy {digest} Agreed"
     joined = env.changing.put_into_force(signed(token, "user2", "user3"))
-    assert (joined.policy, joined.members) == (STRICT, own.members)
+    assert (joined.policy, joined.members) == (SHEET_POLICY, own.members)

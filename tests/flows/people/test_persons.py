@@ -19,16 +19,10 @@ from approver_gui.tokens.policy import change_of, differences, new, question
 from approver_gui.tokens.voters import Policy
 from tests.flows.approving.operation import key_token
 from tests.flows.cluster_harness import a_roster
-from tests.flows.people.test_policy import TEST, PolicyEnv
+from tests.flows.people.harness import PolicyEnv
+from tests.flows.people.rosters import ONE_VOTE_EACH, OTHER_CLUSTER, REQUIRES_BOB, with_persons
 from tests.hsm.approvers import approved, key_of
 from tests.tokens.policies import PAYMENTS, a_change, terms
-
-BOB, ONCE = Policy(2, required_persons=frozenset({"Bob"})), Policy(2, one_vote_a_person=True)
-
-
-def named(roster, **persons):
-    members = (replace(it, person=persons.get(it.username, "")) for it in roster.members)
-    return replace(roster, members=tuple(members))
 
 
 @pytest.fixture
@@ -37,7 +31,7 @@ def env(tmp_path):
 
 
 def adopt(env, policy, *signers, **persons):
-    env.keep(named(env.keeper.load(), **persons))
+    env.keep(with_persons(env.keeper.load(), **persons))
     return env.change(policy, *signers)
 
 
@@ -53,43 +47,45 @@ def is_enough(roster, *names):
 def test_assigned_name_does_not_replace_a_required_approver(env, is_once, is_listed):
     if not is_listed:
         env.keep(env.without("user2"))
-    roster = adopt(env, replace(BOB, one_vote_a_person=is_once), user3="Bob")
-    roster = named(replace(roster, members=a_roster().members), user2="Bob")
+    roster = adopt(env, replace(REQUIRES_BOB, one_vote_a_person=is_once), user3="Bob")
+    roster = with_persons(replace(roster, members=a_roster().members), user2="Bob")
     assert not is_enough(roster, "user1", "user2")
     assert is_enough(roster, "user1", "user2", "user3")
 
 
 def test_new_key_under_a_required_approvers_user_name_has_no_person(env):
-    roster = adopt(env, BOB, user3="Bob").with_key("crypto-user/user3", key_of("new").public)
+    roster = adopt(env, REQUIRES_BOB, user3="Bob").with_key(
+        "crypto-user/user3", key_of("new").public
+    )
     assert {voter.person for voter in roster.voters("key-usage", None)} == {None}
 
 
 def test_renaming_does_not_split_a_person_even_if_a_key_leaves_the_policy(env):
-    roster = adopt(env, ONCE, user2="Ann", user3="Ann")
-    assert not is_enough(named(roster, user2="Ann", user3="Cy"), "user2", "user3")
+    roster = adopt(env, ONE_VOTE_EACH, user2="Ann", user3="Ann")
+    assert not is_enough(with_persons(roster, user2="Ann", user3="Cy"), "user2", "user3")
     env.keep(env.without("user3"))
-    roster = replace(env.change(ONCE, "user1", "user2"), members=a_roster().members)
-    assert not is_enough(named(roster, user2="Ann", user3="Cy"), "user2", "user3")
+    roster = replace(env.change(ONE_VOTE_EACH, "user1", "user2"), members=a_roster().members)
+    assert not is_enough(with_persons(roster, user2="Ann", user3="Cy"), "user2", "user3")
 
 
 def test_policy_of_unnamed_users_stays_usable_and_names_can_be_approved(env):
-    roster = named(adopt(env, ONCE), user2="Ann", user3="Bob")
+    roster = with_persons(adopt(env, ONE_VOTE_EACH), user2="Ann", user3="Bob")
     assert is_enough(roster, "user2", "user3")
-    assert not is_enough(named(roster, user2="Ann", user3="Ann"), "user2", "user3")
+    assert not is_enough(with_persons(roster, user2="Ann", user3="Ann"), "user2", "user3")
     assert "user3: no one (awaiting approval: Bob)" in str(*person_warnings(roster))
-    roster = adopt(env, BOB, "user1", "user2", user2="Ann", user3="Bob")
+    roster = adopt(env, REQUIRES_BOB, "user1", "user2", user2="Ann", user3="Bob")
     assert (is_enough(roster, "user2", "user3"), [*person_warnings(roster)]) == (True, [])
 
 
 def test_cluster_overview_shows_the_approved_person(env):
-    roster = named(adopt(env, BOB, user3="Bob"), user2="Bob")
+    roster = with_persons(adopt(env, REQUIRES_BOB, user3="Bob"), user2="Bob")
     members = overview(ClusterState(env.journal.find()[-1].at), roster, None).members.values()
     assert [it.username for it in members if it.person == "Bob"] == ["user3"]
 
 
 def test_naming_is_free_after_the_policy_is_removed(env):
-    adopt(env, ONCE, user2="Ann")
-    roster = named(env.change(Policy(), "user1", "user2"), user2="Cy")
+    adopt(env, ONE_VOTE_EACH, user2="Ann")
+    roster = with_persons(env.change(Policy(), "user1", "user2"), user2="Cy")
     assert {voter.person for voter in roster.voters("key-usage", None)} == {None, "Cy"}
 
 
@@ -106,18 +102,18 @@ def test_naming_is_free_after_the_policy_is_removed(env):
 )
 def test_renewal_shows_each_changed_name(env, persons, words, is_looser):
     before = {"admin": "Ann", "user2": "Ann", "user3": "Bob"}
-    env.keep(named(adopt(env, BOB, **before), **before | persons))
-    change = change_of(env.changing.draft(WantedPolicy(BOB, "user1")))
+    env.keep(with_persons(adopt(env, REQUIRES_BOB, **before), **before | persons))
+    change = change_of(env.changing.draft(WantedPolicy(REQUIRES_BOB, "user1")))
     assert words in str(question(change))
     assert differences(change.before, change.after)[0].is_looser is is_looser
 
 
 def test_required_name_is_not_assignable_under_an_unnumbered_policy():
-    roster = replace(named(a_roster(), user3="Bob"), policy=BOB)
+    roster = replace(with_persons(a_roster(), user3="Bob"), policy=REQUIRES_BOB)
     with pytest.raises(RefusedError, match="required approver's name"):
         require_assignable(roster, roster.members[0], "Bob")
     require_assignable(roster, roster.members[0], "Ann")
-    require_assignable(named(roster), roster.members[0], "Bob")
+    require_assignable(with_persons(roster), roster.members[0], "Bob")
 
 
 def check_ids(env, change):
@@ -128,10 +124,16 @@ def check_ids(env, change):
     ("fields", "expected"),
     [
         ({"reason": "Requested again"}, []),
-        ({"after": terms(ONCE)}, ["P14"]),
-        ({"after": terms(ONCE), "cluster": replace(PAYMENTS, name="", ident="other")}, ["P14"]),
-        ({"after": terms(ONCE), "cluster": TEST}, []),
-        ({"after": terms(ONCE), "number": 5}, []),
+        ({"after": terms(ONE_VOTE_EACH)}, ["P14"]),
+        (
+            {
+                "after": terms(ONE_VOTE_EACH),
+                "cluster": replace(PAYMENTS, name="", ident="other"),
+            },
+            ["P14"],
+        ),
+        ({"after": terms(ONE_VOTE_EACH), "cluster": OTHER_CLUSTER}, []),
+        ({"after": terms(ONE_VOTE_EACH), "number": 5}, []),
         ({"number": 3}, ["P3"]),
     ],
 )
@@ -143,7 +145,7 @@ def test_approver_is_warned_of_a_different_policy_with_the_same_number(env, fiel
 
 
 def test_approver_is_warned_if_this_computer_adopted_another_policy_with_the_number(env):
-    adopted = env.change(ONCE).steps[-1].change
+    adopted = env.change(ONE_VOTE_EACH).steps[-1].change
     assert check_ids(env, adopted) == []
     assert check_ids(env, a_change(number=1)) == ["P14"]
 
@@ -159,14 +161,18 @@ def test_lower_number_is_a_stop_unless_it_joins_the_latest_policy(
     digests = tuple(digest.hex() for digest in codec.digests(token))
     env.journal.record(Act.TOKEN_SIGNED, digests=digests, **asked_facts(token))
     reason = f"Joins policy {sha256(token.body if is_named else b'').hexdigest()}"
-    after = change_of(token).after if is_same else terms(ONCE)
+    after = change_of(token).after if is_same else terms(ONE_VOTE_EACH)
     assert check_ids(env, a_change(number=2, reason=reason, after=after)) == [expected]
 
 
 def test_required_approvers_old_key_can_approve_its_successor(env):
-    env.keep(adopt(env, BOB, user3="Bob").with_key("crypto-user/user3", key_of("new").public))
+    env.keep(
+        adopt(env, REQUIRES_BOB, user3="Bob").with_key(
+            "crypto-user/user3", key_of("new").public
+        )
+    )
     with pytest.raises(RefusedError, match="required from: Bob"):
-        env.change(BOB, "user1", "user2", "new")
-    roster = env.change(BOB, "user2", "user3")
+        env.change(REQUIRES_BOB, "user1", "user2", "new")
+    roster = env.change(REQUIRES_BOB, "user2", "user3")
     persons = {it.name: it.person for it in roster.voters("key-usage", None)}
     assert (persons["user3"], env.keeper.load()) == ("Bob", roster)

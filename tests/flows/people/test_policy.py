@@ -7,39 +7,18 @@ import pytest
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.cluster.roster_keeper import PolicyMemory
-from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy, policy_warnings
+from approver_gui.flows.people.policy import WantedPolicy, policy_warnings
 from approver_gui.keys.operation_approvals import signature_of
 from approver_gui.keys.policy import MOST_STEPS
-from approver_gui.keys.roster import Roster, RosterError, dump, parse
+from approver_gui.keys.roster import RosterError, dump, parse
 from approver_gui.tokens.policy import change_of, new
 from approver_gui.tokens.policy import dump as dump_change
 from approver_gui.tokens.voters import Policy
 from tests.flows.cluster_harness import a_roster
-from tests.flows.people.harness import CoordinatorEnv
+from tests.flows.people.harness import PolicyEnv
+from tests.flows.people.rosters import OTHER_CLUSTER, SHEET_POLICY, STRICTER_POLICY
 from tests.hsm.approvers import key_of
 from tests.tokens.policies import PAYMENTS
-
-STRICT, STRICTER = Policy(requires_sheet=True), Policy(needed=3, requires_sheet=True)
-TEST = replace(PAYMENTS, name="Test", ident="cluster-b", hsms=("3.0B1",))
-
-
-class PolicyEnv(CoordinatorEnv):
-    def __init__(self, folder, cluster=PAYMENTS) -> None:
-        folder.mkdir(exist_ok=True)
-        super().__init__(folder)
-        self.keeper.cluster = cluster
-        self.changing = PolicyChanging(self.keeper, self.journal, self.clock)
-        self.keep(a_roster())
-
-    def change(self, policy: Policy, *names: str, **more) -> Roster:
-        token = self.changing.draft(WantedPolicy(policy, "user1", **more))
-        signed = token.signed(*(signature_of(key_of(name), token) for name in names))
-        return self.changing.put_into_force(signed)
-
-    def without(self, *names: str) -> Roster:
-        roster = self.keeper.load()
-        left = tuple(member for member in roster.members if member.username not in names)
-        return replace(roster, members=left)
 
 
 @pytest.fixture
@@ -48,24 +27,24 @@ def coordinator(tmp_path):
 
 
 def test_policy_change_needs_as_many_approvals_as_the_policy_or_cluster_requires(coordinator):
-    coordinator.change(STRICT, cluster_needs=3)
+    coordinator.change(SHEET_POLICY, cluster_needs=3)
     token = coordinator.changing.draft(WantedPolicy(Policy(excludes_requester=True), "user1"))
     assert change_of(token).after.to_change == 3  # carried over if the cluster is not queried
     with pytest.raises(RefusedError, match="2 of the 3 required approvals for this change"):
-        coordinator.change(STRICTER, "user1", "user2")
-    coordinator.change(STRICTER, "user1", "user2", "user3")
+        coordinator.change(STRICTER_POLICY, "user1", "user2")
+    coordinator.change(STRICTER_POLICY, "user1", "user2", "user3")
     # the cluster's quorum value is unknown here
-    coordinator.change(STRICT, "user1", "user2", "user3")
+    coordinator.change(SHEET_POLICY, "user1", "user2", "user3")
     assert change_of(coordinator.keeper.load().steps[-1].token).after.to_change == 2
 
 
 def test_policy_change_for_older_policy_or_other_cluster_is_refused(coordinator):
-    coordinator.change(STRICT)
+    coordinator.change(SHEET_POLICY)
     loose = coordinator.changing.draft(WantedPolicy(Policy(), "user1"))
     coordinator.changing.hand_out(loose, path := coordinator.folder / "change.json")
     assert path.read_bytes() == dump_change(loose)
     assert coordinator.journal.find("rules_change_asked")[0].facts["needed"] == 2
-    other = new(replace(change_of(loose), cluster=TEST))
+    other = new(replace(change_of(loose), cluster=OTHER_CLUSTER))
     loose, other = (
         token.signed(*(signature_of(key_of(name), token) for name in ("user2", "user3")))
         for token in (loose, other)
@@ -75,30 +54,30 @@ def test_policy_change_for_older_policy_or_other_cluster_is_refused(coordinator)
     ):
         coordinator.changing.put_into_force(other)
     coordinator.changing.put_into_force(loose)
-    coordinator.change(STRICT)
+    coordinator.change(SHEET_POLICY)
     with pytest.raises(
         RefusedError, match=r"number 2, but the current policy is number 3\. \(P6\)"
     ):
         coordinator.changing.put_into_force(loose)
-    assert coordinator.keeper.load().policy == STRICT
+    assert coordinator.keeper.load().policy == SHEET_POLICY
 
 
 def test_policy_stays_valid_after_its_approvers_leave_roster(coordinator, tmp_path):
-    coordinator.change(STRICT)
-    coordinator.change(STRICTER, "user2", "user3")
+    coordinator.change(SHEET_POLICY)
+    coordinator.change(STRICTER_POLICY, "user2", "user3")
     coordinator.keep(coordinator.without("user2", "user3"))
     other = PolicyEnv(tmp_path / "elsewhere")
     other.path.write_bytes(dump(coordinator.keeper.load()))
-    assert other.keeper.load().policy == STRICTER
+    assert other.keeper.load().policy == STRICTER_POLICY
 
 
 def test_unchanged_legacy_policy_gets_a_version_number_without_approvals(coordinator):
-    coordinator.path.write_bytes(dump(replace(a_roster(), policy=STRICTER)))
+    coordinator.path.write_bytes(dump(replace(a_roster(), policy=STRICTER_POLICY)))
     (warning,) = policy_warnings(coordinator.keeper.load(), has_cluster=True)
     assert "can weaken this policy without approvals" in str(warning)
     with pytest.raises(RefusedError, match="0 of the 3 required approvals for this change"):
         coordinator.change(Policy())
-    coordinator.change(STRICTER)
+    coordinator.change(STRICTER_POLICY)
     assert coordinator.keeper.load().policy_number == 1
     with pytest.raises(RefusedError, match="of the 3 required approvals"):
         coordinator.change(Policy())
@@ -107,13 +86,13 @@ def test_unchanged_legacy_policy_gets_a_version_number_without_approvals(coordin
 def test_policy_change_is_refused_if_no_cluster_is_known(tmp_path):
     coordinator = PolicyEnv(tmp_path, cluster=None)
     with pytest.raises(RefusedError, match="No cluster is known yet"):
-        coordinator.change(STRICT)
+        coordinator.change(SHEET_POLICY)
 
 
 @pytest.mark.long
 def test_policy_history_is_capped_and_tampering_is_detected(coordinator):
     for number in range(MOST_STEPS + 1):
-        policy = replace(STRICT, excludes_requester=bool(number % 2))
+        policy = replace(SHEET_POLICY, excludes_requester=bool(number % 2))
         coordinator.change(policy, "user2", "user3")
     roster = coordinator.keeper.load()
     assert (len(roster.steps), roster.policy_number) == (MOST_STEPS, MOST_STEPS + 1)
@@ -127,7 +106,7 @@ def test_policy_history_is_capped_and_tampering_is_detected(coordinator):
 
 def test_latest_roster_can_be_imported_after_rollback_to_old_copy(coordinator):
     old = dump(coordinator.keeper.load())
-    coordinator.change(STRICT)
+    coordinator.change(SHEET_POLICY)
     latest = coordinator.write_file(coordinator.keeper.load())
     coordinator.path.write_bytes(old)
     with pytest.raises(RefusedError, match="P7"):
@@ -140,25 +119,25 @@ def test_latest_roster_can_be_imported_after_rollback_to_old_copy(coordinator):
     coordinator.journal.path.write_bytes(noted)
     review = coordinator.keeper.review(latest)
     coordinator.keeper.take(review, review.to_be_named, latest)
-    assert coordinator.keeper.load().policy == STRICT
+    assert coordinator.keeper.load().policy == SHEET_POLICY
 
 
 def test_review_refuses_a_roster_that_is_outdated_diverged_or_for_another_cluster(
     coordinator, tmp_path
 ):
     old = coordinator.write_file(coordinator.keeper.load())
-    coordinator.change(STRICT)
+    coordinator.change(SHEET_POLICY)
     with pytest.raises(RefusedError, match="P7"):
         coordinator.keeper.review(old)
     with pytest.raises(RefusedError, match="policy of Payments, but this cluster is Test"):
-        PolicyEnv(tmp_path / "there", TEST).keeper.review(coordinator.path)
+        PolicyEnv(tmp_path / "there", OTHER_CLUSTER).keeper.review(coordinator.path)
     other = PolicyEnv(tmp_path / "second")
-    other.path.write_bytes(dump(replace(a_roster(), policy=STRICT)))
+    other.path.write_bytes(dump(replace(a_roster(), policy=SHEET_POLICY)))
     (change,) = other.keeper.review(coordinator.path).items
     assert str(change.words) == "The approval policy is unchanged, but its number is now 1."
     other.path.write_bytes(old.read_bytes())
     other.clock.move(seconds=5)
-    other.change(STRICTER)
+    other.change(STRICTER_POLICY)
     with pytest.raises(RefusedError, match="P8"):
         other.keeper.review(coordinator.path)
     other.journal.set_aside()  # the roster still contains its own policy
@@ -167,8 +146,8 @@ def test_review_refuses_a_roster_that_is_outdated_diverged_or_for_another_cluste
 
 
 def test_last_policy_of_cluster_is_found_by_its_hsms(coordinator):
-    coordinator.change(STRICT)
-    coordinator.change(STRICTER, "user1", "user2")
+    coordinator.change(SHEET_POLICY)
+    coordinator.change(STRICTER_POLICY, "user1", "user2")
     memory = PolicyMemory(coordinator.journal)
     assert memory.last(replace(PAYMENTS, ident="elsewhere")).number == 2
     assert memory.last(replace(PAYMENTS, ident="another", hsms=())) is None
@@ -176,7 +155,7 @@ def test_last_policy_of_cluster_is_found_by_its_hsms(coordinator):
 
 def test_policy_warnings_report_new_and_missing_approvers(coordinator):
     coordinator.keep(coordinator.without("admin", "officer1", "officer2"))
-    coordinator.change(STRICT)
+    coordinator.change(SHEET_POLICY)
     assert list(policy_warnings(coordinator.keeper.load(), has_cluster=True)) == []
     coordinator.keep(
         coordinator.without("user3").with_key("crypto-user/user2", key_of("new").public)
@@ -206,12 +185,16 @@ def test_required_person_cannot_be_impersonated_by_renaming_another_user(
 
 
 def test_reset_starts_the_policy_history_again_and_records_why(coordinator, tmp_path):
-    coordinator.change(STRICTER)
-    earlier = coordinator.write_file(coordinator.change(STRICT, "user1", "user2", "user3"))
+    coordinator.change(STRICTER_POLICY)
+    earlier = coordinator.write_file(
+        coordinator.change(SHEET_POLICY, "user1", "user2", "user3")
+    )
     other, keeper = PolicyEnv(tmp_path / "other"), coordinator.keeper
-    fresh = other.change(STRICT)
+    fresh = other.change(SHEET_POLICY)
     with pytest.raises(RefusedError, match="P9"):
-        PolicyEnv(tmp_path / "there", TEST).keeper.review(other.path, resets_policy=True)
+        PolicyEnv(tmp_path / "there", OTHER_CLUSTER).keeper.review(
+            other.path, resets_policy=True
+        )
     keeper.reset_policy(keeper.review(other.path, resets_policy=True), (), other.path, "Lost")
     assert keeper.load() == fresh
     assert [entry.text("reason") for entry in coordinator.journal.find("policy_reset")] == [

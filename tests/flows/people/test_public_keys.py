@@ -16,8 +16,7 @@ from approver_gui.flows.people._public_keys import (
     review_keys,
 )
 from approver_gui.keys.roster import Roster, RosterUser
-from tests.flows.people.harness import CoordinatorEnv
-from tests.flows.people.test_roster import USER3, RosterEnv
+from tests.flows.people.harness import USER3_ID, CoordinatorEnv, RosterEnv
 from tests.hsm.approvers import key_of
 
 KEY, SECOND, HELD = (key_of(name).public for name in ("user1", "user2", "user3"))
@@ -98,7 +97,9 @@ def test_review_warns_only_if_the_user_is_known_to_be_unregistered(env):
 def test_cluster_user_is_added_to_the_roster_with_the_key(tmp_path):
     env = RosterEnv(tmp_path)
     env.desk.log_in()
-    keys = review_keys([KeyFile("a", KEY, USER3)], env.flow.state, Roster(USERS), env.journal)
-    assert keys.review.member(USER3, new=False) is None
-    assert keys.review.member(USER3, new=True) == RosterUser("user3", "crypto-user", key=KEY)
+    keys = review_keys(
+        [KeyFile("a", KEY, USER3_ID)], env.flow.state, Roster(USERS), env.journal
+    )
+    assert keys.review.member(USER3_ID, new=False) is None
+    assert keys.review.member(USER3_ID, new=True) == RosterUser("user3", "crypto-user", key=KEY)
     assert keys.review.proposed.new.members[:-1] == USERS

@@ -11,7 +11,6 @@ from approver_gui.flows.ceremony.ceremony import SignedOut
 from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy, policy_request
 from approver_gui.flows.people.roster import (
     MAX_PERSON_CHARACTERS,
-    RosterChanges,
     shown,
     user_status,
     warnings,
@@ -20,28 +19,10 @@ from approver_gui.journal import Act
 from approver_gui.keys.roster import ChangeKind, Roster, RosterUser, dump
 from approver_gui.signing.checks import Verdict
 from approver_gui.tokens.voters import Policy
-from tests.flows.cluster_harness import CoordinatorHarness, a_roster
-from tests.flows.people.harness import CoordinatorEnv, refusal
+from tests.flows.cluster_harness import a_roster
+from tests.flows.people.harness import USER3_ID, RosterEnv, refusal
 from tests.hsm.approvers import key_of
 from tests.tokens.policies import PAYMENTS
-
-USER3 = "crypto-user/user3"
-
-
-class RosterEnv(CoordinatorEnv):
-    def __init__(self, folder) -> None:
-        self.desk = CoordinatorHarness(folder)
-        super().__init__(folder, self.desk.clock, self.desk.journal)
-        self.desk.keeper = self.keeper
-        self.flow = self.desk.flow = self.desk.new_flow()
-        self.people = RosterChanges(self.keeper)
-
-    def pem_of(self, name: str):
-        return self.write_file(key_of(name).public.pem(), f"{name}.pem")
-
-    def member(self, ident: str) -> RosterUser:
-        roster = shown(self.flow.state, self.keeper.load())
-        return next(member for member in roster.members if member.ident == ident)
 
 
 @pytest.fixture
@@ -54,7 +35,7 @@ def test_key_is_not_added_if_it_is_invalid_a_duplicate_or_its_fingerprint_is_unc
 ):
     coordinator.keep(a_roster())
     review = coordinator.people.review_key(
-        coordinator.member(USER3), coordinator.pem_of("user9")
+        coordinator.member(USER3_ID), coordinator.pem_of("user9")
     )
     (change,) = review.proposed.items
     assert change.kind is ChangeKind.KEY_CHANGED
@@ -62,10 +43,10 @@ def test_key_is_not_added_if_it_is_invalid_a_duplicate_or_its_fingerprint_is_unc
         coordinator.people.accept(review, (), coordinator.flow)
     assert coordinator.keeper.load() == a_roster()
     with pytest.raises(RefusedError, match="already in the roster"):
-        coordinator.people.review_key(coordinator.member(USER3), coordinator.pem_of("user3"))
+        coordinator.people.review_key(coordinator.member(USER3_ID), coordinator.pem_of("user3"))
     with pytest.raises(KeyStoreError):
         coordinator.people.review_key(
-            coordinator.member(USER3), coordinator.write_file(b"nothing", "a.pem")
+            coordinator.member(USER3_ID), coordinator.write_file(b"nothing", "a.pem")
         )
 
 
@@ -74,9 +55,9 @@ def test_roster_change_keeps_members_absent_from_cluster(coordinator):
     coordinator.keep(replace(a_roster(), members=(*a_roster().members, absent_user)))
     coordinator.desk.log_in()
     assert "user77" not in [member.username for member in coordinator.desk.state.roster.members]
-    coordinator.people.name_person(coordinator.member(USER3), " Ann ", coordinator.flow)
+    coordinator.people.name_person(coordinator.member(USER3_ID), " Ann ", coordinator.flow)
     assert absent_user in coordinator.keeper.load().members
-    assert coordinator.member(USER3).person == "Ann"
+    assert coordinator.member(USER3_ID).person == "Ann"
 
 
 def test_approvals_are_recounted_after_a_policy_change_or_key_removal(coordinator):
@@ -85,7 +66,12 @@ def test_approvals_are_recounted_after_a_policy_change_or_key_removal(coordinato
     ceremony = coordinator.desk.approve(coordinator.desk.request(), "user2", "user3")
     for change, missing in (
         (lambda: coordinator.people.set_policy(Policy(needed=3), coordinator.flow), 1),
-        (lambda: coordinator.people.remove_key(coordinator.member(USER3), coordinator.flow), 2),
+        (
+            lambda: coordinator.people.remove_key(
+                coordinator.member(USER3_ID), coordinator.flow
+            ),
+            2,
+        ),
     ):
         change()
         assert coordinator.desk.state.ceremony(ceremony.id).tally.missing == missing
@@ -126,14 +112,14 @@ def test_user_status_depends_on_registration_and_roster_key(
 
 
 def test_cluster_user_missing_from_the_roster_is_listed_with_a_warning(coordinator):
-    members = tuple(member for member in a_roster().members if member.ident != USER3)
+    members = tuple(member for member in a_roster().members if member.ident != USER3_ID)
     coordinator.keep(replace(a_roster(), members=members))
     assert shown(SignedOut(), coordinator.keeper.load()).members == members
     coordinator.desk.log_in()
-    assert coordinator.member(USER3).is_registered
+    assert coordinator.member(USER3_ID).is_registered
     (warning,) = warnings(coordinator.flow.state, coordinator.desk.state.roster)
     assert "registered key for user3 that is not in the roster" in str(warning)
-    coordinator.people.name_person(coordinator.member(USER3), "Ann", coordinator.flow)
+    coordinator.people.name_person(coordinator.member(USER3_ID), "Ann", coordinator.flow)
     named = RosterUser("user3", "crypto-user", "Ann")
     assert coordinator.keeper.load().members == (*members, named)
 
@@ -185,7 +171,7 @@ def test_admin_quorum_close_to_lockout_produces_warning(coordinator):
 def test_duplicate_key_error_names_the_file_and_the_user(coordinator):
     coordinator.keep(a_roster())
     path = coordinator.pem_of("user3")
-    assert refusal(coordinator.people.review_key, coordinator.member(USER3), path) == (
+    assert refusal(coordinator.people.review_key, coordinator.member(USER3_ID), path) == (
         "This key is already in the roster",
         f"{path} contains the key that the roster already has for user3.",
         "No action is needed.",
@@ -209,7 +195,7 @@ def test_review_warns_if_a_required_approver_would_lose_their_key(coordinator):
     coordinator.path.parent.mkdir(exist_ok=True)
     coordinator.path.write_bytes(dump(roster))
     coordinator.desk.log_in()
-    path = coordinator.write_file(roster.with_key(USER3, None))
+    path = coordinator.write_file(roster.with_key(USER3_ID, None))
     for state in (coordinator.flow.state, SignedOut()):
         assert "Person user3" in str(coordinator.people.review_file(state, path).warnings[0])
 
@@ -218,12 +204,12 @@ def test_required_name_is_assignable_and_shortened_only_without_a_cluster(coordi
     policy = Policy(required_persons=frozenset({"Person user3"}))
     coordinator.path.parent.mkdir(exist_ok=True)
     coordinator.path.write_bytes(dump(replace(a_roster(), policy=policy)))
-    arguments = coordinator.member(USER3), "x" * 200, coordinator.flow
+    arguments = coordinator.member(USER3_ID), "x" * 200, coordinator.flow
     coordinator.keeper.cluster = PAYMENTS
     assert "required approver's name" in refusal(coordinator.people.name_person, *arguments)[0]
     coordinator.keeper.cluster = None
     coordinator.people.name_person(*arguments)
-    assert coordinator.member(USER3).person == "x" * MAX_PERSON_CHARACTERS
+    assert coordinator.member(USER3_ID).person == "x" * MAX_PERSON_CHARACTERS
 
 
 def test_policy_request_has_the_user_and_quorum_of_the_session(coordinator):

@@ -18,10 +18,15 @@ from approver_gui.hsm.answers import User
 from approver_gui.keys.roster import Roster, RosterUser, terms_of
 from approver_gui.tokens._persons import same_person_name
 from approver_gui.tokens.voters import Approver, Policy
-from tests.flows.people.harness import refusal, texts_of
-from tests.flows.people.test_forged_policy import FREE, extended
-from tests.flows.people.test_persons import BOB, named
-from tests.flows.people.test_policy import STRICT, STRICTER, PolicyEnv
+from tests.flows.people.harness import PolicyEnv, refusal, texts_of
+from tests.flows.people.rosters import (
+    EMPTY_POLICY,
+    REQUIRES_BOB,
+    SHEET_POLICY,
+    STRICTER_POLICY,
+    with_persons,
+    with_policy_step,
+)
 from tests.hsm.approvers import key_of
 from tests.tokens.policies import NAMES
 
@@ -29,8 +34,8 @@ PLAIN = Roster(tuple(RosterUser(it, "crypto-user", "", key_of(it).public) for it
 USER2, USER3, TWO = "crypto-user/user2", "crypto-user/user3", ["user1", "user2"]
 
 
-def adopted(roster, policy=STRICT):
-    return extended(roster, FREE, terms_of(policy, roster))
+def adopted(roster, policy=SHEET_POLICY):
+    return with_policy_step(roster, EMPTY_POLICY, terms_of(policy, roster))
 
 
 def user(name, role="crypto-user", quorum=("token-sign",)):
@@ -95,7 +100,9 @@ def test_same_person_name_falls_back_to_the_unapproved_name(person, unapproved, 
 
 
 def test_names_that_await_approval_are_shown():
-    roster = named(adopted(named(PLAIN, user1="Ann", user3="Bob"), BOB), user1="Ann")
+    roster = with_persons(
+        adopted(with_persons(PLAIN, user1="Ann", user3="Bob"), REQUIRES_BOB), user1="Ann"
+    )
     words = [str(person_words(roster, it)) for it in roster.members]
     assert words == ["Ann", "", "Bob (awaiting approval: no one)"]
     assert [*map(str, person_warnings(roster))] == [
@@ -106,20 +113,20 @@ def test_names_that_await_approval_are_shown():
 
 @pytest.mark.parametrize(("person", "count"), [("Bob", 1), ("Cy", 0)])
 def test_unlisted_key_has_a_name_warning_only_if_the_name_is_required(person, count):
-    roster = adopted(named(PLAIN, user3="Bob"), BOB).with_key(
+    roster = adopted(with_persons(PLAIN, user3="Bob"), REQUIRES_BOB).with_key(
         USER2, key_of("new").public, person
     )
     assert len([*person_warnings(roster)]) == count
 
 
 def test_required_approver_is_renamed_only_under_a_numbered_policy():
-    roster = replace(named(PLAIN, user3="Bob"), policy=BOB)
+    roster = replace(with_persons(PLAIN, user3="Bob"), policy=REQUIRES_BOB)
     assert refusal(require_assignable, roster, roster.members[2], "Cy") == (
         "Cannot change a required approver's name",
         "The approval policy does not record its approvers' keys yet.",
         "Choose Change policy... and save the policy unchanged. Then assign the person again.",
     )
-    require_assignable(adopted(roster, BOB), roster.members[2], "Cy")
+    require_assignable(adopted(roster, REQUIRES_BOB), roster.members[2], "Cy")
     require_assignable(roster.with_key(USER3, None), roster.members[2], "Cy")
 
 
@@ -136,14 +143,14 @@ TOO_FEW = "3 approvals, but only 2 could be given."
         (Policy(3, excludes_requester=True), {}, TOO_FEW),
         (Policy(required_roles=frozenset({"crypto-user"})), {}, ""),
         (
-            replace(BOB, required_roles=frozenset({"admin"})),
+            replace(REQUIRES_BOB, required_roles=frozenset({"admin"})),
             {},
             "approval from Bob, admin, for whom the roster has no key.",
         ),
     ],
 )
 def test_policy_must_be_changeable_by_its_own_people(policy, persons, problem):
-    terms = terms_of(policy, named(PLAIN, **persons))
+    terms = terms_of(policy, with_persons(PLAIN, **persons))
     if problem:
         assert refusal(require_changeable, terms) == (
             "This policy could never be changed",
@@ -164,8 +171,8 @@ def test_policy_must_be_changeable_by_its_own_people(policy, persons, problem):
     ],
 )
 def test_required_person_leaves_with_their_last_user(persons, leaving, is_required):
-    roster = adopted(named(PLAIN, **persons), BOB)
-    expected = BOB if is_required else Policy(2)
+    roster = adopted(with_persons(PLAIN, **persons), REQUIRES_BOB)
+    expected = REQUIRES_BOB if is_required else Policy(2)
     assert renewed_policy(roster, leaving) == expected
     assert renewed_policy(roster.with_key(USER3, None), leaving) == expected
 
@@ -174,16 +181,18 @@ def test_required_person_leaves_with_their_last_user(persons, leaving, is_requir
     ("roster", "endings"),
     [
         (RULED, []),
-        (replace(PLAIN, policy=STRICT), []),
+        (replace(PLAIN, policy=SHEET_POLICY), []),
         (adopted(PLAIN, Policy()).with_key(USER3, None), []),
         (RULED.with_key(USER3, None), ["needs 2 approvals, and only 2 can be given."]),
         (
-            adopted(PLAIN, STRICTER).with_key(USER3, None),
+            adopted(PLAIN, STRICTER_POLICY).with_key(USER3, None),
             ["it needs 3 approvals, but only 2 can be given."],
         ),
         (
-            extended(
-                RULED, terms_of(STRICT, PLAIN), terms_of(STRICT, PLAIN.with_key(USER3, None))
+            with_policy_step(
+                RULED,
+                terms_of(SHEET_POLICY, PLAIN),
+                terms_of(SHEET_POLICY, PLAIN.with_key(USER3, None)),
             ),
             [
                 "and only 2 can be given.",
@@ -210,7 +219,7 @@ def test_sheets_are_required_only_by_a_first_policy(tmp_path):
     for _ in range(2):
         env.changing.require_sheets("user1", 3)
     (step,) = env.keeper.load().steps
-    assert (step.change.after.policy, step.change.after.to_change) == (STRICT, 3)
+    assert (step.change.after.policy, step.change.after.to_change) == (SHEET_POLICY, 3)
     assert (step.change.requester, step.change.reason) == ("user1", "")
     env.change(Policy(), *NAMES)
     assert refusal(env.changing.require_sheets, "user1", 3) == (

@@ -12,7 +12,8 @@ from approver_gui.hsm.refusals import Refusal
 from approver_gui.hsm.types import KeyFilter, Role, Service
 from approver_gui.keys.cluster_keys import ClusterKeys
 from tests.flows.cluster_harness import password_of
-from tests.hsm.approvers import approved, key_of, public_pem
+from tests.flows.rehearsal.signers import registration_signer
+from tests.hsm.approvers import approved, key_of
 from tests.hsm.embedded.memory import MemoryCluster
 from tests.keys.stand_ins import FAST_ARGON2
 
@@ -32,12 +33,10 @@ def ready(cluster):
     passwords = {name: password_of(name) for name in rehearsal_cluster.USERS}
     rehearsal_cluster.create_users(cluster.session, password_of("admin"), passwords)
     for name in rehearsal_cluster.USERS:
-        rehearsal_cluster.register(cluster.session, name, password_of(name), signer(name))
+        rehearsal_cluster.register(
+            cluster.session, name, password_of(name), registration_signer(name)
+        )
     return cluster, rehearsal_cluster.make_key(cluster.session, password_of(OWNER)).private
-
-
-def signer(name: str) -> rehearsal_cluster.Signed:
-    return lambda file: (public_pem(name), rehearsal_cluster.signed_by(key_of(name).sign, file))
 
 
 def log_in(cluster: MemoryCluster, name: str = OWNER):

@@ -10,7 +10,7 @@ from approver_gui import dependencies
 from approver_gui.errors import RefusedError
 from approver_gui.flows.rehearsal.rehearsal_cluster import USERS, RehearsalCluster
 from approver_gui.flows.rehearsal.rehearsal_executor import RehearsalExecutor
-from tests.flows.rehearsal.test_rehearsal_cluster import signer
+from tests.flows.rehearsal.signers import registration_signer
 from tests.keys.stand_ins import FAST_ARGON2
 
 
@@ -20,7 +20,7 @@ def test_executor_steps_fail_without_an_admin_quorum_and_locked_users(tmp_path):
         for step in (cluster.own, cluster.activate, cluster.create_users):
             step()
         for name in USERS:
-            cluster.register(name, signer(name))
+            cluster.register(name, registration_signer(name))
         cluster.make_key()
         executor = RehearsalExecutor(
             cluster, tmp_path / "executor", dependencies.open_hsm, lambda: datetime.now(UTC)

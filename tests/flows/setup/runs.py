@@ -18,12 +18,14 @@ from approver_gui.flows.cluster import cluster_connection
 from approver_gui.flows.cluster.cluster_connection import Embedded
 from approver_gui.flows.cluster.embedded_cluster import EmbeddedPlane
 from approver_gui.flows.setup import stops
+from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.flow import SetupFlow, open_setup
 from approver_gui.flows.setup.plan import SetupPlan, parse_plan
 from approver_gui.flows.setup.runner import SetupRunner
 from approver_gui.flows.setup.stops import Progress, Stop
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.host import Host, Layout
+from approver_gui.hsm.types import Role
 from approver_gui.signing.messages import Secret
 from tests.flows.cluster_harness import unknown_outcome
 from tests.headless.setup_site import DECLINED, InProcessSite, now
@@ -40,6 +42,7 @@ CHANGES = (
     *("initialisation_begun", "activation_begun", "user_creation_begun", "registration_begun"),
     *("quorum_setting_begun", "key_making_begun", "execution_begun"),
 )
+USER1, USER2, USER3 = (UserConfig(f"user{n}", Role.CRYPTO_USER) for n in (1, 2, 3))
 
 
 class SlowPlane:

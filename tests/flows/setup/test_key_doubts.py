@@ -12,8 +12,8 @@ from approver_gui.flows.setup.people_change import Newcomer, PeopleChange
 from approver_gui.flows.setup.stops import FinishedStop, RegistrationStop
 from approver_gui.headless import execute_command
 from approver_gui.tokens.voters import Policy
+from tests.flows.setup.change_harness import ChangeHarness, user_config
 from tests.flows.setup.runs import Run
-from tests.flows.setup.test_people_runner import Team, user
 from tests.headless.codes import DONE, REFUSED, USAGE
 from tests.headless.console import run_directly
 from tests.headless.setup_site import USERS, InProcessSite
@@ -66,7 +66,7 @@ def test_second_key_stops_a_registration_until_there_is_a_new_token(run):
 @pytest.mark.parametrize("is_running", [True, False])
 def test_late_second_key_warns_until_the_first_is_confirmed(run, is_running):
     token = run.until(RegistrationStop).stop.token.saved.path.read_bytes()
-    run.until(RegistrationStop, user=user("user3"))
+    run.until(RegistrationStop, user=user_config("user3"))
     reply(run.drive, token, "user1")
     if is_running:
         assert run.runner.poll().facts.key_doubts
@@ -119,7 +119,7 @@ def execute(run, label, *approvers):
 
 def test_execute_warns_once_about_a_counted_key_until_it_is_confirmed(run):
     token = run.until(RegistrationStop).stop.token.saved.path.read_bytes()
-    run.until(RegistrationStop, user=user("user3"))
+    run.until(RegistrationStop, user=user_config("user3"))
     reply(run.drive, token, "user1")
     doubts = run.until(FinishedStop).facts.key_doubts
     warning = "able to approve as user2"
@@ -139,7 +139,7 @@ def test_registering_again_leaves_everyone_with_their_own_key(run):
     assert "new key" not in str(progress.stop.warning)
     run.runner.register_again(*progress.facts.key_doubts)
     run.restart()
-    run.sign(run.until(RegistrationStop, user=user("user2")).stop, "user3")
+    run.sign(run.until(RegistrationStop, user=user_config("user2")).stop, "user3")
     assert "not theirs" in str(run.runner.poll().stop.warning)
     run.runner.replace_token()
     progress = run.until(FinishedStop)
@@ -149,13 +149,13 @@ def test_registering_again_leaves_everyone_with_their_own_key(run):
 
 
 def test_newcomer_registers_again_but_a_key_in_the_policy_needs_its_own_change(tmp_path):
-    team = Team(tmp_path)
+    team = ChangeHarness(tmp_path)
     team.set_policy(Policy(rejection_blocks=True))
     with pytest.raises(RefusedError, match="Cannot register again"):
         team.setup.runner.register_again(
             KeyDoubt("crypto-user/user2", key_of("user2").public.fingerprint())
         )
-    joining = tuple(Newcomer(user(name), (team.key,)) for name in ("user4", "user5"))
+    joining = tuple(Newcomer(user_config(name), (team.key,)) for name in ("user4", "user5"))
     runner = team.open(PeopleChange(joining))
     team.keys["user4"] = "user5"
     with pytest.raises(RefusedError, match="used before"):

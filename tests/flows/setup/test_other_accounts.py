@@ -12,16 +12,21 @@ from approver_gui.flows.setup.people_plan import remaining_accounts
 from approver_gui.hsm.types import Role
 from approver_gui.journal import Act
 from approver_gui.keys.roster import RosterUser
-from tests.flows.setup.test_people_logins import LEAVING, lost, review
-from tests.flows.setup.test_people_runner import Team, user
+from tests.flows.setup.change_harness import (
+    USER3_LEAVES,
+    ChangeHarness,
+    lost_key_of,
+    preview_change,
+    user_config,
+)
 from tests.hsm.approvers import key_of
 
 pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]
 KEY = key_of("user3").public
 
 
-def team_with(folder, admin: RosterUser) -> Team:
-    team = Team(folder)
+def team_with(folder, admin: RosterUser) -> ChangeHarness:
+    team = ChangeHarness(folder)
     roster = team.roster.with_key("crypto-user/user3", KEY, "Bob")
     team.flow.means.keeper.save(
         replace(roster, members=(*roster.members, admin)), [admin.ident]
@@ -29,7 +34,7 @@ def team_with(folder, admin: RosterUser) -> Team:
     return team
 
 
-def plan_warnings(team: Team, *, records: bool = False, **settings):
+def plan_warnings(team: ChangeHarness, *, records: bool = False, **settings):
     plan = replace(team.setup.plan, **settings)
     return remaining_accounts(
         plan, team.flow, team.flow.look(), is_result=False, records=records
@@ -39,24 +44,24 @@ def plan_warnings(team: Team, *, records: bool = False, **settings):
 def test_lost_key_on_an_admin_account_is_named_until_it_is_replaced(tmp_path):
     team = team_with(tmp_path, RosterUser("admin", "admin", key=KEY))
     team.keys.update(user3="user4", admin="user4")
-    change = PeopleChange(lost=lost("user3"))
-    warning = review(team, change).warnings[0]
+    change = PeopleChange(lost=lost_key_of("user3"))
+    warning = preview_change(team, change).warnings[0]
     assert "admin/admin still has the lost key of user3" in str(warning)
     assert team.finish(change, restarts=True).stop.warnings == plan_warnings(team) == (warning,)
     team.flow.means.journal.record(Act.PEOPLE_CHANGE_ENDED, outcome="abandoned")
     assert plan_warnings(team) == (warning,)
     assert plan_warnings(team, staying=("admin",), records=True) == (warning,)
-    change = PeopleChange(lost=(LostKey(user("admin"), KEY.fingerprint().hex()),))
+    change = PeopleChange(lost=(LostKey(user_config("admin"), KEY.fingerprint().hex()),))
     assert team.finish(change).stop.warnings == plan_warnings(team) == ()
 
 
 def test_removal_names_an_account_with_the_same_person_until_they_stay(tmp_path):
     team = team_with(tmp_path, RosterUser("admin", "admin", "bob"))
-    warning = review(team, LEAVING).warnings[0]
+    warning = preview_change(team, USER3_LEAVES).warnings[0]
     assert "also has the account admin/admin" in str(warning)
     deletion = DeleteUserOperation("user3", Role.CRYPTO_USER)
     assert warning in cautions(deletion, team.flow.look().survey, None, team.roster)
-    assert team.finish(LEAVING).stop.warnings == (warning,)
+    assert team.finish(USER3_LEAVES).stop.warnings == (warning,)
     (reminder,) = plan_warnings(team)
     assert str(reminder).startswith(f'{warning} If they stay, put staying = ["admin"]')
     journal = team.flow.means.journal

@@ -12,27 +12,27 @@ from approver_gui.hsm.types import Role
 from approver_gui.journal import Act
 from approver_gui.keys.roster import present_terms
 from approver_gui.tokens.voters import Policy
-from tests.flows.setup.test_people_runner import Team, user
+from tests.flows.setup.change_harness import ChangeHarness, user_config
 
 pytestmark = pytest.mark.linux_only("coordinators need Linux")
 
 
 @pytest.mark.long
 def test_addition_stops_until_the_deleted_user_is_also_removed(tmp_path):
-    team = Team(tmp_path)
+    team = ChangeHarness(tmp_path)
     team.set_policy(Policy(one_vote_a_person=True))
     session = team.session("admin")
     session.run(DeleteUserOperation("user3", Role.CRYPTO_USER))
     session.close()
     means = team.flow.means
     means.journal.record(Act.ROSTER_IMPORTED)  # so that only the runner's listing is newer
-    joining = (Newcomer(user("user4"), (team.key,)),)
+    joining = (Newcomer(user_config("user4"), (team.key,)),)
     team.open(PeopleChange(joining))
     stop = team.until(lambda it: isinstance(it, stops.FailureStop | stops.FinishedStop)).stop
     assert "names user3, whom the cluster no longer has" in str(stop.error)
     assert (team.roster.policy_number, "user4" in team.users()) == (1, False)
     with pytest.raises(RefusedError, match="P13"):
         PolicyChanging(means.keeper, means.journal, means.clock).draft(WantedPolicy(Policy()))
-    team.finish(PeopleChange(joining, (user("user3"),)))
+    team.finish(PeopleChange(joining, (user_config("user3"),)))
     people = {it.username for it in present_terms(team.roster).people}
     assert people == {"user1", "user2", "user4"}

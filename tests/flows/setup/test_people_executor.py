@@ -17,8 +17,8 @@ from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.tokens import operation_file
 from approver_gui.tokens.voters import Policy
+from tests.flows.setup.change_harness import ChangeHarness, replacing_user3
 from tests.flows.setup.runs import password_of
-from tests.flows.setup.test_people_runner import Team, replacing
 from tests.headless.console import ROOT, bare_environment
 from tests.hsm.approvers import approved, approved_sheet
 
@@ -56,7 +56,7 @@ def approve_sheet(token: Path, names: tuple[str, ...]) -> None:
     token.with_suffix(".signed.sheet.json").write_bytes(approved_sheet(sheet, *names))
 
 
-class SheetTeam(Team):
+class SheetTeam(ChangeHarness):
     """A team whose approvers also sign the sheets."""
 
     def approve(self, stop: stops.ApprovalsStop, *people: UserConfig) -> None:
@@ -81,7 +81,7 @@ def test_the_commands_work_as_shown_and_the_newcomer_can_then_approve(tmp_path):
     init = f"approver-gui executor init --connect {connect} --as user1 --roster first.json"
     run_typed(init, home)
 
-    team.open(replacing(team, has_executor=True))
+    team.open(replacing_user3(team, has_executor=True))
     approvers = iter((("user2", "user3"), ("user2", "user4")))
     for _ in range(2):
         stop = team.until(lambda stop: isinstance(stop, stops.ManualStop)).stop

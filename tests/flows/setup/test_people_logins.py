@@ -10,30 +10,31 @@ import pytest
 
 from approver_gui.errors import HsmRefusedError, TokenFileError
 from approver_gui.flows.setup import stops
-from approver_gui.flows.setup.people_change import LostKey, PeopleChange, preview
+from approver_gui.flows.setup.people_change import PeopleChange
 from approver_gui.flows.setup.run_state import RunOptions
 from approver_gui.flows.setup.steps import SetupStep
 from approver_gui.flows.setup.stops import ChangeStep, PartState
-from approver_gui.hsm import requests
 from approver_gui.journal import Act
 from approver_gui.keys.roster import dump, present_terms
 from approver_gui.signing.messages import Secret
 from approver_gui.tokens.voters import Policy
+from tests.flows.setup.change_harness import (
+    USER3_LEAVES,
+    ChangeHarness,
+    enable_mfa,
+    is_stop_of_kind,
+    lost_key_of,
+    preview_change,
+    replacing_user3,
+    user_config,
+)
 from tests.flows.setup.runs import password_of, refusing
-from tests.flows.setup.test_people_runner import Team, replacing, user
-from tests.hsm.approvers import key_of, public_pem, signed
+from tests.hsm.approvers import key_of, signed
 
 pytestmark = pytest.mark.linux_only("coordinators need Linux")
-LEAVING = PeopleChange(leaving=(user("user3"),))
 
 
-def enable_mfa(session, name: str) -> None:
-    with closing(session):
-        challenge = session.ask(requests.StartMfa(name, user(name).role))
-        session.ask(requests.FinishMfa(signed(challenge.file, name), public_pem(name)))
-
-
-class MfaTeam(Team):
+class MfaTeam(ChangeHarness):
     """A team whose people also sign login challenges."""
 
     def approve(self, stop, *people):
@@ -45,26 +46,18 @@ class MfaTeam(Team):
             self.runner.poll()
 
 
-def review(team: Team, change: PeopleChange):
-    known = team.flow.means.meeting.known_keys.load()
-    return preview(change, team.flow.look().survey, known, team.roster)
-
-
-def lost(name: str) -> tuple[LostKey, ...]:
-    return (LostKey(user(name), key_of(name).public.fingerprint().hex()),)
-
-
-def is_at(kind: ChangeStep):
-    return lambda stop: getattr(stop, "kind", None) is kind
-
-
 @pytest.mark.long
 def test_replacement_finishes_if_admin_and_owner_use_mfa(tmp_path):
     team = MfaTeam(tmp_path)
     for name in ("admin", "user1"):
         enable_mfa(team.session(name), name)
-    assert sum("uses MFA" in str(it) for it in review(team, replacing(team)).warnings) == 2
-    team.finish(replacing(team))
+    assert (
+        sum(
+            "uses MFA" in str(it) for it in preview_change(team, replacing_user3(team)).warnings
+        )
+        == 2
+    )
+    team.finish(replacing_user3(team))
     assert team.users() == {"admin", "user1", "user2", "user4"}
     assert team.shares("user4") == {"release-key": {"user2", "user4"}}
 
@@ -73,11 +66,11 @@ def test_replacement_finishes_if_admin_and_owner_use_mfa(tmp_path):
 def test_challenge_is_announced_expires_and_is_sent_once_if_another_key_signed_it(tmp_path):
     team = MfaTeam(tmp_path)
     enable_mfa(team.session("user1"), "user1")
-    runner, announced = team.open(LEAVING), []
+    runner, announced = team.open(USER3_LEAVES), []
     runner.options = RunOptions(announce=announced.append)
     stop = team.until(lambda stop: isinstance(stop, stops.ApprovalsStop)).stop
     assert replace(stop, operation=None) == stops.ApprovalsStop(
-        SetupStep.USERS, (user("user1"),), (), stops.SimpleTally(1, 1), stop.token
+        SetupStep.USERS, (user_config("user1"),), (), stops.SimpleTally(1, 1), stop.token
     )
     message = "user1, sign the login challenge with your MFA key"
     assert [*map(str, announced), str(stop.operation)] == [message, message]
@@ -93,39 +86,41 @@ def test_challenge_is_announced_expires_and_is_sent_once_if_another_key_signed_i
     stop = team.until(lambda stop: isinstance(stop, stops.ApprovalsStop)).stop
     with pytest.raises(TokenFileError, match="not for this login"):
         runner.add_files([earlier])
-    team.approve(stop, user("user2"))
+    team.approve(stop, user_config("user2"))
     assert isinstance(team.runner.poll().stop, stops.FailureStop)
     assert team.setup.site.acts().count("login_refused") == 1
 
 
 @pytest.mark.long
 def test_preview_stops_for_locked_owner_and_for_registration_with_mfa(tmp_path):
-    team = Team(tmp_path)
+    team = ChangeHarness(tmp_path)
     enable_mfa(team.session("user2"), "user2")
-    assert "user2 uses MFA" in str(review(team, PeopleChange(lost=lost("user2"))).stops[0])
+    assert "user2 uses MFA" in str(
+        preview_change(team, PeopleChange(lost=lost_key_of("user2"))).stops[0]
+    )
     with closing(team.flow.at_tool.ceremonies()) as session:
         session.open_session()
         for _ in range(6):
             with suppress(HsmRefusedError):
-                session.log_in("user1", user("user1").role, Secret("not-the-password"))
-    assert "user1 must log in, but" in str(team.open(LEAVING).run().stop.error.detail)
+                session.log_in("user1", user_config("user1").role, Secret("not-the-password"))
+    assert "user1 must log in, but" in str(team.open(USER3_LEAVES).run().stop.error.detail)
 
 
 @pytest.mark.long
 def test_departed_owners_key_is_an_open_step_until_it_is_replaced(tmp_path):
-    team, change = Team(tmp_path), PeopleChange(leaving=(user("user1"),))
+    team, change = ChangeHarness(tmp_path), PeopleChange(leaving=(user_config("user1"),))
     team.set_policy(Policy(one_vote_a_person=True))
-    row = review(team, change).rows[-1]
+    row = preview_change(team, change).rows[-1]
     assert (str(row.title), row.state) == (
         "Replace the approval key of user1",
         PartState.SKIPPED,
     )
-    change = replace(change, lost=lost("user1"))
+    change = replace(change, lost=lost_key_of("user1"))
     runner = team.open(change)
     runner.options = RunOptions(is_scripted=True)
     stop = team.until(lambda stop: isinstance(stop, stops.VisitStop)).stop
     assert stop == stops.VisitStop(
-        user("user1"), 1, 1, True, True, True, 0, is_password_reset=True
+        user_config("user1"), 1, 1, True, True, True, 0, is_password_reset=True
     )
     with refusing(
         "Cannot make this change",
@@ -149,15 +144,17 @@ def test_departed_owners_key_is_an_open_step_until_it_is_replaced(tmp_path):
 @pytest.mark.long
 @pytest.mark.parametrize("name", ["user1", "user2"])
 def test_preview_warns_of_a_reset_only_for_the_executors_own_password(tmp_path, name):
-    warnings = review(Team(tmp_path), PeopleChange(lost=lost(name), has_executor=True)).warnings
+    warnings = preview_change(
+        ChangeHarness(tmp_path), PeopleChange(lost=lost_key_of(name), has_executor=True)
+    ).warnings
     assert any("cannot sign until" in str(it) for it in warnings) == (name == "user1")
 
 
 @pytest.mark.long
 def test_leavers_ssh_key_is_a_step_on_the_executors_host(tmp_path):
-    team, title = Team(tmp_path), "Delete any SSH key of user3 on the executor's host"
-    change = replace(LEAVING, has_executor=True)
-    assert str(review(team, change).rows[-1].title) == title
+    team, title = ChangeHarness(tmp_path), "Delete any SSH key of user3 on the executor's host"
+    change = replace(USER3_LEAVES, has_executor=True)
+    assert str(preview_change(team, change).rows[-1].title) == title
     team.drive = tmp_path / "new folder"
     runner = team.open(change)
     stop = team.until(lambda stop: isinstance(stop, stops.ManualStop)).stop
@@ -178,16 +175,16 @@ def test_leavers_ssh_key_is_a_step_on_the_executors_host(tmp_path):
 
 @pytest.mark.long
 def test_policy_approvals_from_before_and_during_a_pause_count(tmp_path):
-    team = Team(tmp_path)
+    team = ChangeHarness(tmp_path)
     team.set_policy(Policy(one_vote_a_person=True))
-    team.open(LEAVING)
-    first = team.until(is_at(ChangeStep.POLICY)).stop
-    team.approve(first, user("user1"))
+    team.open(USER3_LEAVES)
+    first = team.until(is_stop_of_kind(ChangeStep.POLICY)).stop
+    team.approve(first, user_config("user1"))
     team.runner.pause()
-    team.approve(first, user("user2"))
+    team.approve(first, user_config("user2"))
     clock = team.setup.site.clock
     team.setup.site.clock = lambda: clock() + timedelta(minutes=1)
-    team.open(LEAVING).run()
+    team.open(USER3_LEAVES).run()
     team.runner.poll()
     assert team.roster.policy_number == 2
     team.runner.close()
@@ -195,13 +192,13 @@ def test_policy_approvals_from_before_and_during_a_pause_count(tmp_path):
 
 @pytest.mark.long
 def test_approval_counts_once_its_public_key_reaches_the_roster(tmp_path):
-    team = Team(tmp_path)
+    team = ChangeHarness(tmp_path)
     keeper, whole = team.flow.means.keeper, team.roster
-    team.open(LEAVING)
+    team.open(USER3_LEAVES)
     members = tuple(it for it in whole.members if it.username != "user2")
     keeper.save(replace(whole, members=members))
-    stop = team.until(is_at(ChangeStep.UNSHARE)).stop
-    team.approve(stop, user("user1"), user("user2"))
+    stop = team.until(is_stop_of_kind(ChangeStep.UNSHARE)).stop
+    team.approve(stop, user_config("user1"), user_config("user2"))
     assert team.runner.poll().stop.approved == ("user1",)
     keeper.load()
     keeper.save(whole, {"crypto-user/user2"})

@@ -3,17 +3,13 @@
 
 from dataclasses import replace
 from datetime import timedelta
-from hashlib import sha256
-from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.ceremony.operations import KeyKind, MakeKey, NewKeyConfig
-from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy, policy_warnings
+from approver_gui.flows.people.policy import policy_warnings
 from approver_gui.flows.setup import stops
-from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.people_change import (
     ChangeRecord,
     LostKey,
@@ -22,148 +18,25 @@ from approver_gui.flows.setup.people_change import (
     pending_change,
     preview,
 )
-from approver_gui.flows.setup.people_runner import PeopleRunner
 from approver_gui.flows.setup.stops import ChangeStep, PartState
-from approver_gui.hsm.types import Role
 from approver_gui.journal import Act
-from approver_gui.keys.roster import Roster, present_terms
+from approver_gui.keys.roster import present_terms
 from approver_gui.settings import AppFolders
-from approver_gui.tokens import policy as policies
 from approver_gui.tokens.codec import parse
-from approver_gui.tokens.operation_file import encoding
-from approver_gui.tokens.sheet import SheetSignature
 from approver_gui.tokens.voters import Policy
-from tests.flows.setup.runs import NOT_NOW, Run, password_of, refusing
-from tests.hsm.approvers import approved, key_of, public_pem, signed
-from tests.ui.coordinator.ceremony.test_objections import rejected
+from tests.flows.ceremony.replies import token_rejection
+from tests.flows.setup.change_harness import ChangeHarness, replacing_user3, user_config
+from tests.flows.setup.runs import NOT_NOW, refusing
+from tests.hsm.approvers import key_of
 
 pytestmark = pytest.mark.linux_only("coordinators need Linux")
 
 
-def user(name: str) -> UserConfig:
-    return UserConfig(name, Role.ADMIN if name.startswith("admin") else Role.CRYPTO_USER)
-
-
-class Team:
-    """A finished set-up, and the people who answer the stops of a change."""
-
-    def __init__(self, folder: Path, admins: tuple[str, ...] = ()) -> None:
-        self.setup = Run(folder, admins)
-        self.setup.restart(rehearse=False)
-        self.setup.until(stops.FinishedStop)
-        self.flow, self.drive = self.setup.runner.flow, self.setup.drive
-        self.key = self.flow.look().key.reference
-        self.keys: dict[str, str] = {}  # the names of replaced approval keys
-        self.seen: list[stops.Stop] = []
-
-    @property
-    def roster(self) -> Roster:
-        return self.flow.means.keeper.load()
-
-    def users(self) -> set[str]:
-        return {it.username for it in self.flow.look().survey.users} - {"app_user"}
-
-    def session(self, name: str):
-        session = self.flow.at_tool.ceremonies()
-        session.open_session()
-        session.log_in(name, user(name).role, password_of(name))
-        return session
-
-    def shares(self, name: str) -> dict[str, set[str]]:
-        session = self.session(name)
-        keys = session.state.survey.keys
-        session.close()
-        return {key.label: set(key.shared_with) for key in keys if key.use_quorum}
-
-    def second_key(self) -> str:
-        session = self.session("user2")
-        key_config = NewKeyConfig(
-            "user2", "second", KeyKind("ec-secp256r1"), ("user1", "user3")
-        )
-        reference = session.run(MakeKey(key_config)).survey.keys[-1].reference
-        session.close()
-        return reference
-
-    def set_policy(self, policy: Policy) -> None:
-        means, roster = self.flow.means, self.roster
-        members = tuple(replace(it, person=it.username.title()) for it in roster.members)
-        means.keeper.save(replace(roster, members=members))
-        PolicyChanging(means.keeper, means.journal, means.clock).create(WantedPolicy(policy))
-
-    def open(self, change: PeopleChange, shown=()) -> PeopleRunner:
-        ports, connection = self.setup.site.context().ports, self.setup.plan.target.connection
-        self.runner = PeopleRunner(change, connection, ports, self.drive, shown=shown)
-        return self.runner
-
-    def until(self, is_wanted, *, restarts: bool = False) -> stops.Progress:
-        """Answer stops. With ``restarts``, kill the runner once at each distinct stop."""
-        killed = set()
-        for _ in range(120):
-            progress = self.runner.run()
-            stop = progress.stop
-            if is_wanted(stop):
-                return progress
-            place = type(stop), tuple(row.state for row in progress.changes)
-            if restarts and place not in killed:
-                killed.add(place)
-                self.runner.cancel_token()
-                self.open(pending_change(self.flow.means.journal) or self.runner.change)
-                continue
-            self.seen.append(stop)
-            self.answer(stop)
-        raise AssertionError(progress.changes)
-
-    def finish(self, change: PeopleChange, *, restarts: bool = False) -> stops.Progress:
-        self.open(change)
-        return self.until(lambda stop: isinstance(stop, stops.FinishedStop), restarts=restarts)
-
-    def approve(self, stop: stops.ApprovalsStop, *people: UserConfig) -> None:
-        token = stop.token.saved.path.read_bytes()
-        for person in people:
-            if stop.kind is ChangeStep.POLICY:
-                change = policies.parse(token)
-                signature = key_of(person.username).sign_sheet(encoding(change.body))
-                reply = policies.dump(change.signed(SheetSignature("", signature)))
-            else:
-                name = self.keys.get(person.username, person.username)
-                reply = approved(token, name, role=person.role.value)
-                reply = reply.replace(f'"{name}"'.encode(), f'"{person.username}"'.encode())
-            (self.drive / f"{sha256(reply).hexdigest()[:8]}.json").write_bytes(reply)
-        self.runner.poll()
-
-    def answer(self, stop: stops.Stop) -> None:
-        runner = self.runner
-        match stop:
-            case stops.PasswordStop(who):
-                runner.give_password(password_of(who.username))
-            case stops.VisitStop(who):
-                runner.begin_visit(password_of(who.username))
-            case stops.ReviewStop():
-                runner.confirm()
-            case stops.RegistrationStop(who):
-                name = self.keys.get(who.username, who.username)
-                reply = signed(stop.token.saved.path.read_bytes(), name)
-                runner.offer((("signed.json", reply), ("key.pem", public_pem(name))))
-                runner.register_key()
-            case stops.ApprovalsStop():
-                self.approve(stop, *stop.approvers)
-            case stops.ManualStop():
-                runner.acknowledge_advice()
-            case _:
-                raise stop.error
-
-
-def replacing(team: Team, *more: str, **options) -> PeopleChange:
-    return PeopleChange(
-        (Newcomer(user("user4"), (team.key, *more)),), (user("user3"),), **options
-    )
-
-
 @pytest.mark.long
 def test_a_replacement_needs_three_passwords_and_leaves_the_set_up_finished(tmp_path):
-    team = Team(tmp_path)
+    team = ChangeHarness(tmp_path)
     team.set_policy(Policy(required_persons=frozenset({"User3"}), one_vote_a_person=True))
-    team.finish(replacing(team))
+    team.finish(replacing_user3(team))
     assert (team.roster.policy_number, team.roster.policy.required_persons) == (2, set())
     asked = [it.user.username for it in team.seen if hasattr(it, "user")]
     assert asked == ["user1", "admin", "user4", "user4"]  # the last one is the registration
@@ -177,11 +50,11 @@ def test_a_replacement_needs_three_passwords_and_leaves_the_set_up_finished(tmp_
 
 @pytest.mark.long
 def test_a_replacement_under_all_rules_repeats_nothing_after_being_killed(tmp_path):
-    team = Team(tmp_path, ("admin", "admin2"))
+    team = ChangeHarness(tmp_path, ("admin", "admin2"))
     second = team.second_key()
     team.set_policy(Policy(required_persons=frozenset({"User3"}), one_vote_a_person=True))
     before = team.setup.changes()["execution_begun"]
-    progress = team.finish(replacing(team, second, admin="admin2"), restarts=True)
+    progress = team.finish(replacing_user3(team, second, admin="admin2"), restarts=True)
     kinds = [stop.kind.value for stop in team.seen if isinstance(stop, stops.ApprovalsStop)]
     # user3 is required but cannot approve an admin operation, so that rule is ended first
     assert " ".join(kinds) == "policy create share share policy unshare unshare delete"
@@ -200,8 +73,10 @@ def test_a_replacement_under_all_rules_repeats_nothing_after_being_killed(tmp_pa
 
 @pytest.mark.long
 def test_the_first_admin_is_replaced_by_another_admin(tmp_path):
-    team = Team(tmp_path, ("admin", "admin2"))
-    change = PeopleChange((Newcomer(user("admin3"), person="Three"),), (user("admin"),))
+    team = ChangeHarness(tmp_path, ("admin", "admin2"))
+    change = PeopleChange(
+        (Newcomer(user_config("admin3"), person="Three"),), (user_config("admin"),)
+    )
     assert "An admin who stays" in str(
         team.open(replace(change, admin="admin")).run().stop.error
     )
@@ -214,9 +89,9 @@ def test_the_first_admin_is_replaced_by_another_admin(tmp_path):
 @pytest.mark.long
 @pytest.mark.parametrize("names", [("user2", "user3"), ("user3", "admin2")])
 def test_a_loss_in_a_later_step_stops_before_the_first_change(tmp_path, names):
-    team = Team(tmp_path, ("admin", "admin2"))
+    team = ChangeHarness(tmp_path, ("admin", "admin2"))
     before = team.setup.changes()
-    team.open(PeopleChange(leaving=tuple(map(user, names))))
+    team.open(PeopleChange(leaving=tuple(map(user_config, names))))
     stop = team.until(lambda stop: isinstance(stop, stops.FailureStop)).stop
     assert "The lockout would be permanent" in str(stop.error.detail)
     assert (team.setup.changes(), pending_change(team.flow.means.journal)) == (before, None)
@@ -224,9 +99,9 @@ def test_a_loss_in_a_later_step_stops_before_the_first_change(tmp_path, names):
 
 @pytest.mark.long
 def test_an_owner_loses_other_keys_but_is_not_deleted(tmp_path):
-    team = Team(tmp_path)
+    team = ChangeHarness(tmp_path)
     team.second_key()
-    progress = team.finish(PeopleChange(leaving=(user("user2"),)))
+    progress = team.finish(PeopleChange(leaving=(user_config("user2"),)))
     assert "user2 owns second and cannot be deleted" in str(progress.stop.warnings[0])
     assert progress.changes[-1].state is PartState.SKIPPED
     assert set(team.shares("user2")) == {"second"}
@@ -237,10 +112,10 @@ def test_an_owner_loses_other_keys_but_is_not_deleted(tmp_path):
 @pytest.mark.long
 @pytest.mark.parametrize("required", [(), ("User2",)])
 def test_a_lost_key_is_replaced_and_the_policy_is_renewed_if_it_can_be(tmp_path, required):
-    team = Team(tmp_path)
+    team = ChangeHarness(tmp_path)
     team.set_policy(Policy(one_vote_a_person=True, required_persons=frozenset(required)))
     old, new = (key_of(name).public.fingerprint() for name in ("user2", "user4"))
-    team.open(PeopleChange(lost=(LostKey(user("user2"), old.hex()),)))
+    team.open(PeopleChange(lost=(LostKey(user_config("user2"), old.hex()),)))
     stop = team.until(lambda stop: isinstance(stop, stops.RegistrationStop)).stop
     with refusing(
         NOT_NOW,
@@ -259,20 +134,20 @@ def test_a_lost_key_is_replaced_and_the_policy_is_renewed_if_it_can_be(tmp_path,
 @pytest.mark.long
 @pytest.mark.parametrize("kind", [ChangeStep.POLICY, ChangeStep.UNSHARE])
 def test_a_rejection_holds_a_step_also_after_a_restart(tmp_path, kind):
-    team = Team(tmp_path)
+    team = ChangeHarness(tmp_path)
     team.set_policy(Policy(rejection_blocks=True))
-    change = PeopleChange(leaving=(user("user3"),))
+    change = PeopleChange(leaving=(user_config("user3"),))
     team.open(change)
     stop = team.until(lambda stop: getattr(stop, "kind", None) is kind).stop
     token = parse(stop.token.saved.path.read_bytes())
     if kind is ChangeStep.POLICY:
         token = SimpleNamespace(approval_data=token.body)
-    team.runner.offer((rejected(token, "user3"),))
+    team.runner.offer((token_rejection(token, "user3"),))
     team.runner.run()
     team.runner.close()
     team.open(change)
     stop = team.until(lambda stop: getattr(stop, "kind", None) is kind).stop
-    team.approve(stop, user("user1"), user("user2"))
+    team.approve(stop, user_config("user1"), user_config("user2"))
     stop = team.runner.run().stop
     if kind is ChangeStep.UNSHARE:
         assert stop.findings
@@ -303,9 +178,9 @@ def test_a_rejection_holds_a_step_also_after_a_restart(tmp_path, kind):
 def test_a_rejection_that_version_0_4_0_noted_applies_until_its_user_approves(
     tmp_path, is_lifted
 ):
-    team = Team(tmp_path)
+    team = ChangeHarness(tmp_path)
     team.set_policy(Policy(rejection_blocks=True))
-    change, journal = PeopleChange(leaving=(user("user3"),)), team.flow.means.journal
+    change, journal = PeopleChange(leaving=(user_config("user3"),)), team.flow.means.journal
     record = ChangeRecord(journal, change)
     record.start(())
     words = "user3 rejected the operation: I stay"
@@ -313,7 +188,7 @@ def test_a_rejection_that_version_0_4_0_noted_applies_until_its_user_approves(
     team.open(change)
     stop = team.until(lambda stop: getattr(stop, "kind", None) is ChangeStep.POLICY).stop
     assert [file.rejection.reason for file in stop.rejections] == ["I stay"]
-    team.approve(stop, user("user1"), user("user3" if is_lifted else "user2"))
+    team.approve(stop, user_config("user1"), user_config("user3" if is_lifted else "user2"))
     stop = team.runner.run().stop
     assert isinstance(stop, stops.ReviewStop) is not is_lifted
     assert team.roster.policy_number == 1 + is_lifted
@@ -322,10 +197,10 @@ def test_a_rejection_that_version_0_4_0_noted_applies_until_its_user_approves(
 
 @pytest.mark.long
 def test_another_computer_needs_the_roster_and_the_owners_login(tmp_path):
-    team = Team(tmp_path)
+    team = ChangeHarness(tmp_path)
     team.flow.means.keeper.export(tmp_path / "roster.json")
     team.setup.site.places = AppFolders.under(tmp_path / "other")
-    change = replacing(team, owners=("user1",))
+    change = replacing_user3(team, owners=("user1",))
     team.open(change)
     stop = team.until(lambda stop: isinstance(stop, stops.FailureStop)).stop
     assert "Import the roster" in str(stop.error.detail)
@@ -339,8 +214,8 @@ def test_another_computer_needs_the_roster_and_the_owners_login(tmp_path):
 
 @pytest.mark.long
 def test_with_an_executor_the_keys_are_changed_by_commands_on_its_host(tmp_path):
-    team = Team(tmp_path)
-    team.finish(replacing(team, has_executor=True), restarts=True)
+    team = ChangeHarness(tmp_path)
+    team.finish(replacing_user3(team, has_executor=True), restarts=True)
     first, last = (stop for stop in team.seen if isinstance(stop, stops.ManualStop))
     update, share, unshare = (item.lines[-1].split() for item in first.instructions)
     assert update[5:7] == ["--lock", "user4"]
@@ -354,8 +229,8 @@ def test_with_an_executor_the_keys_are_changed_by_commands_on_its_host(tmp_path)
 
 @pytest.mark.long
 def test_a_later_listing_without_the_hosts_result_refuses_the_confirmation(tmp_path):
-    team = Team(tmp_path)
-    team.open(replacing(team, has_executor=True))
+    team = ChangeHarness(tmp_path)
+    team.open(replacing_user3(team, has_executor=True))
     team.until(lambda stop: isinstance(stop, stops.ManualStop))
 
     def list_later(*names):
@@ -381,10 +256,10 @@ def test_a_later_listing_without_the_hosts_result_refuses_the_confirmation(tmp_p
 
 @pytest.mark.long
 def test_an_owner_who_left_stays_out_of_later_policies(tmp_path):
-    team = Team(tmp_path)
+    team = ChangeHarness(tmp_path)
     team.set_policy(Policy(one_vote_a_person=True))
-    team.finish(PeopleChange(leaving=(user("user1"),)))
-    team.finish(PeopleChange((Newcomer(user("user4")),)))
+    team.finish(PeopleChange(leaving=(user_config("user1"),)))
+    team.finish(PeopleChange((Newcomer(user_config("user4")),)))
     people = {it.username for it in present_terms(team.roster).people}
     assert people == {"user2", "user3", "user4"}
     (warning,) = map(str, policy_warnings(team.roster, has_cluster=True))
@@ -393,8 +268,8 @@ def test_an_owner_who_left_stays_out_of_later_policies(tmp_path):
 
 @pytest.mark.long
 def test_a_warning_that_only_lost_the_date_of_its_listing_is_not_confirmed_again(tmp_path):
-    team = Team(tmp_path)
-    change, known = replacing(team), team.flow.means.meeting.known_keys.load()
+    team = ChangeHarness(tmp_path)
+    change, known = replacing_user3(team), team.flow.means.meeting.known_keys.load()
     shown = preview(change, team.flow.look().survey, known, team.roster).warnings
     assert any("based on the key listing" in str(warning) for warning in shown)
     team.open(change, shown)

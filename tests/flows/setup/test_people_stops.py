@@ -32,16 +32,20 @@ from approver_gui.signing.messages import Secret
 from approver_gui.tokens.policy import CHANGE_LIFE
 from approver_gui.tokens.voters import Policy
 from tests.flows.cluster_harness import fail_before, hsm_refusal
+from tests.flows.setup.change_harness import (
+    USER3_LEAVES,
+    ChangeHarness,
+    is_stop_of_kind,
+    user_config,
+)
 from tests.flows.setup.runs import CLUSTER, NOT_NOW, refusing, texts
-from tests.flows.setup.test_people_logins import LEAVING, is_at
-from tests.flows.setup.test_people_runner import Team, user
 from tests.headless.setup_site import InProcessSite
 
 pytestmark = pytest.mark.linux_only("coordinators need Linux")
-CRYPTO_USERS = tuple(map(user, ("user1", "user2", "user3")))
+CRYPTO_USERS = tuple(map(user_config, ("user1", "user2", "user3")))
 
 
-def until(team: Team, kind: type):
+def until(team: ChangeHarness, kind: type):
     return team.until(lambda stop: isinstance(stop, kind)).stop
 
 
@@ -49,7 +53,7 @@ def body_of(envelope: bytes) -> bytes:
     return b64decode(json.loads(envelope)["payload"])
 
 
-def outcomes(team: Team) -> list[str]:
+def outcomes(team: ChangeHarness) -> list[str]:
     entries = team.flow.means.journal.find(Act.PEOPLE_CHANGE_ENDED)
     return [entry.text("outcome") for entry in entries]
 
@@ -61,39 +65,41 @@ def test_runner_refuses_an_executor_and_keeps_the_id_of_a_direct_connection(tmp_
         "An executor only signs, so it cannot change users.",
         "Connect to the cluster directly.",
     ):
-        PeopleRunner(LEAVING, parse_connection(f"executor:home={tmp_path}"), ports, tmp_path)
+        PeopleRunner(
+            USER3_LEAVES, parse_connection(f"executor:home={tmp_path}"), ports, tmp_path
+        )
     connection = Local(str(tmp_path / "cloudhsm-cli"))
-    runner = PeopleRunner(LEAVING, connection, ports, tmp_path, cluster_id=CLUSTER)
+    runner = PeopleRunner(USER3_LEAVES, connection, ports, tmp_path, cluster_id=CLUSTER)
     assert runner.plan.target.plane == ByHandChoice(CLUSTER)
     assert (runner.host_code, runner.approvers(SetupStep.USERS)) == ("", ())
-    runner = PeopleRunner(LEAVING, connection, ports, tmp_path)
+    runner = PeopleRunner(USER3_LEAVES, connection, ports, tmp_path)
     assert runner.plan.target.plane == ByHandChoice("")
 
 
 @pytest.mark.long
 def test_stops_of_an_addition_name_each_person_their_position_and_the_operation(tmp_path):
-    team = Team(tmp_path)
+    team = ChangeHarness(tmp_path)
     joining = (
-        Newcomer(user("user4"), (team.key,), "Four"),
-        Newcomer(user("user5"), registers=False),
+        Newcomer(user_config("user4"), (team.key,), "Four"),
+        Newcomer(user_config("user5"), registers=False),
     )
     runner = team.open(PeopleChange(joining))
     progress = runner.run()
-    assert progress.stop == PasswordStop(user("user1"), PasswordUse.SHARING)
+    assert progress.stop == PasswordStop(user_config("user1"), PasswordUse.SHARING)
     assert (progress.stage, progress.stages) == (
         Stage.PEOPLE,
         {Stage.PEOPLE: PartState.CURRENT},
     )
     assert (progress.steps, progress.milestones, progress.people) == ((), (), ())
-    assert until(team, VisitStop) == VisitStop(user("user4"), 1, 2, True, True, True, 0)
-    assert team.seen[-1] == PasswordStop(user("admin"), PasswordUse.USERS)
+    assert until(team, VisitStop) == VisitStop(user_config("user4"), 1, 2, True, True, True, 0)
+    assert team.seen[-1] == PasswordStop(user_config("admin"), PasswordUse.USERS)
     with pytest.raises(NewPasswordError, match="Password for user4: "):
         runner.begin_visit(Secret("short"))
     stop = until(team, stops.RegistrationStop)
-    assert stop == stops.RegistrationStop(user("user4"), 1, 2, stop.token)
+    assert stop == stops.RegistrationStop(user_config("user4"), 1, 2, stop.token)
     assert ["user4" in str(note) for note in runner.progress.notes] == [True]
     assert runner.pause().is_paused
-    assert runner.run().stop == VisitStop(user("user4"), 1, 2, False, True, True, 0)
+    assert runner.run().stop == VisitStop(user_config("user4"), 1, 2, False, True, True, 0)
 
     stop = until(team, ApprovalsStop)
     assert (stop.step, stop.kind, stop.approvers, str(stop.operation)) == (
@@ -107,7 +113,7 @@ def test_stops_of_an_addition_name_each_person_their_position_and_the_operation(
     assert b"Add user4, user5" in body_of(stop.token.saved.beside[0][1])
     assert runner.findings_for_script(()) == (False, ())
     progress = team.until(lambda stop: isinstance(stop, stops.FinishedStop))
-    assert VisitStop(user("user5"), 2, 2, True, True, False, 0) in team.seen
+    assert VisitStop(user_config("user5"), 2, 2, True, True, False, 0) in team.seen
     assert (progress.stop, progress.stage) == (stops.FinishedStop(), None)
     assert progress.stages == {Stage.PEOPLE: PartState.DONE}
     assert {it.username: it.person for it in team.roster.members if it.person} == {
@@ -119,10 +125,10 @@ def test_stops_of_an_addition_name_each_person_their_position_and_the_operation(
 
 @pytest.mark.long
 def test_change_stops_after_three_attempts_without_a_result_and_can_be_abandoned(tmp_path):
-    team = Team(tmp_path)
+    team = ChangeHarness(tmp_path)
     site, error = team.setup.site, hsm_refusal()
     site.faults[requests.ListUsers] = fail_before(error)
-    progress = team.open(LEAVING).run()
+    progress = team.open(USER3_LEAVES).run()
     assert (progress.stop, progress.changes) == (stops.FailureStop(SetupStep.USERS, error), ())
     site.faults.clear()
     team.open(PeopleChange(leaving=CRYPTO_USERS[1:]))
@@ -146,7 +152,7 @@ def test_change_stops_after_three_attempts_without_a_result_and_can_be_abandoned
         return hsm.ask(replace(request, username=f"other{len(attempts)}"))
 
     site.faults[requests.CreateUser] = create_another_user
-    runner = team.open(PeopleChange((Newcomer(user("user4")),)))
+    runner = team.open(PeopleChange((Newcomer(user_config("user4")),)))
     assert texts(until(team, stops.FailureStop).error) == (
         NOT_NOW,
         "The cluster does not show the result of this step: Create the user user4.",
@@ -168,10 +174,10 @@ def test_change_stops_after_three_attempts_without_a_result_and_can_be_abandoned
 
 @pytest.mark.long
 def test_policy_request_is_reused_until_it_expires_and_counts_only_its_approvals(tmp_path):
-    team = Team(tmp_path)
+    team = ChangeHarness(tmp_path)
     team.set_policy(Policy(one_vote_a_person=True))
-    runner = team.open(LEAVING)
-    stop = team.until(is_at(ChangeStep.POLICY)).stop
+    runner = team.open(USER3_LEAVES)
+    stop = team.until(is_stop_of_kind(ChangeStep.POLICY)).stop
     assert replace(stop, operation=None) == ApprovalsStop(
         SetupStep.USERS, CRYPTO_USERS, (), SimpleTally(2, 2), stop.token, kind=ChangeStep.POLICY
     )
@@ -180,7 +186,7 @@ def test_policy_request_is_reused_until_it_expires_and_counts_only_its_approvals
     assert b"Remove user3" in body_of(token)
     assert list(content_of(runner.token_parcel()).files.values()) == [token]
     assert runner.findings_for_script(()) == (False, ())
-    team.approve(stop, user("user2"))
+    team.approve(stop, user_config("user2"))
     shown = runner.poll().stop
     assert (shown.approved, shown.tally.needed, shown.tally.missing) == (("user2",), 2, 1)
     runner.pause()
@@ -188,21 +194,21 @@ def test_policy_request_is_reused_until_it_expires_and_counts_only_its_approvals
 
     site, expires_at = team.setup.site, stop.token.expires_at
     site.clock = lambda: expires_at - timedelta(seconds=1)
-    team.open(LEAVING)
-    assert team.until(is_at(ChangeStep.POLICY)).stop.token.digest == stop.token.digest
+    team.open(USER3_LEAVES)
+    assert team.until(is_stop_of_kind(ChangeStep.POLICY)).stop.token.digest == stop.token.digest
     site.clock = lambda: expires_at
-    runner = team.open(LEAVING)
-    renewed = team.until(is_at(ChangeStep.POLICY)).stop
+    runner = team.open(USER3_LEAVES)
+    renewed = team.until(is_stop_of_kind(ChangeStep.POLICY)).stop
     assert (renewed.token.expires_at, renewed.approved) == (expires_at + CHANGE_LIFE, ())
-    other, team.runner = team.open(LEAVING), runner
+    other, team.runner = team.open(USER3_LEAVES), runner
     assert other.run().stop.kind is ChangeStep.POLICY
-    team.approve(renewed, user("user1"), user("user2"))
+    team.approve(renewed, user_config("user1"), user_config("user2"))
     assert list(map(str, runner.progress.notes)) == [
         "Approval policy number 2 is now in effect."
     ]
     assert not renewed.token.saved.path.exists()
     assert [other.poll() for _ in range(5)][-1].stop == PasswordStop(
-        user("user1"), PasswordUse.SHARING
+        user_config("user1"), PasswordUse.SHARING
     )
     assert team.roster.policy_number == 2
 

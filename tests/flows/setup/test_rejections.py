@@ -11,9 +11,9 @@ from approver_gui.flows.setup.steps import SetupStep
 from approver_gui.flows.setup.stops import ApprovalsStop, FinishedStop
 from approver_gui.tokens.codec import parse
 from approver_gui.tokens.operation_file import parse_operation
+from tests.flows.ceremony.replies import REJECTION_REASON, token_rejection
 from tests.flows.setup.runs import Run
 from tests.hsm.approvers import approved_sheet
-from tests.ui.coordinator.ceremony.test_objections import REASON, rejected
 
 pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]
 
@@ -26,7 +26,7 @@ def run(tmp_path):
 
 
 def reject(run, stop, name, size=None):
-    file_name, data = rejected(parse(stop.token.saved.path.read_bytes()), name)
+    file_name, data = token_rejection(parse(stop.token.saved.path.read_bytes()), name)
     (run.drive / file_name).write_bytes(data[:size])
     return run.drive / file_name
 
@@ -96,8 +96,12 @@ def test_script_reports_a_rejection_and_stops_as_execute_does(run, blocks, reaso
     files = tuple((path.name, path.read_bytes()) for path in run.drive.iterdir())
     if runs:
         can_run, (message,) = run.runner.findings_for_script(files)
-        assert (can_run, REASON in str(message), run.runner.advance()) == (True, True, None)
+        assert (can_run, REJECTION_REASON in str(message), run.runner.advance()) == (
+            True,
+            True,
+            None,
+        )
     else:
-        with pytest.raises(RefusedError, match=REASON):
+        with pytest.raises(RefusedError, match=REJECTION_REASON):
             run.runner.findings_for_script(files)
     assert ("execution_done" in run.site.acts()) is runs

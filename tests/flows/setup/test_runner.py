@@ -19,7 +19,6 @@ from approver_gui.flows.exchange.watched_folder import PATIENCE_LOOKS
 from approver_gui.flows.receipts.receipt import check_execution, read_signed_file
 from approver_gui.flows.receipts.receipt_file import parse
 from approver_gui.flows.setup import stops
-from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.plan import AuthorityConfig, HostConfig
 from approver_gui.flows.setup.steps import SetupStep
 from approver_gui.flows.setup.stops import Milestone, PartState, PasswordUse, Stage
@@ -27,7 +26,6 @@ from approver_gui.flows.setup.target import ByHandChoice
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.requests import CreateUser, GenerateKeyPair
-from approver_gui.hsm.types import Role
 from approver_gui.keys.algorithms import KeyKind
 from approver_gui.signing.messages import Secret
 from approver_gui.tokens import codec
@@ -39,7 +37,7 @@ from tests.cluster.certificate_builders import (
     write_certificates,
 )
 from tests.flows.cluster_harness import fail_after, unknown_outcome
-from tests.flows.setup.runs import CLUSTER, Run, password_of
+from tests.flows.setup.runs import CLUSTER, USER1, USER2, USER3, Run, password_of
 from tests.headless.console import everything_below
 from tests.headless.setup_site import now
 from tests.hsm.approvers import approved
@@ -48,7 +46,6 @@ from tests.pki.foreign_drafts import certificate_of
 
 pytestmark = pytest.mark.long
 
-USER1, USER2, USER3 = (UserConfig(f"user{n}", Role.CRYPTO_USER) for n in (1, 2, 3))
 ONCE = {
     "hsm_creation_begun": 2,
     "authority_chosen": 1,

@@ -15,8 +15,7 @@ from approver_gui.flows.setup.steps import SetupStep, rehearse
 from approver_gui.flows.setup.stops import PasswordStop, PasswordUse, VisitStop
 from approver_gui.signing.messages import Secret
 from approver_gui.tokens.codec import digests, parse
-from tests.flows.setup.runs import NOT_NOW, Run, password_of, refusing
-from tests.flows.setup.test_runner import USER1, USER2, USER3
+from tests.flows.setup.runs import NOT_NOW, USER1, USER2, USER3, Run, password_of, refusing
 from tests.hsm.approvers import approved, key_of, public_pem, signed
 
 pytestmark = pytest.mark.linux_only("coordinators need Linux")

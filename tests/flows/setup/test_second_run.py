@@ -9,8 +9,8 @@ import pytest
 from approver_gui.errors import HsmRefusedError
 from approver_gui.flows.setup import stops
 from approver_gui.hsm.types import Role
+from tests.flows.setup.change_harness import enable_mfa
 from tests.flows.setup.runs import Run, password_of
-from tests.flows.setup.test_people_logins import enable_mfa
 
 pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]
 PASSWORDS = {name: f"password of {name}" for name in ("admin", "user1", "user2", "user3")}

@@ -21,9 +21,9 @@ from approver_gui.ui.coordinator.people.people_dialogs import (
     PolicyApprovalsDialog,
     PolicyDialog,
 )
+from tests.flows.ceremony.replies import token_rejection
 from tests.flows.cluster_harness import a_roster
 from tests.hsm.approvers import key_of
-from tests.ui.coordinator.ceremony.test_objections import rejected
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.findings import visible_text
 from tests.ui.late_results import close_early
@@ -194,7 +194,7 @@ def test_rejection_that_arrives_while_the_dialog_is_open_needs_a_reason(policy_u
     signatures = (signature_of(key_of(name), token) for name in ("user2", "user3"))
     signed.write_bytes(dump_change(token.signed(*signatures)))
     dialog = policy_ui.add(signed)
-    name, data = rejected(SimpleNamespace(approval_data=token.body))
+    name, data = token_rejection(SimpleNamespace(approval_data=token.body))
     path.with_name(name).write_bytes(data)
     policy_ui.press(dialog.primary)
     assert "user1 rejected this operation" in visible_text(dialog)

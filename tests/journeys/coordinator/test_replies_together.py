@@ -21,7 +21,7 @@ from approver_gui.tokens.codec import parse
 from approver_gui.ui.controls.codes import ReadCodeDialog
 from tests.builders import a_file, a_service_token, an_approval
 from tests.flows.cluster_harness import a_roster
-from tests.flows.evidence.test_receipt_rejections import a_rejection
+from tests.flows.evidence.receipt_builders import a_rejection
 from tests.flows.executor.harness import LABEL
 from tests.headless.conftest import Console
 from tests.hsm.approvers import key_of

@@ -13,7 +13,7 @@ from approver_gui.tokens.findings import featured
 from approver_gui.ui.controls.theme import set_text_size, tr
 from approver_gui.ui.controls.widgets import Label
 from tests.builders import a_service_token
-from tests.flows.approving.test_reviews import accept, open_token
+from tests.flows.approving.reviews import accept_request, open_token
 from tests.flows.harness import Harness
 from tests.payloads.payments.accounts import salary_rows
 from tests.payloads.real_life import payments
@@ -86,7 +86,7 @@ def test_rejection_and_advice_are_in_view_at_double_text_size(
 ):
     (tmp_path / "other").mkdir()
     harness = Harness(tmp_path / "other")
-    accept(harness)
+    accept_request(harness)
     harness.approve(open_token(harness))
     opened = open_token(harness)
     opened = replace(opened, findings=(*opened.findings, REJECTED))

@@ -24,7 +24,7 @@ from tests.flows.approving.operation import (
     key_token,
     write_token,
 )
-from tests.flows.approving.test_reviews import described, new_folder, send_request
+from tests.flows.approving.reviews import new_drive_folder, send_request, sheet_for
 from tests.ui.fake_screen_reader import spoken_name
 from tests.ui.stage import Stage
 
@@ -237,10 +237,10 @@ def test_confirmation_shows_the_match_from_the_review(approver):
     paste(approver, DIGEST.hex())
     approver.approve("The name is as agreed")
     token = key_token(issued_at=approver.clock())
-    sheet = described(
+    sheet = sheet_for(
         approver, token, BINARY, timedelta(minutes=10), {"arguments": RSA_ARGUMENTS}
     )
-    approver.open_files(write_token(new_folder(approver), token, sheet, payload=None))
+    approver.open_files(write_token(new_drive_folder(approver), token, sheet, payload=None))
     summary = approver.page.confirmation.findChild(ChecksumSummary)
     assert grouped_hex(DIGEST, 8) in visible_text(summary)
     assert summary.status.mark == "good"

@@ -13,7 +13,7 @@ from approver_gui.tokens import operation_file
 from approver_gui.ui.approver._combine_page import SaveRejectedDialog
 from tests.builders import NOW, a_file, a_login_token, a_service_token, an_approval
 from tests.flows.approving.operation import a_sheet
-from tests.flows.evidence.test_receipt_rejections import a_rejection
+from tests.flows.evidence.receipt_builders import a_rejection
 from tests.journeys.window_user import plain
 from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.approver.test_combine_page import NEXT, TOKEN, Custodian, signature

@@ -9,7 +9,7 @@ import pytest
 from approver_gui.errors import RefusedError
 from approver_gui.flows._input_files import MAX_FILES, read_inputs
 from tests.builders import NOW, a_service_token, an_approval
-from tests.flows.evidence.test_receipt_rejections import a_rejection
+from tests.flows.evidence.receipt_builders import a_rejection
 from tests.hsm.approvers import key_of
 from tests.journeys.window_user import plain
 from tests.ui.approver.test_combine_page import NEXT, Custodian, signature

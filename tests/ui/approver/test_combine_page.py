@@ -21,7 +21,7 @@ from approver_gui.tokens.rejection import REJECTION_TYPE
 from approver_gui.tokens.voters import Policy
 from approver_gui.ui.approver._combine_page import CombinePage, SaveRejectedDialog
 from tests.builders import NOW, a_file, a_service_token, an_approval
-from tests.flows.evidence.test_receipt_rejections import a_rejection
+from tests.flows.evidence.receipt_builders import a_rejection
 from tests.flows.harness import pem_of
 from tests.hsm.approvers import key_of
 from tests.journeys.window_user import plain

@@ -22,7 +22,12 @@ from approver_gui.ui.approver.approve_dialogs import (
     TickedWarnings,
 )
 from approver_gui.ui.approver.confirmation import ConfirmationView
-from tests.flows.approving.test_reviews import HONEST, accept, open_token, send_request
+from tests.flows.approving.reviews import (
+    VALID_PAYMENTS,
+    accept_request,
+    open_token,
+    send_request,
+)
 from tests.flows.harness import USER1, Harness
 from tests.keys.stand_ins import PASSPHRASE, secret
 from tests.payloads.real_life import SUPPLIERS, payments
@@ -75,7 +80,7 @@ def type_and_enter(view, text=PASSPHRASE):
 def test_confirmation_summarises_the_earlier_review_and_needs_only_the_passphrase(
     harness, confirm
 ):
-    accept(harness, note="Checked with accounting")
+    accept_request(harness, note="Checked with accounting")
     opened = open_token(harness, reason="Another reason")
     view = confirm(opened)
     for text in (
@@ -99,7 +104,7 @@ def test_confirmation_summarises_the_earlier_review_and_needs_only_the_passphras
 
 
 def test_enter_does_not_approve_if_the_key_is_unlocked(harness, confirm):
-    accept(harness)
+    accept_request(harness)
     view = confirm(open_token(harness), unlocked="user1")
     assert not view.passphrase.isVisible()
     type_and_enter(view)
@@ -109,7 +114,7 @@ def test_enter_does_not_approve_if_the_key_is_unlocked(harness, confirm):
 
 
 def test_wrong_passphrase_is_cleared_and_the_buttons_do_not_move(harness, confirm):
-    accept(harness)
+    accept_request(harness)
     view = confirm(open_token(harness))
     place = view.approve.mapTo(view, QPoint())
     type_and_enter(view, "wrong")
@@ -127,7 +132,7 @@ def test_wrong_passphrase_is_cleared_and_the_buttons_do_not_move(harness, confir
 def test_approving_a_request_again_requires_ticking_a_check_box_for_each_new_token(
     harness, confirm
 ):
-    accept(harness)
+    accept_request(harness)
     harness.flow.approve(open_token(harness), USER1, secret(), keep_unlocked=False)
     view = confirm(open_token(harness))
     assert "You already approved this request at" in visible_text(view.banner)
@@ -146,7 +151,7 @@ def test_tokens_confirmed_together_have_separate_comparison_words_and_one_passph
     harness, confirm
 ):
     for data in (FIRST, SECOND):
-        accept(harness, data)
+        accept_request(harness, data)
     tokens = confirmable_together([open_token(harness, data) for data in (FIRST, SECOND)])
     view, rejected = confirm(*tokens), []
     assert len({entry.words.words for entry in view.entries}) == 2
@@ -160,7 +165,7 @@ def test_tokens_confirmed_together_have_separate_comparison_words_and_one_passph
 @pytest.mark.parametrize("payloads", [(FIRST,), (FIRST, SECOND)], ids=["one", "batch"])
 def test_retry_states_its_warning_once(harness, confirm, payloads):
     for data in payloads:
-        accept(harness, data)
+        accept_request(harness, data)
         harness.flow.approve(open_token(harness, data), USER1, secret(), keep_unlocked=False)
     view = confirm(*(open_token(harness, data) for data in payloads))
     text = " ".join(label.text() for label in view.findChildren(QLabel) if label.isVisible())
@@ -227,7 +232,7 @@ def test_requests_are_accepted_without_a_passphrase_and_signed_together(show, ha
 
 
 def test_reject_dialog_opens_no_extra_window_if_the_approver_is_the_requester(show, harness):
-    opened = harness.flow.open(send_request(harness, HONEST))
+    opened = harness.flow.open(send_request(harness, VALID_PAYMENTS))
     before = set(QApplication.topLevelWidgets())
     dialog = show(RejectDialog(opened, lambda _d, _reason: None, None, keys=keys_of(harness)))
     dialog.signer.username.setText(opened.token.sheet.requester)

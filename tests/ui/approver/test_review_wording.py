@@ -16,7 +16,7 @@ from tests.builders import (
     a_service_token,
     an_entry,
 )
-from tests.flows.approving.test_reviews import accept, open_token, send_request
+from tests.flows.approving.reviews import accept_request, open_token, send_request
 from tests.flows.harness import USER1, Harness
 from tests.keys.stand_ins import secret
 from tests.ui.findings import visible_text
@@ -106,7 +106,7 @@ def test_new_words_are_explained_only_for_a_token_that_follows_a_review(show, ha
     assert review(show, harness, open_token(harness)).card.words.note.isHidden()
     request = harness.flow.open(send_request(harness))
     assert review(show, harness, request).card.words.note.isHidden()
-    accept(harness)
+    accept_request(harness)
     assert "new words" in visible_text(review(show, harness, open_token(harness)).card.words)
 
 
@@ -121,7 +121,7 @@ def test_text_file_has_a_heading_and_shows_its_first_line_below(show, harness):
     [(b"first\nsecond", "Not identical"), (b"first\nthird\n", "Differences ")],
 )
 def test_changed_digest_alone_is_not_counted_as_a_difference(show, harness, second, label):
-    accept(harness, b"first\nsecond\n")
+    accept_request(harness, b"first\nsecond\n")
     harness.flow.approve(
         open_token(harness, b"first\nsecond\n"), USER1, secret(), keep_unlocked=False
     )

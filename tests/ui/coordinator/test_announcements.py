@@ -3,7 +3,7 @@
 
 import pytest
 
-from tests.ui.coordinator.ceremony.test_objections import rejected
+from tests.flows.ceremony.replies import token_rejection
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
 from tests.ui.fake_screen_reader import Listener, spoken_name
 
@@ -35,7 +35,7 @@ def test_approval_rejection_and_expiry_are_announced_once(coordinator_ui, qtbot,
     ]
     env.add(approval)
     assert listener.heard() == []
-    env.add(rejected(ceremony.token))
+    env.add(token_rejection(ceremony.token))
     assert listener.heard() == ["Rejected by user1: Account number is wrong, do not sign"]
     for count in (1, 0):
         coordinator_ui.pass_time(601)
@@ -52,5 +52,5 @@ def test_rejection_gets_a_message_only_if_its_page_is_hidden(coordinator_ui, is_
     messages = []
     env.page.said.connect(messages.append)
     env.page.setVisible(is_visible)
-    env.add(rejected(ceremony.token))
+    env.add(token_rejection(ceremony.token))
     assert any("Rejected by user1" in message for message in messages) is not is_visible

@@ -14,8 +14,8 @@ from approver_gui.text import Sentence
 from approver_gui.ui.backup.banner import BackupBanner
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
 from approver_gui.ui.coordinator.controller import CEREMONY, CLUSTER, EVIDENCE
+from tests.flows.ceremony.replies import token_rejection
 from tests.ui.coordinator.ceremony.test_batch_page import BatchPageDriver
-from tests.ui.coordinator.ceremony.test_objections import rejected
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
 from tests.ui.findings import visible_text
 
@@ -46,7 +46,7 @@ def test_superseded_token_is_not_listed_even_after_the_result_is_removed(coordin
 
 def test_rejection_of_a_superseded_token_stays_in_the_row(coordinator_ui):
     env = CoordinatorEnv(coordinator_ui)
-    env.add(rejected(env.begin().token, "user3"))
+    env.add(token_rejection(env.begin().token, "user3"))
     expire(coordinator_ui)
     env.begin()
     assert env.page.ceremony_list.list.count() == 1

@@ -25,8 +25,8 @@ from approver_gui.tokens.sheet import ARGUMENTS
 from approver_gui.ui.controls.theme import set_text_size
 from approver_gui.ui.controls.widgets import breakable
 from approver_gui.ui.payload.content_view import ContentView
+from tests.flows.approving.drafts import approve_draft, open_draft
 from tests.flows.approving.operation import Request, open_next
-from tests.flows.approving.test_draft_checks import approve, open_draft
 from tests.flows.harness import ACKNOWLEDGED, Harness
 from tests.payloads.payments.accounts import numbered_iban, salary_rows
 from tests.payloads.real_life import (
@@ -341,7 +341,7 @@ def test_main_list_and_other_sections_contain_every_value(payload):
 
 
 def test_crl_rows_name_the_certificates_approved_on_this_computer(flow, show):
-    approve(
+    approve_draft(
         flow, tbs_certificate(LEAF_CONSTRAINTS, subject="pay.example.com", key=STRANGER_KEY)
     )
     view = show(ContentView())

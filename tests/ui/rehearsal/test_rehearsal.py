@@ -38,7 +38,7 @@ from approver_gui.ui.rehearsal.window_driver import (
     offscreen_app,
 )
 from tests.builders import a_file, a_service_token
-from tests.flows.evidence.test_receipt import PAYLOAD, SAMPLES
+from tests.flows.evidence.sample_receipt import SAMPLE_FOLDER, SAMPLE_PAYLOAD
 from tests.keys.stand_ins import FAST_ARGON2, raise_no_keyring
 
 
@@ -150,13 +150,13 @@ def test_coordinator_driver_raises_errors_shown_by_window(driver, tmp_path):
 
 def test_receipt_checker_needs_only_public_keys(tmp_path):
     auditor = ReceiptChecker(tmp_path / "desk")
-    keys = {name: SAMPLES / f"{name}.pem" for name in ("user2", "user3")}
+    keys = {name: SAMPLE_FOLDER / f"{name}.pem" for name in ("user2", "user3")}
     roster = json.loads(auditor.take_keys(keys).read_text())
-    assert roster == json.loads((SAMPLES / "roster.json").read_text())
-    receipt = SAMPLES / "receipt.json"
-    assert auditor.check(receipt, PAYLOAD, 2) == ("user2", "user3")
-    other = tmp_path / PAYLOAD.name
-    other.write_bytes(PAYLOAD.read_bytes().replace(b"42", b"43"))
+    assert roster == json.loads((SAMPLE_FOLDER / "roster.json").read_text())
+    receipt = SAMPLE_FOLDER / "receipt.json"
+    assert auditor.check(receipt, SAMPLE_PAYLOAD, 2) == ("user2", "user3")
+    other = tmp_path / SAMPLE_PAYLOAD.name
+    other.write_bytes(SAMPLE_PAYLOAD.read_bytes().replace(b"42", b"43"))
     with pytest.raises(StepFailedError, match=r"^Q3: The file is not the one"):
         auditor.check(receipt, other, 2)
     fields = json.loads(receipt.read_text())
@@ -164,7 +164,7 @@ def test_receipt_checker_needs_only_public_keys(tmp_path):
     partial = tmp_path / "partial.json"
     partial.write_text(json.dumps(fields))
     with pytest.raises(StepFailedError, match="have different approvers"):
-        auditor.check(partial, PAYLOAD, 1)
+        auditor.check(partial, SAMPLE_PAYLOAD, 1)
 
 
 # --- Steps ---

@@ -14,9 +14,9 @@ from approver_gui.hsm.types import Hash
 from approver_gui.ui.controls.worker import ignore
 from approver_gui.ui.coordinator.ceremony._recipient_dialog import RecipientDialog
 from tests.coins.wallet import ETHER, ethereum_payment
-from tests.flows.ceremony.test_recipient_files import succeeds
+from tests.flows.ceremony.recipients import openssl_succeeds
+from tests.flows.ceremony.replies import REJECTION_REASON, token_rejection
 from tests.flows.cluster_harness import public_key_of
-from tests.ui.coordinator.ceremony.test_objections import REASON, rejected
 from tests.ui.coordinator.chosen_files import NEW, OLD, ChosenFileWindow
 from tests.ui.coordinator.transaction_window import TransactionWindow
 from tests.ui.findings import column, visible_text
@@ -134,13 +134,13 @@ def test_new_token_opens_the_form_with_the_same_key_options_and_reason(window):
     window.form.panel.reason.setText("December")
     window.settle()
     first = window.send()
-    window.add(rejected(first.token, "user2"))
+    window.add(token_rejection(first.token, "user2"))
     window.cancel()
     window.write(bytes(range(48)))
     window.press(window.page.outcome.again)
     assert CHANGED in window.text
     assert (
-        f'user2 rejected the earlier content: "{REASON}". The rejection does not bind'
+        f'user2 rejected the earlier content: "{REJECTION_REASON}". The rejection does not bind'
         in window.text
     )
     assert not window.form.ask.isEnabled()
@@ -176,7 +176,7 @@ def test_signature_after_a_new_token_verifies_against_the_corrected_file(window,
     window.sign(new)
     text, command, out = save_for_recipients(window)
     (out / "pay.csv").write_bytes(NEW)
-    assert succeeds(command, out)
+    assert openssl_succeeds(command, out)
     assert "has changed" not in text + window.text
 
 
@@ -207,7 +207,7 @@ def test_transaction_opens_the_form_and_says_whether_a_rejection_binds(window, d
     window.settle()
     first = window.send()
     earlier = window.page.board.chosen
-    window.add(rejected(first.token, "user2"))
+    window.add(token_rejection(first.token, "user2"))
     window.expire()
     window.write(data)
     window.press(wallet.outcome.again)
@@ -245,7 +245,7 @@ def test_batch_skips_a_changed_file_and_points_to_its_row(window):
 def test_sending_other_content_removes_the_old_tokens_and_keeps_the_rejection(window, route):
     old = window.request()
     folder = window.copy(old)
-    name, rejection = rejected(old.token, "user2")
+    name, rejection = token_rejection(old.token, "user2")
     (folder / name).write_bytes(rejection)
     (folder / "user3.signed.json").write_bytes(window.stage.signed_by(old, "user3"))
     window.poll()
@@ -309,16 +309,16 @@ def test_rejection_in_the_old_folder_is_shown_with_the_new_token(window):
     new = window.request()
     window.copy(new)
     assert not token_files(folder)
-    name, rejection = rejected(old.token, "user2")
+    name, rejection = token_rejection(old.token, "user2")
     (folder / name).write_bytes(rejection)
     window.poll()
-    assert visible_text(window.page.view).count(REASON) == 1
+    assert visible_text(window.page.view).count(REJECTION_REASON) == 1
     assert "user2 rejected the earlier content" in window.text
     window.sign(new)
     assert isinstance(window.page.board.ceremony.stage, Executed)
     window.write(NEW + NEW)
     window.request()
-    assert REASON not in window.text
+    assert REJECTION_REASON not in window.text
 
 
 # --- After a review, and after signing ---
@@ -343,7 +343,7 @@ def test_recipients_get_the_approved_content_if_the_file_has_changed(window):
     text, command, folder = save_for_recipients(window)
     assert "Give that copy to recipients." in text
     assert command.endswith("-signature pay-approved.csv.sig.der pay-approved.csv")
-    assert succeeds(command, folder)
+    assert openssl_succeeds(command, folder)
     assert window.pay.read_bytes() == NEW
 
 

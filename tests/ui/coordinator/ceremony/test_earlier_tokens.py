@@ -11,9 +11,9 @@ from approver_gui.flows.ceremony.operations import CreateUserOperation
 from approver_gui.flows.ceremony.page_state import batch_status
 from approver_gui.hsm.requests import Sign
 from approver_gui.hsm.types import Role
+from tests.flows.ceremony.replies import REJECTION_REASON, token_rejection
 from tests.flows.cluster_harness import fail_after, password_of, unknown_outcome
 from tests.ui.coordinator.ceremony.test_batch_page import BatchPageDriver
-from tests.ui.coordinator.ceremony.test_objections import REASON, rejected
 from tests.ui.coordinator.ceremony.test_page_status import expire, problems
 from tests.ui.coordinator.ceremony.test_request_screen import reply, send
 from tests.ui.coordinator.transaction_window import TransactionWindow
@@ -40,7 +40,7 @@ def request_after_review(env, *operations):
 
 
 def test_token_that_is_repeated_with_a_review_is_not_offered_again(env):
-    name, data = rejected(env.begin().token)
+    name, data = token_rejection(env.begin().token)
     env.add((name, data[:50]))
     expire(env)
     (token,) = request_after_review(env)
@@ -67,7 +67,7 @@ def test_stopped_batch_does_not_offer_files_that_were_signed_since(env):
 
 
 def test_unreadable_file_outlasts_a_new_token_until_it_is_read(env):
-    _name, data = rejected(env.begin().token)
+    _name, data = token_rejection(env.begin().token)
     env.add(("reply.json", data[:50]))
     (problem,) = problems(env)
     renew(env)
@@ -76,7 +76,7 @@ def test_unreadable_file_outlasts_a_new_token_until_it_is_read(env):
     assert problems(env) == [problem]
     env.add(("reply.json", data))
     assert problems(env) == []
-    assert REASON in visible_text(env.page.view)
+    assert REJECTION_REASON in visible_text(env.page.view)
 
 
 @pytest.mark.parametrize(
@@ -93,7 +93,7 @@ def test_approval_ends_only_its_own_senders_unreadable_approval(env, name, count
 @pytest.mark.parametrize("name", ["reply.json", "Pasted text"])
 def test_truncated_rejection_outlasts_the_execution_of_a_batch(env, name):
     tokens = env.begin_all()
-    env.add((name, rejected(tokens[1].token)[1][:-40]))
+    env.add((name, token_rejection(tokens[1].token)[1][:-40]))
     (problem,) = problems(env)
     env.approve(*tokens)
     env.press(env.bar.act)
@@ -101,7 +101,7 @@ def test_truncated_rejection_outlasts_the_execution_of_a_batch(env, name):
 
 
 def test_possible_rejection_is_not_folded_below_other_problems(env):
-    name, data = rejected(env.begin().token)
+    name, data = token_rejection(env.begin().token)
     env.add(*((f"{number}.json", b"{") for number in range(4)), (name, data[:50]))
     assert "It may be a rejection" in visible_text(env.page.view)
 
@@ -109,8 +109,8 @@ def test_possible_rejection_is_not_folded_below_other_problems(env):
 def test_rejection_after_a_reviewed_token_expired_is_on_its_page(env):
     (token,) = request_after_review(env)
     expire(env)
-    env.add(rejected(token.token))
-    assert visible_text(env.page).count(REASON) == 1
+    env.add(token_rejection(token.token))
+    assert visible_text(env.page).count(REJECTION_REASON) == 1
     assert env.page.outcome.again.property("role") != "primary"
 
 
@@ -145,10 +145,10 @@ def test_rejection_after_an_unreviewed_token_expired_is_on_its_page(env, is_batc
     token = env.begin_all()[1] if is_batch else env.begin()
     again = env.bar.again if is_batch else env.page.outcome.again
     expire(env)
-    file = rejected(token.token)
+    file = token_rejection(token.token)
     env.add(file)
     env.add(file)
-    assert visible_text(env.page).count(REASON) == 1
+    assert visible_text(env.page).count(REJECTION_REASON) == 1
     assert again.property("role") != "primary"
     env.press(again)
     assert len(problems(env)) == int(is_batch)  # Otherwise the approver's row shows it.
@@ -165,7 +165,7 @@ def test_batch_names_an_unknown_outcome(env):
 
 
 def test_new_token_is_not_suggested_below_a_rejection(env):
-    env.add(rejected(env.begin().token))
+    env.add(token_rejection(env.begin().token))
     expire(env)
     assert env.page.outcome.again.isVisible()
     assert env.page.outcome.again.property("role") != "primary"

@@ -4,9 +4,7 @@
 They cover the window, the command line and the evidence.
 """
 
-import hashlib
 import json
-from datetime import UTC, datetime
 
 import pytest
 
@@ -18,28 +16,17 @@ from approver_gui.flows.evidence.report import ReportContext, report_html, repor
 from approver_gui.flows.receipts import receipt_file
 from approver_gui.hsm.requests import Sign
 from approver_gui.journal import Act
-from approver_gui.keys.operation_approvals import signature_over
 from approver_gui.retired import ceremonies_in_journal
-from approver_gui.tokens import rejection
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
+from tests.flows.ceremony.replies import REJECTED_AT, REJECTION_REASON, token_rejection
 from tests.flows.cluster_harness import a_roster
 from tests.headless.test_execute_command import ExecuteHarness
-from tests.hsm.approvers import approved_sheet, key_of
+from tests.hsm.approvers import approved_sheet
 from tests.ui.coordinator.ceremony.test_batch_page import BatchPageDriver
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
 from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
-
-NOW = datetime(2026, 3, 14, 12, tzinfo=UTC)
-REASON = "Account number is wrong, do not sign"
-
-
-def rejected(token, name="user1", signer=None):
-    digest = hashlib.sha256(token.approval_data).digest()
-    body = rejection.body_of(rejection.Rejection(digest, name, REASON, NOW))
-    signature = signature_over(key_of(signer or name), rejection.signed_bytes(body))
-    return f"{name}.rejected.json", rejection.dump(body, signature)
 
 
 def have_returned_sheets(stage):
@@ -78,16 +65,17 @@ def test_execution_needs_confirmation_if_approvers_signed_the_token_but_not_the_
 def test_rejection_under_another_name_needs_a_reason(window, coordinator_ui):
     ceremony = window.ready()
     sheet = approved_sheet(ceremony.sheet, "user2", "user3")
-    window.add(("a.sheet.json", sheet), rejected(ceremony.token, signer="user2"))
+    window.add(("a.sheet.json", sheet), token_rejection(ceremony.token, signer="user2"))
     assert not ask(window, window.page.view.act).primary.isEnabled()
     assert coordinator_ui.harness.asked_for(Sign) == 0
 
 
 def test_rejection_and_reason_are_in_journal_reports_and_receipt(window, coordinator_ui):
-    name, data = rejected(window.ready().token)
+    name, data = token_rejection(window.ready().token)
     window.add((name, data))
     assert (
-        window.page.view.seats.cards[0].accessibleName() == f"user1 (you): Rejected. {REASON}"
+        window.page.view.seats.cards[0].accessibleName()
+        == f"user1 (you): Rejected. {REJECTION_REASON}"
     )
     dialog = ask(window, window.page.view.act)
     dialog.reason.setText("  ")
@@ -97,11 +85,11 @@ def test_rejection_and_reason_are_in_journal_reports_and_receipt(window, coordin
     saved = receipt_file.parse(receipt_file.dump(receipt_of(ceremony)))
     assert (saved.rejections, saved.override_reason) == ((data,), "Checked with the bank")
     entries = entries_about(coordinator_ui.context.journal, ceremony.id)
-    context = ReportContext("", True, a_roster(), entries, "", NOW)
+    context = ReportContext("", True, a_roster(), entries, "", REJECTED_AT)
     for source in (ceremony, *ceremonies_in_journal(entries)):
         html = report_html(report_of(source, context))
         for expected in (
-            REASON,
+            REJECTION_REASON,
             "Checked with the bank",
             "the token but not the sheet: user2, user3",
         ):
@@ -109,7 +97,7 @@ def test_rejection_and_reason_are_in_journal_reports_and_receipt(window, coordin
 
 
 def test_flow_refuses_a_rejected_ceremony_without_a_reason(window, coordinator_ui):
-    window.add(rejected(window.ready().token))
+    window.add(token_rejection(window.ready().token))
     ceremony = window.page.board.ceremony
     for acknowledged in (None, acknowledge([ceremony], " ")):
         with pytest.raises(RefusedError):
@@ -119,9 +107,9 @@ def test_flow_refuses_a_rejected_ceremony_without_a_reason(window, coordinator_u
 
 def test_rejection_that_arrives_during_confirmation_stops_execution(window, coordinator_ui):
     token = window.ready().token
-    window.add(rejected(token))
+    window.add(token_rejection(token))
     dialog = ask(window, window.page.view.act)
-    window.add(rejected(token, "user2"))
+    window.add(token_rejection(token, "user2"))
     override(window, dialog)
     assert coordinator_ui.harness.asked_for(Sign) == 0
     assert "user2 rejected this operation" in visible_text(window.page.trouble)
@@ -130,7 +118,7 @@ def test_rejection_that_arrives_during_confirmation_stops_execution(window, coor
 def test_unread_rejection_in_the_watched_folder_stops_execution(
     window, coordinator_ui, tmp_path
 ):
-    name, data = rejected(window.ready().token)
+    name, data = token_rejection(window.ready().token)
     (tmp_path / "drive").mkdir()
     window.page.watch.choose(tmp_path / "drive")
     window.settle()
@@ -138,17 +126,19 @@ def test_unread_rejection_in_the_watched_folder_stops_execution(
     window.press(window.page.view.act)
     assert coordinator_ui.harness.asked_for(Sign) == 0
     assert (
-        window.page.view.seats.cards[0].accessibleName() == f"user1 (you): Rejected. {REASON}"
+        window.page.view.seats.cards[0].accessibleName()
+        == f"user1 (you): Rejected. {REJECTION_REASON}"
     )
 
 
 def test_rejection_added_after_its_ceremony_ended_applies_to_the_next_token(window):
     first = window.begin()
     window.do(lambda flow: flow.forget(first.id))
-    window.add(rejected(first.token))
+    window.add(token_rejection(first.token))
     window.begin()
     assert (
-        window.page.view.seats.cards[0].accessibleName() == f"user1 (you): Rejected. {REASON}"
+        window.page.view.seats.cards[0].accessibleName()
+        == f"user1 (you): Rejected. {REJECTION_REASON}"
     )
 
 
@@ -160,7 +150,7 @@ def test_file_rejected_while_a_batch_is_being_confirmed_needs_a_second_confirmat
     ceremonies = batch.begin_all()
     batch.approve(*ceremonies, with_sheets=False)
     dialog = ask(batch, batch.bar.act)
-    batch.add(rejected(ceremonies[1].token))
+    batch.add(token_rejection(ceremonies[1].token))
     assert batch.view.headline.text() == "Rejected by user1: 1 of 3 files"
     override(batch, dialog)
     assert coordinator_ui.harness.asked_for(Sign) == 2
@@ -176,17 +166,17 @@ def test_execute_command_prints_a_rejection_and_still_runs_the_operation(tmp_pat
     command = ExecuteHarness(tmp_path)
 
     def hand_in():
-        name, data = rejected(command.asked())
+        name, data = token_rejection(command.asked())
         (command.drive / name).write_bytes(data)
         command.add_approvals("user2", "user3")()
 
     result = command.sign(*options, meanwhile=[hand_in])
     assert result.code == 0
-    assert f"*** REJECTED *** user1 rejected this operation: {REASON}" in result.err
+    assert f"*** REJECTED *** user1 rejected this operation: {REJECTION_REASON}" in result.err
     if options:
         fields = json.loads(result.out)
         assert fields["token_only"] == ["user2", "user3"]
-        assert fields["rejections"][0]["reason"] == REASON
+        assert fields["rejections"][0]["reason"] == REJECTION_REASON
         assert fields["override_reason"] == "Checked"
     else:
         assert "*** REJECTED ***" in result.out

@@ -14,12 +14,12 @@ from approver_gui.signing.token_file import MAX_FILE_BYTES, Approval
 from approver_gui.tokens.codec import dump
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ShowCodeDialog
 from tests.builders import NOW
+from tests.flows.ceremony.replies import REJECTION_REASON, token_rejection
 from tests.flows.cluster_harness import ecdsa
 from tests.hsm.approvers import approved, approved_sheet, key_of
 from tests.journeys.coordinator.driver import CeremonyDriver
 from tests.ui.coordinator.ceremony.test_batch_page import BatchPageDriver
 from tests.ui.coordinator.ceremony.test_loose_signatures import entry, signature_of
-from tests.ui.coordinator.ceremony.test_objections import REASON, rejected
 from tests.ui.coordinator.ceremony.test_request_screen import reply as ALIAS_reply
 from tests.ui.coordinator.ceremony.test_request_screen import send as ALIAS_send
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
@@ -144,7 +144,7 @@ def test_mistakes_end_when_their_signers_approve(ceremony_ui):
 
 
 def test_unreadable_rejection_outlasts_a_new_token_and_approvals_until_it_is_read(ceremony_ui):
-    name, data = rejected(ceremony_ui.ceremony.token)
+    name, data = token_rejection(ceremony_ui.ceremony.token)
     ceremony_ui.add((name, data[:50]))
     renew(ceremony_ui)
     approve(ceremony_ui)
@@ -153,7 +153,7 @@ def test_unreadable_rejection_outlasts_a_new_token_and_approvals_until_it_is_rea
     ceremony_ui.add((name, data))
     assert (row(ceremony_ui, "user1"), problems(ceremony_ui)) == ("Rejected", [])
     assert status(ceremony_ui).people[0].check_id == "M28"
-    assert visible_text(ceremony_ui.page.view).count(REASON) == 1
+    assert visible_text(ceremony_ui.page.view).count(REJECTION_REASON) == 1
     assert status(ceremony_ui).next_action is NextAction.NONE
 
 
@@ -166,7 +166,7 @@ def test_unreadable_text_outlasts_other_pasted_text_and_the_execution(ceremony_u
 
 
 def test_unverified_rejection_outlasts_approvals_and_a_new_token(ceremony_ui):
-    ceremony_ui.add(rejected(ceremony_ui.ceremony.token, signer="stranger"))
+    ceremony_ui.add(token_rejection(ceremony_ui.ceremony.token, signer="stranger"))
     approve(ceremony_ui)
     (problem,) = problems(ceremony_ui)
     assert "cannot be verified" in problem
@@ -224,11 +224,11 @@ def test_cancelled_token_blocks_a_new_one_while_it_is_valid(coordinator_ui, end)
 def test_batch_shows_a_reason_once_and_its_cancelled_tokens(coordinator_ui):
     batch = BatchPageDriver(coordinator_ui)
     ceremonies = batch.begin_all()
-    batch.add(*(rejected(ceremony.token) for ceremony in ceremonies[:2]))
-    assert visible_text(batch.view.problems).count(REASON) == 1
+    batch.add(*(token_rejection(ceremony.token) for ceremony in ceremonies[:2]))
+    assert visible_text(batch.view.problems).count(REJECTION_REASON) == 1
     assert batch.view.table.model().index(0, 2).data() == "Rejected by user1"
     batch.do(lambda flow: [flow.forget(ceremony.id) for ceremony in ceremonies])
-    assert visible_text(batch.view.problems).count(REASON) == 1
+    assert visible_text(batch.view.problems).count(REJECTION_REASON) == 1
     assert visible_text(batch.view.problems).count("stays valid") == 1
 
 

@@ -5,7 +5,7 @@ import pytest
 from PySide6.QtWidgets import QApplication
 
 from approver_gui.ui.coordinator.ceremony._recipient_dialog import RecipientDialog
-from tests.flows.ceremony.test_recipient_files import succeeds
+from tests.flows.ceremony.recipients import openssl_succeeds
 from tests.ui.coordinator.ceremony.test_batch_page import NAMES, BatchPageDriver
 from tests.ui.findings import visible_text
 
@@ -37,10 +37,10 @@ def test_batch_command_fails_if_any_file_has_changed(coordinator_ui, downloads):
     driver.press(driver.bar.for_recipients)
     command = save_and_copy(driver, downloads)
     assert command.count("openssl") == len(NAMES)
-    assert succeeds(command, downloads)
+    assert openssl_succeeds(command, downloads)
     assert driver.page.unsaved() == 0
     (downloads / NAMES[0]).write_text("changed")
-    assert not succeeds(command, downloads)
+    assert not openssl_succeeds(command, downloads)
 
 
 def test_command_for_one_file_changes_if_its_name_is_in_use(coordinator_ui, downloads):
@@ -51,5 +51,5 @@ def test_command_for_one_file_changes_if_its_name_is_in_use(coordinator_ui, down
     driver.press(driver.page.outcome.for_recipients)
     command = save_and_copy(driver, downloads)
     assert command.endswith("-verify free-key.pub.pem -signature a.json-2.sig.der a.json")
-    assert succeeds(command, downloads)
+    assert openssl_succeeds(command, downloads)
     assert "the command has changed" in visible_text(driver.page.findChild(RecipientDialog))

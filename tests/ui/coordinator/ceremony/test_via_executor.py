@@ -28,11 +28,10 @@ from approver_gui.ui.coordinator.cluster.address_dialog import AddressDialog
 from approver_gui.ui.coordinator.cluster.connect_page import EXECUTOR, ConnectionForm
 from approver_gui.ui.coordinator.controller import CLUSTER, EVIDENCE, PEOPLE, SETUP
 from tests.coins.wallet import bitcoin_payment
-from tests.flows.ceremony.test_review_requests import rejection_of
+from tests.flows.ceremony.replies import REJECTION_REASON, rejection_of, token_rejection
 from tests.flows.executor.conftest import make_executor
 from tests.flows.executor.harness import LABEL, SHEETS
 from tests.hsm.approvers import approved_sheet
-from tests.ui.coordinator.ceremony.test_objections import REASON, rejected
 from tests.ui.coordinator.chosen_files import NEW, ChosenFileWindow
 from tests.ui.coordinator.executor_stage import ExecutorStage
 from tests.ui.findings import rows, visible_text
@@ -119,7 +118,7 @@ def test_form_accepts_one_destination_or_a_folder(coordinator_ui, typed, expecte
 def test_corrected_file_is_signed_after_a_rejection(window):
     driver = ChosenFileWindow(window)
     driver.choose(key=LABEL)
-    driver.add(rejected(driver.send().token, "user2"))
+    driver.add(token_rejection(driver.send().token, "user2"))
     driver.write(NEW)
     driver.press(driver.page.outcome.again)
     assert "The rejection does not bind the new content." in driver.text
@@ -198,9 +197,9 @@ def test_token_stays_usable_after_e5(window):
 def test_rejected_file_of_a_batch_is_signed_only_after_the_same_person_approves(window):
     _first, second = window.request_tokens("a.txt", "b.txt")
     view = window.controller.ceremony.batch_view
-    window.add(rejected(second.token, "user3"))
+    window.add(token_rejection(second.token, "user3"))
     assert window.executor_facts(Act.TOKEN_VOID, "token") == [second.token.digest.hex()]
-    assert REASON in visible_text(view)
+    assert REJECTION_REASON in visible_text(view)
     assert "request a new token. It needs approval from user3" in visible_text(view)
 
     window.press(view.bar.again)
@@ -225,7 +224,7 @@ def test_rejected_transaction_is_signed_only_after_the_same_person_approves(wind
     window.settle()
     window.press(pages.operation.ask)
     view, outcome = pages.ceremony.transaction_view, pages.ceremony.transaction_outcome
-    window.add(rejected(window.state.live()[-1].token, "user3"))
+    window.add(token_rejection(window.state.live()[-1].token, "user3"))
     assert visible_text(outcome).count("user3 rejected this operation") == 1
     assert "ask the person who rejected the operation to approve it" in visible_text(outcome)
     window.press(outcome.again)
@@ -326,9 +325,12 @@ def test_undelivered_rejection_is_shown_until_the_executor_has_it(window):
 def test_rejection_that_arrives_as_the_session_ends_is_reported_as_undelivered(window):
     (ceremony,) = window.request_tokens("a.txt")
     window.sessions[-1].abort()
-    window.add(rejected(ceremony.token, "user3"))
+    window.add(token_rejection(ceremony.token, "user3"))
     shown = visible_text(window.controller.lost)
-    assert ("has not recorded user3's rejection of a.txt" in shown, REASON in shown) == (
+    assert (
+        "has not recorded user3's rejection of a.txt" in shown,
+        REJECTION_REASON in shown,
+    ) == (
         True,
         True,
     )
@@ -380,7 +382,7 @@ def test_earlier_executor_is_named_and_still_signs(altered_window):
 def test_rejection_that_an_earlier_executor_confirms_counts_as_delivered(altered_window):
     window = altered_window(as_earlier_version)
     (ceremony,) = window.request_tokens("a.txt")
-    window.add(rejected(ceremony.token, "user3"))
+    window.add(token_rejection(ceremony.token, "user3"))
     assert window.executor_facts(Act.REJECTION_ADDED, "username") == ["user3"]
     (standing,) = index_of(window.context.journal).standing_rejections
     assert standing.is_delivered
@@ -417,7 +419,7 @@ def test_dropped_rejection_that_no_roster_verifies_needs_a_reason(
         changing.create(WantedPolicy(policy, "owner"))
         window.do(lambda flow: flow.reload_roster())
         (ceremony,) = window.request_tokens("a.txt")
-        window.add(rejected(ceremony.token, "user9"))
+        window.add(token_rejection(ceremony.token, "user9"))
         window.approve("user1", "user2")
         window.press(window.controller.ceremony.view.act)
         dialog = window.dialog(ConfirmExecutionDialog)

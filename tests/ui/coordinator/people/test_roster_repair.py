@@ -21,7 +21,7 @@ from approver_gui.ui.coordinator.people.people_dialogs import PolicyDialog
 from approver_gui.ui.coordinator.people.people_form import PeopleChangeDialog
 from approver_gui.ui.coordinator.people.people_page import PeoplePage
 from tests.flows.cluster_harness import a_roster
-from tests.flows.people.test_forged_policy import FREE, extended
+from tests.flows.people.rosters import EMPTY_POLICY, with_policy_step
 from tests.hsm.approvers import key_of
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.findings import visible_text
@@ -41,7 +41,7 @@ def stage(qtbot, tmp_path):
 def with_policy(stage, policy, *more):
     roster = replace(a_roster(), members=(*a_roster().members, *more))
     cluster = cluster_of(stage.state.face)
-    return extended(roster, FREE, terms_of(policy, roster), cluster=cluster)
+    return with_policy_step(roster, EMPTY_POLICY, terms_of(policy, roster), cluster=cluster)
 
 
 def page_with(stage, roster):

@@ -13,8 +13,8 @@ from approver_gui.ui.controls.fields import AT_A_GLANCE
 from approver_gui.ui.coordinator.fields import CommandLines
 from approver_gui.ui.coordinator.people.people_form import PeopleAction, PeopleChangeDialog
 from tests.flows.cluster_harness import password_of
+from tests.flows.setup.change_harness import enable_mfa
 from tests.flows.setup.harness import CLUSTER_CONFIG, USERS
-from tests.flows.setup.test_people_logins import enable_mfa
 from tests.hsm.approvers import key_of, signed
 from tests.ui.coordinator.setup.people_stage import NEWCOMER, PeopleStage
 from tests.ui.findings import rows, visible_text

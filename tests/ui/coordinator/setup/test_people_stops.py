@@ -21,13 +21,13 @@ from approver_gui.ui.controls.dialogs import SecretField
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
 from approver_gui.ui.coordinator.ceremony.drive_watch import DriveWatch
 from approver_gui.ui.coordinator.setup.people_stops import KeyView, RaiseQuorumView
+from tests.flows.ceremony.replies import REJECTION_REASON, token_rejection
 from tests.flows.cluster_harness import fail_after, password_of
+from tests.flows.setup.change_harness import enable_mfa
 from tests.flows.setup.harness import CLUSTER_CONFIG, USERS
-from tests.flows.setup.test_people_logins import enable_mfa
 from tests.hsm.approvers import approved, key_of
 from tests.journeys.coordinator.test_replies_together import images_of, write_replies
 from tests.journeys.test_accessibility import unheard
-from tests.ui.coordinator.ceremony.test_objections import REASON, rejected
 from tests.ui.coordinator.setup.stage import SetupStage
 from tests.ui.findings import visible_text
 from tests.ui.layout_checks import layout_problems
@@ -252,11 +252,11 @@ def test_approvals_of_expired_token_are_not_shown(approving):
 
 
 def test_rejection_is_shown_and_needs_a_reason_to_execute(approving):
-    name, data = rejected(parse(approving.stop.token.saved.path.read_bytes()), "user1")
+    name, data = token_rejection(parse(approving.stop.token.saved.path.read_bytes()), "user1")
     (approving.drive / name).write_bytes(data)
     approving.approve("user2")
     approving.approve("user3")
-    assert f"user1 rejected this operation: {REASON}" in visible_text(approving.view)
+    assert f"user1 rejected this operation: {REJECTION_REASON}" in visible_text(approving.view)
     assert approving.view.act_words() == "Request a new token"
     assert "Rejected" in visible_text(approving.view)
     approving.click(button_of(approving, "Execute anyway..."))

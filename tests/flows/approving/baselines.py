@@ -1,0 +1,48 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Builds payee lists and payment files, and loads them as a key's baseline."""
+
+from approver_gui.flows.approving.baseline_changes import compare_baseline
+from approver_gui.flows.approving.profiles import read_baseline_files
+from tests.builders import NOW
+from tests.flows.approving.operation import Request, open_next
+from tests.flows.approving.profiles import PROFILE_KEY, urgent_texts
+from tests.payloads.payments.accounts import numbered_iban
+
+ACME_CHANGED = ["Account changed: Acme"]
+
+
+def alerts(opened):
+    return [it for it in urgent_texts(opened) if not it.startswith("Paid again")]
+
+
+def payee_list_csv(**accounts):
+    return "Name;IBAN\n" + "".join(
+        f"{name};{numbered_iban(it)}\n" for name, it in accounts.items()
+    )
+
+
+def payments_csv(day=None, **accounts):
+    rows = (f"{name};{numbered_iban(it)};90.00;{day or ''}\n" for name, it in accounts.items())
+    return "Name;IBAN;Amount;Execution date\n" + "".join(rows)
+
+
+def read_baseline(approver, text, name="file.csv", columns=None):
+    (path := approver.folder / name).write_bytes(text.encode())
+    return read_baseline_files(
+        [path], approver.flow.profiles.chooser(PROFILE_KEY, lambda _: columns or {})
+    )
+
+
+def load_baseline(approver, text, name="file.csv", columns=None):
+    files = read_baseline(approver, text, name, columns)
+    (comparison,) = compare_baseline(approver.flow.profiles, PROFILE_KEY, files, NOW)
+    approver.flow.profiles.learn(PROFILE_KEY, files, NOW)
+    return comparison
+
+
+def baseline_changes(comparison):
+    return [(it.kind.name, str(it.subject), str(it.description)) for it in comparison.changes]
+
+
+def open_csv(approver, text):
+    return open_next(approver, Request(text.encode(), "pay.csv"))

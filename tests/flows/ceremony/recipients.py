@@ -1,0 +1,13 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Runs the OpenSSL commands that the program offers to a signature's recipients."""
+
+import subprocess
+from pathlib import Path
+
+
+def openssl_succeeds(command: str, folder: Path) -> bool:
+    assert command.startswith("openssl ")
+    result = subprocess.run(
+        ["bash", "-c", command], cwd=folder, capture_output=True, check=False
+    )
+    return result.returncode == 0

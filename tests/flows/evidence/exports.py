@@ -1,0 +1,77 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A coordinator whose records can be exported, and readers for the export."""
+
+import csv
+from io import StringIO
+from pathlib import Path
+
+from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.review_requests import ReviewRequests
+from approver_gui.flows.ceremony.signatures import SignatureStore
+from approver_gui.flows.cluster.cluster_connection import Local
+from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
+from approver_gui.flows.evidence.period import file_sha256
+from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy
+from approver_gui.keys.operation_approvals import signature_of
+from approver_gui.keys.roster import dump
+from approver_gui.settings import AppFolders
+from approver_gui.tokens.voters import Policy
+from tests.flows.ceremony.review_harness import ReviewHarness
+from tests.flows.cluster_harness import a_roster, ecdsa
+from tests.hsm.approvers import approved_sheet, key_of
+
+PAYMENTS_TEMPLATE = b"name,iban,amount,currency\nAda,DE89370400440532013000,%d.50,EUR\n"
+YEAR_OPTIONS = ("--from", "2026-01-01", "--to", "2026-12-31")
+
+
+class StoringCoordinator(ReviewHarness):
+    """A coordinator that keeps its records in a home, as the program does."""
+
+    def __init__(self, home: Path, *, has_roster: bool = True) -> None:
+        super().__init__(home)
+        self.places = AppFolders.under(home)
+        self.places.data.mkdir(parents=True)
+        if has_roster:
+            self.places.roster_file.write_bytes(dump(a_roster()))
+        recognition = ClusterRecognition(self.places, self.clock)
+        recognition.approach(Local())
+        self.journal, self.keeper = recognition.journal, recognition.keeper
+        self.reviews = ReviewRequests(self.store, self.journal, self.clock)
+        store = SignatureStore(self.places.signatures_folder)
+        means = self._connect, self.journal, self.clock, self.keeper, recognition
+        self.flow = CoordinateFlow(*means, made=store)
+        self.log_in()
+
+    def payment(self, amount: int, name: str = "pay.csv"):
+        return self.a_signing(ecdsa(PAYMENTS_TEMPLATE % amount, name))
+
+    def sign(self, amount: int, *names: str, meanwhile=lambda: None) -> str:
+        self.clock.move(seconds=1)
+        ceremony = self.approve(self.request(self.payment(amount)), *names)
+        self.flow.add(ceremony.id, [("sheet.json", approved_sheet(ceremony.sheet, *names))])
+        meanwhile()
+        self.execute(ceremony)
+        return ceremony.id
+
+    def change_policy(self, policy: Policy, *names: str) -> None:
+        changing = PolicyChanging(self.keeper, self.journal, self.clock)
+        token = changing.draft(WantedPolicy(policy, "user1"))
+        changing.put_into_force(token.signed(*(signature_of(key_of(n), token) for n in names)))
+        self.flow.reload_roster()
+
+
+def index_rows(folder: Path) -> list[dict[str, str]]:
+    return [*csv.DictReader(StringIO((folder / "index.csv").read_text("utf-8-sig")))]
+
+
+def row_warnings(ended) -> list[str]:
+    """Return the warnings of a command's JSON output, except those about gaps."""
+    gaps = [gap["words"] for gap in ended.json["coverage"]["gaps"]]
+    return [warning for warning in ended.json["warnings"] if warning not in gaps]
+
+
+def update_checksums(folder: Path) -> None:
+    files = (path for path in folder.rglob("*.*") if path.is_file())
+    (folder / "SHA256SUMS").write_text(
+        "".join(f"{file_sha256(it)}  {it.relative_to(folder).as_posix()}\n" for it in files)
+    )
