@@ -47,10 +47,10 @@ from tests.flows.evidence.receipt_builders import (
 )
 from tests.flows.refusals import error_texts, refusal_texts
 from tests.headless.console import Console
-from tests.headless.test_merge_without_roster import TOKEN, entry, signature
 from tests.hsm.approvers import approved_sheet, key_of
+from tests.tokens.bare_tokens import BARE_TOKEN, raw_signature, signature_entry
 
-SHEET = operation_file.new(a_sheet(TOKEN))
+SHEET = operation_file.new(a_sheet(BARE_TOKEN))
 OTHER = a_service_token()
 DUPLICATE = (
     "Two users have the same signature or public key, and one person cannot sign for two."
@@ -67,7 +67,7 @@ def key(name, owner=""):
 
 
 def bare(name):
-    return given(f"{name}.sig", signature(name))
+    return given(f"{name}.sig", raw_signature(name))
 
 
 def roster(*names):
@@ -80,8 +80,8 @@ def stored(name, data):
     return read_input(Path(name))
 
 
-ORIGINAL = given("a.token.json", a_file(TOKEN))
-SIGNED = given("signed.json", a_file(TOKEN.with_approval(an_approval())))
+ORIGINAL = given("a.token.json", a_file(BARE_TOKEN))
+SIGNED = given("signed.json", a_file(BARE_TOKEN.with_approval(an_approval())))
 LATER = a_service_token(issued_at=NOW)
 NEXT = given("next.json", a_file(LATER))
 NEXT_SIGNED = given("next.signed.json", a_file(LATER.with_approval(an_approval())))
@@ -167,8 +167,8 @@ def test_newest_token_is_current_unless_only_a_reply_is_newer(
 
 
 def test_colleagues_reply_does_not_replace_a_valid_token_that_was_signed_here():
-    approval = an_approval("ann", signature=signature("ann"))
-    own = given("own.json", a_file(TOKEN.with_approval(approval)))
+    approval = an_approval("ann", signature=raw_signature("ann"))
+    own = given("own.json", a_file(BARE_TOKEN.with_approval(approval)))
     assert select_files([NEXT_SIGNED, own], NOW, [key_of("ann").public]).original == own
 
 
@@ -269,7 +269,7 @@ def test_quorum_value_is_required(has_roster, source):
 
 
 def test_roster_replaces_key_files():
-    result = combine(key("ben"), given("sig", signature("ben")), team=roster("ann"))
+    result = combine(key("ben"), given("sig", raw_signature("ben")), team=roster("ann"))
     assert findings(result) == [
         (
             "M4",
@@ -290,7 +290,7 @@ def test_roster_replaces_key_files():
 
 @pytest.mark.parametrize("is_stored", [False, True])
 def test_sheet_of_the_token_is_found_and_its_signatures_are_counted(is_stored):
-    other = operation_file.new(a_sheet(TOKEN, reason="Another reason"))
+    other = operation_file.new(a_sheet(BARE_TOKEN, reason="Another reason"))
     unrelated = given("x", operation_file.dump(operation_file.new(a_sheet(OTHER))))
     files = [
         given(it, approved_sheet(sheet, it)) for it, sheet in (("ann", SHEET), ("ben", other))
@@ -344,7 +344,7 @@ def test_sheet_of_the_token_is_found_and_its_signatures_are_counted(is_stored):
     ],
 )
 def test_findings_name_key_files_without_a_roster(entries, check_id, message):
-    files = [given(f"{number}.json", entry(*it)) for number, it in enumerate(entries)]
+    files = [given(f"{number}.json", signature_entry(*it)) for number, it in enumerate(entries)]
     result = combine(key("ann"), key("dan"), *files)
     assert {(it.check_id, str(it.words)) for it in result.findings} == {(check_id, message)}
     assert (result.has_roster, result.key_files) == (
@@ -368,7 +368,7 @@ def test_old_token_is_a_warning_and_a_contradictory_one_is_a_stop():
     old = combine(key("ann"), bare("ann"), need=1, now=NOW + timedelta(days=400))
     assert [it[:2] for it in findings(old)] == [("T6", Verdict.DOUBT), ("M1", Verdict.GOOD)]
     assert (old.verdict, old.can_save(with_unverified=False)) == (Verdict.DOUBT, True)
-    original = given("x.json", a_file(replace(TOKEN, service="user")))
+    original = given("x.json", a_file(replace(BARE_TOKEN, service="user")))
     stopped = combine(key("ann"), bare("ann"), need=1, original=original)
     assert (stopped.verdict, stopped.can_save(with_unverified=True)) == (Verdict.STOP, False)
 
@@ -481,24 +481,31 @@ def names_and_checks(*files, **options):
 @pytest.mark.parametrize("word", WORDS)
 def test_name_that_accompanies_a_signature_decides_whose_key_a_file_is(word):
     for name in ("li", f"li_{word}"):
-        token = TOKEN.with_approval(an_approval(name.title(), signature=signature("ann")))
+        token = BARE_TOKEN.with_approval(
+            an_approval(name.title(), signature=raw_signature("ann"))
+        )
         for reply in (
             replace(bare("ann"), given_username=name),
-            given("reply.json", entry(name.upper(), "ann")),
+            given("reply.json", signature_entry(name.upper(), "ann")),
             given("reply.json", a_file(token)),
         ):
             for stem in (f"li_{word}", f"Li_{word}_public_key (1)"):
                 assert names_and_checks(reply, key(stem, "ann")) == ([name], ["M1"])
-    reply = given("reply.json", entry(word, "ann"))
+    reply = given("reply.json", signature_entry(word, "ann"))
     assert names_and_checks(reply, key(word, "ann")) == ([word], ["M1"])
 
 
 @pytest.mark.parametrize("word", WORDS)
 def test_users_whose_names_differ_by_a_usual_word_are_kept_apart(word):
     name = f"ann_{word}"
-    files = (bare("ann"), key("ann"), given(f"{name}.sig", signature("ben")), key(name, "ben"))
+    files = (
+        bare("ann"),
+        key("ann"),
+        given(f"{name}.sig", raw_signature("ben")),
+        key(name, "ben"),
+    )
     assert names_and_checks(*files) == (["ann", name], ["M1", "M1"])
-    wrong = given("reply.json", entry(name, "ann"))
+    wrong = given("reply.json", signature_entry(name, "ann"))
     assert names_and_checks(wrong, key(name, "ben")) == ([], ["M14"])
 
     user = RosterUser(name, "crypto-user", key=key_of("ann").public)
@@ -512,13 +519,13 @@ def test_name_is_never_shortened_without_a_note(word):
     is_kept = word in ("bin", "dat")
     names = [f"li_{word}" if is_kept else "li"]
     notes = [] if is_kept else ["M32"]
-    unverified = given(f"li_{word}.sig", signature("ann"))
+    unverified = given(f"li_{word}.sig", raw_signature("ann"))
     assert names_and_checks(unverified) == (names, [*notes, "M8"])
-    nameless = given("signature.bin", signature("ann"))
+    nameless = given("signature.bin", raw_signature("ann"))
     key_file = key(f"li_{word}", "ann")
     assert names_and_checks(nameless, key_file) == (names, ["M1", *notes])
     assert names_and_checks(unverified, key_file) == (names, ["M1", *notes])
-    assert names_and_checks(given("li.sig", signature("ann")), key_file) == (["li"], ["M1"])
+    assert names_and_checks(given("li.sig", raw_signature("ann")), key_file) == (["li"], ["M1"])
     assert names_and_checks(nameless, replace(key_file, given_username="Li")) == (
         ["li"],
         ["M1"],
@@ -556,12 +563,15 @@ def test_signature_redirected_in_powershell_is_answered_with_out_option(console,
 
 
 def test_signature_that_is_one_byte_short_is_answered_with_leading_zero():
-    whole = signature("ann")
+    whole = raw_signature("ann")
     for first in range(256):
         short = bytes([first]) + whole[2:]
         assert "leading zero" in advice(short)
         assert "leading zero" in advice(b64encode(short))
-    for file in (entry("ann"), a_file(TOKEN.with_approval(an_approval(signature=whole)))):
+    for file in (
+        signature_entry("ann"),
+        a_file(BARE_TOKEN.with_approval(an_approval(signature=whole))),
+    ):
         assert "leading zero" in advice(file.replace(b64encode(whole), b64encode(whole[1:])))
 
 
@@ -634,7 +644,7 @@ def test_signature_file_gets_a_note_only_if_it_may_name_another_user(name, has_n
 
 @pytest.mark.parametrize("has_policy", [False, True])
 def test_roster_advice_names_the_window_only_if_it_needs_no_roster(has_policy):
-    rejection = given("no.json", a_rejection(TOKEN.digest).data)
+    rejection = given("no.json", a_rejection(BARE_TOKEN.digest).data)
 
     with pytest.raises(ApproverError, match="is a rejection") as caught:
         combine(rejection, has_policy=has_policy)

@@ -25,6 +25,7 @@ from tests.keys.stand_ins import FAST_ARGON2, PASSPHRASE, Clock, MemoryKeyring, 
 
 ROOT = Path(__file__).parents[2]
 SAMPLE = ROOT / "tests/data/user-service.unsigned.json"
+AS_USER1 = ("--key", "mine", "--as", "user1", "--role", "crypto-user")
 
 
 @dataclass(frozen=True, slots=True)
@@ -157,3 +158,7 @@ def everything_below(folder: Path) -> dict[str, bytes | None]:
         str(path.relative_to(folder)): path.read_bytes() if path.is_file() else None
         for path in sorted(folder.rglob("*"))
     }
+
+
+def output_of(ended):
+    return " ".join((ended.out + ended.err).split())

@@ -5,68 +5,25 @@ They also cover the sheets and receipts of these operations.
 """
 
 import hashlib
-from dataclasses import replace
-from functools import cache
-from pathlib import Path
 
 import pytest
 
 from approver_gui.errors import CertificateError, HsmRefusedError, RefusedError, UsageError
-from approver_gui.flows.approving.sheet import SHEET_ENDING
 from approver_gui.hsm import requests
 from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.types import MtlsLevel, Role
 from approver_gui.signing.messages import Secret
-from approver_gui.tokens.operation_file import parse_operation
 from approver_gui.tokens.statements import headline, sheet_statements
 from tests.cluster.certificate_builders import Ca, certificates, der, of_length, pem, signed_by
 from tests.flows.cluster_harness import ADMINS
 from tests.headless.codes import DONE
-from tests.headless.test_execute_command import ExecuteHarness
-
-FIRST, SECOND, THIRD = (Ca(name, "P-256") for name in ("First CA", "Second CA", "Third CA"))
-NEW_PASSWORD = "a new password"
-
-
-@cache  # ECDSA signatures differ each time
-def root_pem(ca: Ca) -> bytes:
-    return certificates([ca])[0]
-
-
-class AdminTerminal(ExecuteHarness):
-    """A terminal connected to an hsm2m.medium cluster that needs two admin approvals."""
-
-    def __init__(self, folder: Path) -> None:
-        super().__init__(folder)
-        self.cluster, self.new_password = self.desk.cluster, NEW_PASSWORD
-        self.set_quorum_values(user=2, quorum=2, cluster=2)
-
-    def set_quorum_values(self, **values: int) -> None:
-        self.cluster.state = replace(self.cluster.state, quorum_values=values)
-
-    def execute(self, *options: object, who: str = "admin"):
-        """Execute an approved operation, and return the sheet that the approvers received."""
-        self.next_token()
-        ended = self.run(*options, who=who, meanwhile=[self.add_approvals(*ADMINS)])
-        assert ended.code == DONE, ended.out + ended.err
-        assert "Receipt: " in ended.err
-        sheet = self.token.with_name(self.token.stem + SHEET_ENDING)
-        return parse_operation(sheet.read_bytes()).sheet
-
-    def anchor_file(self, content: bytes) -> Path:
-        path = self.folder / "ca.pem"
-        path.write_bytes(content)
-        return path
-
-    def register(self, ca: Ca):
-        path = self.anchor_file(root_pem(ca))
-        return self.execute("--register-trust-anchor", path)
-
-    def give_mfa(self, account: str) -> None:
-        """Register the user's quorum key for MFA as well."""
-        accounts = dict(self.cluster.state.accounts)
-        accounts[account] = replace(accounts[account], mfa_key=accounts[account].quorum_key)
-        self.cluster.state = replace(self.cluster.state, accounts=accounts)
+from tests.headless.execute_harness import (
+    FIRST_CA,
+    NEW_PASSWORD,
+    SECOND_CA,
+    THIRD_CA,
+    AdminTerminal,
+)
 
 
 @pytest.fixture
@@ -75,7 +32,7 @@ def terminal(tmp_path) -> AdminTerminal:
 
 
 def test_sheet_identifies_the_trust_anchor_and_its_issuer(terminal):
-    chain = certificates([FIRST, SECOND])
+    chain = certificates([FIRST_CA, SECOND_CA])
     path = terminal.anchor_file(b"a comment\n" + chain[1] + chain[0])
 
     sheet = terminal.execute("--register-trust-anchor", path)
@@ -91,7 +48,7 @@ def test_sheet_identifies_the_trust_anchor_and_its_issuer(terminal):
 
 
 def test_deregistration_sheet_names_the_certificate(terminal):
-    registered = terminal.register(FIRST)
+    registered = terminal.register(FIRST_CA)
     sheet = terminal.execute("--deregister-trust-anchor", "0x1")
     assert sheet.argument("sha256") == registered.argument("sha256")
     assert str(headline(sheet)) == "Deregister the mTLS trust anchor 0x01 (CN=First CA)?"
@@ -99,11 +56,11 @@ def test_deregistration_sheet_names_the_certificate(terminal):
 
 
 def test_impossible_trust_anchor_change_is_refused_before_a_token_is_requested(terminal):
-    terminal.register(FIRST)
-    terminal.register(SECOND)
+    terminal.register(FIRST_CA)
+    terminal.register(SECOND_CA)
     for ca, message in (
-        (FIRST, "already registered as trust anchor 0x01"),
-        (THIRD, "two trust anchors"),
+        (FIRST_CA, "already registered as trust anchor 0x01"),
+        (THIRD_CA, "two trust anchors"),
     ):
         with pytest.raises(RefusedError, match=message):
             terminal.register(ca)
@@ -116,10 +73,10 @@ def test_enforcing_mtls_needs_a_trust_anchor_the_default_admin_and_an_mtls_conne
     enforce = ("--set-mtls-enforcement", "cluster")
     with pytest.raises(RefusedError, match="no trust anchor"):
         terminal.execute(*enforce)
-    terminal.register(FIRST)
+    terminal.register(FIRST_CA)
     with pytest.raises(HsmRefusedError, match="already uses it"):
         terminal.execute(*enforce)
-    terminal.cluster.client_certificate = signed_by(FIRST)
+    terminal.cluster.client_certificate = signed_by(FIRST_CA)
     terminal.execute(*enforce)
     assert terminal.cluster.state.mtls.level is MtlsLevel.CLUSTER
     with pytest.raises(RefusedError, match="only trust anchor"):
@@ -132,19 +89,19 @@ def test_enforcing_mtls_needs_a_trust_anchor_the_default_admin_and_an_mtls_conne
 def test_mtls_is_refused_on_hsm1(terminal):
     terminal.set_quorum_values(user=2, quorum=2)
     with pytest.raises(RefusedError, match="did not list its trust anchors"):
-        terminal.register(FIRST)
+        terminal.register(FIRST_CA)
 
 
 def test_unusable_certificate_files_are_refused_before_login(terminal):
-    (first,), (second,) = certificates([FIRST]), certificates([SECOND])
+    (first,), (second,) = certificates([FIRST_CA]), certificates([SECOND_CA])
     long_chain = [Ca(f"CA {number}", "P-256") for number in range(16)]
     for content, message in (
         (b"hello", "ca.pem"),
         (first + pem(b"secret", "PRIVATE KEY"), "private key"),
         (first + second, "up to the root"),
         (certificates(of_length(2, kind="P-256"))[0], "up to the root"),
-        (certificates([FIRST.but(is_ca=False)])[0], "not a CA"),
-        (certificates([FIRST.but(kind="K-256")])[0], "not supported"),
+        (certificates([FIRST_CA.but(is_ca=False)])[0], "not a CA"),
+        (certificates([FIRST_CA.but(kind="K-256")])[0], "not supported"),
         (b"".join(certificates(long_chain)), "at most 6980"),
     ):
         with pytest.raises((RefusedError, CertificateError), match=message):

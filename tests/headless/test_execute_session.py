@@ -20,9 +20,9 @@ from tests.flows.ceremony.replies import token_rejection
 from tests.flows.cluster_harness import a_roster
 from tests.headless.codes import DONE, REFUSED, TOO_FEW
 from tests.headless.console import Console
-from tests.headless.test_execute_command import BatchTerminal, ExecuteHarness, both
-from tests.headless.test_execute_transaction import TransactionTerminal
-from tests.headless.test_request_command import request_signature
+from tests.headless.execute_harness import BatchTerminal, ExecuteHarness, both_approve
+from tests.headless.request_steps import request_signature
+from tests.headless.transaction_terminal import TransactionTerminal
 from tests.hsm.approvers import approved_sheet
 from tests.pki.foreign_drafts import csr_draft
 
@@ -53,7 +53,7 @@ def test_only_a_new_rejection_image_is_named_outside_an_operation_folder(termina
             (terminal.drive / name).write_bytes(b"blurred")
 
     (terminal.drive / "rejection-old.png").write_bytes(b"old")
-    ended = terminal.sign(meanwhile=[put, both(terminal)])
+    ended = terminal.sign(meanwhile=[put, both_approve(terminal)])
     assert re.findall("for a rejection: (.*)", ended.err) == ["rejection.png"]
     assert ended.code == DONE
 
@@ -64,7 +64,7 @@ def test_any_image_is_named_in_an_operation_folder(terminal):
         (folder := terminal.drive / f"key-usage-payment-{op_id}").mkdir()
         (folder / "IMG_1.jpg").write_bytes(b"blurred")
 
-    ended = terminal.sign(meanwhile=[put, both(terminal)])
+    ended = terminal.sign(meanwhile=[put, both_approve(terminal)])
     assert re.findall("for a rejection: (.*)", ended.err) == ["IMG_1.jpg"]
 
 
@@ -73,14 +73,15 @@ def test_blocking_rejection_exits_with_3_until_a_reason_is_given(terminal):
     ended = terminal.sign("--json", meanwhile=[reject(terminal)])
     assert (ended.code, terminal.waits < 5) == (REFUSED, True)
     assert "--override-reason" in ended.json["words"]
-    for script in ([], [both(terminal)]):
+    for script in ([], [both_approve(terminal)]):
         terminal.next_token()
         ended = terminal.sign("--json", meanwhile=script)
         assert (ended.code, len(ended.json["rejections"])) == (REFUSED, 1)
     assert terminal.desk.asked_for(Sign) == 0
     terminal.next_token()
     assert (
-        terminal.sign("--override-reason", "Checked", meanwhile=[both(terminal)]).code == DONE
+        terminal.sign("--override-reason", "Checked", meanwhile=[both_approve(terminal)]).code
+        == DONE
     )
 
 
@@ -93,7 +94,7 @@ def test_blocking_rejection_ends_if_its_user_approves_the_next_token(terminal):
     def approve():
         sheet = parse_operation(terminal.token.with_suffix(".sheet.json").read_bytes())
         (terminal.drive / "z.sheet.json").write_bytes(approved_sheet(sheet, "user2", "user3"))
-        both(terminal)()
+        both_approve(terminal)()
 
     ended = terminal.sign("--json", meanwhile=[approve])
     assert "*** REJECTED *** user3" in ended.err
@@ -127,7 +128,7 @@ def test_rejection_behind_many_newer_files_is_read_before_signing(terminal):
         os.utime(terminal.drive / "user1.rejected.json", (0, 0))
         for number in range(3 * MAX_FILES_A_LOOK):
             (terminal.drive / f"x{number}.json").write_bytes(b"{}")
-        both(terminal)()
+        both_approve(terminal)()
 
     assert len(terminal.sign("--json", meanwhile=[return_drive]).json["rejections"]) == 1
 
@@ -138,7 +139,7 @@ def test_execution_waits_for_an_incomplete_file_but_not_for_a_growing_log(termin
             log.write("line\n")
 
     def start_writing():
-        both(terminal)()
+        both_approve(terminal)()
         (terminal.drive / "user1.rejected.json").write_bytes(b'{"payl')
 
     script = [start_writing, write_log, reject(terminal), *[write_log] * 20]
@@ -150,7 +151,7 @@ def test_execution_waits_for_an_incomplete_file_but_not_for_a_growing_log(termin
 @pytest.mark.parametrize("name", ["a.user1.rejected.json", "a.user1.signed.request.json"])
 def test_damaged_reply_is_named(terminal, name):
     (terminal.drive / name).write_bytes(b'{"payload": 1}')
-    ended = terminal.sign(meanwhile=[both(terminal)])
+    ended = terminal.sign(meanwhile=[both_approve(terminal)])
     assert f"{name}: The reply is damaged" in ended.err
 
 
@@ -166,7 +167,7 @@ def test_approvals_are_not_used_while_the_output_folder_is_missing(terminal, is_
     folder = terminal.folder / "out"
     folder.mkdir()
     terminal.out = folder / "signature"
-    script = [folder.rmdir, both(terminal), *[lambda: None] * 3]
+    script = [folder.rmdir, both_approve(terminal), *[lambda: None] * 3]
     if is_restored:
         assert terminal.sign(meanwhile=[*script, folder.mkdir]).code == DONE
     else:
@@ -180,7 +181,7 @@ def test_error_for_an_unsaved_csr_names_finish_and_a_usable_receipt(terminal):
     draft.write_bytes(csr_draft(terminal.public()))
     options = ("--sign", draft, "--key", "release-key", "--form", "pem", "--out", terminal.out)
     with pytest.raises(FileAccessError) as raised:
-        terminal.run(*options, meanwhile=[terminal.out.touch, both(terminal)])
+        terminal.run(*options, meanwhile=[terminal.out.touch, both_approve(terminal)])
     (receipt,) = (terminal.made.folder / "receipts").iterdir()
     assert f"finish {receipt} --form pem" in str(raised.value.detail)
     again = ("--form", "pem", "--payload", draft, "--out", terminal.folder / "again.csr")
@@ -192,7 +193,7 @@ def test_missing_stored_payload_is_restored_from_a_renamed_file(terminal):
     next(terminal.folder.glob("open-requests/*/*.payload")).unlink()
     (terminal.drive / "payment.json").rename(terminal.drive / "renamed.bin")
     options = ("--request", request, "--out", terminal.out)
-    assert terminal.run(*options, meanwhile=[both(terminal)]).code == DONE
+    assert terminal.run(*options, meanwhile=[both_approve(terminal)]).code == DONE
 
 
 @pytest.mark.parametrize("place", ["stick/user1", "."])
@@ -204,7 +205,7 @@ def test_rejection_in_a_subfolder_or_next_to_the_token_is_found(terminal, place)
             parse((terminal.folder / "token.json").read_bytes()), "user1"
         )
         (folder / "token.user1.rejected.json").write_bytes(data)
-        both(terminal)()
+        both_approve(terminal)()
 
     block_rejections(terminal)
     ended = terminal.sign("--json", meanwhile=[put])
@@ -223,13 +224,15 @@ def test_rejection_that_arrives_as_the_command_is_interrupted_applies_to_the_nex
     for path in terminal.drive.glob("*"):
         path.unlink()
     terminal.next_token()
-    assert len(terminal.sign("--json", meanwhile=[both(terminal)]).json["rejections"]) == 1
+    assert (
+        len(terminal.sign("--json", meanwhile=[both_approve(terminal)]).json["rejections"]) == 1
+    )
 
 
 def test_damaged_rejection_blocks_execution_if_rejections_do(terminal):
     def put():
         (terminal.drive / "token.user1.rejected.json").write_bytes(b'{"payload": "ey')
-        both(terminal)()
+        both_approve(terminal)()
 
     block_rejections(terminal)
     with pytest.raises(RefusedError, match="may be a rejection"):

@@ -6,23 +6,16 @@ import re
 from pathlib import Path
 
 import pytest
-from cryptography.hazmat.primitives import hashes, serialization
-from cryptography.hazmat.primitives.asymmetric import ec, utils
 
-from approver_gui.coins.secp256k1 import ORDER, public_key_of
-from approver_gui.coins.transactions import read_transaction
 from approver_gui.errors import FileAccessError, HsmRefusedError, RefusedError, UsageError
 from approver_gui.flows.ceremony.signatures import SignatureStore
 from approver_gui.headless import execute_command, request_command
 from approver_gui.hsm.requests import GenerateToken, Sign
 from approver_gui.hsm.types import Curve
-from approver_gui.keys.algorithms import KeyKind
-from approver_gui.tokens.operation_file import parse_operation
 from tests.coins import wallet
 from tests.flows.ceremony.replies import rejection_of
 from tests.flows.cluster_harness import (
     USERS,
-    _make,
     fail_after,
     fail_before,
     fault_on_request,
@@ -33,76 +26,20 @@ from tests.flows.cluster_harness import (
 )
 from tests.headless.codes import CLUSTER, DONE, FILE, REFUSED, TOO_FEW, UNKNOWN
 from tests.headless.console import PASSPHRASE
-from tests.headless.test_execute_command import ExecuteHarness
-from tests.headless.test_request_command import (
+from tests.headless.execute_harness import ExecuteHarness
+from tests.headless.request_steps import (
     approver_console,
-    create,
+    create_request,
     run_in_session,
     save_replies,
 )
-from tests.hsm.approvers import approved, approved_sheet
+from tests.headless.transaction_terminal import TransactionTerminal
 
 pytestmark = pytest.mark.long
 
 UNLIMITED = wallet.ethereum_payment(
     wallet.USDC, 0, wallet.call_data("095ea7b3", wallet.PAYEE, 2**256 - 1)
 )
-
-
-class TransactionTerminal(ExecuteHarness):
-    """A terminal whose cluster has a secp256k1 key, with a PSBT of three inputs."""
-
-    def __init__(self, folder, inputs=3, quorum=2) -> None:
-        super().__init__(folder)
-        _make(self.desk.cluster, "coin-key", KeyKind.K256, quorum)
-        self.point = public_key_of(self.public("coin-key"))
-        self.file, self.network = folder / "payment.psbt", "bitcoin"
-        self.file.write_bytes(wallet.bitcoin_payment(self.point, inputs))
-        for name in ("tokens", "out"):
-            (folder / name).mkdir()
-        self.token, self.out = folder / "tokens/token.json", folder / "out/signed"
-
-    @property
-    def options(self):
-        return "--sign-transaction", self.file, "--network", self.network, "--key", "coin-key"
-
-    def sign(self, *argv, **more):
-        return self.run(*self.options, "--out", self.out, *argv, **more)
-
-    def use_ethereum(self, data):
-        self.network = "eip155:1"
-        self.file.write_bytes(data)
-
-    def sheets(self):
-        folder = self.token if self.token.is_dir() else self.token.parent
-        paths = (path for path in folder.rglob("*.sheet.json") if "signed" not in path.name)
-        return {path: parse_operation(path.read_bytes()) for path in paths}
-
-    def approve(self, *parts, folder=None):
-        """Return an action in which two users approve some parts, or all by default."""
-
-        def put():
-            for path, file in self.sheets().items():
-                if parts and file.sheet.part not in parts:
-                    continue
-                token = path.with_name(path.name.replace(".sheet", ""))
-                stem = (folder or self.drive) / f"{token.stem}.signed"
-                Path(f"{stem}.json").write_bytes(approved(token.read_bytes(), *USERS[1:]))
-                Path(f"{stem}.sheet.json").write_bytes(approved_sheet(file, *USERS[1:]))
-
-        return put
-
-    def verified_signatures(self):
-        """Verify the partial signatures in the signed PSBT, and return how many there are."""
-        data, key = self.out.read_bytes(), self.public("coin-key")
-        public = serialization.load_pem_public_key(key)
-        assert isinstance(public, ec.EllipticCurvePublicKey)
-        digests = read_transaction(self.file.read_bytes(), self.point, "bitcoin").digests
-        for digest, rest in zip(digests, data.split(b"\x22\x02" + self.point)[1:], strict=True):
-            der = rest[1 : rest[0]]
-            public.verify(der, digest, ec.ECDSA(utils.Prehashed(hashes.SHA256())))
-            assert utils.decode_dss_signature(der)[1] <= ORDER // 2
-        return len(digests)
 
 
 @pytest.fixture
@@ -359,7 +296,7 @@ def test_finish_refuses_a_missing_receipt_a_different_file_and_the_form_option(
 
 
 def test_request_can_be_used_again_after_its_tokens_expire(terminal):
-    request = create(terminal, *terminal.options)
+    request = create_request(terminal, *terminal.options)
     assert names_in(terminal.drive) == ["payment.psbt", request.name]
     options = ("--request", terminal.drive, "--out", terminal.out)
     assert terminal.run(*options, meanwhile=[terminal.approve(1, 2)]).code == TOO_FEW
@@ -375,7 +312,7 @@ def test_request_can_be_used_again_after_its_tokens_expire(terminal):
 
 @pytest.mark.parametrize("is_late", [False, True])
 def test_rejection_of_the_request_is_recorded_for_every_token(terminal, is_late):
-    request = create(terminal, *terminal.options)
+    request = create_request(terminal, *terminal.options)
     script = [lambda: save_replies(request, "user1", make=rejection_of), terminal.approve()]
     if not is_late:
         script.pop(0)()
@@ -387,7 +324,7 @@ def test_rejection_of_the_request_is_recorded_for_every_token(terminal, is_late)
 
 @pytest.mark.parametrize("option", [("--network", "bitcoin"), ("--form", "der")])
 def test_options_that_do_not_apply_are_refused_with_a_request(terminal, option):
-    request = create(terminal, *terminal.options)
+    request = create_request(terminal, *terminal.options)
     with pytest.raises(UsageError, match=option[0]):
         terminal.run("--request", request, "--out", terminal.out, *option)
 

@@ -16,49 +16,26 @@ from approver_gui.headless import public_key_command
 from approver_gui.headless.execute_command import ExecuteContext
 from approver_gui.hsm.requests import GenerateToken
 from approver_gui.keys.algorithms import KeyKind
-from approver_gui.tokens.operation_file import parse_operation
 from approver_gui.verify import verify_receipt
 from tests.flows.ceremony.recipients import openssl_succeeds
 from tests.flows.cluster_harness import DOCUMENT, a_roster
 from tests.headless.codes import DONE, FILE, REFUSED, USAGE
 from tests.headless.console import Console, run_directly
-from tests.headless.test_execute_command import BatchTerminal, ExecuteHarness, both
-from tests.headless.test_request_command import create
-from tests.hsm.approvers import approved_sheet
+from tests.headless.execute_harness import (
+    BatchTerminal,
+    ExecuteHarness,
+    both_approve,
+    receipt_path,
+    sign_with_approvals,
+    write_input,
+)
+from tests.headless.request_steps import create_request
 from tests.pki.foreign_drafts import certificate_draft, certificate_of, crl_draft, csr_draft
 
 
 @pytest.fixture
 def terminal(tmp_path):
     return ExecuteHarness(tmp_path)
-
-
-def saved(terminal, name, data):
-    (terminal.folder / name).write_bytes(data)
-    return terminal.folder / name
-
-
-def sign(terminal, name, data, *options, key="release-key", warning=""):
-    """Sign data with approvals of the token and the sheet, and return the output file."""
-
-    def approve():
-        sheet = terminal.token.with_suffix(".sheet.json").read_bytes()
-        signed = approved_sheet(parse_operation(sheet), "user2", "user3")
-        (terminal.drive / "signed.sheet.json").write_bytes(signed)
-        both(terminal)()
-
-    terminal.next_token()
-    source, out = saved(terminal, f"{name}.der", data), terminal.folder / name
-    ended = terminal.run(
-        "--sign", source, "--key", key, "--out", out, *options, meanwhile=[approve]
-    )
-    assert ended.code == DONE, ended.err
-    assert warning in ended.err if warning else "same number" not in ended.err
-    return out
-
-
-def receipt_of(out):
-    return out.with_name(f"{out.name}.receipt.json")
 
 
 @pytest.mark.long
@@ -80,14 +57,16 @@ def test_every_key_type_signs_each_kind_of_output_and_finish_rebuilds_it_from_a_
         options = ["--form", "cms" if name == "cms" else "pem"]
         if name not in ("root", "csr"):
             options += ["--certificate", terminal.folder / "root"]
-        out = sign(terminal, name, draft, *options, key="ca")
+        out = sign_with_approvals(terminal, name, draft, *options, key="ca")
         files[name], again = out.read_bytes(), out.with_suffix(".again")
         payload = ("--payload", out.with_suffix(".der"))
-        ended = console.run("finish", receipt_of(out), *payload, *options, "--out", again)
+        ended = console.run("finish", receipt_path(out), *payload, *options, "--out", again)
         assert ended.code == DONE, ended.err
         assert again.read_bytes() == files[name]
         if name != "cms":
-            assert verify_receipt(receipt_of(out).read_bytes(), a_roster(), need=2, payload=out)
+            assert verify_receipt(
+                receipt_path(out).read_bytes(), a_roster(), need=2, payload=out
+            )
     root, issued = (x509.load_pem_x509_certificate(files[name]) for name in ("root", "issued"))
     root.verify_directly_issued_by(root)
     issued.verify_directly_issued_by(root)
@@ -141,9 +120,9 @@ def test_unusable_draft_or_certificate_is_refused_before_a_token_is_requested(
         "cms": (DOCUMENT, b"", "--form", "cms"),
     }[fault]
     if certificate:
-        options += ["--certificate", saved(terminal, "chain.pem", certificate)]
+        options += ["--certificate", write_input(terminal, "chain.pem", certificate)]
     with pytest.raises(RefusedError) as refusal:
-        sign(terminal, "out", data, "--form", "pem", *options)
+        sign_with_approvals(terminal, "out", data, "--form", "pem", *options)
     assert words in str(refusal.value.detail)
     assert terminal.desk.asked_for(GenerateToken) == 0
 
@@ -155,18 +134,21 @@ def test_certificate_option_is_usage_error_without_a_suitable_form_option(termin
 
 def test_finish_refuses_a_wrong_payload_a_forged_receipt_and_an_existing_output_file(terminal):
     draft, console = certificate_draft(terminal.public()), Console(terminal.folder / "home")
-    receipt, out = receipt_of(sign(terminal, "root", draft)), terminal.folder / "root.pem"
+    receipt, out = (
+        receipt_path(sign_with_approvals(terminal, "root", draft)),
+        terminal.folder / "root.pem",
+    )
     parsed = receipt_file.parse(receipt.read_bytes())
     forged = receipt_file.dump(replace(parsed, signature=parsed.signature[::-1]))
 
     def finish(receipt, data):
-        payload = saved(terminal, "payload", data)
+        payload = write_input(terminal, "payload", data)
         return console.run(
             "finish", receipt, "--payload", payload, "--form", "pem", "--out", out
         )
 
     assert finish(receipt, csr_draft(terminal.public())).code == REFUSED
-    assert finish(saved(terminal, "forged.json", forged), draft).code == REFUSED
+    assert finish(write_input(terminal, "forged.json", forged), draft).code == REFUSED
     assert not out.exists()
     assert "Certificate, verified" in finish(receipt, draft).out
     assert finish(receipt, draft).code == FILE
@@ -174,12 +156,12 @@ def test_finish_refuses_a_wrong_payload_a_forged_receipt_and_an_existing_output_
 
 @pytest.mark.parametrize("key", ["release-key", "seal-key"], ids=["ec", "rsa"])
 def test_finish_converts_a_signature_for_openssl_and_refuses_a_forged_one(terminal, key):
-    out = sign(
+    out = sign_with_approvals(
         terminal, "firmware", DOCUMENT, key=key, warning="use --form der, or run 'finish"
     )
     folder, console = terminal.folder, Console(terminal.folder / "home")
 
-    genuine = receipt_of(out)
+    genuine = receipt_path(out)
 
     def finish(form, name, *options, receipt=genuine):
         files = ("--payload", out.with_suffix(".der"), "--out", folder / name)
@@ -187,13 +169,13 @@ def test_finish_converts_a_signature_for_openssl_and_refuses_a_forged_one(termin
 
     assert (finish("der", "sig"), finish("raw", "raw")) == (DONE, DONE)
     assert (folder / "raw").read_bytes() == b64decode(out.read_bytes())
-    saved(terminal, "key.pem", terminal.public(key))
+    write_input(terminal, "key.pem", terminal.public(key))
     assert openssl_succeeds(
         "openssl dgst -sha256 -verify key.pem -signature sig firmware.der", folder
     )
-    parsed = receipt_file.parse(receipt_of(out).read_bytes())
+    parsed = receipt_file.parse(receipt_path(out).read_bytes())
     forged = receipt_file.dump(replace(parsed, signature=parsed.signature[::-1]))
-    assert finish("der", "bad", receipt=saved(terminal, "forged.json", forged)) == REFUSED
+    assert finish("der", "bad", receipt=write_input(terminal, "forged.json", forged)) == REFUSED
     assert finish("der", "bad", "--certificate", out) == USAGE
     assert not (folder / "bad").exists()
 
@@ -212,14 +194,16 @@ def test_execute_mentions_der_only_if_no_form_was_chosen(terminal):
 def test_finish_names_pem_if_it_writes_only_the_signature_of_a_draft(terminal, form):
     console = Console(terminal.folder / "home")
     for name, data in (("root", certificate_draft(terminal.public())), ("notes", DOCUMENT)):
-        out = sign(terminal, name, data)
+        out = sign_with_approvals(terminal, name, data)
         options = ("--payload", out.with_suffix(".der"), "--form", form)
-        ended = console.run("finish", receipt_of(out), *options, "--out", f"{out}.bare")
+        ended = console.run("finish", receipt_path(out), *options, "--out", f"{out}.bare")
         assert (ended.code, "use --form pem" in ended.err) == (DONE, name == "root")
 
 
 def test_receipt_verify_checks_both_the_content_and_the_signature_of_a_certificate(terminal):
-    out = sign(terminal, "root", certificate_draft(terminal.public()), "--form", "pem")
+    out = sign_with_approvals(
+        terminal, "root", certificate_draft(terminal.public()), "--form", "pem"
+    )
     console = Console(terminal.folder / "home")
     der = x509.load_pem_x509_certificate(out.read_bytes()).public_bytes(Encoding.DER)
     for data, code, words in (
@@ -227,8 +211,13 @@ def test_receipt_verify_checks_both_the_content_and_the_signature_of_a_certifica
         (der[:-1] + bytes([der[-1] ^ 1]), REFUSED, "the file's signature is not the one"),
         (certificate_of(terminal.public()), REFUSED, "not the one that was approved"),
     ):
-        options = ("--roster", terminal.roster, "--payload", saved(terminal, "given", data))
-        ended = console.run("receipt", "verify", receipt_of(out), *options, "--need", 2)
+        options = (
+            "--roster",
+            terminal.roster,
+            "--payload",
+            write_input(terminal, "given", data),
+        )
+        ended = console.run("receipt", "verify", receipt_path(out), *options, "--need", 2)
         assert ended.code == code
         assert words in " ".join(ended.out.split())
 
@@ -238,13 +227,13 @@ def test_receipt_verify_checks_both_the_content_and_the_signature_of_a_certifica
 def test_request_stores_the_form_and_certificate_options_for_later_execution(
     terminal, override
 ):
-    draft = saved(terminal, "crl.der", crl_draft(terminal.public(), hash_name="sha512"))
-    chain = saved(terminal, "root.pem", certificate_of(terminal.public()))
+    draft = write_input(terminal, "crl.der", crl_draft(terminal.public(), hash_name="sha512"))
+    chain = write_input(terminal, "root.pem", certificate_of(terminal.public()))
     options = ("--key", "release-key", "--form", "pem", "--certificate", chain)
-    request = create(terminal, "--sign", draft, *options)
+    request = create_request(terminal, "--sign", draft, *options)
     chain.unlink()
     options = ("--request", request, "--out", terminal.out, *override)
-    assert terminal.run(*options, meanwhile=[both(terminal)]).code == DONE
+    assert terminal.run(*options, meanwhile=[both_approve(terminal)]).code == DONE
     assert terminal.out.read_bytes().startswith(b"-----BEGIN X509 CRL") is not bool(override)
 
 
@@ -254,7 +243,7 @@ def test_each_draft_in_a_folder_is_saved_with_the_file_extension_for_its_type(tm
     drafts = certificate_draft(own), crl_draft(own, hash_name="sha384"), csr_draft(own)
     for letter, draft in zip("def", drafts, strict=True):
         (terminal.files / f"{letter}.der").write_bytes(draft)
-    chain = saved(terminal, "root.pem", certificate_of(own))
+    chain = write_input(terminal, "root.pem", certificate_of(own))
     options = ("--form", "pem", "--certificate", chain)
     ended = terminal.sign_all(*options, meanwhile=[terminal.approve(*"def")])
     assert (ended.code, "a.json is not a draft" in ended.out) == (REFUSED, True)
@@ -268,7 +257,12 @@ def test_batch_warns_only_of_the_crls_that_share_a_number(tmp_path):
     own = terminal.public()
     for letter, entries, number in (("d", 1, 4), ("e", 2, 4), ("f", 2, 5)):
         (terminal.files / f"{letter}.der").write_bytes(crl_draft(own, entries, number=number))
-    options = ("--form", "pem", "--certificate", saved(terminal, "ca.pem", certificate_of(own)))
+    options = (
+        "--form",
+        "pem",
+        "--certificate",
+        write_input(terminal, "ca.pem", certificate_of(own)),
+    )
     ended = terminal.sign_all(*options, meanwhile=[terminal.approve(*"def")])
     assert sorted(it.name for it in terminal.out.glob("*.crl")) == ["d.crl", "e.crl", "f.crl"]
     assert "e.crl and d.crl are different CRLs with the same number, 4." in ended.err
@@ -276,9 +270,9 @@ def test_batch_warns_only_of_the_crls_that_share_a_number(tmp_path):
 
 
 def test_draft_is_checked_against_the_public_key_option_instead_of_the_key_in_the_hsm(terminal):
-    public = saved(terminal, "key.pem", terminal.public("free-key"))
+    public = write_input(terminal, "key.pem", terminal.public("free-key"))
     with pytest.raises(RefusedError):
-        sign(
+        sign_with_approvals(
             terminal,
             "csr",
             csr_draft(terminal.public()),
@@ -309,13 +303,13 @@ def test_hsm_public_key_writes_a_new_pem_file(terminal):
 
 def test_crl_with_a_used_number_is_saved_with_a_warning(terminal):
     own, console = terminal.public(), Console(terminal.folder / "home")
-    root = saved(terminal, "root.pem", certificate_of(own))
+    root = write_input(terminal, "root.pem", certificate_of(own))
     options = ("--form", "pem", "--certificate", root)
-    sign(terminal, "a.crl", crl_draft(own, 1, number=4), *options)
-    out = sign(
+    sign_with_approvals(terminal, "a.crl", crl_draft(own, 1, number=4), *options)
+    out = sign_with_approvals(
         terminal, "b.crl", crl_draft(own, 2, number=4), *options, warning="and a.crl are"
     )
     assert len(x509.load_pem_x509_crl(out.read_bytes())) == 2
-    finish = ("finish", receipt_of(out), "--payload", f"{out}.der", *options)
+    finish = ("finish", receipt_path(out), "--payload", f"{out}.der", *options)
     ended = console.run(*finish, "--out", out.with_name("c.crl"))
     assert (ended.code, "c.crl and a.crl are different CRLs" in ended.err) == (DONE, True)

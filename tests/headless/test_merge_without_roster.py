@@ -20,18 +20,9 @@ from tests.flows.approving.operation import write_token
 from tests.headless.codes import DONE, REFUSED, TOO_FEW, USAGE
 from tests.headless.console import Console, piped
 from tests.hsm.approvers import key_of
+from tests.tokens.bare_tokens import BARE_TOKEN, raw_signature, signature_entry
 
-TOKEN = a_service_token(service="key-usage", requester="cus")
 NAMES = ("ann", "ben", "cat")
-
-
-def signature(name):
-    return key_of(name).sign(TOKEN.digest)
-
-
-def entry(name, signer=None, role="crypto-user"):
-    text = base64.b64encode(signature(signer or name)).decode()
-    return json.dumps({"username": name, "role": role, "signature": text}).encode()
 
 
 def put(name, data):
@@ -43,10 +34,10 @@ def put(name, data):
 def custodian(tmp_path, monkeypatch):
     """Return a console in a folder with the token and each user's key and signature."""
     monkeypatch.chdir(tmp_path)
-    put("token.json", a_file(TOKEN))
+    put("token.json", a_file(BARE_TOKEN))
     for name in NAMES:
         put(f"{name}.pub", key_of(name).public.pem())
-        put(f"{name}.sig.bin", signature(name))
+        put(f"{name}.sig.bin", raw_signature(name))
     put("keys.json", json.dumps({name: f"{name}.pub" for name in NAMES}).encode())
     return Console(tmp_path / "home")
 
@@ -63,7 +54,7 @@ def written():
 
 
 def expected(*names):
-    return [(name, "crypto-user", signature(name)) for name in names]
+    return [(name, "crypto-user", raw_signature(name)) for name in names]
 
 
 def findings(ended):
@@ -84,21 +75,25 @@ def from_kms(**fields):
 
 
 def token_with(*entries):
-    return json.dumps({**json.loads(a_file(TOKEN)), "signatures": entries})
+    return json.dumps({**json.loads(a_file(BARE_TOKEN)), "signatures": entries})
 
 
 FORMS = {
-    "KMS": lambda: from_kms(Signature=encoded(signature("ann")), SigningAlgorithm=ALGORITHM),
-    "KMS text": lambda: "\t".join((ARN, encoded(signature("ann")), ALGORITHM)).encode(),
-    "placeholder": lambda: token_with(PLACEHOLDER, json.loads(entry("ann"))).encode(),
-    "empty entry": lambda: token_with(json.loads(entry("ann")), {}).encode("utf-16"),
-    "listed placeholder": lambda: entry("ann") + b"," + json.dumps(PLACEHOLDER).encode(),
-    "binary": lambda: signature("ann"),
-    "base64": lambda: base64.b64encode(signature("ann")),
-    "wrapped": lambda: base64.encodebytes(signature("ann")),
-    "entry": lambda: entry("ann"),
+    "KMS": lambda: from_kms(
+        Signature=encoded(raw_signature("ann")), SigningAlgorithm=ALGORITHM
+    ),
+    "KMS text": lambda: "\t".join((ARN, encoded(raw_signature("ann")), ALGORITHM)).encode(),
+    "placeholder": lambda: token_with(PLACEHOLDER, json.loads(signature_entry("ann"))).encode(),
+    "empty entry": lambda: token_with(json.loads(signature_entry("ann")), {}).encode("utf-16"),
+    "listed placeholder": lambda: (
+        signature_entry("ann") + b"," + json.dumps(PLACEHOLDER).encode()
+    ),
+    "binary": lambda: raw_signature("ann"),
+    "base64": lambda: base64.b64encode(raw_signature("ann")),
+    "wrapped": lambda: base64.encodebytes(raw_signature("ann")),
+    "entry": lambda: signature_entry("ann"),
     "token": lambda: a_file(
-        TOKEN.with_approval(an_approval("ann", signature=signature("ann")))
+        BARE_TOKEN.with_approval(an_approval("ann", signature=raw_signature("ann")))
     ),
 }
 
@@ -125,7 +120,7 @@ def test_key_file_is_never_called_the_registered_key(custodian):
 
 
 def test_user_prefix_names_key_and_signature(custodian):
-    key, bare = put("public.pem", key_of("ann").public.pem()), put("sig", signature("ben"))
+    key, bare = put("public.pem", key_of("ann").public.pem()), put("sig", raw_signature("ben"))
 
     ended = merge(custodian, f"Ann={key}", "ann.sig.bin", f"ben={bare}", "--unverified")
 
@@ -173,28 +168,28 @@ def test_tally_lists_signatures_without_key(custodian):
     assert (ended.code, ended.json["unverified"]) == (TOO_FEW, ["ben"])
 
 
-HASHED_TWICE = hashlib.sha256(TOKEN.digest).digest()
+HASHED_TWICE = hashlib.sha256(BARE_TOKEN.digest).digest()
 NEVER_WRITTEN = {
     "fails with its key": ("M14", lambda: [put("ben.sig", a_signature()), "ben.pub"]),
     "wrong data": ("M13", lambda: [put("x.sig", key_of("ben").sign(HASHED_TWICE)), "ben.pub"]),
-    "another user's key": ("M11", lambda: [put("e.json", entry("ben", "ann"))]),
+    "another user's key": ("M11", lambda: [put("e.json", signature_entry("ben", "ann"))]),
     "another user's key, wrong data": (
         "M11",
         lambda: [
             put(
                 "e.json",
-                entry("ben").replace(
-                    base64.b64encode(signature("ben")),
+                signature_entry("ben").replace(
+                    base64.b64encode(raw_signature("ben")),
                     base64.b64encode(key_of("ann").sign(HASHED_TWICE)),
                 ),
             )
         ],
     ),
     "two signatures": ("M14", lambda: ["ben.sig.bin", put("ben.sig", a_signature())]),
-    "two names": ("M15", lambda: ["ben.sig.bin", put("e.json", entry("cat", "ben"))]),
-    "wrong role": ("M10", lambda: [put("e.json", entry("ben", role="admin"))]),
-    "no name": ("M8", lambda: [put("signature.bin", signature("ben"))]),
-    "invalid name": ("M8", lambda: [put("e.json", entry("ben!", "ben"))]),
+    "two names": ("M15", lambda: ["ben.sig.bin", put("e.json", signature_entry("cat", "ben"))]),
+    "wrong role": ("M10", lambda: [put("e.json", signature_entry("ben", role="admin"))]),
+    "no name": ("M8", lambda: [put("signature.bin", raw_signature("ben"))]),
+    "invalid name": ("M8", lambda: [put("e.json", signature_entry("ben!", "ben"))]),
 }
 
 
@@ -210,14 +205,14 @@ def test_unverified_never_writes_failed_or_ambiguous_signature(custodian, case):
 
 @pytest.mark.parametrize("encode", [bytes, base64.b64encode])
 def test_truncated_signature_is_reported_with_its_size(custodian, encode):
-    ended = merge(custodian, put("ann.sig", encode(signature("ann")[:240])))
+    ended = merge(custodian, put("ann.sig", encode(raw_signature("ann")[:240])))
 
     (finding,) = ended.json["findings"]
     assert (finding["id"], "240 bytes" in finding["words"]) == ("M4", True)
 
 
 def test_checksum_file_is_not_described_as_a_signature(custodian):
-    ended = merge(custodian, put("token.sha256", TOKEN.digest.hex().encode()))
+    ended = merge(custodian, put("token.sha256", BARE_TOKEN.digest.hex().encode()))
 
     assert "bytes" not in ended.json["findings"][0]["words"]
 
@@ -225,7 +220,7 @@ def test_checksum_file_is_not_described_as_a_signature(custodian):
 def test_entry_that_matches_misnamed_key_names_the_key_file(custodian):
     key = put("ann_quorum.pub", key_of("ann").public.pem())
 
-    (finding,) = merge(custodian, put("e.json", entry("ann")), key).json["findings"]
+    (finding,) = merge(custodian, put("e.json", signature_entry("ann")), key).json["findings"]
 
     assert (finding["id"], f"the key in {key}" in finding["words"]) == ("M11", True)
 
@@ -240,7 +235,9 @@ def test_unverified_does_not_get_past_a_stop(custodian):
 
 @pytest.mark.parametrize("keys", [("ann.pub", "ben.pub"), ("--roster", "keys.json")])
 def test_entry_with_wrong_role_does_not_count(custodian, keys):
-    ended = merge(custodian, put("e.json", entry("ann", role="admin")), "ben.sig.bin", *keys)
+    ended = merge(
+        custodian, put("e.json", signature_entry("ann", role="admin")), "ben.sig.bin", *keys
+    )
 
     assert (ended.code, ended.json["approvals"]) == (TOO_FEW, ["ben"])
     assert ("M10", "ann") in findings(ended)
@@ -315,7 +312,7 @@ def test_public_keys_without_pem_lines_are_used(custodian, keys):
 
 
 def test_placeholder_is_never_written_as_unverified_signature(custodian):
-    put("token.json", token_with(json.loads(entry("ann")), PLACEHOLDER).encode())
+    put("token.json", token_with(json.loads(signature_entry("ann")), PLACEHOLDER).encode())
     assert merge(custodian, "token.json", "ann.pub", "--unverified").code == TOO_FEW
 
 
@@ -329,14 +326,14 @@ def test_merge_states_session_rule_if_it_writes_file(custodian, need):
 @pytest.mark.linux_only("needs /dev/fd")
 def test_named_pipes_are_read(custodian):
     pem = key_of("ann").public.pem().decode()
-    with piped(encoded(signature("ann"))) as bare, piped(pem) as key:
+    with piped(encoded(raw_signature("ann"))) as bare, piped(pem) as key:
         merge(custodian, f"/dev/fd/{bare}", f"ann=/dev/fd/{key}", "ben.sig.bin", "ben.pub")
     assert written() == expected("ann", "ben")
 
 
 @pytest.mark.linux_only("needs /dev/fd")
 def test_descriptor_number_is_not_taken_as_user_name(custodian):
-    with piped(encoded(signature("ann"))) as bare:
+    with piped(encoded(raw_signature("ann"))) as bare:
         ended = merge(custodian, f"/dev/fd/{bare}", "ben.sig.bin", "--unverified")
     assert ended.code == TOO_FEW
 
@@ -351,7 +348,7 @@ def test_pipe_found_in_folder_is_not_read(custodian):
 
 @pytest.mark.linux_only("needs /dev/fd")
 def test_open_files_are_not_taken_as_neighbours_of_piped_token(custodian):
-    with piped(a_file(TOKEN).decode()) as token, Path(put("notes", b"other")).open("rb"):
+    with piped(a_file(BARE_TOKEN).decode()) as token, Path(put("notes", b"other")).open("rb"):
         ended = custodian.run("inspect", f"/dev/fd/{token}")
     assert (ended.code, "same folder" in ended.out) == (DONE, False)
 
@@ -361,7 +358,7 @@ def test_start_of_token_is_shown_only_at_a_terminal(custodian):
         def isatty(self):
             return True
 
-    start = base64.b64encode(TOKEN.digest).decode()[:16]
+    start = base64.b64encode(BARE_TOKEN.digest).decode()[:16]
     line = ("merge", "token.json", "ann.sig.bin", "--need", 2, "--out", "out.json")
     assert start in custodian.run(*line, out=Screen()).out
     assert start not in custodian.run(*line).out

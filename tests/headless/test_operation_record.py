@@ -14,16 +14,15 @@ from approver_gui.tokens.operation_file import parse_operation
 from tests.flows.approving.operation import SALARIES, a_sheet, key_token
 from tests.flows.approving.receipts import a_receipt, write_request
 from tests.headless.codes import DONE, REFUSED
+from tests.headless.console import AS_USER1
 from tests.keys.stand_ins import PASSPHRASE
-
-WHO = ("--key", "mine", "--as", "user1", "--role", "crypto-user")
 
 
 @pytest.fixture
 def sign(keyed_console):
     def signing(path, *options, typed=(PASSPHRASE,)):
         out = path.with_name("signed.json")
-        return keyed_console.run("sign", path, *WHO, "--out", out, *options, typed=typed)
+        return keyed_console.run("sign", path, *AS_USER1, "--out", out, *options, typed=typed)
 
     return signing
 

@@ -9,7 +9,8 @@ from approver_gui.journal import Act
 from approver_gui.keys.operation_approvals import signature_over
 from approver_gui.tokens import policy, rejection
 from tests.headless.codes import DONE, REFUSED
-from tests.headless.test_roster_command import CoordinatorEnv, output_of
+from tests.headless.console import output_of
+from tests.headless.roster_console import RosterConsole
 from tests.hsm.approvers import key_of
 
 pytestmark = pytest.mark.long
@@ -18,7 +19,7 @@ REASON = "Keep my veto"
 OVERRIDE = ("--override-reason", "Agreed by telephone")
 
 
-class RejectedChange(CoordinatorEnv):
+class RejectedChange(RosterConsole):
     def propose(self, reason):
         """Propose the same change each time. The reason makes it a new proposal."""
         return self.ask("--sheet", "required", "--reason", reason, name=f"{reason}.json")

@@ -29,7 +29,6 @@ from approver_gui.headless.signals import SignalHandler
 from approver_gui.headless.terminal import Terminal
 from approver_gui.hsm import requests
 from approver_gui.hsm.answers import KeyPage
-from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.refusals import refusal
 from approver_gui.hsm.tool_host import TimeLimits
@@ -38,7 +37,8 @@ from approver_gui.keys.cluster_keys import ClusterKeys
 from approver_gui.settings import AppFolders
 from approver_gui.text import say
 from tests.headless.codes import CLUSTER, DONE, USAGE
-from tests.headless.console import everything_below, piped, start
+from tests.headless.console import everything_below, start
+from tests.headless.probe_runs import ADMIN_PASSWORD, INITIAL_CONTENTS, probe_with_driver
 from tests.hsm.approvers import key_of
 from tests.hsm.embedded.in_file import FIRST, FileCluster
 from tests.hsm.embedded.memory import SERIALS, START, MemoryCluster
@@ -46,7 +46,6 @@ from tests.hsm.harness import activated, as_user, password
 from tests.hsm.ssh_server import SshServer, why_no_ssh
 from tests.keys.stand_ins import FAST_ARGON2
 
-PASSWORD = password("admin").reveal().decode()
 IN_PROCESS = (
     *("public-key-owner-only", "one-key-token", "refusal-uses-token", "no-secp256k1-digest"),
     *("other-token-layout", "other-service-codes", "password-ends-session"),
@@ -54,7 +53,6 @@ IN_PROCESS = (
     *("other-wording", "destroyable-ignored"),
 )
 PROBED = {*IN_PROCESS, "slow", "needs-terminal", "other-quoting"}
-ORIGINAL = ({"admin", "app_user"}, 0)
 
 
 class KilledError(BaseException):
@@ -72,7 +70,7 @@ class Site:
         self.before, self.sent, self.now = lambda _request: None, [], START
         self.output, self.logged_out_answers = io.StringIO(), {}
 
-    def probe(self, way="local:", serial=SERIALS[0], secret=PASSWORD, stops=None):
+    def probe(self, way="local:", serial=SERIALS[0], secret=ADMIN_PASSWORD, stops=None):
         self.sent, numbers = [], count()
         self.out = self.folder / f"result-{len(list(self.folder.iterdir()))}.json"
         argv = ["hsm", "check", "--probe", "--connect", way, "--out", str(self.out)]
@@ -149,7 +147,7 @@ def test_every_probed_assumption_holds_without_faults(site):
     assert not having("other", result)
     assert set(result["assumptions"]) - set(FaultKind) == {"add-cluster-once"}
     assert len({token["service"] for token in result["tokens"]}) >= 4
-    assert (site.content, site.credentials) == (ORIGINAL, [])
+    assert (site.content, site.credentials) == (INITIAL_CONTENTS, [])
     assert "Step 9 of 9" in site.output.getvalue()
     assert "about 3.00 EUR per hour" in site.output.getvalue()
     forbidden = requests.ListTimeouts | requests.SetQuorumValue
@@ -168,7 +166,7 @@ def test_only_the_injected_faults_are_reported_as_other(site, switch, wording):
     assert having("other", site.result) == {switch, *wording}
     undecodable = {"other-service-codes"} if switch == "other-token-layout" else set()
     assert having("unknown", site.result) & PROBED == undecodable
-    assert (site.content, site.credentials) == (ORIGINAL, [])
+    assert (site.content, site.credentials) == (INITIAL_CONTENTS, [])
 
 
 def test_key_list_that_takes_over_a_minute_is_reported_as_slow(site):
@@ -196,7 +194,7 @@ def test_broken_connection_leaves_assumptions_unknown_and_later_steps_run(site):
     unknown = {"one-key-token", "refusal-uses-token", "no-secp256k1-digest"}
     assert having("assumed", site.result) == PROBED - unknown
     assert not having("other", site.result)
-    assert site.content == ORIGINAL
+    assert site.content == INITIAL_CONTENTS
 
 
 # --- Preconditions ---
@@ -274,7 +272,7 @@ def test_next_run_cleans_up_after_a_kill_following_any_change(site, part):
         site.kill_at(number)
         assert site.credentials[0].stat().st_mode & 0o077 == 0
         assert site.probe() == DONE, number
-        assert (site.content, site.credentials) == (ORIGINAL, []), number
+        assert (site.content, site.credentials) == (INITIAL_CONTENTS, []), number
         assert not any(isinstance(request, requests.CreateUser) for request in site.sent)
 
 
@@ -290,7 +288,7 @@ def test_clean_up_resumes_after_a_kill_at_each_of_its_requests(site):
         path.write_bytes(saved)
         site.kill_at(number)
         assert site.probe() == DONE, number
-        assert (site.content, site.credentials) == (ORIGINAL, []), number
+        assert (site.content, site.credentials) == (INITIAL_CONTENTS, []), number
 
 
 def logins(site, name):
@@ -303,7 +301,7 @@ def test_clean_up_tries_a_wrong_admin_password_once(site):
     for _ in range(3):
         assert (site.probe(secret="mistyped-password"), logins(site, "admin")) == (CLUSTER, 1)
     assert site.output.getvalue().count("Login failed") == 3
-    assert (site.probe(), site.content) == (DONE, ORIGINAL)
+    assert (site.probe(), site.content) == (DONE, INITIAL_CONTENTS)
 
 
 def test_password_that_is_refused_in_a_step_is_not_sent_by_later_steps(site):
@@ -347,7 +345,7 @@ def test_signal_stops_the_steps_but_cleans_up_and_saves_the_result(site):
         assert stops.code(site.probe(stops=stops)) == 128 + signal.SIGTERM
     assert site.result["interrupted"]
     assert not having("other", site.result)
-    assert (site.content, site.credentials) == (ORIGINAL, [])
+    assert (site.content, site.credentials) == (INITIAL_CONTENTS, [])
 
 
 def test_users_are_kept_and_listed_while_a_key_remains(site):
@@ -356,7 +354,7 @@ def test_users_are_kept_and_listed_while_a_key_remains(site):
     assert (len(site.content[0]), site.content[1], len(site.result["remaining"])) == (6, 2, 6)
     assert "These may remain: probe_" in site.output.getvalue()
     site.before = lambda _request: None
-    assert (site.probe(), site.content) == (DONE, ORIGINAL)
+    assert (site.probe(), site.content) == (DONE, INITIAL_CONTENTS)
 
 
 @pytest.mark.long
@@ -378,14 +376,14 @@ def test_clean_up_belongs_to_one_cluster(site, tmp_path):
     assert other.probe() == DONE
     assert "An earlier probe of local: was not cleaned up" in other.output.getvalue()
     assert having("assumed", other.result) == PROBED
-    assert (site.probe(), site.content, site.credentials) == (DONE, ORIGINAL, [])
+    assert (site.probe(), site.content, site.credentials) == (DONE, INITIAL_CONTENTS, [])
 
 
 def test_clean_up_resumes_after_all_hsms_were_replaced(site):
     site.kill_in_use()
     (path,) = site.credentials
     path.write_text(path.read_text().replace("HSM-", "OLD-"))
-    assert (site.probe(), site.content, site.credentials) == (DONE, ORIGINAL, [])
+    assert (site.probe(), site.content, site.credentials) == (DONE, INITIAL_CONTENTS, [])
 
 
 def test_damaged_credentials_are_reported(site):
@@ -433,20 +431,6 @@ def state(tmp_path):
     return path
 
 
-def probe_with_driver(console, state, *faults, way=None, secret=PASSWORD):
-    with Cluster.open(state) as cluster:
-        for fault in faults:
-            cluster.set_fault(Fault(FaultKind(fault)))
-    out = state.with_name("result.json")
-    options = ("--connect", way or f"embedded:{state}", "--out", out, "--serial", FIRST)
-    with piped(secret) as descriptor:
-        ended = console.run("hsm", "check", "--probe", *options, "--password-fd", descriptor)
-    with Cluster.open(state) as cluster:
-        status = cluster.status()
-    assert ({account.username for account in status.accounts}, len(status.keys)) == ORIGINAL
-    return ended, out.read_text() if out.exists() else ""
-
-
 @pytest.mark.long
 def test_driver_finds_faults_whatever_the_wording(console, state):
     # refusal-uses-token stays assumed only if the session survives the unknown refusal
@@ -474,7 +458,7 @@ def test_next_run_cleans_up_after_sigkill(console, state):
     options = ("--connect", f"embedded:{state}", "--out", state.with_name("result.json"))
     argv = ("--home", console.home, "hsm", "check", "--probe", *options, "--serial", FIRST)
     with start(*argv, "--password-fd", 0, home=console.home) as process:
-        process.stdin.write(f"{PASSWORD}\n".encode())
+        process.stdin.write(f"{ADMIN_PASSWORD}\n".encode())
         process.stdin.flush()
         assert any(b"Generating" in line for line in process.stderr)
         process.kill()
@@ -505,7 +489,14 @@ def test_probe_through_ssh_reveals_nothing_and_keeps_the_home_folder(
     assert "> crypto sign ecdsa" in text
     assert "<serial-2>" in text
     assert "attr.label=" in text  # not mistaken for a host name
-    for secret in (PASSWORD, "PRIVATE KEY", "EMBEDDED-0", "127.0.0.1", "/tmp", tmp_path.name):
+    for secret in (
+        ADMIN_PASSWORD,
+        "PRIVATE KEY",
+        "EMBEDDED-0",
+        "127.0.0.1",
+        "/tmp",
+        tmp_path.name,
+    ):
         assert secret not in text
     assert not re.search(r"\b[a-z2-9]{4}(-[a-z2-9]{4}){3}\b", text)  # a temporary password
     assert set(everything_below(console.home)) == {"state", "state/probe", "state/probe/lock"}

@@ -7,14 +7,10 @@ from functools import partial
 from pathlib import Path
 
 import pytest
-from cryptography.hazmat.primitives import serialization
 
 from approver_gui.errors import RefusedError, UsageError
 from approver_gui.flows.ceremony.review_requests import RequestStore
-from approver_gui.flows.cluster.cluster_connection import Embedded
-from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.headless import execute_command, request_command
-from approver_gui.headless.execute_command import ExecuteContext
 from approver_gui.hsm.requests import GenerateToken
 from approver_gui.keys.operation_approvals import signature_of
 from approver_gui.keys.roster import dump as dump_roster
@@ -24,32 +20,22 @@ from approver_gui.tokens import codec, operation_file
 from approver_gui.tokens.codec import parse
 from approver_gui.tokens.request_file import parse_request
 from approver_gui.tokens.voters import Policy
-from tests.flows.ceremony.replies import acceptance_of, rejection_of, token_rejection
+from tests.flows.ceremony.replies import rejection_of, token_rejection
 from tests.flows.cluster_harness import ADMINS, USERS, a_roster
 from tests.headless.codes import DONE, REFUSED, TOO_FEW
-from tests.headless.console import PASSPHRASE, Console, run_directly
-from tests.headless.test_execute_admin import FIRST, AdminTerminal, root_pem
-from tests.headless.test_execute_command import ExecuteHarness
+from tests.headless.console import PASSPHRASE, Console
+from tests.headless.execute_harness import FIRST_CA, AdminTerminal, ExecuteHarness, root_pem
+from tests.headless.request_steps import (
+    approver_console,
+    create_request,
+    request_signature,
+    run_in_session,
+    save_replies,
+)
 from tests.hsm.approvers import approved, key_of
 from tests.payloads.real_life import SUPPLIERS, payments
 
 pytestmark = pytest.mark.long
-
-
-def create(terminal: ExecuteHarness, *options: object, who: str = "user1") -> Path:
-    cluster, role = terminal.desk, "admin" if who in ADMINS else "crypto-user"
-    context = ExecuteContext(cluster._connect, cluster.journal, cluster.clock, terminal.roster)
-    ended = run_directly(
-        partial(request_command.create, context=context),
-        *("request", "create", "--connect", "embedded:x", "--as", who, "--role", role),
-        *(*options, "--out", terminal.drive, "--json"),
-        typed=lambda _prompt: f"word of {who}",
-    )
-    return Path(ended.json["requests"][0]["file"])
-
-
-def request_signature(terminal: ExecuteHarness) -> Path:
-    return create(terminal, "--sign", terminal.folder / "payment.json", "--key", "release-key")
 
 
 def test_request_stays_open_after_too_few_approvals_and_is_closed_once_executed(tmp_path):
@@ -96,14 +82,6 @@ def test_execute_refuses_a_request_whose_record_is_missing(tmp_path):
     with pytest.raises(RefusedError, match="Unknown request"):
         terminal.run("--request", request, "--out", terminal.out)
     assert terminal.desk.asked_for(GenerateToken) == 0
-
-
-def save_replies(path: Path, *names: str, make=acceptance_of) -> list[Path]:
-    request = parse_request(path.read_bytes())
-    files = dict(make(request, name) for name in names)
-    for name, data in files.items():
-        (path.parent / name).write_bytes(data)
-    return [path.parent / name for name in files]
 
 
 @pytest.mark.parametrize("options", [(), ("--with-payload",)])
@@ -187,7 +165,7 @@ def test_merge_and_tally_never_count_a_signature_on_a_request(tmp_path, command)
     assert "M26" in count(*pasted)[0]
     ids, output = count(*save_replies(path, "user3", make=rejection_of))
     assert (ids, "user3 rejected the request for this operation" in output) == (["M28"], True)
-    other = create(terminal, "--unshare", "user3", "--key", "release-key")
+    other = create_request(terminal, "--unshare", "user3", "--key", "release-key")
     ids, output = count(*save_replies(other, "user3", make=rejection_of))
     assert (ids, "review request that cannot be matched" in output) == (["M29"], True)
 
@@ -195,8 +173,10 @@ def test_merge_and_tally_never_count_a_signature_on_a_request(tmp_path, command)
 @pytest.mark.parametrize("option", ["--create-user", "--register-trust-anchor"])
 def test_admin_operation_is_executed_from_a_request(tmp_path, option):
     terminal = AdminTerminal(tmp_path)
-    value = "newcomer" if option == "--create-user" else terminal.anchor_file(root_pem(FIRST))
-    request = create(terminal, option, value, who="admin")
+    value = (
+        "newcomer" if option == "--create-user" else terminal.anchor_file(root_pem(FIRST_CA))
+    )
+    request = create_request(terminal, option, value, who="admin")
     ended = terminal.run(
         "--request", request, who="admin", meanwhile=[terminal.add_approvals(*ADMINS)]
     )
@@ -210,7 +190,7 @@ def test_batch_with_a_large_file_is_signed_from_its_requests(tmp_path):
         folder.mkdir()
     (files / "small.txt").write_text("small")
     (files / "large.bin").write_bytes(bytes(17 * 1024 * 1024))
-    create(terminal, "--sign", files, "--key", "release-key")
+    create_request(terminal, "--sign", files, "--key", "release-key")
 
     def approve() -> None:
         for path in terminal.token.glob("*/*.json"):
@@ -237,40 +217,6 @@ def test_status_refuses_a_request_from_another_computer(tmp_path):
     request = request_signature(ExecuteHarness(tmp_path))
     ended = Console(tmp_path / "home").run("request", "status", request)
     assert (ended.code, "Unknown request" in ended.err) == (3, True)
-
-
-def approver_console(terminal: ExecuteHarness, name: str) -> Console:
-    console, path = Console(terminal.folder / name), terminal.folder / f"{name}.pem"
-    console.clock = terminal.desk.clock
-    key = serialization.load_der_private_key(key_of(name).der(), None)
-    form = serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8
-    path.write_bytes(key.private_bytes(*form, serialization.NoEncryption()))
-    ended = console.run(
-        "keys", "import", "mine", path, "--passphrase-only", typed=[PASSPHRASE] * 2
-    )
-    assert ended.code == DONE, ended.err
-    return console
-
-
-def run_in_session(terminal, coordinator, run, command, *options):
-    """Run a command on the in-memory cluster, with the coordinator's home folder."""
-    cluster = terminal.desk
-    recognition = ClusterRecognition(coordinator.places, cluster.clock)
-    recognition.approach(Embedded(terminal.folder / "cluster.json"))
-    context = ExecuteContext(
-        cluster._connect,
-        recognition.journal,
-        cluster.clock,
-        terminal.roster,
-        terminal._pause,
-        meeting=recognition,
-        requests=RequestStore.of(coordinator.places),
-    )
-    login = ("--connect", "embedded:x", "--as", "user1", "--role", "crypto-user")
-    argv = (*command, *login, *options, "--roster", terminal.roster, "--json")
-    return run_directly(
-        lambda *given: run(*given, context), *argv, typed=lambda _: "word of user1"
-    )
 
 
 def test_reviewed_request_is_signed_after_its_token_is_reissued(tmp_path):

@@ -7,7 +7,8 @@ from approver_gui.flows.ceremony.ceremony import SignedOut
 from approver_gui.flows.cluster.known_keys import KeyRecord, KnownKeys
 from approver_gui.flows.people.overview import people_overview
 from tests.flows.cluster_harness import USERS
-from tests.headless.test_roster_command import CoordinatorEnv, output_of
+from tests.headless.console import output_of
+from tests.headless.roster_console import RosterConsole
 from tests.hsm.approvers import key_of
 
 SIGNS, CHANGES = "to sign alone with k", "to change the approval policy alone"
@@ -15,7 +16,7 @@ SIGNS, CHANGES = "to sign alone with k", "to change the approval policy alone"
 
 @pytest.fixture
 def env(console, tmp_path):
-    return CoordinatorEnv(console, tmp_path)
+    return RosterConsole(console, tmp_path)
 
 
 def note_key(env, quorum):

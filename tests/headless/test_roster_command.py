@@ -7,17 +7,14 @@ import json
 import pytest
 
 from approver_gui.errors import FileAccessError, RefusedError
-from approver_gui.flows.cluster.cluster_connection import Local
-from approver_gui.flows.cluster.cluster_identity import ClusterIdentity
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.headless.roster_command import GivenRoster, read_roster
 from approver_gui.hsm.requests import Activate
-from approver_gui.keys.operation_approvals import signature_of, signature_over
-from approver_gui.keys.roster import Roster, parse, present_terms
+from approver_gui.keys.operation_approvals import signature_over
+from approver_gui.keys.roster import Roster, present_terms
 from approver_gui.keys.roster import dump as dump_roster
 from approver_gui.text import first_words
 from approver_gui.tokens.codec import comparison_digest
-from approver_gui.tokens.codec import dump as dump_token
 from approver_gui.tokens.policy import QuorumPolicy, differences
 from approver_gui.tokens.policy import parse as parse_change
 from approver_gui.tokens.rejection import Rejection, body_of, signed_bytes
@@ -26,71 +23,20 @@ from approver_gui.tokens.voters import Policy
 from tests.flows.cluster_harness import a_roster
 from tests.flows.evidence.sample_receipt import SAMPLE_FOLDER
 from tests.headless.codes import DONE, REFUSED, TOO_FEW, USAGE
-from tests.headless.console import piped
-from tests.hsm.approvers import key_of, public_pem
+from tests.headless.console import output_of, piped
+from tests.headless.roster_console import RosterConsole, a_plain_list
+from tests.hsm.approvers import key_of
 from tests.hsm.embedded.in_file import FileCluster
 from tests.hsm.harness import password
 
 pytestmark = pytest.mark.long
 
-CLUSTER = "cluster-abc2345defg"
 TOKEN, RECEIPT = SAMPLE_FOLDER / "token.json", SAMPLE_FOLDER / "receipt.json"
-PEOPLE = ("user2", "user3")
-
-
-class CoordinatorEnv:
-    """A coordinator's terminal with the sample cluster and its roster."""
-
-    def __init__(self, console, folder) -> None:
-        self.console, self.folder = console, folder
-        self.meeting = ClusterRecognition(console.places, console.clock)
-        self.meet("Payments", CLUSTER)
-        self.keep(a_roster())
-        self.roster_file = self.meeting.keeper.path
-
-    def meet(self, name, ident) -> None:
-        book, connection = self.meeting.book, Local(cluster_id=ident)
-        cluster, _is_new = book.meet(connection, ClusterIdentity(ident), self.console.clock())
-        book.name(cluster.ident, name, cluster.colour, cluster.purpose)
-        self.meeting.turn_to(name)
-
-    def keep(self, roster) -> None:
-        self.meeting.keeper.load()
-        self.meeting.keeper.save(roster, [member.ident for member in roster.members])
-
-    def policy(self, *argv):
-        return self.console.run("roster", "policy", *argv)
-
-    def ask(self, *argv, name="change.json"):
-        """Request a policy change as user1 and return the file for the approvers."""
-        path = self.folder / name
-        ended = self.policy("change", *argv, "--as", "user1", "--out", path)
-        assert ended.code == DONE, ended.err
-        return path
-
-    def signed(self, path, name, key=None):
-        token = parse_change(path.read_bytes())
-        back = self.folder / f"{path.stem}.{name}.json"
-        back.write_bytes(dump_token(token.signed(signature_of(key_of(key or name), token))))
-        return back
-
-    def asked_and_signed(self, *argv, people=PEOPLE):
-        path = self.ask(*argv)
-        return [self.signed(path, name) for name in people]
-
-    @property
-    def kept(self):
-        return parse(self.roster_file.read_bytes())
-
-    def copy(self, name):
-        path = self.folder / name
-        path.write_bytes(self.roster_file.read_bytes())
-        return path
 
 
 @pytest.fixture
 def coordinator(console, tmp_path):
-    return CoordinatorEnv(console, tmp_path)
+    return RosterConsole(console, tmp_path)
 
 
 @pytest.fixture
@@ -98,10 +44,6 @@ def strict(coordinator):
     """Return a coordinator whose approval policy requires signed sheets."""
     assert coordinator.policy("change", "--sheet", "required").code == DONE
     return coordinator
-
-
-def output_of(ended):
-    return " ".join((ended.out + ended.err).split())
 
 
 def test_first_policy_needs_no_approvals_and_is_shown(strict):
@@ -278,14 +220,6 @@ def test_execute_refuses_roster_with_outdated_or_missing_policy(console, tmp_pat
     assert (refused.code, "(P7)" in refused.err) == (REFUSED, True)
     path.write_bytes(old)
     assert create("user2").code == REFUSED
-
-
-def a_plain_list(folder, *names):
-    for name in names:
-        (folder / f"{name}.pem").write_bytes(public_pem(name))
-    path = folder / "plain.json"
-    path.write_text(json.dumps({name: f"{name}.pem" for name in names}))
-    return path
 
 
 def test_roster_file_given_as_an_option_is_read_only(tmp_path):

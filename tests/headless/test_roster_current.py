@@ -16,7 +16,8 @@ from approver_gui.tokens.voters import Policy
 from tests.flows.cluster_harness import ADMINS, USERS
 from tests.flows.people.rosters import with_policy_step
 from tests.headless.codes import DONE, REFUSED, TOO_FEW, USAGE
-from tests.headless.test_roster_command import CoordinatorEnv, output_of
+from tests.headless.console import output_of
+from tests.headless.roster_console import RosterConsole
 from tests.hsm.approvers import key_of
 
 pytestmark = pytest.mark.long
@@ -28,7 +29,7 @@ STAYING = tuple(name for name in EVERYONE if name != "user3")
 
 @pytest.fixture
 def south(console, tmp_path):
-    env = CoordinatorEnv(console, tmp_path)
+    env = RosterConsole(console, tmp_path)
     assert env.policy("change", "--sheet", "required").code == DONE
     return env
 

@@ -19,10 +19,16 @@ from approver_gui.tokens.operation_file import new
 from tests.flows.cluster_harness import DOCUMENT, a_roster, fail_after, unknown_outcome
 from tests.headless.codes import DONE, REFUSED, TOO_FEW, UNKNOWN
 from tests.headless.console import Console
-from tests.headless.test_execute_command import BatchTerminal, ExecuteHarness, both
-from tests.headless.test_execute_transaction import TransactionTerminal
-from tests.headless.test_finished_output import receipt_of, saved, sign
-from tests.headless.test_request_command import create
+from tests.headless.execute_harness import (
+    BatchTerminal,
+    ExecuteHarness,
+    both_approve,
+    receipt_path,
+    sign_with_approvals,
+    write_input,
+)
+from tests.headless.request_steps import create_request
+from tests.headless.transaction_terminal import TransactionTerminal
 from tests.pki.foreign_drafts import END, START, certificate_of, crl_draft, csr_draft
 
 NEW_NAME = "Note: Another attempt needs a new name for --out-token"
@@ -77,7 +83,7 @@ def test_older_crl_and_csr_are_recognised_by_the_kind_of_draft(folders):
     (folders.files / "b.der").write_bytes(csr_draft(public))
     for name in ("a.crl", "b.csr", "a.pem"):
         (folders.out / name).write_text("older")
-    chain = saved(folders, "root.pem", certificate_of(public))
+    chain = write_input(folders, "root.pem", certificate_of(public))
     ended = folders.sign_all("--form", "pem", "--certificate", chain, key="free-key")
     before, later = about_older_files(ended.err)
     assert "names: a.crl, b.csr. They" in before
@@ -95,7 +101,7 @@ def test_result_of_the_same_run_is_not_called_an_older_file(folders):
 def test_older_sheet_and_receipt_of_a_single_file_are_named(terminal):
     for name in ("token.sheet.json", "signature.receipt.json"):
         (terminal.folder / name).write_text("older")
-    ended = terminal.sign(meanwhile=[both(terminal)])
+    ended = terminal.sign(meanwhile=[both_approve(terminal)])
     before, sheet, receipt = about_older_files(ended.err)
     assert "An older file already has the name signature.receipt.json." in before
     assert sheet.endswith("sheet.json, so the new file was saved as token-2.sheet.json.")
@@ -125,7 +131,7 @@ def test_advice_to_use_a_new_token_name_works(terminal):
     with pytest.raises(ApproverError, match="already exists"):
         terminal.sign()
     terminal.next_token()
-    ended = terminal.sign(meanwhile=[both(terminal)])
+    ended = terminal.sign(meanwhile=[both_approve(terminal)])
     assert (ended.code, about_older_files(ended.err)) == (DONE, [])
 
 
@@ -141,7 +147,7 @@ def test_folder_of_tokens_needs_no_new_name(folders):
 
 def test_another_attempt_is_not_mentioned_after_an_unknown_outcome(terminal):
     terminal.desk.faults[Sign] = fail_after(unknown_outcome())
-    ended = terminal.sign(meanwhile=[both(terminal)])
+    ended = terminal.sign(meanwhile=[both_approve(terminal)])
     assert (ended.code, NEW_NAME in ended.err) == (UNKNOWN, False)
 
 
@@ -180,7 +186,7 @@ def test_unreadable_certificate_gets_no_caution():
 
 
 def cms_options(terminal):
-    chain = saved(terminal, "chain.pem", certificate_of(terminal.public()))
+    chain = write_input(terminal, "chain.pem", certificate_of(terminal.public()))
     return "--form", "cms", "--certificate", chain
 
 
@@ -192,7 +198,7 @@ def test_expired_certificate_gets_one_caution_before_the_token(tmp_path, kind, i
     source = terminal.files if kind is BatchTerminal else terminal.folder / "payment.json"
     options = ("--sign", source, "--key", "release-key", *cms_options(terminal))
     if is_reviewed:
-        request = create(terminal, *options)
+        request = create_request(terminal, *options)
         options = ("--request", request.parent if kind is BatchTerminal else request)
     terminal.desk.clock.move(hours=2)
     ended = terminal.run(*options, "--out", terminal.out, "--wait", "1")
@@ -202,9 +208,9 @@ def test_expired_certificate_gets_one_caution_before_the_token(tmp_path, kind, i
 
 def test_finish_cautions_by_the_injected_clock_and_still_writes(terminal):
     options = cms_options(terminal)
-    out = sign(terminal, "notes", DOCUMENT, *options)
+    out = sign_with_approvals(terminal, "notes", DOCUMENT, *options)
     console = Console(terminal.folder / "home")
-    finish = ("finish", receipt_of(out), "--payload", out.with_suffix(".der"), *options)
+    finish = ("finish", receipt_path(out), "--payload", out.with_suffix(".der"), *options)
     assert console.run(*finish, "--out", terminal.folder / "valid.p7s").err == ""
     console.clock.now = END + timedelta(days=1)
     ended = console.run(*finish, "--out", terminal.folder / "expired.p7s")
@@ -218,8 +224,8 @@ def test_finish_cautions_by_the_injected_clock_and_still_writes(terminal):
     "fault", ["", "other file", "removed approval", "other token", "other requester"]
 )
 def test_old_roster_is_advised_only_if_nothing_else_is_wrong(terminal, fault):
-    out = sign(terminal, "notes", DOCUMENT)
-    receipt = receipt_file.parse(receipt_of(out).read_bytes())
+    out = sign_with_approvals(terminal, "notes", DOCUMENT)
+    receipt = receipt_file.parse(receipt_path(out).read_bytes())
     token = receipt.token
     if fault == "removed approval":
         receipt = replace(receipt, token=replace(token, approvals=token.approvals[:1]))
@@ -227,10 +233,10 @@ def test_old_roster_is_advised_only_if_nothing_else_is_wrong(terminal, fault):
         receipt = replace(receipt, token=replace(token, digest=bytes(32)))
     elif fault == "other requester":
         receipt = replace(receipt, sheet=new(replace(receipt.sheet.sheet, requester="user9")))
-    path = saved(terminal, "copy.json", receipt_file.dump(receipt))
-    payload = saved(terminal, "payload", b"other" if fault == "other file" else DOCUMENT)
+    path = write_input(terminal, "copy.json", receipt_file.dump(receipt))
+    payload = write_input(terminal, "payload", b"other" if fault == "other file" else DOCUMENT)
     staying = tuple(user for user in a_roster().members if user.username != "user3")
-    today = saved(terminal, "today.json", dump(Roster(staying)))
+    today = write_input(terminal, "today.json", dump(Roster(staying)))
 
     def verify(roster, home):
         options = ("--roster", roster, "--payload", payload, "--need", "2")

@@ -8,7 +8,6 @@ from datetime import timedelta
 
 import pytest
 
-from approver_gui.flows.setup.flow import open_setup
 from approver_gui.flows.setup.login import Login
 from approver_gui.flows.setup.people_resume import unfinished_change
 from approver_gui.flows.setup.plan_writer import open_plan
@@ -20,29 +19,30 @@ from approver_gui.hsm.types import KeyClass, KeyFilter, Role
 from approver_gui.settings import AppFolders
 from approver_gui.signing.messages import Secret
 from tests.flows.setup.change_harness import enable_mfa
-from tests.headless.setup_site import PASSWORD, now
-from tests.headless.test_setup_people import add, changes, finished, state
+from tests.headless.plan_changes import (
+    add_plan_line,
+    add_plan_user,
+    finished_site,
+    recorded_changes,
+)
+from tests.headless.setup_site import PASSWORD, now, setup_flow_of
 
 pytestmark = pytest.mark.linux_only("coordinators need Linux")
 
 
-def flow_of(site):
-    flow = open_setup(open_plan(site.plan).target, site.context().ports)
-    flow.look()
-    return flow
-
-
 def move_to_another_computer(site):
     """Switch to a computer that has only the roster and the approvers' keys."""
-    roster, earlier = flow_of(site).means.keeper.load(), site.places
+    roster, earlier = setup_flow_of(site).means.keeper.load(), site.places
     site.places = AppFolders.under(site.folder / "second")
     shutil.copytree(earlier.keys_folder, site.places.keys_folder)
-    flow_of(site).means.keeper.save(roster, [it.ident for it in roster.members])
+    setup_flow_of(site).means.keeper.save(roster, [it.ident for it in roster.members])
 
 
 def list_keys_later(site):
     site.clock = lambda: now() + timedelta(seconds=5)
-    flow_of(site).at_tool.find_key(Login("user1", Role.CRYPTO_USER, Secret(PASSWORD)), "any")
+    setup_flow_of(site).at_tool.find_key(
+        Login("user1", Role.CRYPTO_USER, Secret(PASSWORD)), "any"
+    )
 
 
 def key_step(ended):
@@ -51,46 +51,46 @@ def key_step(ended):
 
 @pytest.mark.long
 def test_a_plan_adds_and_removes_people_on_computers_that_never_ran_the_setup(tmp_path):
-    site = finished(tmp_path)
-    add(site)
+    site = finished_site(tmp_path)
+    add_plan_user(site)
     move_to_another_computer(site)
     assert "once the owner has listed the keys" in site.run("--dry-run").out
-    state(site, 'leaving = ["user3"]')
+    add_plan_line(site, 'leaving = ["user3"]')
     ended = site.run("--json")
     assert ended.code == ExitCode.DONE, ended.err
     assert "shared with user2, user4." in key_step(ended)["proven"]
-    assert flow_of(site).facts.survey.user("user3", "crypto-user") is None
+    assert setup_flow_of(site).facts.survey.user("user3", "crypto-user") is None
     assert "Nothing to do" in site.run().out
 
 
 @pytest.mark.long
 def test_a_plan_adds_a_person_on_a_computer_that_never_ran_the_setup(tmp_path):
-    site = finished(tmp_path)
-    add(site)
+    site = finished_site(tmp_path)
+    add_plan_user(site)
     move_to_another_computer(site)
     assert site.run().code == ExitCode.DONE
-    rows = (row for section in flow_of(site).report().sections for row in section.rows)
+    rows = (row for section in setup_flow_of(site).report().sections for row in section.rows)
     assert "user2, user3, user4" in [value for _name, value in rows]
 
 
 @pytest.mark.long
 def test_a_new_label_adds_a_second_key_and_both_plans_stay_done(tmp_path):
-    site = finished(tmp_path)
+    site = finished_site(tmp_path)
     first = site.plan.read_text()
     site.edit_plan(("release-key", "second-key"))
     assert site.run().code == ExitCode.DONE
     assert "Nothing to do" in site.run().out
     site.plan.write_text(first)
     assert "Nothing to do" in site.run("--dry-run").out
-    known = flow_of(site).means.meeting.known_keys.load()
+    known = setup_flow_of(site).means.meeting.known_keys.load()
     assert sorted(key.label for key in known.keys) == ["release-key", "second-key"]
 
 
 @pytest.mark.long
 def test_a_confirmed_host_step_is_open_again_if_a_listing_contradicts_it(tmp_path):
-    site = finished(tmp_path)
-    add(site)
-    state(site, "executor = true")
+    site = finished_site(tmp_path)
+    add_plan_user(site)
+    add_plan_line(site, "executor = true")
     code = site.run().out.split("--host-done ")[1].split()[0]
     ended = site.run("--host-done", code, "--json")
     assert ended.code == ExitCode.DONE
@@ -106,9 +106,9 @@ def test_a_confirmed_host_step_is_open_again_if_a_listing_contradicts_it(tmp_pat
 
 @pytest.mark.long
 def test_a_share_made_outside_the_plan_is_shown_and_does_not_stop_it(tmp_path):
-    site = finished(tmp_path)
+    site = finished_site(tmp_path)
     text = site.plan.read_text()
-    add(site)
+    add_plan_user(site)
     assert site.run().code == ExitCode.DONE
     site.plan.write_text(text)
     ended = site.run("--json")
@@ -118,12 +118,14 @@ def test_a_share_made_outside_the_plan_is_shown_and_does_not_stop_it(tmp_path):
 
 @pytest.mark.long
 def test_a_plan_warns_of_a_user_who_was_removed_in_the_window(tmp_path):
-    site = finished(tmp_path)
+    site = finished_site(tmp_path)
     plan, text = open_plan(site.plan), site.plan.read_text()
-    state(site, 'leaving = ["user3"]')
+    add_plan_line(site, 'leaving = ["user3"]')
     assert site.run().code == ExitCode.DONE
     site.plan.write_text(text)
-    flow_of(site).save_wishes(plan.wishes)  # the window leaves the saved choices unchanged
+    setup_flow_of(site).save_wishes(
+        plan.wishes
+    )  # the window leaves the saved choices unchanged
     assert (
         "WARNING: The plan does not create these removed users again: user3" in site.run().out
     )
@@ -131,8 +133,8 @@ def test_a_plan_warns_of_a_user_who_was_removed_in_the_window(tmp_path):
 
 @pytest.mark.long
 def test_a_skipped_policy_renewal_is_never_reported_as_done(tmp_path):
-    site = finished(tmp_path, more="[rules]\nrejection_blocks = true\n")
-    members = {it.username: it for it in flow_of(site).facts.roster.members}
+    site = finished_site(tmp_path, more="[rules]\nrejection_blocks = true\n")
+    members = {it.username: it for it in setup_flow_of(site).facts.roster.members}
     for name in "user2", "user3":
         site.give_keys(f"new-{name}")
         lost = members[name].key.fingerprint().hex()
@@ -145,21 +147,21 @@ def test_a_skipped_policy_renewal_is_never_reported_as_done(tmp_path):
 
 @pytest.mark.long
 def test_a_plan_reports_replaced_hsms_and_continues_once_they_are_confirmed(tmp_path):
-    site = finished(tmp_path)
+    site = finished_site(tmp_path)
     with Cluster.open(site.state) as cluster:
         cluster.set_fault(Fault(FaultKind.HSM_REPLACED, 2))
-    add(site)
-    before = changes(site)
+    add_plan_user(site)
+    before = recorded_changes(site)
     for options in (), ("--dry-run",), ("--json",):
         ended = site.run(*options)
         assert (ended.code, "--new-hsms" in ended.err) == (ExitCode.REFUSED, True)
-    assert changes(site) == before
+    assert recorded_changes(site) == before
     ended = site.run("--new-hsms")
     assert (ended.code, "done   Share" in ended.out) == (ExitCode.DONE, True), ended.err
 
 
 def session_of(site, name):
-    session = flow_of(site).at_tool.ceremonies()
+    session = setup_flow_of(site).at_tool.ceremonies()
     session.open_session()
     session.log_in(name, Role.CRYPTO_USER, Secret(PASSWORD))
     return session
@@ -167,29 +169,29 @@ def session_of(site, name):
 
 @pytest.mark.long
 def test_a_plan_does_not_recreate_a_user_who_was_removed_on_another_computer(tmp_path):
-    site = finished(tmp_path)
+    site = finished_site(tmp_path)
     first, text = site.places, site.plan.read_text()
     move_to_another_computer(site)
-    state(site, 'leaving = ["user3"]')
+    add_plan_line(site, 'leaving = ["user3"]')
     assert site.run().code == ExitCode.DONE
     site.places = first
     site.plan.write_text(text)
     assert "does not create these removed users again: user3" in site.run().out
-    assert flow_of(site).facts.survey.user("user3", "crypto-user") is None
+    assert setup_flow_of(site).facts.survey.user("user3", "crypto-user") is None
 
 
 @pytest.mark.long
 def test_a_plan_uses_the_stored_key_list_if_the_owner_uses_mfa(tmp_path):
-    site = finished(tmp_path)
+    site = finished_site(tmp_path)
     move_to_another_computer(site)
     enable_mfa(session_of(site, "user1"), "user1")
-    state(site, 'leaving = ["user3"]')
+    add_plan_line(site, 'leaving = ["user3"]')
     assert "sign the login challenge" in site.run("--wait", "0").err
 
 
 @pytest.mark.long
 def test_a_plan_warns_if_its_key_was_deleted(tmp_path):
-    site = finished(tmp_path)
+    site = finished_site(tmp_path)
     with closing(session_of(site, "user1")) as session:
         for key_class in KeyClass.PRIVATE, KeyClass.PUBLIC:
             session.ask(DeleteKey(KeyFilter(label="release-key", key_class=key_class)))
@@ -199,22 +201,22 @@ def test_a_plan_warns_if_its_key_was_deleted(tmp_path):
 
 @pytest.mark.long
 def test_a_typed_password_is_never_taken_as_the_successors_name(tmp_path):
-    site = finished(tmp_path)
-    (owner,) = (it for it in flow_of(site).facts.roster.members if it.username == "user1")
+    site = finished_site(tmp_path)
+    (owner,) = (it for it in setup_flow_of(site).facts.roster.members if it.username == "user1")
     site.edit_plan(('key = "user1"', f'lost_key = "{owner.key.fingerprint().hex()}"'))
-    state(site, 'leaving = ["user1"]')
+    add_plan_line(site, 'leaving = ["user1"]')
     assert "Who takes over user1?" in site.run_bare(typed=lambda _prompt: PASSWORD).err
     assert PASSWORD not in site.places.journal_file.read_text()
 
 
 @pytest.mark.long
 def test_a_successor_cannot_keep_the_departed_owners_password(tmp_path):
-    site = finished(tmp_path)
-    (owner,) = (it for it in flow_of(site).facts.roster.members if it.username == "user1")
+    site = finished_site(tmp_path)
+    (owner,) = (it for it in setup_flow_of(site).facts.roster.members if it.username == "user1")
     site.give_keys("successor")
     lost = owner.key.fingerprint().hex()
     site.edit_plan(('key = "user1"\n', f'key = "successor"\nlost_key = "{lost}"\n'))
-    state(site, 'leaving = ["user1"]')
+    add_plan_line(site, 'leaving = ["user1"]')
     assert "must not already approve" in site.run("--dry-run").out
     site.edit_plan(("lost_key", 'successor = "User2"\nlost_key'))
     refused = site.run().err
@@ -223,7 +225,7 @@ def test_a_successor_cannot_keep_the_departed_owners_password(tmp_path):
     ended = site.run("--json", user1="another password")
     done = [row for row in json.loads(ended.out)["people"] if row["state"] == "done"]
     assert len(done) == 2, ended.err
-    assert "User2" in {it.person for it in flow_of(site).facts.roster.members}
+    assert "User2" in {it.person for it in setup_flow_of(site).facts.roster.members}
     assert "Until then" not in str(done)
     for run in ended, site.run(user1="another password"):
         assert (run.code, "can approve as" in run.out + run.err) == (ExitCode.DONE, False)

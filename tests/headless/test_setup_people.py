@@ -15,42 +15,24 @@ from approver_gui.journal import Act
 from approver_gui.signing.messages import Secret
 from approver_gui.signing.token_file import with_signatures
 from approver_gui.tokens.codec import digests, dump, parse
-from tests.headless.setup_site import DECLINED, PASSWORD, USERS, InProcessSite
+from tests.headless.plan_changes import (
+    add_plan_line,
+    add_plan_user,
+    finished_site,
+    recorded_changes,
+    site_with_lost_key,
+)
+from tests.headless.setup_site import PASSWORD, USERS
 from tests.keys.stand_ins import PASSPHRASE
 
 pytestmark = pytest.mark.linux_only("coordinators need Linux")
 
 
-def finished(folder, admins=(), more=""):
-    site = InProcessSite(folder, admins, "admins = 2\n" if admins else DECLINED)
-    site.give_keys(*admins, *USERS)
-    site.write_plan(more=more)
-    site.edit_plan(("rehearse = true\n", ""), ("use = 2\n", 'use = 2\nkind = "ec-secp256r1"\n'))
-    assert site.run().code == ExitCode.DONE
-    return site
-
-
-def add(site, name="user4"):
-    site.everybody[name] = "crypto-user"
-    site.give_keys(name)
-    table = f'[[users]]\nname = "{name}"\nrole = "crypto-user"\nkey = "{name}"\n'
-    site.plan.write_text(site.plan.read_text() + table)
-    site.edit_plan(('share_with = ["user2"', f'share_with = ["{name}", "user2"'))
-
-
-def state(site, line):
-    site.edit_plan(("version = 1\n", f"version = 1\n{line}\n"))
-
-
-def changes(site):
-    return [act for act in site.acts() if act.endswith("_begun") or act == "rules_changed"]
-
-
 @pytest.mark.long
 def test_a_plan_replaces_a_person_under_an_admin_quorum_and_a_policy(tmp_path):
-    site = finished(tmp_path, ("admin", "admin2"), "[rules]\nrequires_sheet = true\n")
-    add(site)
-    state(site, 'leaving = ["user3"]\nacting_admin = "admin2"')
+    site = finished_site(tmp_path, ("admin", "admin2"), "[rules]\nrequires_sheet = true\n")
+    add_plan_user(site)
+    add_plan_line(site, 'leaving = ["user3"]\nacting_admin = "admin2"')
     plan = open_plan(site.plan)
     assert b'leaving = ["user3"]' in write_plan(plan, site.plan)
     before = site.acts()
@@ -68,22 +50,22 @@ def test_a_plan_replaces_a_person_under_an_admin_quorum_and_a_policy(tmp_path):
 
 @pytest.mark.long
 def test_a_change_waits_for_a_signature_and_continues(tmp_path):
-    site = finished(tmp_path)
-    add(site)
+    site = finished_site(tmp_path)
+    add_plan_user(site)
     site.edit_plan(('key = "user4"\n', ""))
     ended = site.run("--wait", "0")
     assert ended.code == ExitCode.TOO_FEW
     assert "Signed files from user4 are missing" in ended.out
     site.plan.write_text(site.plan.read_text() + 'key = "user4"\n')
-    count = len(changes(site))
+    count = len(recorded_changes(site))
     assert site.run().code == ExitCode.DONE
-    assert changes(site)[count:] == ["registration_begun", "execution_begun"]
+    assert recorded_changes(site)[count:] == ["registration_begun", "execution_begun"]
 
 
 @pytest.mark.long
 def test_an_omitted_name_an_owner_and_a_mistyped_leaver_change_nothing(tmp_path):
-    site = finished(tmp_path)
-    text, before = site.plan.read_text(), changes(site)
+    site = finished_site(tmp_path)
+    text, before = site.plan.read_text(), recorded_changes(site)
     for edit, words in (
         (('["user2", "user3"]', '["user2"]'), "still shared with user3, whom the plan omits"),
         (("version = 1\n", 'version = 1\nleaving = ["user1"]\n'), "cannot be deleted"),
@@ -92,59 +74,50 @@ def test_an_omitted_name_an_owner_and_a_mistyped_leaver_change_nothing(tmp_path)
         site.plan.write_text(text.replace(*edit))
         ended = site.run()
         assert (ended.code, words in ended.out + ended.err) == (ExitCode.REFUSED, True)
-    assert changes(site) == before
-
-
-def with_lost_key(folder):
-    site = finished(folder, more="[rules]\nrejection_blocks = true\n")
-    site.give_keys("fresh")
-    site.edit_plan(('key = "user2"\n', 'key = "fresh"\nlost_key = "unknown"\n'))
-    words = site.run().err.split("comparison words: ")[1].split(".")[0]
-    site.edit_plan(("unknown", " ".join(words.split())))
-    return site
+    assert recorded_changes(site) == before
 
 
 @pytest.mark.long
 def test_a_lost_key_is_named_by_its_words_and_replaced_once(tmp_path):
-    site = with_lost_key(tmp_path)
-    count, journal = len(changes(site)), site.places.journal_file.read_bytes()
+    site = site_with_lost_key(tmp_path)
+    count, journal = len(recorded_changes(site)), site.places.journal_file.read_bytes()
     ended = site.run()
     assert ended.code == ExitCode.DONE, ended.err
-    assert changes(site)[count:] == ["registration_begun", "rules_changed"]
+    assert recorded_changes(site)[count:] == ["registration_begun", "rules_changed"]
     assert "Nothing to do" in site.run().out
     site.places.journal_file.write_bytes(journal)  # like a computer that has only the roster
     assert site.run().code == ExitCode.DONE
-    assert len(changes(site)) == count
+    assert len(recorded_changes(site)) == count
 
 
 @pytest.mark.long
 @pytest.mark.parametrize("is_removed", [True, False])
 def test_a_lost_key_is_replaced_although_the_roster_was_edited_first(tmp_path, is_removed):
-    site = with_lost_key(tmp_path)
+    site = site_with_lost_key(tmp_path)
     flow = open_setup(open_plan(site.plan).target, site.context().ports)
     key = None if is_removed else site.store(site.places.keys_folder).card("fresh").public
-    ident, count = "crypto-user/user2", len(changes(site))
+    ident, count = "crypto-user/user2", len(recorded_changes(site))
     flow.look()
     flow.means.keeper.save(flow.means.keeper.load().with_key(ident, key), {ident})
     ended = site.run()
     assert ended.code == ExitCode.DONE, ended.err
-    assert changes(site)[count:] == ["registration_begun", "rules_changed"]
+    assert recorded_changes(site)[count:] == ["registration_begun", "rules_changed"]
     assert "Nothing to do" in site.run().out
 
 
 @pytest.mark.long
 def test_with_an_executor_the_command_waits_until_the_hosts_commands_are_confirmed(tmp_path):
-    site = finished(tmp_path)
-    add(site)
-    state(site, 'executor = true\nleaving = ["user3"]')
+    site = finished_site(tmp_path)
+    add_plan_user(site)
+    add_plan_line(site, 'executor = true\nleaving = ["user3"]')
     ended = site.run()
     assert ended.code == ExitCode.TOO_FEW
     assert 0 < ended.err.index("--lock user4") < ended.err.index("--share user4")
-    first, before = ended.out.split("--host-done ")[1].split()[0], changes(site)
+    first, before = ended.out.split("--host-done ")[1].split()[0], recorded_changes(site)
     for options in (), ("--host-done", "host"):
         ended = site.run(*options)
         assert (ended.code, "--lock user4" in ended.err) == (ExitCode.TOO_FEW, True)
-    assert changes(site) == before
+    assert recorded_changes(site) == before
     for _ in range(2):  # the first code does not confirm the later command
         ended = site.run("--host-done", first)
         assert (ended.code, "--lock" in ended.err) == (ExitCode.TOO_FEW, False)
@@ -156,14 +129,14 @@ def test_with_an_executor_the_command_waits_until_the_hosts_commands_are_confirm
 @pytest.mark.long
 @pytest.mark.parametrize("newcomer", ["user4", "user3"])
 def test_a_newcomer_cannot_register_the_leavers_key(tmp_path, newcomer):
-    site = finished(tmp_path)
+    site = finished_site(tmp_path)
     original = site.plan.read_text()
-    state(site, 'leaving = ["user3"]')
+    add_plan_line(site, 'leaving = ["user3"]')
     if newcomer == "user3":
         assert site.run().code == ExitCode.DONE
         site.plan.write_text(original)
     else:
-        add(site)
+        add_plan_user(site)
         site.edit_plan(('key = "user4"', 'key = "user3"'))
     ended = site.run()
     assert ended.code == ExitCode.REFUSED
@@ -172,7 +145,7 @@ def test_a_newcomer_cannot_register_the_leavers_key(tmp_path, newcomer):
 
 @pytest.mark.long
 def test_a_plan_names_mfa_first_and_finishes_with_the_signed_challenge(tmp_path):
-    site = finished(tmp_path, more="[rules]\nrequires_sheet = true\n")
+    site = finished_site(tmp_path, more="[rules]\nrequires_sheet = true\n")
     plan = open_plan(site.plan)
     session = open_setup(plan.target, site.context().ports).at_tool.ceremonies()
     session.open_session()
@@ -186,7 +159,7 @@ def test_a_plan_names_mfa_first_and_finishes_with_the_signed_challenge(tmp_path)
     table = '[[users]]\nname = "admin"\nrole = "admin"\nkey = "admin"\n'
     site.plan.write_text(site.plan.read_text() + table)
     site.edit_plan(('["user2", "user3"]', '["user2"]'))
-    state(site, 'leaving = ["user3"]')
+    add_plan_line(site, 'leaving = ["user3"]')
     assert "WARNING: admin uses MFA" in site.run("--dry-run").out
     ended = site.run()
     assert "done   Delete the user user3" in ended.out, ended.err
@@ -194,10 +167,10 @@ def test_a_plan_names_mfa_first_and_finishes_with_the_signed_challenge(tmp_path)
 
 @pytest.mark.long
 def test_a_policy_change_without_approvals_is_kept_for_the_next_run(tmp_path):
-    site = finished(tmp_path, more="[rules]\nrequires_sheet = true\n")
+    site = finished_site(tmp_path, more="[rules]\nrequires_sheet = true\n")
     site.edit_plan(*((f'key = "{name}"\n', "") for name in USERS[1:]))
     site.edit_plan(('["user2", "user3"]', '["user2"]'))
-    state(site, 'leaving = ["user3"]')
+    add_plan_line(site, 'leaving = ["user3"]')
     kept = []
     for _ in range(2):
         ended = site.run("--wait", "0")
@@ -208,14 +181,14 @@ def test_a_policy_change_without_approvals_is_kept_for_the_next_run(tmp_path):
 
 @pytest.mark.long
 def test_a_plan_records_who_stays_but_a_dry_run_does_not(tmp_path):
-    site = finished(tmp_path)
+    site = finished_site(tmp_path)
     flow = open_setup(open_plan(site.plan).target, site.context().ports)
     member = next(it for it in flow.look().roster.members if it.username == "user3")
     account = f"left admin/admin2 {member.key.fingerprint().hex()} {member.ident}"
     flow.means.journal.record(Act.PEOPLE_CHANGE_STARTED, accounts=(account,))
     flow.means.journal.record(Act.PEOPLE_CHANGE_ENDED, outcome="finished")
     assert 'staying = ["user3"]' in site.run().err
-    state(site, 'staying = ["User3"]')
+    add_plan_line(site, 'staying = ["User3"]')
     assert "admin2" not in site.run("--dry-run").err
     assert not flow.means.journal.find(Act.PERSON_STAYS)
     assert "admin2" not in site.run().err

@@ -14,7 +14,7 @@ from tests.flows.approving.checksums import (
 )
 from tests.flows.approving.operation import write_payload
 from tests.headless.codes import DONE, REFUSED
-from tests.headless.test_operation_record import WHO
+from tests.headless.console import AS_USER1
 from tests.keys.stand_ins import PASSPHRASE
 
 
@@ -27,7 +27,9 @@ def sign(keyed_console, tmp_path):
     def signing(*options, typed=()):
         out = path.with_name("signed.json")
         with chdir(tmp_path):
-            return keyed_console.run("sign", path, *WHO, "--out", out, *options, typed=typed)
+            return keyed_console.run(
+                "sign", path, *AS_USER1, "--out", out, *options, typed=typed
+            )
 
     return signing
 

@@ -32,7 +32,7 @@ from tests.coins import wallet
 from tests.flows.executor.harness import LABEL, OWNER, ExecutorHost, now, secrets_of
 from tests.headless.codes import CLUSTER, DONE, REFUSED, USAGE
 from tests.headless.console import CommandResult, fail_on_prompt, piped
-from tests.headless.test_request_command import save_replies
+from tests.headless.request_steps import save_replies
 from tests.hsm.approvers import approved, approved_sheet, key_of
 from tests.hsm.ssh_server import SshServer, why_no_ssh
 from tests.keys.stand_ins import FAST_ARGON2, raise_no_keyring

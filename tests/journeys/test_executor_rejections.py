@@ -11,7 +11,7 @@ from approver_gui.keys.roster import dump
 from tests.flows.ceremony.replies import rejection_of
 from tests.flows.executor.harness import LABEL, secrets_of
 from tests.headless.codes import CLUSTER, DONE
-from tests.headless.test_request_command import save_replies
+from tests.headless.request_steps import save_replies
 from tests.hsm.approvers import key_of
 from tests.journeys.test_executor_commands import Coordinator, coordinator, signatures
 

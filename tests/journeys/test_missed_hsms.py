@@ -41,8 +41,8 @@ from approver_gui.ui.coordinator.cluster._missed_hsms import HsmGoneDialog, Miss
 from approver_gui.ui.coordinator.controller import CLUSTER
 from tests.flows.cluster_harness import fail_after
 from tests.headless.console import run_directly
+from tests.headless.plan_changes import finished_site, recorded_changes, site_with_lost_key
 from tests.headless.setup_site import PASSWORD
-from tests.headless.test_setup_people import changes, finished, with_lost_key
 from tests.journeys.test_every_hsm import MISSED, at_aws, disconnect, execute
 from tests.ui.coordinator.setup.people_stage import PeopleStage
 
@@ -81,16 +81,16 @@ def password(name):
 
 
 def test_replaced_key_is_in_doubt_until_the_plan_repeats_it_on_all_hsms(tmp_path):
-    site = with_lost_key(tmp_path)
+    site = site_with_lost_key(tmp_path)
     hide_an_hsm(site)
     for options in (), (), ("--dry-run",):
         (warning,) = doubts(site.run("--json", *options))
         assert "the old key could still approve" in warning
     assert warning in str(flow_of(site).report().outcome)
-    count = len(changes(site))
+    count = len(recorded_changes(site))
     disconnect(site.state, 0)
     assert doubts(site.run("--json")) == []
-    assert changes(site)[count:] == ["registration_begun"]
+    assert recorded_changes(site)[count:] == ["registration_begun"]
     assert MISSED not in str(flow_of(site).report().outcome)
     assert "Nothing to do" in site.run().out
 
@@ -108,7 +108,7 @@ def test_password_is_in_doubt_until_execute_repeats_it_on_all_hsms(tmp_path):
 
 
 def test_only_the_user_list_of_all_hsms_confirms_a_deletion(tmp_path):
-    site = finished(tmp_path)
+    site = finished_site(tmp_path)
     hide_an_hsm(site)
     assert (
         doubts_after(site, CreateUserOperation("temp", Role.CRYPTO_USER, Secret(PASSWORD))) == 1
@@ -122,7 +122,7 @@ def test_only_the_user_list_of_all_hsms_confirms_a_deletion(tmp_path):
 
 
 def test_hsm_gone_ends_the_doubt_and_lowers_the_expected_count(tmp_path):
-    site = finished(tmp_path)
+    site = finished_site(tmp_path)
     hide_an_hsm(site)
     assert doubts_after(site, password("user3")) == 1
     command = partial(record_gone, places=site.places, clock=site.clock)
@@ -162,7 +162,7 @@ def last_operation(site):
 
 @pytest.mark.parametrize("is_unknown", [False, True])
 def test_past_operation_shows_the_doubt_until_it_ends(tmp_path, is_unknown):
-    site = finished(tmp_path)
+    site = finished_site(tmp_path)
     hide_an_hsm(site)
     if is_unknown:
         lost = HsmOutcomeUnknownError(say("Lost"), say("No response."), say("Check."))
@@ -176,7 +176,7 @@ def test_past_operation_shows_the_doubt_until_it_ends(tmp_path, is_unknown):
 
 
 def test_doubt_survives_a_kill_before_the_result_is_recorded(tmp_path):
-    site = finished(tmp_path)
+    site = finished_site(tmp_path)
     hide_an_hsm(site)
     doubts_after(site, password("user3"))
     journal = site.places.journal_file
@@ -185,7 +185,7 @@ def test_doubt_survives_a_kill_before_the_result_is_recorded(tmp_path):
 
 
 def test_doubt_about_a_replaced_key_survives_a_kill_of_the_plan(tmp_path):
-    site = with_lost_key(tmp_path)
+    site = site_with_lost_key(tmp_path)
     hide_an_hsm(site)
     site.run()
     journal = site.places.journal_file
@@ -201,7 +201,7 @@ def create_in_setup(site, admin_password=PASSWORD):
 
 
 def test_setup_records_the_doubt_before_it_creates_a_user(tmp_path):
-    site = finished(tmp_path)
+    site = finished_site(tmp_path)
     hide_an_hsm(site)
     create_in_setup(site)
     assert len(flow_of(site).missed_hsms.warnings()) == 1
@@ -212,7 +212,7 @@ def test_setup_records_the_doubt_before_it_creates_a_user(tmp_path):
 
 
 def test_unsent_change_in_the_setup_neither_adds_nor_ends_a_doubt(tmp_path):
-    site = finished(tmp_path)
+    site = finished_site(tmp_path)
     hide_an_hsm(site)
     with pytest.raises(HsmRefusedError):
         create_in_setup(site, "a wrong password")
@@ -223,7 +223,7 @@ def test_unsent_change_in_the_setup_neither_adds_nor_ends_a_doubt(tmp_path):
 
 
 def test_setup_keeps_the_doubt_if_it_is_interrupted_after_sending(tmp_path):
-    site = finished(tmp_path)
+    site = finished_site(tmp_path)
     hide_an_hsm(site)
     site.faults[CreateUser] = fail_after(KeyboardInterrupt())
     with pytest.raises(KeyboardInterrupt):
@@ -232,7 +232,7 @@ def test_setup_keeps_the_doubt_if_it_is_interrupted_after_sending(tmp_path):
 
 
 def test_setup_keeps_the_doubt_if_the_outcome_cannot_be_journalled(tmp_path, monkeypatch):
-    site = finished(tmp_path)
+    site = finished_site(tmp_path)
     hide_an_hsm(site)
     write = os.write
 
@@ -248,7 +248,7 @@ def test_setup_keeps_the_doubt_if_the_outcome_cannot_be_journalled(tmp_path, mon
 
 
 def test_setup_withdraws_the_doubt_if_it_is_interrupted_before_sending(tmp_path):
-    site = finished(tmp_path)
+    site = finished_site(tmp_path)
     hide_an_hsm(site)
     flow = flow_of(site)
     site.faults[LogIn] = fail_after(KeyboardInterrupt())
@@ -259,7 +259,7 @@ def test_setup_withdraws_the_doubt_if_it_is_interrupted_before_sending(tmp_path)
 
 
 def test_refused_change_leaves_no_doubt(tmp_path):
-    site = finished(tmp_path)
+    site = finished_site(tmp_path)
     doubts_after(site, password("user3"))
     hide_an_hsm(site)
     with Cluster.open(site.state) as cluster:
@@ -300,7 +300,7 @@ def test_added_hsm_does_not_confirm_a_missed_deletion(tmp_path, has_credentials)
 
 
 def test_repeating_a_change_on_an_added_hsm_keeps_the_doubt(tmp_path):
-    site = finished(tmp_path)
+    site = finished_site(tmp_path)
     hide_an_hsm(site)
     with closing(flow_of(site).at_tool.ceremonies()) as session:
         session.open_session()
@@ -315,7 +315,7 @@ def test_repeating_a_change_on_an_added_hsm_keeps_the_doubt(tmp_path):
 
 
 def test_plan_repeats_a_doubtful_key_after_the_missed_hsm_is_replaced(tmp_path):
-    site = with_lost_key(tmp_path)
+    site = site_with_lost_key(tmp_path)
     missed = flow_of(site).facts.survey.hsms[-1]
     hide_an_hsm(site)
     assert doubts(site.run("--json"))
@@ -323,14 +323,14 @@ def test_plan_repeats_a_doubtful_key_after_the_missed_hsm_is_replaced(tmp_path):
     with Cluster.open(site.state) as cluster:
         cluster.create_hsm()
         cluster.delete_hsm(missed.serial_number)
-    count = len(changes(site))
+    count = len(recorded_changes(site))
     for _ in range(2):
         assert site.run().code == 0
-        assert changes(site)[count:] == ["registration_begun"]
+        assert recorded_changes(site)[count:] == ["registration_begun"]
 
 
 def test_aws_is_queried_only_for_a_doubt_that_the_user_list_could_end(tmp_path):
-    flow = flow_of(finished(tmp_path))
+    flow = flow_of(finished_site(tmp_path))
     counts = [2, 3]
 
     def confirm():
@@ -344,7 +344,7 @@ def test_aws_is_queried_only_for_a_doubt_that_the_user_list_could_end(tmp_path):
 
 
 def test_replacement_of_a_gone_hsm_is_still_expected(tmp_path):
-    site = finished(tmp_path)
+    site = finished_site(tmp_path)
     hide_an_hsm(site)
     doubts_after(site, password("user3"))
     disconnect(site.state, 0)

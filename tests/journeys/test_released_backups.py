@@ -28,7 +28,8 @@ from approver_gui.keys.store import Protection
 from approver_gui.settings import load
 from tests.headless.codes import DONE, FILE, TOO_FEW
 from tests.headless.console import Console, everything_below
-from tests.headless.test_probe_command import probe_with_driver, state
+from tests.headless.probe_runs import probe_with_driver
+from tests.headless.test_probe_command import state
 from tests.journeys.test_people import FINISHED, PeopleJourney
 from tests.journeys.test_released_approver import unpack
 from tests.journeys.test_released_coordinator import moved, rename_plan

@@ -24,8 +24,7 @@ from approver_gui.keys.roster import parse as parse_roster
 from approver_gui.tokens.operation_file import parse_operation
 from tests.headless.codes import DONE
 from tests.headless.console import Console
-from tests.headless.setup_site import InProcessSite
-from tests.headless.test_setup_observed import flow_of
+from tests.headless.setup_site import InProcessSite, setup_flow_of
 from tests.journeys.test_released_backups import console_at
 from tests.journeys.test_released_coordinator import moved
 from tests.keys.stand_ins import PASSPHRASE
@@ -117,5 +116,5 @@ def test_paused_change_finishes_with_the_successor_in_the_journal(team):
     site.edit_plan(('successor = "Erin"', 'key = "successor"'))
     ended = site.run("--wait", "0", user1="another password")
     assert ended.code == DONE, ended.out + ended.err
-    persons = {it.username: it.person for it in flow_of(site).facts.roster.members}
+    persons = {it.username: it.person for it in setup_flow_of(site).facts.roster.members}
     assert persons["user1"] == "Erin"

@@ -18,7 +18,7 @@ from approver_gui.hsm.requests import GenerateToken
 from approver_gui.keys.algorithms import KeyKind
 from tests.headless.codes import DONE
 from tests.headless.console import Console
-from tests.headless.test_execute_command import ExecuteHarness
+from tests.headless.execute_harness import ExecuteHarness
 
 pytestmark = pytest.mark.linux_only("the tools are installed only on Linux")
 TOOLS = os.environ.get(TOOLS_VARIABLE, "")

@@ -22,7 +22,7 @@ from tests.flows.cluster_harness import USERS, public_key_of
 from tests.flows.evidence.exports import YEAR_OPTIONS, StoringCoordinator, row_warnings
 from tests.flows.evidence.report_text import journal_limits, report_rows
 from tests.headless.console import Console
-from tests.headless.test_execute_transaction import TransactionTerminal
+from tests.headless.transaction_terminal import TransactionTerminal
 from tests.hsm.approvers import approved_sheet
 
 pytestmark = pytest.mark.long

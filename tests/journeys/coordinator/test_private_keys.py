@@ -11,7 +11,7 @@ from approver_gui.journal import Act
 from approver_gui.signing.key_file import UnlockFactors, dump, encrypt_key
 from tests.flows.cluster_harness import CoordinatorHarness, a_roster, ecdsa
 from tests.headless.codes import DONE
-from tests.headless.test_execute_command import ExecuteHarness, both
+from tests.headless.execute_harness import ExecuteHarness, both_approve
 from tests.hsm.approvers import key_of
 from tests.keys.stand_ins import FAST_ARGON2, secret
 from tests.signing.key_headers import KEY_FILE_HEADER, KEYRING_FACTOR
@@ -129,7 +129,7 @@ def test_execute_names_a_key_that_arrives_but_not_one_that_was_in_the_folder(tmp
     def send():
         (terminal.drive / "private.pem").write_bytes(sent)
 
-    ended = terminal.sign(meanwhile=[send, both(terminal)])
+    ended = terminal.sign(meanwhile=[send, both_approve(terminal)])
 
     assert ended.code == DONE
     assert f"private.pem: {NOTICE}" in ended.err

@@ -16,9 +16,10 @@ from tests.flows.approving.operation import a_sheet
 from tests.flows.evidence.receipt_builders import a_rejection
 from tests.journeys.window_user import plain
 from tests.keys.stand_ins import PASSPHRASE
-from tests.ui.approver.test_combine_page import NEXT, TOKEN, Custodian, signature
+from tests.tokens.bare_tokens import BARE_TOKEN, NEXT_TOKEN, raw_signature
+from tests.ui.approver.test_combine_page import Custodian
 
-SHEET = operation_file.dump(operation_file.new(a_sheet(TOKEN)))
+SHEET = operation_file.dump(operation_file.new(a_sheet(BARE_TOKEN)))
 
 
 @pytest.fixture
@@ -28,7 +29,7 @@ def custodian(approver):
 
 def review(stage):
     stage.controller.at_tokens()
-    stage.open(TOKEN, "token.json")
+    stage.open(BARE_TOKEN, "token.json")
 
 
 def reject_with_signature(stage):
@@ -126,14 +127,14 @@ def test_review_link_opens_the_review_and_signs_nothing(custodian):
     stage.click(custodian.page.review)
 
     assert stage.page.review.approve.isVisible()
-    assert stage.page.state.token == TOKEN
+    assert stage.page.state.token == BARE_TOKEN
     assert Act.TOKEN_SIGNED not in stage.acts()
 
 
 def test_review_link_refuses_a_file_that_was_replaced(custodian):
     stage = custodian.stage
     custodian.add("token.json")
-    stage.write_file(NEXT, "token.json")
+    stage.write_file(NEXT_TOKEN, "token.json")
 
     stage.click(custodian.page.review)
 
@@ -143,7 +144,7 @@ def test_review_link_refuses_a_file_that_was_replaced(custodian):
 
 def test_pasted_token_is_saved_for_the_review(custodian):
     stage = custodian.stage
-    QApplication.clipboard().setText(a_file(NEXT).decode())
+    QApplication.clipboard().setText(a_file(NEXT_TOKEN).decode())
     custodian.page.paste()
     stage.settle()
 
@@ -151,7 +152,7 @@ def test_pasted_token_is_saved_for_the_review(custodian):
     stage.click(custodian.page.review)
 
     assert stage.page.state.path == stage.drive / "pasted.json"
-    assert stage.page.state.token == NEXT
+    assert stage.page.state.token == NEXT_TOKEN
 
 
 @pytest.mark.parametrize("is_signed", [False, True])
@@ -198,7 +199,9 @@ def test_own_rejection_appears_on_return_and_ends_with_a_later_approval(custodia
 def test_rejection_by_another_process_stops_the_save(custodian):
     stage = custodian.stage
     custodian.add("token.json", "ann.sig", "ben.sig")
-    stage.book.record(Act.TOKEN_REJECTED, digests=(TOKEN.digest.hex(),), reason="Wrong key")
+    stage.book.record(
+        Act.TOKEN_REJECTED, digests=(BARE_TOKEN.digest.hex(),), reason="Wrong key"
+    )
 
     stage.choose(custodian.out)
     stage.click(custodian.page.save)
@@ -210,7 +213,7 @@ def test_rejection_by_another_process_stops_the_save(custodian):
 
 def test_rejection_without_a_roster_keeps_count_and_countdown(keyless_stage):
     custodian = Custodian(keyless_stage.open_window())
-    keyless_stage.write_file(a_rejection(TOKEN.digest).data, "no.json")
+    keyless_stage.write_file(a_rejection(BARE_TOKEN.digest).data, "no.json")
 
     custodian.add("token.json", "ann.sig", "ben.sig", "ann.pub", "ben.pub", "no.json")
 
@@ -226,13 +229,15 @@ def test_rejection_without_a_roster_keeps_count_and_countdown(keyless_stage):
 @pytest.mark.parametrize(
     ("contents", "is_reviewed"),
     [
-        pytest.param([NEXT], True, id="new token"),
-        pytest.param([NEXT.with_approval(an_approval())], True, id="signed in turn"),
+        pytest.param([NEXT_TOKEN], True, id="new token"),
+        pytest.param([NEXT_TOKEN.with_approval(an_approval())], True, id="signed in turn"),
         pytest.param([a_login_token()], True, id="login"),
-        pytest.param([NEXT, NEXT.with_approval(an_approval())], False, id="token and reply"),
-        pytest.param([TOKEN.with_approval(an_approval())], False, id="late reply"),
-        pytest.param([signature("cat")], False, id="late signature"),
-        pytest.param([a_rejection(TOKEN.digest).data], False, id="late rejection"),
+        pytest.param(
+            [NEXT_TOKEN, NEXT_TOKEN.with_approval(an_approval())], False, id="token and reply"
+        ),
+        pytest.param([BARE_TOKEN.with_approval(an_approval())], False, id="late reply"),
+        pytest.param([raw_signature("cat")], False, id="late signature"),
+        pytest.param([a_rejection(BARE_TOKEN.digest).data], False, id="late rejection"),
     ],
 )
 def test_only_new_tokens_open_in_the_review_after_saving(custodian, contents, is_reviewed):
@@ -251,7 +256,7 @@ def test_only_new_tokens_open_in_the_review_after_saving(custodian, contents, is
 def test_new_token_joins_unsaved_work(custodian):
     custodian.add("token.json", "ann.sig")
 
-    custodian.stage.open_files(custodian.stage.write_file(NEXT, "next.json"))
+    custodian.stage.open_files(custodian.stage.write_file(NEXT_TOKEN, "next.json"))
 
     assert custodian.row("next.json").isVisible()
 
@@ -261,7 +266,7 @@ def test_new_token_stays_in_combine_without_a_key(keyless_stage):
     custodian.add("token.json", "ann.sig", "ben.sig")
     custodian.save()
 
-    keyless_stage.open_files(keyless_stage.write_file(NEXT, "next.json"))
+    keyless_stage.open_files(keyless_stage.write_file(NEXT_TOKEN, "next.json"))
 
     assert custodian.row("next.json").isVisible()
     assert not custodian.page.review.isVisible()
@@ -269,7 +274,8 @@ def test_new_token_stays_in_combine_without_a_key(keyless_stage):
 
 def test_image_of_a_rejection_on_the_signed_page_is_named_like_one(approver):
     approver.open_files(
-        approver.write_file(TOKEN, "token.json"), approver.write_file(NEXT, "next.json")
+        approver.write_file(BARE_TOKEN, "token.json"),
+        approver.write_file(NEXT_TOKEN, "next.json"),
     )
     reject_with_signature(approver)
     approver.approve()
@@ -296,23 +302,23 @@ def decide_and_combine(custodian, token, name, *, approves=True):
 
 @pytest.mark.parametrize("approves", [True, False])
 def test_link_shows_the_decided_token_although_a_newer_one_is_listed(custodian, approves):
-    custodian.stage.write_file(NEXT, "next.json")
+    custodian.stage.write_file(NEXT_TOKEN, "next.json")
     custodian.add("next.json")
 
-    state = decide_and_combine(custodian, TOKEN, "token.json", approves=approves)
+    state = decide_and_combine(custodian, BARE_TOKEN, "token.json", approves=approves)
 
-    assert state.selection.original.token == TOKEN
-    assert [file.token for file in state.selection.set_aside] == [NEXT]
+    assert state.selection.original.token == BARE_TOKEN
+    assert [file.token for file in state.selection.set_aside] == [NEXT_TOKEN]
 
 
 def test_link_does_not_complete_the_next_token_with_a_spare_signature(custodian):
-    decide_and_combine(custodian, TOKEN, "token.json")
+    decide_and_combine(custodian, BARE_TOKEN, "token.json")
     custodian.add("ann.sig", "ben.sig")
     custodian.save()
 
-    state = decide_and_combine(custodian, NEXT, "next.json")
+    state = decide_and_combine(custodian, NEXT_TOKEN, "next.json")
 
-    assert state.selection.original.token == NEXT
+    assert state.selection.original.token == NEXT_TOKEN
     assert not custodian.page.save.isEnabled()
     assert len(state.files) == 6
     assert "ben.sig" in plain(custodian.page.set_aside.words.text())
@@ -323,6 +329,6 @@ def test_link_keeps_an_early_signature_if_the_listed_token_expired_long_ago(cust
     custodian.stage.write_file(old, "old.json")
     custodian.add("old.json", "ben.sig")
 
-    decide_and_combine(custodian, TOKEN, "token.json")
+    decide_and_combine(custodian, BARE_TOKEN, "token.json")
 
-    assert ("ben", signature("ben")) in custodian.save()
+    assert ("ben", raw_signature("ben")) in custodian.save()

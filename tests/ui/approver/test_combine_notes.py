@@ -12,13 +12,14 @@ from tests.builders import NOW, a_service_token, an_approval
 from tests.flows.evidence.receipt_builders import a_rejection
 from tests.hsm.approvers import key_of
 from tests.journeys.window_user import plain
-from tests.ui.approver.test_combine_page import NEXT, Custodian, signature
+from tests.tokens.bare_tokens import NEXT_TOKEN, raw_signature
+from tests.ui.approver.test_combine_page import Custodian
 
 
 @pytest.fixture
 def custodian(keyless_stage):
     custodian = Custodian(keyless_stage.open_window())
-    keyless_stage.write_file(NEXT, "next.json")
+    keyless_stage.write_file(NEXT_TOKEN, "next.json")
     for path in keyless_stage.drive.iterdir():
         set_date(path, NOW)
     return custodian
@@ -49,7 +50,7 @@ def set_aside(custodian):
 @pytest.mark.parametrize("age_s", [0, 20], ids=["same second", "older"])
 def test_other_valid_token_is_saved_after_one_click(custodian, age_s):
     users = ("ann", "ben")
-    first = (sign(custodian, user, NEXT, f"next.{user}.sig") for user in users)
+    first = (sign(custodian, user, NEXT_TOKEN, f"next.{user}.sig") for user in users)
     custodian.add("next.json", *first, "ann.pub", "ben.pub")
     custodian.save()
     other = a_service_token(service="key-usage", issued_at=NOW - timedelta(seconds=age_s))
@@ -92,12 +93,12 @@ def test_unverified_signature_does_not_follow_a_switch_by_itself(custodian, advi
     assert "ben.sig" in set_aside(custodian)
     custodian.add(advice)
     assert "ben.sig" not in set_aside(custodian)
-    assert custodian.save() == [("ann", signature("ann")), ("ben", signature("ben"))]
+    assert custodian.save() == [("ann", raw_signature("ann")), ("ben", raw_signature("ben"))]
 
 
 @pytest.mark.parametrize("action", ["link", "add", "remove"])
 def test_rejection_returns_with_its_token_but_unverified_signatures_do_not(custodian, action):
-    custodian.stage.write_file(a_rejection(NEXT.digest).data, "no.json")
+    custodian.stage.write_file(a_rejection(NEXT_TOKEN.digest).data, "no.json")
     custodian.add("next.json", "no.json", "token.json")
     switch(custodian, "token.json")
     assert "Wrong account" not in custodian.note
@@ -136,9 +137,9 @@ def test_links_end_when_the_tokens_expire(custodian, qtbot):
 
 
 def test_signature_with_a_slow_clock_is_named_until_its_key_is_added(custodian):
-    sign(custodian, "ann", NEXT, "ann.sig", NOW - timedelta(minutes=3))
+    sign(custodian, "ann", NEXT_TOKEN, "ann.sig", NOW - timedelta(minutes=3))
     custodian.add("token.json", "next.json", "ann.sig")
-    custodian.add(sign(custodian, "ben", NEXT, "ben.sig"))
+    custodian.add(sign(custodian, "ben", NEXT_TOKEN, "ben.sig"))
     assert "ann.sig" in set_aside(custodian)
 
     custodian.add("ann.pub")
@@ -174,7 +175,7 @@ def test_yesterdays_files_are_not_named(custodian, slow_hours):
 def test_rejection_in_a_subfolder_is_named_only_for_its_own_plain_token(custodian):
     stage = custodian.stage
     (stage.drive / "mail").mkdir()
-    stage.write_file(a_rejection(NEXT.digest).data, "mail/next.ann.rejected.json")
+    stage.write_file(a_rejection(NEXT_TOKEN.digest).data, "mail/next.ann.rejected.json")
     stage.open_files(stage.drive)
     assert plain(custodian.page.unread.words.text()).endswith(": mail")
 
@@ -225,7 +226,9 @@ def test_late_reply_to_an_expired_token_is_named_while_it_is_needed(
     custodian.add("late")
     assert "a token that has expired: late. Ask" in set_aside(custodian)
 
-    custodian.add("cat.pub", *(sign(custodian, it, NEXT, f"{it}.next.sig") for it in signers))
+    custodian.add(
+        "cat.pub", *(sign(custodian, it, NEXT_TOKEN, f"{it}.next.sig") for it in signers)
+    )
     assert "expired" not in set_aside(custodian)
 
 

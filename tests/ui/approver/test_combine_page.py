@@ -25,14 +25,8 @@ from tests.flows.evidence.receipt_builders import a_rejection
 from tests.flows.harness import pem_of
 from tests.hsm.approvers import key_of
 from tests.journeys.window_user import plain
+from tests.tokens.bare_tokens import BARE_TOKEN, NEXT_TOKEN, raw_signature
 from tests.ui.base_driver import drop_on
-
-TOKEN = a_service_token(service="key-usage", requester="cus")
-NEXT = a_service_token(service="key-usage", requester="dan", issued_at=NOW)
-
-
-def signature(name):
-    return key_of(name).sign(TOKEN.digest)
 
 
 class Custodian:
@@ -41,10 +35,10 @@ class Custodian:
     def __init__(self, stage):
         self.stage, self.out = stage, stage.drive / "all approvals.json"
         self.page = stage.controller.at_combine()
-        stage.write_file(TOKEN, "token.json")
+        stage.write_file(BARE_TOKEN, "token.json")
         for name in ("ann", "ben", "cat"):
             stage.write_file(key_of(name).public.pem(), f"{name}.pub")
-            stage.write_file(signature(name), f"{name}.sig")
+            stage.write_file(raw_signature(name), f"{name}.sig")
 
     def add(self, *names):
         self.stage.choose(*(self.stage.drive / name for name in names))
@@ -83,7 +77,7 @@ def test_matching_signatures_are_saved_and_argument_is_shown(custodian):
     assert custodian.status("ann.sig") == ("ann", "Matches ann.pub")
     assert plain(custodian.page.subject.text()).endswith("requested by cus")
     assert custodian.page.save.text() == "Save combined file..."
-    assert custodian.save() == [("ann", signature("ann")), ("ben", signature("ben"))]
+    assert custodian.save() == [("ann", raw_signature("ann")), ("ben", raw_signature("ben"))]
     assert "session that requested the token" in plain(custodian.page.saved.words.text())
     custodian.page.copy.click()
     argument = shlex.split(QApplication.clipboard().text(), posix=not IS_WINDOWS)
@@ -112,11 +106,11 @@ def test_bare_token_shows_its_start_and_has_its_words_in_the_details(custodian):
     assert not page.bare_words.isVisible()
     page.details.link.click()
     assert page.bare_words.isVisible()
-    assert page.bare_words.words == to_pgp_words(TOKEN.digest)[:8]
+    assert page.bare_words.words == to_pgp_words(BARE_TOKEN.digest)[:8]
 
 
 def test_signed_token_serves_as_original(custodian):
-    signed = TOKEN.with_approval(an_approval("ann", signature=signature("ann")))
+    signed = BARE_TOKEN.with_approval(an_approval("ann", signature=raw_signature("ann")))
     custodian.stage.write_file(signed, "token.ann.signed.json")
 
     custodian.add("token.ann.signed.json", "ann.pub", "ben.sig")
@@ -173,7 +167,7 @@ def test_shortened_name_is_pointed_out_and_can_be_corrected(custodian):
 
 def test_key_shows_the_name_of_its_signature_and_can_be_given_the_shorter_one(custodian):
     custodian.stage.write_file(key_of("ann").public.pem(), "ann_bin.pub")
-    custodian.stage.write_file(signature("ann"), "ann_bin.sig")
+    custodian.stage.write_file(raw_signature("ann"), "ann_bin.sig")
     custodian.add("token.json", "ann_bin.sig", "ann_bin.pub", "ben.sig")
     assert custodian.status("ann_bin.pub") == ("ann_bin", "Public key")
 
@@ -184,7 +178,7 @@ def test_key_shows_the_name_of_its_signature_and_can_be_given_the_shorter_one(cu
 
 def test_pasted_signature_is_written_once_it_has_a_name(custodian):
     custodian.add("token.json", "ann.sig", "ann.pub")
-    QApplication.clipboard().setText(base64.encodebytes(signature("ben")).decode())
+    QApplication.clipboard().setText(base64.encodebytes(raw_signature("ben")).decode())
     custodian.stage.activate()
     QTest.keyClick(custodian.page.add, Qt.Key.Key_V, Qt.KeyboardModifier.ControlModifier)
     custodian.stage.settle()
@@ -194,7 +188,7 @@ def test_pasted_signature_is_written_once_it_has_a_name(custodian):
 
     custodian.rename("Pasted text 1", "ben")
 
-    assert custodian.save()[1] == ("ben", signature("ben"))
+    assert custodian.save()[1] == ("ben", raw_signature("ben"))
     assert custodian.page.may_leave()
 
 
@@ -236,7 +230,7 @@ def test_saving_despite_rejection_needs_a_reason_and_records_both(custodian, blo
     stage, policy = custodian.stage, Policy(rejection_blocks=blocks)
     users = tuple(RosterUser(name, key=key_of(name).public) for name in ("ann", "ben"))
     stage.write_file(dump(Roster(users, policy=policy)), "roster.json")
-    stage.write_file(a_rejection(TOKEN.digest).data, "no.json")
+    stage.write_file(a_rejection(BARE_TOKEN.digest).data, "no.json")
     custodian.add("token.json", "ann.sig", "ben.sig", "no.json", "roster.json")
     if removes:
         stage.click(custodian.row("no.json").remove)
@@ -260,7 +254,7 @@ def test_next_token_sets_earlier_signatures_aside_until_it_is_removed(custodian)
     page = custodian.page
     custodian.add("token.json", "ann.sig", "ben.sig", "ann.pub")
     custodian.save()
-    custodian.stage.write_file(NEXT, "token.json")
+    custodian.stage.write_file(NEXT_TOKEN, "token.json")
 
     custodian.add("token.json")
 
@@ -270,17 +264,19 @@ def test_next_token_sets_earlier_signatures_aside_until_it_is_removed(custodian)
     assert (page.set_aside.isVisible(), page.save.isEnabled()) == (False, True)
 
 
-@pytest.mark.parametrize("rejected", [TOKEN, NEXT], ids=["earlier", "current"])
+@pytest.mark.parametrize("rejected", [BARE_TOKEN, NEXT_TOKEN], ids=["earlier", "current"])
 def test_result_does_not_depend_on_the_order_of_the_files(custodian, dice, cases, rejected):
     stage = custodian.stage
-    approval = an_approval("ben", signature=key_of("ben").sign(NEXT.digest))
+    approval = an_approval("ben", signature=key_of("ben").sign(NEXT_TOKEN.digest))
     files = {
-        "token.json": TOKEN,
-        "ann.sig": signature("ann"),
-        "ben.json": TOKEN.with_approval(an_approval("ben", signature=signature("ben"))),
-        "token (1).json": NEXT,
-        "ann (1).sig": key_of("ann").sign(NEXT.digest),
-        "ben (1).json": NEXT.with_approval(approval),
+        "token.json": BARE_TOKEN,
+        "ann.sig": raw_signature("ann"),
+        "ben.json": BARE_TOKEN.with_approval(
+            an_approval("ben", signature=raw_signature("ben"))
+        ),
+        "token (1).json": NEXT_TOKEN,
+        "ann (1).sig": key_of("ann").sign(NEXT_TOKEN.digest),
+        "ben (1).json": NEXT_TOKEN.with_approval(approval),
         "no.json": a_rejection(rejected.digest).data,
         "keys.json": b'{"ann": "ann.pub", "ben": "ben.pub"}',
     }
@@ -294,7 +290,7 @@ def test_result_does_not_depend_on_the_order_of_the_files(custodian, dice, cases
         stage.settle()
         assert (page.counted.text(), page.save.isEnabled()) == ("2 of 2 approvals", True)
         assert plain(page.subject.text()).endswith("dan")
-        panel = page.note if rejected is NEXT else page.set_aside
+        panel = page.note if rejected is NEXT_TOKEN else page.set_aside
         assert "Wrong account" in plain(panel.words.text())
         results.add((page.set_aside.words.text(), *(row.line for row in page.rows)))
     assert len(results) == 1
@@ -317,7 +313,7 @@ def test_folder_with_a_hundred_earlier_days_can_be_dropped(custodian):
 
 
 def test_rejection_that_was_removed_without_a_roster_still_applies(custodian):
-    custodian.stage.write_file(a_rejection(TOKEN.digest).data, "no.json")
+    custodian.stage.write_file(a_rejection(BARE_TOKEN.digest).data, "no.json")
     custodian.add("token.json", "ann.sig", "ben.sig", "no.json")
     assert "Wrong account" in custodian.status("no.json")[1]
     custodian.stage.click(custodian.row("no.json").remove)
@@ -326,7 +322,7 @@ def test_rejection_that_was_removed_without_a_roster_still_applies(custodian):
 
 def test_quorum_value_is_remembered_for_each_service(custodian):
     custodian.page.need.setValue(3)
-    for token, need in ((TOKEN, 3), (a_service_token(), 2), (NEXT, 3)):
+    for token, need in ((BARE_TOKEN, 3), (a_service_token(), 2), (NEXT_TOKEN, 3)):
         custodian.stage.write_file(token, "token.json")
         custodian.add("token.json")
         assert custodian.page.need.value() == need
@@ -349,8 +345,10 @@ def test_ctrl_o_adds_files_and_keys_stay_for_the_next_visit(custodian):
 def test_approvals_that_arrive_at_one_path_are_all_kept(custodian, file):
     custodian.add("token.json", "ann.pub", "ben.pub", "cat.pub")
     for name in ("ann", "ben", "cat", "cat"):
-        edited = TOKEN.with_approval(an_approval(name, signature=signature(name)))
-        custodian.stage.write_file(edited if file == "token.json" else signature(name), file)
+        edited = BARE_TOKEN.with_approval(an_approval(name, signature=raw_signature(name)))
+        custodian.stage.write_file(
+            edited if file == "token.json" else raw_signature(name), file
+        )
         custodian.add(file)
 
     assert custodian.status(f"{file} (earlier version 1)") == ("ann", "Matches ann.pub")
@@ -358,13 +356,13 @@ def test_approvals_that_arrive_at_one_path_are_all_kept(custodian, file):
 
 
 def test_corrected_signature_replaces_the_earlier_one(custodian):
-    custodian.stage.write_file(signature("cat"), "ann.sig")
+    custodian.stage.write_file(raw_signature("cat"), "ann.sig")
     custodian.add("token.json", "ann.sig")
-    custodian.stage.write_file(signature("ann"), "ann.sig")
+    custodian.stage.write_file(raw_signature("ann"), "ann.sig")
 
     custodian.add("ann.sig", "ben.sig")
 
-    assert custodian.save() == [("ann", signature("ann")), ("ben", signature("ben"))]
+    assert custodian.save() == [("ann", raw_signature("ann")), ("ben", raw_signature("ben"))]
 
 
 def test_roster_sets_quorum_value_and_second_roster_is_refused(custodian):
@@ -382,7 +380,7 @@ def test_roster_sets_quorum_value_and_second_roster_is_refused(custodian):
 
 
 def test_unreadable_token_shows_its_error(custodian):
-    custodian.stage.write_file(a_file(TOKEN).replace(b'"2.0",', b'"2.0",,'), "edited.json")
+    custodian.stage.write_file(a_file(BARE_TOKEN).replace(b'"2.0",', b'"2.0",,'), "edited.json")
 
     custodian.add("edited.json")
 
@@ -410,7 +408,7 @@ def test_existing_file_is_not_overwritten(custodian):
     custodian.stage.click(custodian.page.save)
 
     assert (custodian.page.bar.isVisible(), custodian.page.saved.isVisible()) == (True, False)
-    assert parse((custodian.stage.drive / "token.json").read_bytes()) == TOKEN
+    assert parse((custodian.stage.drive / "token.json").read_bytes()) == BARE_TOKEN
     custodian.save()
     assert (custodian.page.bar.isVisible(), custodian.page.saved.isVisible()) == (False, True)
 
@@ -438,7 +436,10 @@ def test_too_many_files_are_refused(custodian, limit):
 @pytest.mark.parametrize("has_roster", [False, True])
 def test_keys_from_the_last_visit_give_way_to_new_ones(custodian, has_roster):
     stage = custodian.stage
-    for day, token, key in (("mon", TOKEN, key_of("ann")), ("tue", NEXT, key_of("cat"))):
+    for day, token, key in (
+        ("mon", BARE_TOKEN, key_of("ann")),
+        ("tue", NEXT_TOKEN, key_of("cat")),
+    ):
         (stage.drive / day).mkdir()
         stage.write_file(token, f"{day}/token.json")
         stage.write_file(key.sign(token.digest), f"{day}/ann.sig")

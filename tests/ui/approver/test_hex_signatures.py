@@ -3,14 +3,15 @@
 
 from PySide6.QtWidgets import QApplication
 
-from tests.ui.approver.test_combine_page import Custodian, signature
+from tests.tokens.bare_tokens import raw_signature
+from tests.ui.approver.test_combine_page import Custodian
 
 
 def test_combine_names_hex_in_a_file_and_in_pasted_text(keyless_stage):
     custodian = Custodian(keyless_stage.open_window())
-    keyless_stage.write_file(signature("ben").hex("\n", -30).encode("utf-16"), "ben.txt")
+    keyless_stage.write_file(raw_signature("ben").hex("\n", -30).encode("utf-16"), "ben.txt")
     custodian.add("token.json", "ben.txt")
-    QApplication.clipboard().setText(signature("ann").hex(":"))
+    QApplication.clipboard().setText(raw_signature("ann").hex(":"))
     custodian.page.paste()
     keyless_stage.settle()
     statuses = [custodian.status(name)[1] for name in ("ben.txt", "Pasted text 1")]

@@ -15,7 +15,7 @@ from approver_gui.tokens.voters import Policy
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
 from approver_gui.ui.coordinator.people._keys_dialog import PublicKeysDialog
 from tests.flows.cluster_harness import a_roster
-from tests.headless.test_execute_command import ExecuteHarness
+from tests.headless.execute_harness import ExecuteHarness
 from tests.hsm.approvers import approved_sheet, key_of, public_pem
 from tests.journeys.coordinator.driver import CeremonyDriver
 from tests.ui.base_driver import drop_on

@@ -20,7 +20,7 @@ from approver_gui.retired import ceremonies_in_journal
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
 from tests.flows.ceremony.replies import REJECTED_AT, REJECTION_REASON, token_rejection
 from tests.flows.cluster_harness import a_roster
-from tests.headless.test_execute_command import ExecuteHarness
+from tests.headless.execute_harness import ExecuteHarness
 from tests.hsm.approvers import approved_sheet
 from tests.ui.coordinator.ceremony.test_batch_page import BatchPageDriver
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
