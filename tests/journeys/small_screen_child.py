@@ -21,7 +21,7 @@ from approver_gui.ui.controls.blocks import Disclosure
 from approver_gui.ui.controls.codes import CameraView
 from approver_gui.ui.controls.page_stack import TITLE_BAR
 from approver_gui.ui.controls.theme import install_translations
-from tests.journeys.test_accessibility import missed_by_tab
+from tests.ui.accessibility_checks import missed_by_tab
 from tests.ui.backup.steps import every_backup_scene
 from tests.ui.font_scaling import scaled_font
 from tests.ui.layout_checks import layout_problems

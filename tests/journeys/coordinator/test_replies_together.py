@@ -27,9 +27,8 @@ from tests.headless.conftest import Console
 from tests.hsm.approvers import key_of
 from tests.journeys.test_executor_commands import coordinator, signatures
 from tests.ui.base_driver import drop_on
-from tests.ui.coordinator.ceremony.test_page_status import expire, renew
-from tests.ui.coordinator.ceremony.test_request_screen import reply as ALIAS_reply
-from tests.ui.coordinator.ceremony.test_request_screen import send as ALIAS_send
+from tests.ui.coordinator.ceremony.page_steps import expire_token, renew_token, show_request
+from tests.ui.coordinator.ceremony.reply_files import acceptance_file
 from tests.ui.findings import visible_text
 
 __all__ = ["coordinator"]
@@ -310,15 +309,15 @@ def test_rejection_gets_a_note_if_the_session_has_ended(ceremony_ui):
 
 
 def reviewed_token(table):
-    (stored,) = ALIAS_send(table)
-    table.add(ALIAS_reply(stored, "user2"), ALIAS_reply(stored, "user3"))
+    (stored,) = show_request(table)
+    table.add(acceptance_file(stored, "user2"), acceptance_file(stored, "user3"))
     table.press(table.page.request_view.act)
     return table.ceremony.token
 
 
 def test_rejection_is_kept_if_scanned_while_a_late_approval_is_imported(ceremony_ui, tmp_path):
     approval, rejection = write_replies(tmp_path, reviewed_token(ceremony_ui))
-    expire(ceremony_ui)
+    expire_token(ceremony_ui)
     take_code = ceremony_ui.page.replies.take_code
     dialog = ReadCodeDialog("Scan", take_code, ceremony_ui.page, with_camera=False)
     for path in (approval, rejection):
@@ -347,7 +346,7 @@ def test_late_approval_of_a_reviewed_token_gets_a_status_line(
         approval.unlink()
     elif kind == "unread image":
         (folder / "phone.heic").write_bytes(b"unsupported")
-    expire(ceremony_ui)
+    expire_token(ceremony_ui)
     messages = [""]
     ceremony_ui.page.said.connect(messages.append)
     add_replies(ceremony_ui, "drop", images_of(approval) if kind == "images" else [folder])
@@ -358,7 +357,7 @@ def test_late_approval_of_a_reviewed_token_gets_a_status_line(
 def test_late_approval_keeps_the_status_line_about_an_image_on_the_drive(ceremony_ui):
     token = reviewed_token(ceremony_ui)
     ceremony_ui.hand_out()
-    expire(ceremony_ui)
+    expire_token(ceremony_ui)
     ceremony_ui.look()
     drive = ceremony_ui.stage.drive
     _approval, rejection = write_replies(drive, token)
@@ -410,14 +409,14 @@ def test_other_images_in_a_folder_are_named_until_the_execution(ceremony_ui, tmp
 
 
 def test_unread_note_outlasts_the_review_and_a_token(ceremony_ui, tmp_path):
-    (stored,) = ALIAS_send(ceremony_ui)
+    (stored,) = show_request(ceremony_ui)
     (folder := tmp_path / "mail").mkdir()
     (folder / "phone.heic").write_bytes(b"unsupported")
     add_replies(ceremony_ui, "drop", [folder])
     assert unread_note(ceremony_ui) == "phone.heic"
-    ceremony_ui.add(ALIAS_reply(stored, "user2"), ALIAS_reply(stored, "user3"))
+    ceremony_ui.add(acceptance_file(stored, "user2"), acceptance_file(stored, "user3"))
     ceremony_ui.press(ceremony_ui.page.request_view.act)
-    renew(ceremony_ui)
+    renew_token(ceremony_ui)
     assert unread_note(ceremony_ui) == "phone.heic"
 
 
@@ -435,7 +434,7 @@ def test_unread_note_ends_only_for_entries_that_were_read(ceremony_ui):
     ceremony_ui.stage.dialog(ReadCodeDialog).reject()
     assert unread_note(ceremony_ui) == "zip, photo.png"
     add_replies(ceremony_ui, "drop", [folder / "zip"])
-    expire(ceremony_ui)
+    expire_token(ceremony_ui)
     assert unread_note(ceremony_ui) == "photo.png"
 
 

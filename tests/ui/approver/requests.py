@@ -11,8 +11,10 @@ from approver_gui.signing.token_file import ServiceToken
 from approver_gui.tokens import request_file
 from approver_gui.tokens.sheet import OperationRequest, SheetPayload
 from approver_gui.ui.approver.approve_dialogs import SignAllDialog
+from tests.builders import a_registration_token
 from tests.flows.approving.operation import a_sheet, key_token, write_token
 from tests.keys.stand_ins import PASSPHRASE
+from tests.ui.findings import visible_text
 from tests.ui.stage import Stage
 
 
@@ -79,3 +81,20 @@ def sign_accepted(stage: Stage, passphrase: str = PASSPHRASE) -> None:
 def confirm(stage: Stage, passphrase: str = PASSPHRASE) -> None:
     stage.page.confirmation.passphrase.setText(passphrase)
     stage.click(stage.page.confirmation.approve)
+
+
+def inbox_states(approver):
+    poll(approver)
+    return [row.state.text() for row in approver.page.blank.requests.rows]
+
+
+def first_inbox_row(approver):
+    return approver.page.blank.requests.rows[0]
+
+
+def registration_dialog(approver, user):
+    approver.open(a_registration_token(), f"registration-{user}-0123abcd.json")
+    assert f"approvals as {user}?" in visible_text(approver.page.review)
+    dialog = approver.ask_to_approve()
+    dialog.passphrase.setText(PASSPHRASE)
+    return dialog

@@ -18,7 +18,7 @@ from tests.flows.harness import Harness
 from tests.payloads.payments.accounts import salary_rows
 from tests.payloads.real_life import payments
 from tests.tokens.policies import STRICT, a_policy_token, people, terms
-from tests.ui.approver.test_profile_dialogs import offer_baseline, open_salaries
+from tests.ui.approver.baseline_steps import offer_baseline, open_salaries
 from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long

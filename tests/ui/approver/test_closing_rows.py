@@ -6,7 +6,7 @@ from PySide6.QtWidgets import QMessageBox
 from approver_gui.ui.approver.inbox_dialogs import OperationDialog
 from tests.flows.approving.operation import a_sheet, key_token, write_token
 from tests.keys.stand_ins import PASSPHRASE
-from tests.ui.approver.test_inbox import first, states
+from tests.ui.approver.requests import first_inbox_row, inbox_states
 from tests.ui.coordinator.chosen_files import OLD
 
 TRUSTED = "The payees in this file stay trusted unless you reject it."
@@ -24,8 +24,8 @@ def approve(approver, payload):
 
 def closing_question(approver):
     """Click Close without receipt, go back, and return the question and the row's dialog."""
-    assert states(approver) == ["Waiting for receipt"]
-    approver.click(first(approver).open)
+    assert inbox_states(approver) == ["Waiting for receipt"]
+    approver.click(first_inbox_row(approver).open)
     dialog = approver.dialog(OperationDialog)
     texts = []
     approver.when_modal(QMessageBox, lambda box: texts.append(box.text()))

@@ -17,14 +17,14 @@ from tests.flows.evidence.receipt_builders import a_rejection
 from tests.journeys.window_user import plain
 from tests.keys.stand_ins import PASSPHRASE
 from tests.tokens.bare_tokens import BARE_TOKEN, NEXT_TOKEN, raw_signature
-from tests.ui.approver.test_combine_page import Custodian
+from tests.ui.approver.combine_driver import CombineDriver
 
 SHEET = operation_file.dump(operation_file.new(a_sheet(BARE_TOKEN)))
 
 
 @pytest.fixture
 def custodian(approver):
-    return Custodian(approver)
+    return CombineDriver(approver)
 
 
 def review(stage):
@@ -212,7 +212,7 @@ def test_rejection_by_another_process_stops_the_save(custodian):
 
 
 def test_rejection_without_a_roster_keeps_count_and_countdown(keyless_stage):
-    custodian = Custodian(keyless_stage.open_window())
+    custodian = CombineDriver(keyless_stage.open_window())
     keyless_stage.write_file(a_rejection(BARE_TOKEN.digest).data, "no.json")
 
     custodian.add("token.json", "ann.sig", "ben.sig", "ann.pub", "ben.pub", "no.json")
@@ -262,7 +262,7 @@ def test_new_token_joins_unsaved_work(custodian):
 
 
 def test_new_token_stays_in_combine_without_a_key(keyless_stage):
-    custodian = Custodian(keyless_stage.open_window())
+    custodian = CombineDriver(keyless_stage.open_window())
     custodian.add("token.json", "ann.sig", "ben.sig")
     custodian.save()
 

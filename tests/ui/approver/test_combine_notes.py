@@ -13,12 +13,12 @@ from tests.flows.evidence.receipt_builders import a_rejection
 from tests.hsm.approvers import key_of
 from tests.journeys.window_user import plain
 from tests.tokens.bare_tokens import NEXT_TOKEN, raw_signature
-from tests.ui.approver.test_combine_page import Custodian
+from tests.ui.approver.combine_driver import CombineDriver
 
 
 @pytest.fixture
 def custodian(keyless_stage):
-    custodian = Custodian(keyless_stage.open_window())
+    custodian = CombineDriver(keyless_stage.open_window())
     keyless_stage.write_file(NEXT_TOKEN, "next.json")
     for path in keyless_stage.drive.iterdir():
         set_date(path, NOW)

@@ -26,49 +26,13 @@ from tests.flows.harness import pem_of
 from tests.hsm.approvers import key_of
 from tests.journeys.window_user import plain
 from tests.tokens.bare_tokens import BARE_TOKEN, NEXT_TOKEN, raw_signature
+from tests.ui.approver.combine_driver import CombineDriver
 from tests.ui.base_driver import drop_on
-
-
-class Custodian:
-    """A user of the page, with the token and each user's key and signature in a folder."""
-
-    def __init__(self, stage):
-        self.stage, self.out = stage, stage.drive / "all approvals.json"
-        self.page = stage.controller.at_combine()
-        stage.write_file(BARE_TOKEN, "token.json")
-        for name in ("ann", "ben", "cat"):
-            stage.write_file(key_of(name).public.pem(), f"{name}.pub")
-            stage.write_file(raw_signature(name), f"{name}.sig")
-
-    def add(self, *names):
-        self.stage.choose(*(self.stage.drive / name for name in names))
-        self.stage.click(self.page.add)
-
-    def row(self, name):
-        return next(row for row in self.page.rows if row.line.file.name.endswith(name))
-
-    def status(self, name):
-        return self.row(name).line.username, plain(self.row(name).status.words.text())
-
-    def rename(self, name, username):
-        field = self.row(name).username
-        field.setText(username)
-        QTest.keyClick(field, Qt.Key.Key_Return)
-        self.stage.settle()
-
-    def save(self):
-        self.stage.choose(self.out)
-        self.stage.click(self.page.save)
-        return [(it.username, it.signature) for it in parse(self.out.read_bytes()).approvals]
-
-    @property
-    def note(self):
-        return plain(self.page.note.words.text())
 
 
 @pytest.fixture
 def custodian(keyless_stage):
-    return Custodian(keyless_stage.open_window())
+    return CombineDriver(keyless_stage.open_window())
 
 
 def test_matching_signatures_are_saved_and_argument_is_shown(custodian):

@@ -14,10 +14,9 @@ from tests.flows.approving.operation import a_sheet, key_token, write_token
 from tests.headless.console import Console
 from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.approver.requests import send_request
-from tests.ui.approver.test_window import check_network
 from tests.ui.backup.steps import with_backups
 from tests.ui.findings import visible_text
-from tests.ui.stage import key_dialogs
+from tests.ui.stage import key_dialogs, report_airgap
 
 LIMIT = "allows one signature of any data with this key, so you are trusting user9"
 CONNECTED = "This computer is on a network."
@@ -69,18 +68,18 @@ def test_limit_is_not_stated_for_other_files(approver, kind):
 
 @pytest.mark.parametrize("kind", ["new", "import", "restore"])
 def test_key_dialog_mentions_the_network_only_while_it_is_connected(approver, kind):
-    check_network(approver, Airgap(("wlan0",)))
+    report_airgap(approver, Airgap(("wlan0",)))
     dialog = key_dialogs(approver)[kind](approver.window)
     dialog.open()
     assert says(dialog, CONNECTED)
     for interfaces, is_shown in (((), False), (("eth0",), True), (None, False)):
-        check_network(approver, Airgap(interfaces))
+        report_airgap(approver, Airgap(interfaces))
         assert says(dialog, CONNECTED) == is_shown
 
 
 def test_restore_of_records_mentions_the_network_only_with_a_key(stage, tmp_path):
     approver = with_backups(stage)
-    check_network(approver, Airgap(("wlan0",)))
+    report_airgap(approver, Airgap(("wlan0",)))
     backups = tmp_path / "backups"
     backups.mkdir()
     console = Console(tmp_path / "old-home")
@@ -122,7 +121,7 @@ def test_window_names_the_missing_key_folder_until_its_drive_is_connected(stage,
     assert "not on this computer" not in visible_text(stage.page)
 
     connect()
-    check_network(stage, stage.airgap)
+    report_airgap(stage, stage.airgap)
 
     assert "missing" not in visible_text(stage.page)
     assert stage.approve().path.exists()

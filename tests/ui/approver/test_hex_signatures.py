@@ -4,11 +4,11 @@
 from PySide6.QtWidgets import QApplication
 
 from tests.tokens.bare_tokens import raw_signature
-from tests.ui.approver.test_combine_page import Custodian
+from tests.ui.approver.combine_driver import CombineDriver
 
 
 def test_combine_names_hex_in_a_file_and_in_pasted_text(keyless_stage):
-    custodian = Custodian(keyless_stage.open_window())
+    custodian = CombineDriver(keyless_stage.open_window())
     keyless_stage.write_file(raw_signature("ben").hex("\n", -30).encode("utf-16"), "ben.txt")
     custodian.add("token.json", "ben.txt")
     QApplication.clipboard().setText(raw_signature("ann").hex(":"))

@@ -25,20 +25,19 @@ from approver_gui.ui.approver.inbox_view import MAX_ROWS
 from tests.builders import a_login_token, a_registration_token
 from tests.flows.approving.receipts import a_receipt, write_request
 from tests.keys.stand_ins import PASSPHRASE, secret
-from tests.ui.approver.requests import confirm, poll, send_operation, send_request, send_token
+from tests.ui.approver.requests import (
+    confirm,
+    first_inbox_row,
+    inbox_states,
+    poll,
+    send_operation,
+    send_request,
+    send_token,
+)
 from tests.ui.findings import visible_text
 from tests.ui.late_results import close_early
 
 pytestmark = pytest.mark.long
-
-
-def states(approver):
-    poll(approver)
-    return [row.state.text() for row in approver.page.blank.requests.rows]
-
-
-def first(approver):
-    return approver.page.blank.requests.rows[0]
 
 
 @pytest.fixture
@@ -51,8 +50,8 @@ def inbox(approver):
 def approve_from_inbox(inbox):
     """Approve a token that had no review, and return its receipt."""
     write_request(inbox.drive / "key-usage-payment-0123abcd")
-    assert states(inbox) == ["To review"]
-    inbox.click(first(inbox).open)
+    assert inbox_states(inbox) == ["To review"]
+    inbox.click(first_inbox_row(inbox).open)
     signed = inbox.approve().signed
     inbox.click(inbox.page.done.next)
     return a_receipt(signed.token, signed.sheet)
@@ -62,7 +61,7 @@ def test_countdown_does_not_exceed_a_tokens_lifetime_if_the_clock_is_slow(inbox)
     send_token(inbox, "march")
     inbox.clock.move(hours=-3)
     poll(inbox)
-    assert first(inbox).countdown.text() == "10:00 left"
+    assert first_inbox_row(inbox).countdown.text() == "10:00 left"
 
 
 def test_operation_keeps_one_row_and_one_id_from_request_to_approval(approver):
@@ -70,37 +69,43 @@ def test_operation_keeps_one_row_and_one_id_from_request_to_approval(approver):
     folder = send_operation(approver, "march")
     label = folder.name[-8:]
     approver.drives.append(approver.drive)
-    assert states(approver) == ["To review"]
-    approver.click(first(approver).open)
+    assert inbox_states(approver) == ["To review"]
+    approver.click(first_inbox_row(approver).open)
     assert page.queue.operation_id.text() == f"Operation {label}"
     assert approver.approve().path.parent == folder
     assert f"on the USB drive {approver.drive.name}" in page.done.what.text()
     assert page.done.operation_id.text() == f"Operation {label}"
     approver.click(page.done.next)
-    assert states(approver) == ["To confirm"]
-    assert f"eject the drive {approver.drive.name}" in first(approver).detail.text()
-    approver.click(first(approver).open)
+    assert inbox_states(approver) == ["To confirm"]
+    assert f"eject the drive {approver.drive.name}" in first_inbox_row(approver).detail.text()
+    approver.click(first_inbox_row(approver).open)
     assert page.done.headline.text() == "Request accepted"
     approver.click(page.done.next)
     approver.drives.clear()
-    assert (states(approver), first(approver).open.isEnabled()) == (["To confirm"], False)
+    assert (inbox_states(approver), first_inbox_row(approver).open.isEnabled()) == (
+        ["To confirm"],
+        False,
+    )
     for number in (1, 2):  # The first token is replaced.
         token = send_token(approver, "march", f"{label}-token-{number}", folder)
     approver.drives.append(approver.drive)
-    assert (states(approver), first(approver).countdown.text()) == (
+    assert (inbox_states(approver), first_inbox_row(approver).countdown.text()) == (
         ["To confirm"],
         "10:00 left",
     )
-    approver.click(first(approver).open)
+    approver.click(first_inbox_row(approver).open)
     assert (page.state.path, page.queue.operation_id.text()) == (token, f"Operation {label}")
     confirm(approver)
     approver.click(page.done.next)
-    assert states(approver) == ["Waiting for receipt"]
-    assert "eject the drive" in first(approver).detail.text()
+    assert inbox_states(approver) == ["Waiting for receipt"]
+    assert "eject the drive" in first_inbox_row(approver).detail.text()
     approver.drives.clear()
-    assert states(approver) == ["Waiting for receipt"]
-    assert "eject the drive" not in first(approver).detail.text()
-    assert (first(approver).name.text(), first(approver).row.operation_id) == (
+    assert inbox_states(approver) == ["Waiting for receipt"]
+    assert "eject the drive" not in first_inbox_row(approver).detail.text()
+    assert (
+        first_inbox_row(approver).name.text(),
+        first_inbox_row(approver).row.operation_id,
+    ) == (
         "march.txt",
         label,
     )
@@ -116,10 +121,10 @@ def test_chosen_folder_is_saved_and_read_after_a_restart(inbox, show):
 
 def test_matching_receipt_is_recorded_once_without_being_opened(inbox):
     receipt = approve_from_inbox(inbox)
-    assert states(inbox) == ["Waiting for receipt"]
+    assert inbox_states(inbox) == ["Waiting for receipt"]
     inbox.write_file(dump(receipt), "key-usage-payment-0123abcd/0123abcd.receipt.json")
-    assert states(inbox) == ["Done"]
-    inbox.click(first(inbox).open)
+    assert inbox_states(inbox) == ["Done"]
+    inbox.click(first_inbox_row(inbox).open)
     assert inbox.page.queue.operation_id.text() == "Operation 0123abcd"
     assert inbox.acts().count("receipt_matched") == 1
 
@@ -129,11 +134,14 @@ def test_mismatching_receipt_returns_the_row_to_review_with_a_stop(inbox, has_ma
     receipt = approve_from_inbox(inbox)
     if has_match:
         inbox.write_file(dump(receipt), "good.json")
-        assert states(inbox) == ["Done"]
+        assert inbox_states(inbox) == ["Done"]
     inbox.write_file(dump(a_receipt(receipt.token, receipt.sheet, b"900000")), "r.json")
-    assert (states(inbox), first(inbox).state.property("role")) == (["To review"], "stop")
+    assert (inbox_states(inbox), first_inbox_row(inbox).state.property("role")) == (
+        ["To review"],
+        "stop",
+    )
     assert ("receipt_matched" in inbox.acts()) is has_match
-    inbox.click(first(inbox).open)
+    inbox.click(first_inbox_row(inbox).open)
     assert inbox.page.receipt.headline.text() == "This receipt does not match what you approved"
 
 
@@ -142,23 +150,26 @@ def test_stop_remains_until_it_is_closed_even_without_its_receipt(inbox, has_mat
     receipt = approve_from_inbox(inbox)
     forged = dump(a_receipt(receipt.token, receipt.sheet, b"900000"))
     paths = [inbox.write_file(forged, name) for name in ("r.json", "copy.json")]
-    assert states(inbox) == ["To review"]
+    assert inbox_states(inbox) == ["To review"]
     for path in paths:
         path.unlink()
-    assert (states(inbox), first(inbox).state.property("role")) == (["To review"], "stop")
+    assert (inbox_states(inbox), first_inbox_row(inbox).state.property("role")) == (
+        ["To review"],
+        "stop",
+    )
     assert inbox.acts().count("receipt_mismatched") == 1
-    inbox.click(first(inbox).open)
+    inbox.click(first_inbox_row(inbox).open)
     dialog = inbox.dialog(OperationDialog)
     assert "mismatching receipt is no longer available" in visible_text(dialog)
     if has_match:
         dialog.reject()
         inbox.write_file(dump(receipt), "r.json")
-        assert (states(inbox), "receipt_matched" in inbox.acts()) == (["To review"], True)
-        inbox.click(first(inbox).open)
+        assert (inbox_states(inbox), "receipt_matched" in inbox.acts()) == (["To review"], True)
+        inbox.click(first_inbox_row(inbox).open)
         dialog = inbox.dialog(OperationDialog)
     inbox.answer(QMessageBox.StandardButton.Discard)
     inbox.click(dialog.primary)
-    assert states(inbox) == ["Done"]
+    assert inbox_states(inbox) == ["Done"]
 
 
 @pytest.mark.long
@@ -167,7 +178,7 @@ def test_automatic_receipt_check_uses_the_short_time_limit(inbox, silence):
     finder = inbox.page.finder
     finder.changed.connect(lambda: finder.inbox.unchecked and silence(path))
     with time_limit(20):
-        states(inbox)
+        inbox_states(inbox)
         assert silent_folder_of(path) is None  # The user can still open it.
     assert silent_folder_of(path)
 
@@ -176,7 +187,7 @@ def test_receipt_for_an_unknown_token_is_reported(inbox):
     receipt = approve_from_inbox(inbox)
     inbox.write_file(dump(receipt), "r.json")
     shutil.rmtree(inbox.drive / "key-usage-payment-0123abcd")
-    assert (states(inbox), inbox.page.finder.inbox.problems) == (["Done"], ())
+    assert (inbox_states(inbox), inbox.page.finder.inbox.problems) == (["Done"], ())
     files = inbox.page.finder._reader.scanner.files
     other = build_inbox(files, (), OperationRecords(), inbox.clock(), verdicts={}, replies={})
     (problem,) = other.problems
@@ -185,22 +196,22 @@ def test_receipt_for_an_unknown_token_is_reported(inbox):
 
 def test_closing_without_receipt_is_recorded_and_a_late_receipt_is_still_checked(inbox):
     receipt = approve_from_inbox(inbox)
-    inbox.click(first(inbox).open)
+    inbox.click(first_inbox_row(inbox).open)
     dialog = inbox.dialog(OperationDialog)
     for answer in (QMessageBox.StandardButton.Cancel, QMessageBox.StandardButton.Discard):
         assert records_of(inbox.book).pending()
         inbox.when_modal(QMessageBox, lambda box, answer=answer: box.button(answer).click())
         inbox.click(dialog.primary)
-    assert (states(inbox), inbox.acts()[-1]) == (["Done"], "approval_closed")
+    assert (inbox_states(inbox), inbox.acts()[-1]) == (["Done"], "approval_closed")
     assert not records_of(inbox.book).pending()
     inbox.write_file(dump(a_receipt(receipt.token, receipt.sheet, b"900000")), "r.json")
-    assert states(inbox) == ["To review"]
+    assert inbox_states(inbox) == ["To review"]
 
 
 def test_main_button_of_a_waiting_approval_opens_its_receipt(inbox, tmp_path):
     path = tmp_path / "sent by mail.json"
     path.write_bytes(dump(approve_from_inbox(inbox)))
-    inbox.click(first(inbox).open)
+    inbox.click(first_inbox_row(inbox).open)
     dialog = inbox.dialog(OperationDialog)
     buttons = (it for it in dialog.findChildren(QPushButton) if it.isVisible())
     assert [it for it in buttons if it.property("role") == "primary"] == [dialog.open_receipt]
@@ -222,9 +233,9 @@ def test_main_button_of_a_waiting_approval_opens_its_receipt(inbox, tmp_path):
 
 def test_decision_in_another_process_updates_the_row(inbox):
     receipt = approve_from_inbox(inbox)
-    assert states(inbox) == ["Waiting for receipt"]
+    assert inbox_states(inbox) == ["Waiting for receipt"]
     close_without_receipt([receipt.token.digest.hex()], inbox.book)
-    assert states(inbox) == ["Done"]
+    assert inbox_states(inbox) == ["Done"]
 
 
 def test_countdowns_come_first_and_expired_tokens_leave_the_open_rows(inbox):
@@ -238,26 +249,29 @@ def test_countdowns_come_first_and_expired_tokens_leave_the_open_rows(inbox):
     poll(inbox)
     assert [row.needs_approver for row in inbox.page.finder.inbox.rows] == [True, False, False]
     inbox.clock.move(days=1)
-    assert states(inbox) == ["To review", "Expired"]
+    assert inbox_states(inbox) == ["To review", "Expired"]
     assert inbox.page.blank.requests.more_done.text() == "1 more done"
 
 
 def test_signed_bare_token_is_finished_but_its_receipt_is_still_checked(inbox, tmp_path):
     path = write_request(tmp_path / "coordinator")
     inbox.write_file(path.read_bytes(), "token.json")
-    assert states(inbox) == ["To review"]
-    inbox.click(first(inbox).open)
+    assert inbox_states(inbox) == ["To review"]
+    inbox.click(first_inbox_row(inbox).open)
     token = inbox.approve().signed.token
     inbox.click(inbox.page.done.next)
 
-    assert (states(inbox), first(inbox).row.needs_approver) == (["Signed"], False)
-    assert "receipt" not in first(inbox).detail.text()
+    assert (inbox_states(inbox), first_inbox_row(inbox).row.needs_approver) == (
+        ["Signed"],
+        False,
+    )
+    assert "receipt" not in first_inbox_row(inbox).detail.text()
     assert not records_of(inbox.book).pending(only_expected=True)
 
     sheet = parse_operation(path.with_name("request.sheet.json").read_bytes())
     inbox.write_file(dump(a_receipt(token, sheet)), "token.receipt.json")
-    assert states(inbox) == ["To review"]
-    assert "does not prove how your approval was used" in first(inbox).detail.text()
+    assert inbox_states(inbox) == ["To review"]
+    assert "does not prove how your approval was used" in first_inbox_row(inbox).detail.text()
 
 
 @pytest.mark.parametrize("is_accepted", [True, False], ids=["accepted", "bare"])
@@ -269,16 +283,16 @@ def test_fresh_token_is_offered_and_can_be_approved_if_the_clock_is_fast(inbox, 
     inbox.clock.move(minutes=20)
     if is_accepted:
         poll(inbox)
-        inbox.click(first(inbox).open)
+        inbox.click(first_inbox_row(inbox).open)
         inbox.approve()
         inbox.click(inbox.page.done.next)
         shutil.copy(elsewhere / "march.sheet.json", inbox.drive)
     shutil.copy(token, inbox.drive)
 
-    assert states(inbox) == ["To confirm" if is_accepted else "To review"]
-    assert "by this computer's clock, the token expired" in first(inbox).detail.text()
-    assert first(inbox).withdraw.isVisible() is is_accepted
-    inbox.click(first(inbox).open)
+    assert inbox_states(inbox) == ["To confirm" if is_accepted else "To review"]
+    assert "by this computer's clock, the token expired" in first_inbox_row(inbox).detail.text()
+    assert first_inbox_row(inbox).withdraw.isVisible() is is_accepted
+    inbox.click(first_inbox_row(inbox).open)
     findings = inbox.page.state.findings
     warnings = [it for it in findings if it.verdict is not Verdict.GOOD]
     assert [it.check_id for it in warnings] == (["T6", "S4"] if is_accepted else ["T6"])
@@ -288,14 +302,14 @@ def test_fresh_token_is_offered_and_can_be_approved_if_the_clock_is_fast(inbox, 
     dialog.passphrase.setText(PASSPHRASE)
     inbox.click(dialog.primary)
     inbox.click(inbox.page.done.next)
-    assert states(inbox) == ["Waiting for receipt" if is_accepted else "Signed"]
+    assert inbox_states(inbox) == ["Waiting for receipt" if is_accepted else "Signed"]
 
 
 def test_registration_is_listed_but_never_queued_with_other_files(inbox):
     registration = inbox.write_file(a_registration_token(), "registration.json")
     inbox.write_file(a_login_token(), "login.json")
     send_request(inbox, "a")
-    assert states(inbox) == ["To review", "To review"]
+    assert inbox_states(inbox) == ["To review", "To review"]
     for index in range(2):
         inbox.click(inbox.page.blank.requests.rows[index].open)
         assert len(inbox.page.sitting.items) == 1
@@ -309,13 +323,13 @@ def test_incomplete_file_is_skipped_at_first_and_reported_if_it_stays_incomplete
     data = path.read_bytes()
     path.write_bytes(data[:-30])
     inbox.write_file(b'{"name": "unrelated"', "package.json")
-    assert (states(inbox), problems.isVisible()) == ([], False)
+    assert (inbox_states(inbox), problems.isVisible()) == ([], False)
     for _scan in range(PATIENCE_LOOKS):
         poll(inbox)
     assert "a.request.json is not listed" in visible_text(problems)
     assert "package" not in visible_text(problems)
     path.write_bytes(data)
-    assert (states(inbox), problems.isVisible()) == (["To review"], False)
+    assert (inbox_states(inbox), problems.isVisible()) == (["To review"], False)
 
 
 def test_oversized_file_and_missing_folder_are_reported(inbox):
@@ -333,7 +347,7 @@ def test_linked_folder_is_not_followed(inbox):
     (inbox.drive / folder_name("key-usage", "a", "0123abcd")).symlink_to(elsewhere)
     (inbox.drive / "b.request.json").symlink_to(next(elsewhere.glob("*.json")))
     (inbox.drive / "photos").symlink_to(elsewhere)
-    assert states(inbox) == []
+    assert inbox_states(inbox) == []
     problems = [str(problem) for problem in inbox.page.finder.inbox.problems]
     assert [
         problem.split(" is not listed because it is a link")[0] for problem in problems
@@ -349,10 +363,10 @@ def test_renamed_operation_folder_is_reported_and_an_unrelated_folder_is_not(inb
     inbox.write_file(b"{}", "exports/20261201.json")
     inbox.write_file(b"{}", "exports/20261201.backup.json")
     renamed = folder.rename(f"{folder} - Copy")
-    assert states(inbox) == []
+    assert inbox_states(inbox) == []
     assert f"The folder {renamed.name} is not listed" in visible_text(problems)
     renamed.rename(folder)
-    assert (states(inbox), problems.isVisible()) == (["To review"], False)
+    assert (inbox_states(inbox), problems.isVisible()) == (["To review"], False)
 
 
 @pytest.mark.parametrize("parent", ["Copy of stick", "backup/2026/stick"])
@@ -361,13 +375,13 @@ def test_nested_operation_folders_are_reported_once_until_they_are_moved(inbox, 
     nested, problems = inbox.drive / parent, inbox.page.blank.problems
     nested.mkdir(parents=True)
     moved = [folder.rename(nested / folder.name) for folder in folders]
-    assert states(inbox) == []
+    assert inbox_states(inbox) == []
     (problem,) = inbox.page.finder.inbox.problems
     assert f"operations in the folder {nested.relative_to(inbox.drive)} are" in str(problem)
     assert problems.isVisible()
     for folder in moved:
         folder.rename(inbox.drive / folder.name)
-    assert (states(inbox), problems.isVisible()) == (["To review"] * 2, False)
+    assert (inbox_states(inbox), problems.isVisible()) == (["To review"] * 2, False)
 
 
 def test_deleted_operations_and_similarly_named_folders_are_not_reported(inbox):
@@ -375,7 +389,7 @@ def test_deleted_operations_and_similarly_named_folders_are_not_reported(inbox):
     deleted.mkdir(parents=True)
     folder.rename(deleted / folder.name)
     (inbox.drive / "photos/user-party-20261201").mkdir(parents=True)
-    assert (states(inbox), inbox.page.blank.problems.isVisible()) == ([], False)
+    assert (inbox_states(inbox), inbox.page.blank.problems.isVisible()) == ([], False)
 
 
 def test_search_for_nested_operations_ends_after_200_folders(inbox):
@@ -384,29 +398,32 @@ def test_search_for_nested_operations_ends_after_200_folders(inbox):
     folder.rename(nested / folder.name)
     for number in range(198):
         (inbox.drive / str(number)).mkdir()
-    assert (states(inbox), len(inbox.page.finder.inbox.problems)) == ([], 1)
+    assert (inbox_states(inbox), len(inbox.page.finder.inbox.problems)) == ([], 1)
     (inbox.drive / "198").mkdir()
-    assert (states(inbox), len(inbox.page.finder.inbox.problems)) == ([], 0)
+    assert (inbox_states(inbox), len(inbox.page.finder.inbox.problems)) == ([], 0)
 
 
 def test_matched_receipt_that_is_replaced_is_checked_again(inbox):
     receipt = approve_from_inbox(inbox)
     inbox.write_file(dump(receipt), "r.json")
-    assert states(inbox) == ["Done"]
+    assert inbox_states(inbox) == ["Done"]
     inbox.write_file(dump(a_receipt(receipt.token, receipt.sheet, b"900000")), "r.json")
-    assert (states(inbox), first(inbox).state.property("role")) == (["To review"], "stop")
+    assert (inbox_states(inbox), first_inbox_row(inbox).state.property("role")) == (
+        ["To review"],
+        "stop",
+    )
     inbox.write_file(dump(receipt), "r.json")
-    assert (states(inbox), inbox.acts().count("receipt_matched")) == (["To review"], 1)
+    assert (inbox_states(inbox), inbox.acts().count("receipt_matched")) == (["To review"], 1)
 
 
 def test_polling_keeps_the_focus_and_does_not_move_a_button_under_the_pointer(inbox):
     send_request(inbox, "a")
     poll(inbox)
-    requests, pointed = inbox.page.blank.requests, first(inbox).open
+    requests, pointed = inbox.page.blank.requests, first_inbox_row(inbox).open
     pointed.setFocus()
     pointed.setAttribute(Qt.WidgetAttribute.WA_UnderMouse)
     send_token(inbox, "b")
-    assert (len(states(inbox)), requests.is_held) == (1, True)
+    assert (len(inbox_states(inbox)), requests.is_held) == (1, True)
     assert "The list has changed" in inbox.page.blank.drives.words.accessibleName()
     pointed.setAttribute(Qt.WidgetAttribute.WA_UnderMouse, on=False)
     inbox.bot.waitUntil(lambda: len(requests.rows) == 2)
@@ -427,12 +444,12 @@ def test_widgets_are_created_only_for_the_rows_shown(inbox):
 def test_new_request_for_an_operation_that_was_approved_earlier_is_listed(inbox):
     send_token(inbox, "a")
     poll(inbox)
-    inbox.click(first(inbox).open)
+    inbox.click(first_inbox_row(inbox).open)
     inbox.approve("The payload follows by post")
     inbox.click(inbox.page.done.next)
     inbox.clock.move(days=1)
     send_request(inbox, "a")
-    assert states(inbox)[0] == "To review"
+    assert inbox_states(inbox)[0] == "To review"
 
 
 def test_opening_a_folder_opens_an_awaited_receipt_next_to_its_token(approver):
@@ -453,7 +470,10 @@ def test_opened_receipt_with_a_stop_is_recorded_and_stays_in_the_inbox(inbox):
     )
     inbox.open_files(path)
     inbox.click(inbox.page.receipt.next)
-    assert (states(inbox), first(inbox).state.property("role")) == (["To review"], "stop")
+    assert (inbox_states(inbox), first_inbox_row(inbox).state.property("role")) == (
+        ["To review"],
+        "stop",
+    )
     assert inbox.acts().count("receipt_mismatched") == 1
 
 
@@ -462,15 +482,15 @@ def test_warning_about_an_executed_rejection_is_closed_with_the_link_in_its_row(
     opened = inbox.page.state
     inbox.reject()
     inbox.write_file(dump(a_receipt(opened.token, opened.enclosed.file)), "r.json")
-    assert states(inbox) == ["To review", "Tell the coordinator"]
-    assert "executed although you rejected it" in first(inbox).detail.text()
-    inbox.click(first(inbox).open)
+    assert inbox_states(inbox) == ["To review", "Tell the coordinator"]
+    assert "executed although you rejected it" in first_inbox_row(inbox).detail.text()
+    inbox.click(first_inbox_row(inbox).open)
     assert "an operation that you rejected" in inbox.page.receipt.headline.text()
     inbox.click(inbox.page.receipt.next)
-    inbox.click(first(inbox).withdraw)
+    inbox.click(first_inbox_row(inbox).withdraw)
     inbox.answer(QMessageBox.StandardButton.Discard)
     inbox.click(inbox.dialog(OperationDialog).primary)
-    assert states(inbox) == ["Tell the coordinator"]
+    assert inbox_states(inbox) == ["Tell the coordinator"]
 
 
 def test_rejecting_needs_the_passphrase_unless_the_approver_chooses_not_to_sign(inbox):
@@ -486,14 +506,14 @@ def test_rejecting_needs_the_passphrase_unless_the_approver_chooses_not_to_sign(
     assert (dialog.primary.isEnabled(), dialog.unsigned.isEnabled()) == (True, False)
     dialog.passphrase.clear()
     inbox.click(dialog.unsigned)
-    assert (states(inbox), list(inbox.drive.glob("*rejected*"))) == (
+    assert (inbox_states(inbox), list(inbox.drive.glob("*rejected*"))) == (
         ["Tell the coordinator"],
         [],
     )
-    inbox.click(first(inbox).open)
+    inbox.click(first_inbox_row(inbox).open)
     inbox.answer(QMessageBox.StandardButton.Discard)
     inbox.click(inbox.dialog(OperationDialog).primary)
-    assert states(inbox) == ["Rejected"]
+    assert inbox_states(inbox) == ["Rejected"]
 
 
 @pytest.mark.parametrize("way", ["drive", "other folder", "QR code"])
@@ -505,11 +525,11 @@ def test_rejection_that_could_not_be_saved_is_returned_later(inbox, way):
     dialog.passphrase.setText(PASSPHRASE)
     away = folder.rename(inbox.folder / "away")
     inbox.click(dialog.primary)
-    assert states(inbox) == ["Reply ready to return"]
+    assert inbox_states(inbox) == ["Reply ready to return"]
     if way == "drive":
         away = away.rename(folder)
     else:
-        inbox.click(first(inbox).open)
+        inbox.click(first_inbox_row(inbox).open)
         operation = inbox.dialog(OperationDialog)
         if way == "other folder":
             inbox.choose(away)
@@ -519,7 +539,7 @@ def test_rejection_that_could_not_be_saved_is_returned_later(inbox, way):
             code = inbox.dialog(ReplyCodeDialog)
             assert "rejected.json" in "".join(content_of(code.code._content).files)
             code.reject()
-    assert states(inbox) == ["Rejected"]
+    assert inbox_states(inbox) == ["Rejected"]
     assert len(list(away.glob("*.rejected.json"))) == (way != "QR code")
 
 
@@ -547,8 +567,8 @@ def test_same_qr_code_can_be_shown_again_until_it_expires(inbox, is_request, is_
     acts = inbox.acts()
     for _time in range(2):
         inbox.context.approving.sweep()
-        assert first(inbox).open.text() == "Show reply"
-        inbox.click(first(inbox).open)
+        assert first_inbox_row(inbox).open.text() == "Show reply"
+        inbox.click(first_inbox_row(inbox).open)
         inbox.click(inbox.dialog(OperationDialog).show_code)
         shown = inbox.dialog(ReplyCodeDialog)
         assert shown.code._content == content
@@ -558,7 +578,7 @@ def test_same_qr_code_can_be_shown_again_until_it_expires(inbox, is_request, is_
     assert len(restarted.shown(inbox.clock())) == 1
     inbox.clock.move(days=60 if is_request else 0, minutes=5)
     poll(inbox)
-    assert first(inbox).open.text() == "Open"
+    assert first_inbox_row(inbox).open.text() == "Open"
 
 
 def test_unsaved_acceptance_is_saved_when_its_drive_returns_to_the_result_view(inbox):
@@ -570,7 +590,7 @@ def test_unsaved_acceptance_is_saved_when_its_drive_returns_to_the_result_view(i
     inbox.click(dialog.primary)
     assert "Connect the drive again" in inbox.page.done.what.text()
     away.rename(folder)
-    assert states(inbox) == ["To confirm"]
+    assert inbox_states(inbox) == ["To confirm"]
     assert "Your stored reply was saved" in visible_text(inbox.page.trouble)
     assert len(list(folder.glob("*.signed.request.json"))) == 1
 
@@ -622,14 +642,17 @@ def test_finished_row_names_an_earlier_token_until_it_is_closed(inbox):
     inbox.book.record(Act.TOKEN_SIGNED, **{**approval.facts, **earlier})
     inbox.book.record(Act.REPLY_SHOWN, digests=earlier["digests"])
     inbox.write_file(dump(receipt), "r.json")
-    assert states(inbox) == ["Done"]
-    assert "earlier tokens that you approved without a receipt: 1" in first(inbox).detail.text()
+    assert inbox_states(inbox) == ["Done"]
+    assert (
+        "earlier tokens that you approved without a receipt: 1"
+        in first_inbox_row(inbox).detail.text()
+    )
 
-    inbox.click(first(inbox).open)
+    inbox.click(first_inbox_row(inbox).open)
     inbox.answer(QMessageBox.StandardButton.Discard)
     inbox.click(inbox.dialog(OperationDialog).primary)
-    assert states(inbox) == ["Done"]
-    assert "without a receipt" not in first(inbox).detail.text()
+    assert inbox_states(inbox) == ["Done"]
+    assert "without a receipt" not in first_inbox_row(inbox).detail.text()
 
 
 @pytest.mark.parametrize("is_saved", [True, False])
@@ -641,7 +664,7 @@ def test_stored_reply_is_saved_but_not_shown_if_closed_early(inbox, is_saved):
     dialog.passphrase.setText(PASSPHRASE)
     away = folder.rename(inbox.folder / "away")
     inbox.click(dialog.primary)
-    inbox.click(first(inbox).open)
+    inbox.click(first_inbox_row(inbox).open)
     operation = inbox.dialog(OperationDialog)
     if is_saved:
         inbox.choose(away)
@@ -650,4 +673,4 @@ def test_stored_reply_is_saved_but_not_shown_if_closed_early(inbox, is_saved):
         operation.show_code.click()
     assert close_early(inbox, operation) == []
     assert not inbox.dialogs(ReplyCodeDialog)
-    assert states(inbox) == ["Rejected" if is_saved else "Reply ready to return"]
+    assert inbox_states(inbox) == ["Rejected" if is_saved else "Reply ready to return"]

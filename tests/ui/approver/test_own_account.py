@@ -11,17 +11,10 @@ from approver_gui.flows.approving._own_account import account_warning
 from approver_gui.flows.approving.flow import TokenSaved
 from approver_gui.keys.store import Protection
 from approver_gui.signing.messages import Secret
-from tests.builders import a_registration_token, a_service_token
+from tests.builders import a_service_token
 from tests.keys.stand_ins import PASSPHRASE
+from tests.ui.approver.requests import registration_dialog
 from tests.ui.findings import visible_text
-
-
-def dialog_for(approver, user):
-    approver.open(a_registration_token(), f"registration-{user}-0123abcd.json")
-    assert f"approvals as {user}?" in visible_text(approver.page.review)
-    dialog = approver.ask_to_approve()
-    dialog.passphrase.setText(PASSPHRASE)
-    return dialog
 
 
 def test_role_in_a_keys_name_is_not_taken_for_its_user(approver):
@@ -34,7 +27,7 @@ def test_role_in_a_keys_name_is_not_taken_for_its_user(approver):
 def test_unfamiliar_account_needs_a_tick_and_becomes_the_keys_user(approver):
     approver.open()
     approver.approve()
-    dialog = dialog_for(approver, "ann")
+    dialog = registration_dialog(approver, "ann")
     for typed in ("user1", "ann"):  # the cluster ignores the name that is typed
         dialog.username.setText(typed)
         assert not dialog.primary.isEnabled()
@@ -56,17 +49,19 @@ def test_dialog_names_the_cluster_on_which_the_key_keeps_its_user(approver):
     key = approver.store.card("user1").fingerprint.hex()
     settings = approver.context.settings.with_user(key, "user1", "crypto-user", "cluster-a")
     approver.context.change_settings(settings)
-    assert "signs as ann, except on cluster-a." in visible_text(dialog_for(approver, "ann"))
+    assert "signs as ann, except on cluster-a." in visible_text(
+        registration_dialog(approver, "ann")
+    )
 
 
 def test_unused_key_is_preselected_even_if_only_the_journal_knows_the_used_one(approver):
-    approver.click(dialog_for(approver, "user1").primary)
+    approver.click(registration_dialog(approver, "user1").primary)
     approver.context.change_settings(replace(approver.context.settings, remembered=()))
     for name in ("spare", "user1-live"):
         approver.store.create(name, Secret(PASSPHRASE), Protection.PASSPHRASE_ONLY)
     approver.context.look_for_keys()
     approver.settle()
-    dialog = dialog_for(approver, "user1")
+    dialog = registration_dialog(approver, "user1")
     assert dialog.signer.key.currentText() == "user1-live"
     assert "used before" not in visible_text(dialog)
     dialog.signer.key.setCurrentText("user1")
@@ -77,7 +72,7 @@ def test_unused_key_is_preselected_even_if_only_the_journal_knows_the_used_one(a
 def test_own_registration_needs_no_tick(approver, user):
     key = approver.store.card("user1").fingerprint.hex()
     approver.context.change_settings(approver.context.settings.with_user(key, "ann", "admin"))
-    dialog = dialog_for(approver, user)
+    dialog = registration_dialog(approver, user)
     assert dialog.primary.isEnabled()
     assert not dialog.signer.own_account.isVisible()
     assert ("From now on" in visible_text(dialog)) == (user != "ann")

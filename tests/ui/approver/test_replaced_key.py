@@ -10,7 +10,7 @@ from approver_gui.settings import LastUser
 from approver_gui.signing.messages import Secret
 from tests.flows.approving.operation import key_token, write_token
 from tests.keys.stand_ins import PASSPHRASE
-from tests.ui.approver.test_own_account import dialog_for
+from tests.ui.approver.requests import registration_dialog
 from tests.ui.findings import visible_text
 
 NOTE = "a registration of the key user1-new for user1. If it replaced the key user1 on this"
@@ -33,7 +33,7 @@ def test_old_key_stays_preselected_with_a_dated_note(approver, action):
     open_token(approver, 1)
     approver.approve("Checked by phone")
     add_key(approver)
-    registration = dialog_for(approver, "user1")
+    registration = registration_dialog(approver, "user1")
     registration.role.setCurrentText("crypto-user")
     approver.click(registration.primary)
     open_token(approver, 2)

@@ -11,7 +11,12 @@ from approver_gui.ui.controls._speech import announce
 from approver_gui.ui.controls.theme import translate
 from approver_gui.ui.controls.widgets import Label, set_accessible, text_view
 from approver_gui.ui.help.window import HelpBrowser
-from tests.ui.approver.test_checksum_panel import DIGEST, OTHER, open_file, paste
+from tests.ui.approver.checksum_steps import (
+    BINARY_DIGEST,
+    OTHER_CHECKSUM,
+    open_payload,
+    paste_checksum,
+)
 from tests.ui.fake_screen_reader import Listener, spoken_name
 
 ISSUED = datetime(2026, 1, 1, tzinfo=UTC)
@@ -73,10 +78,10 @@ def test_focused_countdown_is_silent_until_it_expires(listener, qtbot, show):
 
 
 def test_each_checksum_result_is_announced_once(approver, listener):
-    open_file(approver).checksum.field.setFocus()
+    open_payload(approver).checksum.field.setFocus()
     listener.heard()
-    for checksum in (OTHER, DIGEST.hex()):
-        paste(approver, checksum)
+    for checksum in (OTHER_CHECKSUM, BINARY_DIGEST.hex()):
+        paste_checksum(approver, checksum)
         assert listener.heard() == [translate(approver.page.state.checksum.message)]
 
 

@@ -5,7 +5,7 @@ from PySide6.QtWidgets import QMessageBox
 
 from tests.hsm.approvers import approved_sheet
 from tests.ui.base_driver import activate
-from tests.ui.coordinator.ceremony.test_request_screen import reply
+from tests.ui.coordinator.ceremony.reply_files import acceptance_file
 from tests.ui.findings import visible_text
 
 OLD = b"name,iban,amount\nAlba Ltd,DE89370400440532013000,9100.00\n"
@@ -52,7 +52,7 @@ class ChosenFileWindow:
         self.choose()
         self.press(self.form.review)
         (stored,) = self.page.requests.selected.requests
-        self.add(reply(stored, "user2"), reply(stored, "user3"))
+        self.add(acceptance_file(stored, "user2"), acceptance_file(stored, "user3"))
         return stored
 
     def copy(self, ceremony):

@@ -1,11 +1,18 @@
 # SPDX-License-Identifier: Apache-2.0
 """Test drivers for single coordinator pages with a logged-in user."""
 
+from approver_gui.flows.ceremony.batch import Batch, BatchFile
+from approver_gui.flows.ceremony.operations import SignPayload
+from approver_gui.hsm.types import Hash
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
 from approver_gui.ui.coordinator.ceremony.ceremony_page import CeremonyPage
 from approver_gui.ui.coordinator.ceremony.operation_page import OperationPage
+from tests.flows.cluster_harness import ecdsa
+from tests.hsm.approvers import approved_sheet
 from tests.ui.base_driver import activate
 from tests.ui.findings import column, visible_text
+
+BATCH_FILES = ("a.json", "b.json", "c.json")
 
 
 class CoordinatorEnv:
@@ -108,3 +115,38 @@ class OperationPageDriver:
         state = self.stage.context.state
         executions = {execution.id: execution for execution in (*state.ceremonies, *state.runs)}
         return executions[self.begun[-1]].operation
+
+
+class BatchPageDriver(CoordinatorEnv):
+    """Test driver for the ceremony page when it shows a batch of files."""
+
+    def __init__(self, stage) -> None:
+        super().__init__(stage)
+        self.view, self.bar = self.page.batch_view, self.page.batch_view.bar
+
+    def begin_all(self, label="release-key"):
+        """Request a token for each file, or sign directly if the key needs no approvals."""
+        at_once = label == "free-key"
+        key, hashed = self.stage.a_signing(label).key, Hash.SHA384 if at_once else Hash.SHA256
+        items = tuple(
+            BatchFile(
+                self.stage.write_file(name.encode(), name),
+                SignPayload(key, ecdsa(name.encode(), name, hashed)),
+            )
+            for name in BATCH_FILES
+        )
+        self.page.execution.batches.add(Batch("", items, at_once=at_once))
+        self.settle()
+        return self.stage.context.state.ceremonies
+
+    def approve(self, *ceremonies, with_sheets=True):
+        signed = [self.stage.signed_by(ceremony, "user2", "user3") for ceremony in ceremonies]
+        if with_sheets:
+            signed += [
+                approved_sheet(ceremony.sheet, "user2", "user3") for ceremony in ceremonies
+            ]
+        self.add(*((f"{at}.json", data) for at, data in enumerate(signed)))
+
+    @property
+    def statuses(self):
+        return column(self.view.rows, 2)

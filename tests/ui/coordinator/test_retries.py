@@ -15,8 +15,7 @@ from approver_gui.ui.backup.banner import BackupBanner
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
 from approver_gui.ui.coordinator.controller import CEREMONY, CLUSTER, EVIDENCE
 from tests.flows.ceremony.replies import token_rejection
-from tests.ui.coordinator.ceremony.test_batch_page import BatchPageDriver
-from tests.ui.coordinator.shown_pages import CoordinatorEnv
+from tests.ui.coordinator.shown_pages import BatchPageDriver, CoordinatorEnv
 from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long

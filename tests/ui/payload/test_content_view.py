@@ -39,6 +39,7 @@ from tests.payloads.real_life import (
 )
 from tests.pki.draft_builders import LEAF_CONSTRAINTS, STRANGER_KEY, tbs_certificate, tbs_crl
 from tests.ui.findings import visible_text
+from tests.ui.payload.tables import column_by_title
 
 pytestmark = pytest.mark.long
 
@@ -80,12 +81,6 @@ def review(flow, show):
     return show_last
 
 
-def column(view: ContentView, title: str) -> list[str]:
-    model = view.table.rows
-    (at,) = (at for at, item in enumerate(model.columns) if item.title.startswith(title))
-    return [model.shown(position, at) for position in range(model.rowCount())]
-
-
 @FORMATS
 def test_flagged_rows_are_listed_first_and_compared_with_the_previous_payment(review, write):
     now = salary_rows(5)
@@ -94,12 +89,12 @@ def test_flagged_rows_are_listed_first_and_compared_with_the_previous_payment(re
     now[2] = (*now[2][:2], "15000.00", "EUR", "")
     now[3] = (now[3][0], OTHER_IBAN, "201.00", "EUR", "")
     view, warnings = review(write(salary_rows(4)), write(now))
-    assert column(view, "Payee") == [f"Person {number}" for number in (4, 3, 5, 1, 2)]
-    assert column(view, "Change") == [
+    assert column_by_title(view, "Payee") == [f"Person {number}" for number in (4, 3, 5, 1, 2)]
+    assert column_by_title(view, "Change") == [
         *("Account changed", "Unusually high", "New payee", "+10.00", "+1.00")
     ]
-    assert column(view, "Usual") == ["200.00", "150.00", "\u2013", "50.00", "100.00"]
-    assert column(view, "Account")[0] == "NL91 ABNA 0417 1643 00"
+    assert column_by_title(view, "Usual") == ["200.00", "150.00", "\u2013", "50.00", "100.00"]
+    assert column_by_title(view, "Account")[0] == "NL91 ABNA 0417 1643 00"
     assert list(view.row_warnings) == warnings
     view.table.selectRow(0)
     assert "Do not rely on the coordinator" in view.row_detail.view.toPlainText()
@@ -111,7 +106,7 @@ def test_unflagged_rows_are_ordered_by_their_difference_from_the_usual_amount(re
     now[3] = (*now[3][:2], "170.00", "EUR", "")
     now[0], now[2] = (*now[0][:2], "50.50", "EUR", ""), (*now[2][:2], "150.10", "EUR", "")
     view, _warnings = review(payments(salary_rows(4)), payments(now))
-    assert column(view, "Payee") == [f"Person {number}" for number in (4, 2, 1, 3)]
+    assert column_by_title(view, "Payee") == [f"Person {number}" for number in (4, 2, 1, 3)]
     view.table.selectRow(0)
     assert "Usual amount: 200.00" in view.row_detail.view.toPlainText()
 
@@ -139,7 +134,7 @@ def test_changed_bank_is_flagged_on_its_row_with_advice(review):
         return f"Name,IBAN,Amount,BIC\n{rows}".encode()
 
     view, (warning,) = review(listed("COBADEFFXXX", 10), listed("DEUTDEFFXXX", 20))
-    assert column(view, "Change") == ["Bank or routing changed", "+0.10"]
+    assert column_by_title(view, "Change") == ["Bank or routing changed", "+0.10"]
     assert view.row_warnings == (warning,)
     assert "Do not rely on the coordinator" in str(warning.words)
 
@@ -219,7 +214,13 @@ def test_payee_with_several_rows_has_one_tick_and_shows_the_compared_total(revie
     raised = (*second[:2], "2000.00", "EUR", "")
     view, _warnings = review(as_csv(salary_rows(3)), as_csv([*split, raised, third]))
     rows, total = view.table.rows, "Unusually high (9,020.00 in 3 payments)"
-    assert column(view, "Change") == [total, "Unusually high", total, total, "Same amount"]
+    assert column_by_title(view, "Change") == [
+        total,
+        "Unusually high",
+        total,
+        total,
+        "Same amount",
+    ]
     assert rows.number(rows.rows[0]) == 3  # the largest payment
     assert [rows.toggle(position) for position in (0, 2, 3)] == [True, False, False]
     assert (view.ticked_count, view.flagged_count, view.is_accepted) == (1, 2, False)
@@ -231,19 +232,26 @@ def test_payee_with_several_rows_has_one_tick_and_shows_the_compared_total(revie
 def test_each_new_account_of_one_payee_needs_its_own_tick(review):
     changed = [("Person 1", numbered_iban(n), f"{n}.00", "EUR", "") for n in (7, 8)]
     view, _warnings = review(as_csv(salary_rows(1)), as_csv(changed))
-    assert (view.flagged_count, column(view, "Change")[0][:15]) == (2, "Account changed")
+    assert (view.flagged_count, column_by_title(view, "Change")[0][:15]) == (
+        2,
+        "Account changed",
+    )
 
 
 def test_ticking_rows_does_not_accept_a_warning_about_the_whole_file(review):
     view, warnings = review(payments([*SUPPLIERS, SUPPLIERS[1]], told="1.00"))
-    assert column(view, "Finding") == [*["Duplicate (541.00 in 2 payments)"] * 2, "", ""]
+    assert column_by_title(view, "Finding") == [
+        *["Duplicate (541.00 in 2 payments)"] * 2,
+        "",
+        "",
+    ]
     (other,) = (item for item in warnings if item not in view.row_warnings)
     assert "Control sum mismatch" in str(other.words)
 
 
 def test_row_with_an_unreadable_amount_has_a_warning_that_ticking_cannot_accept(review):
     view, warnings = review(as_csv([*salary_rows(4), ("Eve", OTHER_IBAN, "12x", "EUR", "")]))
-    assert column(view, "Finding")[0] == "Amount unreadable"
+    assert column_by_title(view, "Finding")[0] == "Amount unreadable"
     assert warnings
     assert (view.row_warnings, view.flagged_count) == ((), 0)
 
@@ -267,24 +275,27 @@ def test_list_can_be_sorted_searched_and_filtered(review):
     view, _warnings = review(payments(salary_rows(29)), payments(salary_rows(30)))
     amount = [item.kind for item in view.table.rows.columns].index("amount")
     view.table.horizontalHeader().setSortIndicator(amount, Qt.SortOrder.DescendingOrder)
-    assert column(view, "Amount")[:3] == ["1,500.00", "1,450.00", "1,400.00"]
+    assert column_by_title(view, "Amount")[:3] == ["1,500.00", "1,450.00", "1,400.00"]
     view.search.setText(numbered_iban(7)[:4].lower() + " " + numbered_iban(7)[4:])
-    assert column(view, "Payee") == ["Person 7"]
+    assert column_by_title(view, "Payee") == ["Person 7"]
     assert "Matching rows: 1 of 30" in visible_text(view)
     view.search.clear()
     view.flagged_rows.click()
-    assert (view.flagged_rows.text(), column(view, "Payee")) == ("Flagged 1", ["Person 30"])
+    assert (view.flagged_rows.text(), column_by_title(view, "Payee")) == (
+        "Flagged 1",
+        ["Person 30"],
+    )
 
 
 def test_csv_total_row_is_left_out_of_the_payment_list_but_available_in_the_details(review):
     view, _warnings = review(as_csv(salary_rows(3)) + b"Total,,300.00,EUR\n")
-    assert len(column(view, "Payee")) == 3
+    assert len(column_by_title(view, "Payee")) == 3
     view.details.click()
     assert "Table" in visible_text(view.sections)
 
 
 def test_crl_is_shown_as_a_table_and_a_certificate_as_sections(review):
-    assert column(review(a_revocation_list(7, 8))[0], "Serial number")
+    assert column_by_title(review(a_revocation_list(7, 8))[0], "Serial number")
     view, _warnings = review(to_be_signed())
     assert view.table is None
     assert view.sections.isVisible()
@@ -346,7 +357,7 @@ def test_crl_rows_name_the_certificates_approved_on_this_computer(flow, show):
     )
     view = show(ContentView())
     view.show_content(open_draft(flow, tbs_crl(1, [1, 6])).enclosed)
-    assert column(view, "Subject") == ["pay.example.com", "-"]
+    assert column_by_title(view, "Subject") == ["pay.example.com", "-"]
 
 
 def test_narrow_table_shows_account_and_previous_amount_on_a_second_line(review, qtbot):

@@ -7,7 +7,8 @@ from approver_gui.payloads.readers import build_preview
 from tests.flows.approving.operation import Request, open_next
 from tests.payloads.payments.accounts import BOFA_ROUTING, routed_csv
 from tests.payloads.payments.ach_files import OTHER_BANK, ach_file, batch, entry
-from tests.ui.payload.test_content_view import column, flow, review
+from tests.ui.payload.tables import column_by_title
+from tests.ui.payload.test_content_view import flow, review
 
 __all__ = ["flow", "review"]
 
@@ -26,13 +27,13 @@ def test_changed_bank_and_new_payee_are_flagged_despite_an_earlier_prenote(revie
     view, _warnings = review(
         earlier, ach_file(batch(ANN, moved, entry("EVE FOX", 90_000), day="360515"))
     )
-    assert column(view, "Payee") == ["BOB RAY", "EVE FOX", "ANN LEE"]
-    assert column(view, "Change")[:2] == ["Account changed", "New payee"]
+    assert column_by_title(view, "Payee") == ["BOB RAY", "EVE FOX", "ANN LEE"]
+    assert column_by_title(view, "Change")[:2] == ["Account changed", "New payee"]
 
 
 def test_direct_debit_among_transfers_is_labelled(review):
     view, _warnings = review(MIXED)
-    assert column(view, "Payee") == ["ANN LEE", "BOB RAY", "MEMBER (direct debit)"]
+    assert column_by_title(view, "Payee") == ["ANN LEE", "BOB RAY", "MEMBER (direct debit)"]
 
 
 def test_headline_does_not_add_direct_debits_to_transfers(flow):

@@ -13,56 +13,17 @@ from approver_gui.flows.ceremony.ceremony import Collecting, Executed, TokenUnus
 from approver_gui.flows.ceremony.operations import SignPayload
 from approver_gui.flows.ceremony.signatures import OutputForm
 from approver_gui.hsm.requests import GenerateToken, Sign
-from approver_gui.hsm.types import Hash
 from approver_gui.text import say
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import (
     HandOutBatchDialog,
     SaveBatchDialog,
 )
 from tests.flows.cluster_harness import ecdsa
-from tests.hsm.approvers import approved_sheet
 from tests.pki.foreign_drafts import certificate_of, crl_draft
-from tests.ui.coordinator.shown_pages import CoordinatorEnv
+from tests.ui.coordinator.shown_pages import BATCH_FILES, BatchPageDriver
 from tests.ui.findings import column, visible_text
 
 pytestmark = pytest.mark.long
-
-NAMES = ("a.json", "b.json", "c.json")
-
-
-class BatchPageDriver(CoordinatorEnv):
-    """Test driver for the ceremony page when it shows a batch of files."""
-
-    def __init__(self, stage) -> None:
-        super().__init__(stage)
-        self.view, self.bar = self.page.batch_view, self.page.batch_view.bar
-
-    def begin_all(self, label="release-key"):
-        """Request a token for each file, or sign directly if the key needs no approvals."""
-        at_once = label == "free-key"
-        key, hashed = self.stage.a_signing(label).key, Hash.SHA384 if at_once else Hash.SHA256
-        items = tuple(
-            BatchFile(
-                self.stage.write_file(name.encode(), name),
-                SignPayload(key, ecdsa(name.encode(), name, hashed)),
-            )
-            for name in NAMES
-        )
-        self.page.execution.batches.add(Batch("", items, at_once=at_once))
-        self.settle()
-        return self.stage.context.state.ceremonies
-
-    def approve(self, *ceremonies, with_sheets=True):
-        signed = [self.stage.signed_by(ceremony, "user2", "user3") for ceremony in ceremonies]
-        if with_sheets:
-            signed += [
-                approved_sheet(ceremony.sheet, "user2", "user3") for ceremony in ceremonies
-            ]
-        self.add(*((f"{at}.json", data) for at, data in enumerate(signed)))
-
-    @property
-    def statuses(self):
-        return column(self.view.rows, 2)
 
 
 @pytest.fixture
@@ -251,14 +212,14 @@ def test_batch_continues_one_file_at_a_time_if_second_token_is_refused(
     coordinator_ui.harness.allow_one_key_token()
     batch_ui.begin_all()
     assert batch_ui.statuses[1] == "not requested yet: the cluster allows one token at a time"
-    for signed in range(len(NAMES)):
+    for signed in range(len(BATCH_FILES)):
         assert batch_ui.view.headline.text().startswith(f"One file at a time: {signed} of 3")
         assert not batch_ui.bar.again.isVisible()
         batch_ui.approve(*coordinator_ui.state.live())
         batch_ui.press(batch_ui.bar.act)
     assert batch_ui.view.headline.text() == "Signed: 3 of 3 files"
-    assert coordinator_ui.harness.asked_for(GenerateToken) == len(NAMES) + 1
-    assert coordinator_ui.harness.asked_for(Sign) == len(NAMES)
+    assert coordinator_ui.harness.asked_for(GenerateToken) == len(BATCH_FILES) + 1
+    assert coordinator_ui.harness.asked_for(Sign) == len(BATCH_FILES)
 
 
 def test_error_that_ends_a_batch_does_not_replace_another(coordinator_ui):

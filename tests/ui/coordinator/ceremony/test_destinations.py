@@ -6,49 +6,22 @@ import shutil
 import pytest
 
 from approver_gui.flows.ceremony.ceremony import SignedOut, VoidReason
-from approver_gui.flows.ceremony.signatures import SignatureStore
 from approver_gui.hsm.requests import ListKeys, Sign
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
 from approver_gui.ui.coordinator.ceremony.request_view import CopyRequestDialog
 from tests.flows.cluster_harness import fail_before, lost_session
-from tests.ui.coordinator.ceremony.test_hand_over import approve, names_in, poll
-from tests.ui.coordinator.ceremony.test_objections import ask
-from tests.ui.coordinator.ceremony.test_request_screen import rejected, reply, send
+from tests.ui.coordinator.ceremony.drives import (
+    TwoDrives,
+    approve_on_drive,
+    file_names_in,
+    scan_drives,
+)
+from tests.ui.coordinator.ceremony.page_steps import open_confirmation, show_request
+from tests.ui.coordinator.ceremony.reply_files import rejection_file
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
 from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
-
-
-class TwoDrives:
-    """A request on two drives that are connected in turn, at the same mount point."""
-
-    def __init__(self, stage) -> None:
-        self.window, self.mount, self.connected = CoordinatorEnv(stage), stage.drive, "a"
-        store = stage.context.made = SignatureStore(stage.places.signatures_folder)
-        self.window.do(lambda flow: setattr(flow, "made", store))
-        (stage.folder / "b").mkdir()
-        self.window.media = (self.mount,)
-        (self.stored,) = send(self.window)
-        for name in "ab":
-            self.connect(name)
-            self.window.press(self.window.page.request_view.hand_out)
-        (self.folder,) = self.mount.iterdir()
-
-    def connect(self, name) -> None:
-        """Exchange the drive between two scans. "" leaves no drive connected."""
-        if self.connected:
-            self.mount.rename(self.mount.with_name(self.connected))
-        if name:
-            self.mount.with_name(name).rename(self.mount)
-        self.connected, self.window.media = name, (self.mount,) if name else ()
-        poll(self.window)
-
-    def request_token(self):
-        self.window.add(*(reply(self.stored, name) for name in ("user2", "user3")))
-        self.window.press(self.window.page.request_view.act)
-        poll(self.window)
-        return self.window.page.board.ceremony
 
 
 @pytest.fixture
@@ -59,19 +32,25 @@ def drives(coordinator_ui):
 def test_token_and_receipt_reach_both_drives(drives):
     window, page, ceremony = drives.window, drives.window.page, drives.request_token()
     token, receipt = (f"{ceremony.operation_id}{end}.json" for end in ("-token-1", ".receipt"))
-    assert token in names_in(drives.folder)
+    assert token in file_names_in(drives.folder)
     assert "Connect the other drive named stick to copy the token" in visible_text(page.view)
     drives.connect("a")
-    assert token in names_in(drives.folder)
+    assert token in file_names_in(drives.folder)
     assert "Connect" not in visible_text(page.view)
-    approve(window, drives.folder, ceremony)
-    dialog = ask(window, page.view.act)
+    approve_on_drive(window, drives.folder, ceremony)
+    dialog = open_confirmation(window, page.view.act)
     assert "is not connected" in visible_text(dialog)
     window.press(dialog.primary)
-    assert (receipt in names_in(drives.folder), page.outcome.steps.marks[-1]) == (True, "clock")
+    assert (receipt in file_names_in(drives.folder), page.outcome.steps.marks[-1]) == (
+        True,
+        "clock",
+    )
     drives.connect("b")
-    poll(window)
-    assert (receipt in names_in(drives.folder), page.outcome.steps.marks[-1]) == (True, "good")
+    scan_drives(window)
+    assert (receipt in file_names_in(drives.folder), page.outcome.steps.marks[-1]) == (
+        True,
+        "good",
+    )
 
 
 def test_silent_drive_is_named_and_gets_its_receipt_when_it_responds(drives, silence):
@@ -79,22 +58,22 @@ def test_silent_drive_is_named_and_gets_its_receipt_when_it_responds(drives, sil
     silence(drives.mount)
     page.watch.look()
     assert not window.stage.context.worker.is_busy
-    poll(window)
+    scan_drives(window)
     assert f"{drives.mount} is not responding" in visible_text(page.late)
     assert page.watch.destination == drives.mount
     window.add(("a.json", window.stage.signed_by(ceremony, "user2", "user3")))
-    dialog = ask(window, page.view.act)
+    dialog = open_confirmation(window, page.view.act)
     assert "may contain a rejection" in visible_text(dialog)
     window.press(dialog.primary)
     silence.end()
-    poll(window)
+    scan_drives(window)
     assert page.late.isHidden()
-    assert f"{ceremony.operation_id}.receipt.json" in names_in(drives.folder)
+    assert f"{ceremony.operation_id}.receipt.json" in file_names_in(drives.folder)
 
 
 def test_receipt_reaches_the_second_drive_after_a_restart(drives):
     ceremony, stage = drives.request_token(), drives.window.stage
-    approve(drives.window, drives.folder, ceremony)
+    approve_on_drive(drives.window, drives.folder, ceremony)
     drives.window.press(drives.window.page.view.act)
     settings, store = stage.context.settings, stage.context.made
     stage.restart().context.settings, stage.context.made = settings, store
@@ -106,9 +85,9 @@ def test_receipt_reaches_the_second_drive_after_a_restart(drives):
 
 def test_rejection_on_a_drive_that_returns_after_the_execution_is_reported(drives):
     window = drives.window
-    approve(window, drives.folder, drives.request_token())
+    approve_on_drive(window, drives.folder, drives.request_token())
     window.press(window.page.view.act)
-    name, data = rejected(drives.stored, "user1", "user1")
+    name, data = rejection_file(drives.stored, "user1", "user1")
     (drives.mount.with_name("a") / drives.folder.name / name).write_bytes(data)
     assert window.page.board.trouble is None
     drives.connect("a")
@@ -119,12 +98,12 @@ def test_rejection_on_a_drive_that_returns_after_the_execution_is_reported(drive
 def test_folder_that_was_copied_with_its_id_receives_the_token_and_receipt(drives):
     window, clone = drives.window, drives.mount.with_name("c")
     shutil.copytree(drives.mount, clone)
-    approve(window, drives.folder, drives.request_token())
+    approve_on_drive(window, drives.folder, drives.request_token())
     drives.connect("c")
     assert len([*drives.folder.glob("*-token-1.json")]) == 1
     drives.connect("b")
     window.press(window.page.view.act)
-    poll(window)
+    scan_drives(window)
     drives.connect("c")
     assert len([*drives.folder.glob("*.receipt.json")]) == 1
 
@@ -132,9 +111,9 @@ def test_folder_that_was_copied_with_its_id_receives_the_token_and_receipt(drive
 def test_removed_drive_needs_no_confirmation_if_it_returned_an_approval(coordinator_ui):
     window = CoordinatorEnv(coordinator_ui)
     window.media, ceremony = (coordinator_ui.drive,), window.begin()
-    poll(window)
+    scan_drives(window)
     window.press(window.page.view.hand_out)
-    approve(window, next(coordinator_ui.drive.iterdir()), ceremony)
+    approve_on_drive(window, next(coordinator_ui.drive.iterdir()), ceremony)
     coordinator_ui.drive.rename(coordinator_ui.folder / "away")
     window.media = ()
     window.page.view.act.click()
@@ -156,7 +135,7 @@ def test_void_token_is_replaced_on_a_drive_that_returns_later(drives):
 
 def test_rejection_in_the_first_of_two_folders_is_shown(coordinator_ui):
     window = CoordinatorEnv(coordinator_ui)
-    (stored,), view = send(window), window.page.request_view
+    (stored,), view = show_request(window), window.page.request_view
     window.press(view.copy_options)
     dialog = coordinator_ui.dialog(CopyRequestDialog)
     for name in ("first", "second"):
@@ -164,17 +143,17 @@ def test_rejection_in_the_first_of_two_folders_is_shown(coordinator_ui):
         dialog.add_folder(coordinator_ui.folder / name)
         window.press(dialog.primary)
     dialog.close()
-    name, data = rejected(stored, "user3", "user3")
+    name, data = rejection_file(stored, "user3", "user3")
     (next((coordinator_ui.folder / "first").iterdir()) / name).write_bytes(data)
-    poll(window)
+    scan_drives(window)
     assert view.seats.cards[0].accessibleName() == "user3: Rejected. Wrong account"
 
 
 def test_placeholder_of_a_rejection_is_named_in_the_confirmation(drives):
     window = drives.window
-    approve(window, drives.folder, drives.request_token())
+    approve_on_drive(window, drives.folder, drives.request_token())
     (drives.folder / ".r.user1.rejected.json.icloud").write_bytes(b"bplist00")
-    dialog = ask(window, window.page.view.act)
+    dialog = open_confirmation(window, window.page.view.act)
     assert "user1.rejected.json.icloud may be a rejection" in visible_text(dialog)
     (drives.folder / "r.user4.rejected.json.nextcloud").write_bytes(b" ")
     window.press(dialog.primary)
@@ -188,7 +167,7 @@ def test_placeholder_of_a_rejection_is_named_in_the_confirmation(drives):
 def test_new_request_is_copied_to_the_chosen_folder_if_available(coordinator_ui, is_connected):
     window, root = CoordinatorEnv(coordinator_ui), coordinator_ui.drive
     window.page.watch.choose(root if is_connected else root / "missing")
-    (stored,) = send(window)
+    (stored,) = show_request(window)
     copies = [path.name for path in root.glob("**/*.request.json")]
     assert copies == [f"{stored.operation_id}.request.json"] * is_connected
     assert ("is saved in" in visible_text(window.page.request_view)) is is_connected

@@ -13,9 +13,9 @@ from approver_gui.hsm.requests import Sign
 from approver_gui.hsm.types import Role
 from tests.flows.ceremony.replies import REJECTION_REASON, token_rejection
 from tests.flows.cluster_harness import fail_after, password_of, unknown_outcome
-from tests.ui.coordinator.ceremony.test_batch_page import BatchPageDriver
-from tests.ui.coordinator.ceremony.test_page_status import expire, problems
-from tests.ui.coordinator.ceremony.test_request_screen import reply, send
+from tests.ui.coordinator.ceremony.page_steps import expire_token, page_problems, show_request
+from tests.ui.coordinator.ceremony.reply_files import acceptance_file
+from tests.ui.coordinator.shown_pages import BatchPageDriver
 from tests.ui.coordinator.transaction_window import TransactionWindow
 from tests.ui.findings import visible_text
 
@@ -28,13 +28,13 @@ def env(coordinator_ui):
 
 
 def renew(env):
-    expire(env)
+    expire_token(env)
     env.press(env.page.outcome.again)
 
 
 def request_after_review(env, *operations):
-    requests = send(env, *operations)
-    env.add(*(reply(it, name) for it in requests for name in ("user2", "user3")))
+    requests = show_request(env, *operations)
+    env.add(*(acceptance_file(it, name) for it in requests for name in ("user2", "user3")))
     env.press(env.page.request_view.act)
     return env.page.board.live
 
@@ -42,7 +42,7 @@ def request_after_review(env, *operations):
 def test_token_that_is_repeated_with_a_review_is_not_offered_again(env):
     name, data = token_rejection(env.begin().token)
     env.add((name, data[:50]))
-    expire(env)
+    expire_token(env)
     (token,) = request_after_review(env)
     env.approve(token)
     env.press(env.page.view.act)
@@ -57,7 +57,7 @@ def test_stopped_batch_does_not_offer_files_that_were_signed_since(env):
     env.stage.context.state_changed.connect(stop)
     assert len(env.begin_all()) == 1
     env.stage.context.state_changed.disconnect(stop)
-    expire(env)
+    expire_token(env)
     env.begin_all()
     env.approve(*env.page.board.live)
     env.press(env.bar.act)
@@ -69,13 +69,13 @@ def test_stopped_batch_does_not_offer_files_that_were_signed_since(env):
 def test_unreadable_file_outlasts_a_new_token_until_it_is_read(env):
     _name, data = token_rejection(env.begin().token)
     env.add(("reply.json", data[:50]))
-    (problem,) = problems(env)
+    (problem,) = page_problems(env)
     renew(env)
-    assert problems(env) == [problem]
+    assert page_problems(env) == [problem]
     env.add(("reply.json", data[:50]))
-    assert problems(env) == [problem]
+    assert page_problems(env) == [problem]
     env.add(("reply.json", data))
-    assert problems(env) == []
+    assert page_problems(env) == []
     assert REJECTION_REASON in visible_text(env.page.view)
 
 
@@ -87,17 +87,17 @@ def test_approval_ends_only_its_own_senders_unreadable_approval(env, name, count
     token = env.begin()
     env.add((name, b"{"))
     env.approve(token)
-    assert len(problems(env)) == count
+    assert len(page_problems(env)) == count
 
 
 @pytest.mark.parametrize("name", ["reply.json", "Pasted text"])
 def test_truncated_rejection_outlasts_the_execution_of_a_batch(env, name):
     tokens = env.begin_all()
     env.add((name, token_rejection(tokens[1].token)[1][:-40]))
-    (problem,) = problems(env)
+    (problem,) = page_problems(env)
     env.approve(*tokens)
     env.press(env.bar.act)
-    assert problems(env) == [problem]
+    assert page_problems(env) == [problem]
 
 
 def test_possible_rejection_is_not_folded_below_other_problems(env):
@@ -108,7 +108,7 @@ def test_possible_rejection_is_not_folded_below_other_problems(env):
 
 def test_rejection_after_a_reviewed_token_expired_is_on_its_page(env):
     (token,) = request_after_review(env)
-    expire(env)
+    expire_token(env)
     env.add(token_rejection(token.token))
     assert visible_text(env.page).count(REJECTION_REASON) == 1
     assert env.page.outcome.again.property("role") != "primary"
@@ -116,7 +116,7 @@ def test_rejection_after_a_reviewed_token_expired_is_on_its_page(env):
 
 def test_open_request_warns_if_its_file_was_signed_separately(env):
     (expired,) = request_after_review(env)
-    expire(env)
+    expire_token(env)
     token = env.begin()
     env.approve(token)
     env.press(env.page.view.act)
@@ -136,22 +136,22 @@ def test_request_does_not_warn_of_an_execution_before_it_was_created(env):
     env.approve(env.begin())
     env.press(env.page.view.act)
     request_after_review(env)
-    expire(env)
-    assert problems(env) == []
+    expire_token(env)
+    assert page_problems(env) == []
 
 
 @pytest.mark.parametrize("is_batch", [False, True])
 def test_rejection_after_an_unreviewed_token_expired_is_on_its_page(env, is_batch):
     token = env.begin_all()[1] if is_batch else env.begin()
     again = env.bar.again if is_batch else env.page.outcome.again
-    expire(env)
+    expire_token(env)
     file = token_rejection(token.token)
     env.add(file)
     env.add(file)
     assert visible_text(env.page).count(REJECTION_REASON) == 1
     assert again.property("role") != "primary"
     env.press(again)
-    assert len(problems(env)) == int(is_batch)  # Otherwise the approver's row shows it.
+    assert len(page_problems(env)) == int(is_batch)  # Otherwise the approver's row shows it.
 
 
 def test_batch_names_an_unknown_outcome(env):
@@ -166,7 +166,7 @@ def test_batch_names_an_unknown_outcome(env):
 
 def test_new_token_is_not_suggested_below_a_rejection(env):
     env.add(token_rejection(env.begin().token))
-    expire(env)
+    expire_token(env)
     assert env.page.outcome.again.isVisible()
     assert env.page.outcome.again.property("role") != "primary"
 
@@ -203,7 +203,7 @@ def test_request_can_be_withdrawn_after_its_token_expires(env, count):
     first = env.stage.a_signing()
     second = replace(first, payload=replace(first.payload, name="other.json"))
     request_after_review(env, *(first, second)[:count])
-    expire(env)
+    expire_token(env)
     view = env.page.outcome if count == 1 else env.view
     (action,) = (it for it in view.more.menu.actions() if it.text().startswith("Withdraw"))
     assert action.isVisible()

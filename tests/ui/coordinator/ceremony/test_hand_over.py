@@ -3,7 +3,6 @@
 
 import shutil
 import sys
-from pathlib import Path
 
 import pytest
 
@@ -11,10 +10,10 @@ from approver_gui.flows.ceremony.operation_folders import is_available, waiting_
 from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.ceremony.signatures import SignatureStore
 from approver_gui.ui.coordinator.ceremony.receipt_code_dialog import ReceiptCodeDialog
-from tests.hsm.approvers import approved_sheet
-from tests.ui.coordinator.ceremony.test_batch_page import BatchPageDriver
-from tests.ui.coordinator.ceremony.test_request_screen import rejected, reply, send
-from tests.ui.coordinator.shown_pages import CoordinatorEnv
+from tests.ui.coordinator.ceremony.drives import approve_on_drive, file_names_in, scan_drives
+from tests.ui.coordinator.ceremony.page_steps import show_request
+from tests.ui.coordinator.ceremony.reply_files import acceptance_file, rejection_file
+from tests.ui.coordinator.shown_pages import BatchPageDriver, CoordinatorEnv
 from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
@@ -27,43 +26,25 @@ def window(coordinator_ui) -> CoordinatorEnv:
     return window
 
 
-def poll(window) -> None:
-    for _scan in range(3):
-        window.look()
-
-
-def names_in(folder: Path) -> set[str]:
-    return {path.name for path in folder.glob("[!.]*")}
-
-
-def approve(window, folder: Path, *ceremonies) -> None:
-    for ceremony in ceremonies:
-        signed = window.stage.signed_by(ceremony, "user2", "user3")
-        (folder / f"{ceremony.id}.signed.json").write_bytes(signed)
-        sheet = approved_sheet(ceremony.sheet, "user2", "user3")
-        (folder / f"{ceremony.id}.signed.sheet.json").write_bytes(sheet)
-    poll(window)
-
-
 def copy_token(window):
     ceremony = window.begin()
-    poll(window)
+    scan_drives(window)
     window.press(window.page.view.hand_out)
     (folder,) = window.stage.drive.glob(f"*-{ceremony.operation_id}")
     return ceremony, folder
 
 
 def test_request_tokens_and_receipt_share_one_folder_and_id_across_a_restart(window):
-    (stored,), stick = send(window), window.stage.drive
+    (stored,), stick = show_request(window), window.stage.drive
     op_id, view = stored.request.digest.hex()[:8], window.page.request_view
-    poll(window)
+    scan_drives(window)
     assert (view.hand_out.text(), view.operation_id.text()) == ("Copy to stick", f"ID {op_id}")
     window.press(view.hand_out)
     folder = stick / f"key-usage-payment-0042-{op_id}"
-    assert names_in(folder) == {"payment-0042.json", f"{op_id}.request.json"}
+    assert file_names_in(folder) == {"payment-0042.json", f"{op_id}.request.json"}
     assert "Take stick to the approvers" in visible_text(view)
     for place, user in ((folder, "user2"), (stick, "user3")):
-        name, data = reply(stored, user)
+        name, data = acceptance_file(stored, user)
         (place / name).write_bytes(data)
 
     stage, settings = window.stage, window.stage.context.settings
@@ -72,20 +53,20 @@ def test_request_tokens_and_receipt_share_one_folder_and_id_across_a_restart(win
     window = CoordinatorEnv(stage)
     page = window.page
     window.settle()
-    poll(window)
+    scan_drives(window)
     assert page.watch.watch.folder == stick
     assert page.request_view.headline.text().startswith("2 ")
     window.press(page.request_view.act)
-    poll(window)
+    scan_drives(window)
     window.stage.pass_time(660)
     page.tick()
     window.settle()
     window.press(page.outcome.again)
-    poll(window)
+    scan_drives(window)
     tokens = {f"{op_id}-token-2{end}.json" for end in ("", ".sheet")}
     assert {path.name for path in folder.glob("*-token-*")} == tokens
     assert (folder / f"{op_id}-token-2.json").read_bytes() == page.board.ceremony.original
-    approve(window, folder, page.board.ceremony)
+    approve_on_drive(window, folder, page.board.ceremony)
     assert not page.view.problems.isVisible()
     window.press(page.view.act)
     assert (folder / f"{op_id}.receipt.json").is_file()
@@ -119,9 +100,9 @@ def test_send_buttons_are_visible_without_scrolling_at_every_width(coordinator_u
 
 def test_receipt_waits_for_the_drive_and_finds_it_under_another_mount_point(window):
     (ceremony, folder), stick, page = copy_token(window), window.stage.drive, window.page
-    approve(window, folder, ceremony)
+    approve_on_drive(window, folder, ceremony)
     moved, window.media = stick.rename(stick.with_name("stick1")), ()
-    poll(window)
+    scan_drives(window)
     window.press(page.view.act)
     window.press(page.outcome.receipt_code)  # The drive needs the receipt anyway.
     page.findChild(ReceiptCodeDialog).close()
@@ -129,8 +110,8 @@ def test_receipt_waits_for_the_drive_and_finds_it_under_another_mount_point(wind
     assert "Connect stick to save the receipt" in visible_text(page.outcome.whereabouts)
     assert page.outcome.save_receipt.text() == "Save receipt..."
     window.media = (moved,)
-    poll(window)
-    assert f"{ceremony.operation_id}.receipt.json" in names_in(moved / folder.name)
+    scan_drives(window)
+    assert f"{ceremony.operation_id}.receipt.json" in file_names_in(moved / folder.name)
     assert page.outcome.steps.marks[-1] == "good"
     assert window.stage.context.settings.hand_over_folder == str(moved)
 
@@ -141,9 +122,9 @@ def test_receipt_of_an_unlisted_ceremony_is_saved_when_the_drive_returns(window,
     store = stage.context.made = SignatureStore(stage.places.signatures_folder)
     window.do(lambda flow: setattr(flow, "made", store))
     ceremony, folder = copy_token(window)
-    approve(window, folder, ceremony)
+    approve_on_drive(window, folder, ceremony)
     away, window.media = stage.drive.rename(stage.drive.with_name("away")), ()
-    poll(window)
+    scan_drives(window)
     window.press(window.page.view.act)
     if restarts:
         settings = stage.context.settings
@@ -151,10 +132,10 @@ def test_receipt_of_an_unlisted_ceremony_is_saved_when_the_drive_returns(window,
         window = CoordinatorEnv(stage)
     else:
         window.do(lambda flow: flow.forget(ceremony.id))
-    poll(window)
+    scan_drives(window)
     assert [*waiting_receipts(store, stage.context.journal)] == [ceremony.operation_id]
     away.rename(stage.drive)
-    poll(window)
+    scan_drives(window)
     saved = folder / f"{ceremony.operation_id}.receipt.json"
     assert saved.read_bytes() == store.receipt(ceremony.id)
     assert not waiting_receipts(store, stage.context.journal)
@@ -162,18 +143,18 @@ def test_receipt_of_an_unlisted_ceremony_is_saved_when_the_drive_returns(window,
 
 def test_receipt_is_saved_to_another_drive_only_on_request(window):
     (ceremony, folder), page = copy_token(window), window.page
-    approve(window, folder, ceremony)
+    approve_on_drive(window, folder, ceremony)
     shutil.rmtree(window.stage.drive)
     (other := window.stage.folder / "other").mkdir()
     window.media = (other,)
-    poll(window)
+    scan_drives(window)
     window.press(page.view.act)
-    assert (names_in(other), page.outcome.save_receipt.text()) == (
+    assert (file_names_in(other), page.outcome.save_receipt.text()) == (
         set(),
         "Save receipt to other",
     )
     window.press(page.outcome.save_receipt)
-    assert names_in(other / folder.name) == {f"{ceremony.operation_id}.receipt.json"}
+    assert file_names_in(other / folder.name) == {f"{ceremony.operation_id}.receipt.json"}
     assert "Connect stick too" in visible_text(page.outcome.whereabouts)
     assert (page.outcome.steps.marks[-1], page.outcome.dismiss.text()) == (
         "clock",
@@ -190,11 +171,11 @@ def test_reissued_token_is_copied_when_the_drive_returns(window):
     away = stick.rename(stick.with_name("away"))
     window.do(lambda flow: flow.forget(first.id))
     window.press(page.outcome.again)
-    poll(window)
+    scan_drives(window)
     assert "Connect stick to copy the token" in visible_text(page.view)
     away.rename(stick)
-    poll(window)
-    assert f"{first.operation_id}-token-2.json" in names_in(folder)
+    scan_drives(window)
+    assert f"{first.operation_id}-token-2.json" in file_names_in(folder)
     assert "The token is saved" in visible_text(page.view)
 
 
@@ -203,13 +184,13 @@ def test_replies_are_collected_from_a_second_drive(window):
     second = window.stage.folder / "second"
     shutil.copytree(folder, second / folder.name)
     window.media = (window.stage.drive, second)
-    approve(window, second / folder.name, ceremony)
+    approve_on_drive(window, second / folder.name, ceremony)
     assert window.page.view.act.isEnabled()
 
 
 def test_unread_file_in_the_operation_folder_blocks_the_execution(window):
     ceremony, folder = copy_token(window)
-    approve(window, folder, ceremony)
+    approve_on_drive(window, folder, ceremony)
     (folder / "user1.rejected.json").write_bytes(b'{"format": "approver-gui/rej')
     window.press(window.page.view.act)
     assert window.page.board.ceremony.is_live
@@ -217,12 +198,12 @@ def test_unread_file_in_the_operation_folder_blocks_the_execution(window):
 
 
 def test_rejection_in_the_operation_folder_is_shown(window):
-    (stored,) = send(window)
-    poll(window)
+    (stored,) = show_request(window)
+    scan_drives(window)
     window.press(window.page.request_view.hand_out)
-    name, data = rejected(stored, "user2", "user2")
+    name, data = rejection_file(stored, "user2", "user2")
     (next(window.stage.drive.iterdir()) / name).write_bytes(data)
-    poll(window)
+    scan_drives(window)
     assert "Wrong account" in visible_text(window.page.request_view.seats)
 
 
@@ -251,9 +232,9 @@ def test_link_named_like_the_operation_folder_is_not_followed(window):
     ceremony = window.begin()
     (outside := window.stage.folder / "outside").mkdir()
     (window.stage.drive / f"key-usage-payment-0042-{ceremony.operation_id}").symlink_to(outside)
-    poll(window)
+    scan_drives(window)
     window.press(window.page.view.hand_out)
-    assert names_in(outside) == set()
+    assert file_names_in(outside) == set()
     assert "Cannot write the file" in visible_text(window.page.trouble)
 
 
@@ -266,7 +247,7 @@ def test_choosing_an_operation_folder_remembers_its_drive(window):
 def test_no_drive_is_preselected_if_several_are_connected(window):
     window.media = (window.stage.drive, window.stage.folder)
     window.begin()
-    poll(window)
+    scan_drives(window)
     assert window.page.view.hand_out.text() == "Copy to USB drive..."
 
 
@@ -274,14 +255,16 @@ def test_batch_has_one_folder_with_a_receipt_for_each_file(coordinator_ui):
     window = BatchPageDriver(coordinator_ui)
     window.media = (coordinator_ui.drive,)
     window.begin_all()
-    poll(window)
+    scan_drives(window)
     window.press(window.view.hand_out)
     (folder,), live = coordinator_ui.drive.glob("key-usage-*"), coordinator_ui.state.live()
     assert folder.name == f"key-usage-3-files-a-{live[0].operation_id}"
-    approve(window, folder, *live)
-    poll(window)  # The payloads are named like JSON files, so the watcher waits for the rest.
+    approve_on_drive(window, folder, *live)
+    scan_drives(
+        window
+    )  # The payloads are named like JSON files, so the watcher waits for the rest.
     window.press(window.bar.act)
-    poll(window)
+    scan_drives(window)
     receipts = {path.name for path in folder.glob("*.receipt.json")}
     assert receipts == {f"{ceremony.operation_id}.receipt.json" for ceremony in live}
     assert window.view.steps.marks[-1] == "good"

@@ -10,11 +10,9 @@ from approver_gui.tokens import rejection
 from approver_gui.ui.controls.worker import Timer
 from approver_gui.ui.coordinator.ceremony._late_banner import CloseWarningDialog
 from tests.hsm.approvers import key_of
-from tests.ui.coordinator.ceremony.test_batch_page import BatchPageDriver
-from tests.ui.coordinator.ceremony.test_destinations import TwoDrives
-from tests.ui.coordinator.ceremony.test_hand_over import approve, poll
-from tests.ui.coordinator.ceremony.test_request_screen import rejected
-from tests.ui.coordinator.shown_pages import CoordinatorEnv
+from tests.ui.coordinator.ceremony.drives import TwoDrives, approve_on_drive, scan_drives
+from tests.ui.coordinator.ceremony.reply_files import rejection_file
+from tests.ui.coordinator.shown_pages import BatchPageDriver, CoordinatorEnv
 from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
@@ -27,16 +25,16 @@ def drives(coordinator_ui):
     """An executed operation whose receipt has reached both drives."""
     drives = TwoDrives(coordinator_ui)
     drives.ceremony = drives.request_token()
-    approve(drives.window, drives.folder, drives.ceremony)
+    approve_on_drive(drives.window, drives.folder, drives.ceremony)
     drives.window.press(drives.window.page.view.act)
     drives.connect("a")
     return drives
 
 
 def reject(drives) -> None:
-    name, data = rejected(drives.stored, "user1", "user1")
+    name, data = rejection_file(drives.stored, "user1", "user1")
     (drives.folder / name).write_bytes(data)
-    poll(drives.window)
+    scan_drives(drives.window)
 
 
 def test_rejection_is_noticed_while_another_operation_is_selected(drives):
@@ -51,8 +49,8 @@ def test_rejection_is_noticed_while_another_operation_is_selected(drives):
 def test_only_the_slow_timer_reads_an_old_folder(drives, is_old):
     window, old = drives.window, drives.mount / "key-usage-old-0123abcd"
     old.mkdir()
-    poll(window)
-    name, data = rejected(drives.stored, "user1", "user1")
+    scan_drives(window)
+    name, data = rejection_file(drives.stored, "user1", "user1")
     ((old if is_old else drives.folder) / name).write_bytes(data)
     timers = filter(Timer.isActive, window.page.late.findChildren(Timer))
     fast, slow = sorted(timers, key=Timer.interval)
@@ -103,11 +101,11 @@ def test_batch_marks_only_the_rejected_file(coordinator_ui):
     window = BatchPageDriver(coordinator_ui)
     window.media = (coordinator_ui.drive,)
     window.begin_all()
-    poll(window)
+    scan_drives(window)
     window.press(window.view.hand_out)
     (folder,), live = coordinator_ui.drive.glob("key-usage-*"), coordinator_ui.state.live()
-    approve(window, folder, *live)
-    poll(window)
+    approve_on_drive(window, folder, *live)
+    scan_drives(window)
     window.press(window.bar.act)
     facts = rejection.Rejection(
         live[1].token.digest, "user1", "Wrong account", live[1].sheet.sheet.made_at
@@ -115,7 +113,7 @@ def test_batch_marks_only_the_rejected_file(coordinator_ui):
     body = rejection.body_of(facts)
     signature = signature_over(key_of("user1"), rejection.signed_bytes(body))
     (folder / "user1.rejected.json").write_bytes(rejection.dump(body, signature))
-    poll(window)
+    scan_drives(window)
     rows = window.view.rows
     statuses = [rows.index(at, 2).data() for at in range(3)]
     assert [status == "Executed, then rejected" for status in statuses] == [False, True, False]

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for ceremonies with colleagues who return what OpenSSL wrote, and no sheet."""
 
-import json
 from base64 import b64encode, encodebytes
 from dataclasses import replace
 from hashlib import sha256, shake_128
@@ -19,19 +18,11 @@ from tests.headless.execute_harness import ExecuteHarness
 from tests.hsm.approvers import approved_sheet, key_of, public_pem
 from tests.journeys.coordinator.driver import CeremonyDriver
 from tests.ui.base_driver import drop_on
-from tests.ui.coordinator.ceremony.test_batch_page import BatchPageDriver
+from tests.ui.coordinator.ceremony.reply_files import json_entry, token_signature
+from tests.ui.coordinator.shown_pages import BatchPageDriver
 from tests.ui.findings import visible_text
 
 NOISE = shake_128(b"noise").digest(256)
-
-
-def entry(signature, name="user2", role="crypto-user"):
-    fields = {"username": name, "role": role, "signature": b64encode(signature).decode()}
-    return json.dumps(fields).encode() + b",\n"
-
-
-def signature_of(name, ceremony):
-    return key_of(name).sign(ceremony.token.digest)
 
 
 def approvers(ceremony):
@@ -55,10 +46,10 @@ def ceremony_ui(logged_in_ui):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("form", [bytes, encodebytes, entry])
+@pytest.mark.parametrize("form", [bytes, encodebytes, json_entry])
 @pytest.mark.parametrize("way", ["added", "watched"])
 def test_signature_counts_for_its_key_whatever_the_file_name(ceremony_ui, form, way):
-    data = form(signature_of("user2", ceremony_ui.ceremony))
+    data = form(token_signature("user2", ceremony_ui.ceremony))
     if way == "added":
         ceremony_ui.add(ceremony_ui.stage.write_file(data, "user3.dat"))
     else:
@@ -71,7 +62,7 @@ def test_signature_counts_for_its_key_whatever_the_file_name(ceremony_ui, form, 
 
 def test_pasted_signature_counts(ceremony_ui):
     QGuiApplication.clipboard().setText(
-        b64encode(signature_of("user2", ceremony_ui.ceremony)).decode()
+        b64encode(token_signature("user2", ceremony_ui.ceremony)).decode()
     )
     ceremony_ui.page.replies.paste()
     ceremony_ui.settle()
@@ -79,14 +70,17 @@ def test_pasted_signature_counts(ceremony_ui):
 
 
 def test_wrong_signatures_are_explained_and_not_counted(ceremony_ui):
-    good = signature_of("user2", ceremony_ui.ceremony)
-    ceremony_ui.add(("a.json", entry(good, name="user3")))
+    good = token_signature("user2", ceremony_ui.ceremony)
+    ceremony_ui.add(("a.json", json_entry(good, name="user3")))
     assert checks(ceremony_ui.ceremony) == ["M11"]
     ceremony_ui.add(
-        ("b.json", entry(signature_of("user3", ceremony_ui.ceremony), "user3", "admin")),
+        (
+            "b.json",
+            json_entry(token_signature("user3", ceremony_ui.ceremony), "user3", "admin"),
+        ),
         ("c.bin", key_of("user1").sign(bytes(32))),
         ("d.bin", NOISE),
-        ("user1.sig", signature_of("stranger", ceremony_ui.ceremony)),
+        ("user1.sig", token_signature("stranger", ceremony_ui.ceremony)),
     )
     assert (approvers(ceremony_ui.ceremony), checks(ceremony_ui.ceremony)) == (
         [],
@@ -99,14 +93,14 @@ def test_wrong_signatures_are_explained_and_not_counted(ceremony_ui):
 def test_watched_folder_warns_only_about_signatures_meant_for_this_token(ceremony_ui):
     folder, earlier = ceremony_ui.hand_out().parent, key_of("user2").sign(bytes(32))
     unrelated = {"a.bin": NOISE, "payment.sig": b64encode(NOISE), "user2.sig": earlier}
-    for name, data in {**unrelated, "old.json": entry(earlier)}.items():
+    for name, data in {**unrelated, "old.json": json_entry(earlier)}.items():
         (folder / name).write_bytes(data)
     ceremony_ui.look()
     assert (checks(ceremony_ui.ceremony), alarms(ceremony_ui)) == ([], [])
     assert "Not for this token: old.json, user2.sig" in ceremony_ui.happened
     hashed_twice = key_of("user3").sign(sha256(ceremony_ui.ceremony.token.digest).digest())
     (folder / "x.bin").write_bytes(hashed_twice)
-    (folder / "user1.sig").write_bytes(signature_of("stranger", ceremony_ui.ceremony))
+    (folder / "user1.sig").write_bytes(token_signature("stranger", ceremony_ui.ceremony))
     ceremony_ui.look()
     assert (checks(ceremony_ui.ceremony), len(alarms(ceremony_ui))) == (["M13"], 2)
 
@@ -117,7 +111,7 @@ def test_watched_folder_warns_only_about_signatures_meant_for_this_token(ceremon
 def test_signature_counts_once_its_public_key_is_dropped(logged_in_ui, name, way):
     logged_in_ui.keeper.save(logged_in_ui.keeper.load().with_key("crypto-user/user2", None))
     table = CeremonyDriver(logged_in_ui)
-    data = signature_of("user2", table.ask_to_sign())
+    data = token_signature("user2", table.ask_to_sign())
     if way == "added":
         table.add((name, data))
     else:
@@ -141,9 +135,9 @@ def test_missing_key_warning_ends_only_for_the_file_that_now_counts(logged_in_ui
     ceremony, folder = table.ask_to_sign(), table.hand_out().parent
     for name, signer in (("user2.sig", "user2"), ("signature.bin", "stranger")):
         if way == "added":
-            table.add((name, signature_of(signer, ceremony)))
+            table.add((name, token_signature(signer, ceremony)))
         else:
-            (folder / name).write_bytes(signature_of(signer, ceremony))
+            (folder / name).write_bytes(token_signature(signer, ceremony))
             table.look()
     warning = "No public key is known for user2" if way == "added" else "user2.sig"
     assert visible_text(table.page.view).count(warning) == 1
@@ -162,7 +156,9 @@ def test_missing_key_warning_ends_only_for_the_file_that_now_counts(logged_in_ui
 
 def test_batch_assigns_each_signature_to_its_token_and_signs_without_a_question(coordinator_ui):
     batch = BatchPageDriver(coordinator_ui)
-    signed = [signature_of(name, c) for c in batch.begin_all() for name in ("user2", "user3")]
+    signed = [
+        token_signature(name, c) for c in batch.begin_all() for name in ("user2", "user3")
+    ]
     batch.add(*(("signature.bin", data) for data in reversed(signed)))
     batch.bar.act.click()
     batch.settle()
@@ -197,7 +193,7 @@ def token_only_marks(table) -> dict[str, str]:
 
 
 def approve_without_sheets(table):
-    table.add(*((name, signature_of(name, table.ceremony)) for name in ("user2", "user3")))
+    table.add(*((name, token_signature(name, table.ceremony)) for name in ("user2", "user3")))
 
 
 @pytest.mark.long
@@ -233,12 +229,12 @@ def test_signature_does_not_count_if_the_policy_requires_sheets(logged_in_ui):
 
 
 MISTAKES = {
-    "signature.bin": (lambda _good, c: signature_of("stranger", c), "no key in the roster"),
+    "signature.bin": (lambda _good, c: token_signature("stranger", c), "no key in the roster"),
     "x.dat": (lambda good, _c: good + b"\n", "257 bytes"),
     "user2.sig.b64": (lambda good, _c: b64encode(good)[:300], "225 bytes"),
     "user2.b64": (lambda good, _c: b64encode(good)[:301], "incomplete signature"),
     "user2.txt": (lambda good, _c: b"Here it is:\n" + b64encode(good), "other text"),
-    "entry.json": (lambda good, _c: entry(good[:200])[:-2], "incomplete signature"),
+    "entry.json": (lambda good, _c: json_entry(good[:200])[:-2], "incomplete signature"),
     "z.txt": (lambda good, _c: good.hex("\n", -30).encode(), "in hex"),
     "user3.sig.hex": (lambda _good, _c: NOISE.hex(":").encode("utf-16"), "in hex"),
     "y.dat": (
@@ -251,7 +247,7 @@ MISTAKES = {
 @pytest.mark.long
 @pytest.mark.parametrize("way", ["added", "watched"])
 def test_each_unusable_signature_gets_one_warning_with_the_reason(ceremony_ui, way):
-    folder, good = ceremony_ui.hand_out().parent, signature_of("user2", ceremony_ui.ceremony)
+    folder, good = ceremony_ui.hand_out().parent, token_signature("user2", ceremony_ui.ceremony)
     for number, (name, (mistake, reason)) in enumerate(MISTAKES.items(), 1):
         data = mistake(good, ceremony_ui.ceremony)
         if way == "added":
@@ -278,8 +274,8 @@ def test_digest_files_and_payload_cause_no_warning_and_no_delay(logged_in_ui):
         "user2.txt": NOISE.hex("\n", 64).encode(),
         "earlier.txt.hex": NOISE.hex().encode(),
         "earlier.txt.sig": NOISE[:71],
-        "user2.sig": signature_of("user2", table.ceremony),
-        "user3.sig": signature_of("user3", table.ceremony),
+        "user2.sig": token_signature("user2", table.ceremony),
+        "user3.sig": token_signature("user3", table.ceremony),
     }.items():
         (folder / name).write_bytes(data)
     table.look()
@@ -312,7 +308,9 @@ def test_one_file_of_entries_counts_for_every_token_of_a_batch(coordinator_ui):
     batch = BatchPageDriver(coordinator_ui)
     ceremonies = batch.begin_all()
     for name in ("user2", "user3"):
-        batch.add((name, b"".join(entry(signature_of(name, c), name) for c in ceremonies)))
+        batch.add(
+            (name, b"".join(json_entry(token_signature(name, c), name) for c in ceremonies))
+        )
     live = coordinator_ui.context.state.live()
     assert [checks(ceremony) for ceremony in live] == [["M1", "M1"]] * 3
 
@@ -359,7 +357,9 @@ def test_refusal_of_an_outdated_key_advises_checking_the_roster(logged_in_ui):
     logged_in_ui.keeper.save(outdated, ["crypto-user/user2"])
     table = CeremonyDriver(logged_in_ui)
     table.ask_to_sign()
-    table.add(*((name, signature_of(name, table.ceremony)) for name in ("outdated", "user3")))
+    table.add(
+        *((name, token_signature(name, table.ceremony)) for name in ("outdated", "user3"))
+    )
     logged_in_ui.press(table.page.view.act)
     table.settle()
     assert "Check that the roster contains the keys" in visible_text(logged_in_ui.window)

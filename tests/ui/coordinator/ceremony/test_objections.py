@@ -17,13 +17,12 @@ from approver_gui.flows.receipts import receipt_file
 from approver_gui.hsm.requests import Sign
 from approver_gui.journal import Act
 from approver_gui.retired import ceremonies_in_journal
-from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
 from tests.flows.ceremony.replies import REJECTED_AT, REJECTION_REASON, token_rejection
 from tests.flows.cluster_harness import a_roster
 from tests.headless.execute_harness import ExecuteHarness
 from tests.hsm.approvers import approved_sheet
-from tests.ui.coordinator.ceremony.test_batch_page import BatchPageDriver
-from tests.ui.coordinator.shown_pages import CoordinatorEnv
+from tests.ui.coordinator.ceremony.page_steps import open_confirmation
+from tests.ui.coordinator.shown_pages import BatchPageDriver, CoordinatorEnv
 from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
@@ -31,12 +30,6 @@ pytestmark = pytest.mark.long
 
 def have_returned_sheets(stage):
     stage.journal.record(Act.FILES_ADDED, sheet_signers=("user2", "user3"))
-
-
-def ask(window, button):
-    button.click()
-    window.settle()
-    return window.stage.dialog(ConfirmExecutionDialog)
 
 
 def override(window, dialog):
@@ -57,7 +50,7 @@ def test_execution_needs_confirmation_if_approvers_signed_the_token_but_not_the_
     window.ready()
     for name in ("user2", "user3"):
         assert f"Signed only the token. Ask {name} for" in visible_text(window.page.view.seats)
-    ask(window, window.page.view.act).cancel.click()
+    open_confirmation(window, window.page.view.act).cancel.click()
     window.settle()
     assert coordinator_ui.harness.asked_for(Sign) == 0
 
@@ -66,7 +59,7 @@ def test_rejection_under_another_name_needs_a_reason(window, coordinator_ui):
     ceremony = window.ready()
     sheet = approved_sheet(ceremony.sheet, "user2", "user3")
     window.add(("a.sheet.json", sheet), token_rejection(ceremony.token, signer="user2"))
-    assert not ask(window, window.page.view.act).primary.isEnabled()
+    assert not open_confirmation(window, window.page.view.act).primary.isEnabled()
     assert coordinator_ui.harness.asked_for(Sign) == 0
 
 
@@ -77,7 +70,7 @@ def test_rejection_and_reason_are_in_journal_reports_and_receipt(window, coordin
         window.page.view.seats.cards[0].accessibleName()
         == f"user1 (you): Rejected. {REJECTION_REASON}"
     )
-    dialog = ask(window, window.page.view.act)
+    dialog = open_confirmation(window, window.page.view.act)
     dialog.reason.setText("  ")
     assert not dialog.primary.isEnabled()
     override(window, dialog)
@@ -108,7 +101,7 @@ def test_flow_refuses_a_rejected_ceremony_without_a_reason(window, coordinator_u
 def test_rejection_that_arrives_during_confirmation_stops_execution(window, coordinator_ui):
     token = window.ready().token
     window.add(token_rejection(token))
-    dialog = ask(window, window.page.view.act)
+    dialog = open_confirmation(window, window.page.view.act)
     window.add(token_rejection(token, "user2"))
     override(window, dialog)
     assert coordinator_ui.harness.asked_for(Sign) == 0
@@ -149,12 +142,12 @@ def test_file_rejected_while_a_batch_is_being_confirmed_needs_a_second_confirmat
     batch = BatchPageDriver(coordinator_ui)
     ceremonies = batch.begin_all()
     batch.approve(*ceremonies, with_sheets=False)
-    dialog = ask(batch, batch.bar.act)
+    dialog = open_confirmation(batch, batch.bar.act)
     batch.add(token_rejection(ceremonies[1].token))
     assert batch.view.headline.text() == "Rejected by user1: 1 of 3 files"
     override(batch, dialog)
     assert coordinator_ui.harness.asked_for(Sign) == 2
-    override(batch, ask(batch, batch.bar.act))
+    override(batch, open_confirmation(batch, batch.bar.act))
     assert (
         batch.statuses[1]
         == "signed; approved the token but not the sheet: user2, user3; rejected by user1"

@@ -18,11 +18,19 @@ from tests.flows.ceremony.replies import REJECTION_REASON, token_rejection
 from tests.flows.cluster_harness import ecdsa
 from tests.hsm.approvers import approved, approved_sheet, key_of
 from tests.journeys.coordinator.driver import CeremonyDriver
-from tests.ui.coordinator.ceremony.test_batch_page import BatchPageDriver
-from tests.ui.coordinator.ceremony.test_loose_signatures import entry, signature_of
-from tests.ui.coordinator.ceremony.test_request_screen import reply as ALIAS_reply
-from tests.ui.coordinator.ceremony.test_request_screen import send as ALIAS_send
-from tests.ui.coordinator.shown_pages import CoordinatorEnv
+from tests.ui.coordinator.ceremony.page_steps import (
+    current_status,
+    expire_token,
+    page_problems,
+    renew_token,
+    show_request,
+)
+from tests.ui.coordinator.ceremony.reply_files import (
+    acceptance_file,
+    json_entry,
+    token_signature,
+)
+from tests.ui.coordinator.shown_pages import BatchPageDriver, CoordinatorEnv
 from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
@@ -35,16 +43,8 @@ def ceremony_ui(logged_in_ui):
     return table
 
 
-def status(window):
-    return window.page.collecting.status()
-
-
-def problems(window):
-    return [str(problem.words) for problem in status(window).problems]
-
-
 def row(window, name):
-    (person,) = (it for it in status(window).people if str(it.name).startswith(name))
+    (person,) = (it for it in current_status(window).people if str(it.name).startswith(name))
     return str(person.status)
 
 
@@ -59,28 +59,16 @@ def approve(table):
     table.add(*approval(table.ceremony, "user2"), *approval(table.ceremony, "user3"))
 
 
-def expire(window):
-    window.stage.pass_time(660)
-    window.page.tick()
-    window.settle()
-
-
-def renew(table):
-    expire(table)
-    assert status(table).next_action is NextAction.NEW_TOKEN
-    table.press(table.page.outcome.again)
-
-
 def test_token_is_not_sent_by_showing_its_qr_code_but_by_a_reply(ceremony_ui):
     ceremony_ui.page.collecting.show_code()
     ceremony_ui.stage.dialog(ShowCodeDialog).reject()
-    assert status(ceremony_ui).next_action is NextAction.SEND
+    assert current_status(ceremony_ui).next_action is NextAction.SEND
     assert "not been copied" in visible_text(ceremony_ui.page.view)
     assert "No reply" not in visible_text(ceremony_ui.page.view)
     ceremony_ui.add(*approval(ceremony_ui.ceremony, "user2"))
-    assert status(ceremony_ui).next_action is NextAction.ADD_REPLIES
-    renew(ceremony_ui)
-    assert status(ceremony_ui).next_action is NextAction.SEND
+    assert current_status(ceremony_ui).next_action is NextAction.ADD_REPLIES
+    renew_token(ceremony_ui)
+    assert current_status(ceremony_ui).next_action is NextAction.SEND
 
 
 def test_token_is_sent_if_the_journal_has_a_copy(ceremony_ui):
@@ -94,14 +82,14 @@ def test_token_is_sent_if_the_journal_has_a_copy(ceremony_ui):
 def test_approval_of_the_previous_token_is_in_its_row_until_the_user_signs_again(
     ceremony_ui, form, way
 ):
-    signature = signature_of("user3", ceremony_ui.ceremony)
+    signature = token_signature("user3", ceremony_ui.ceremony)
     files = {
         "signature": [("late.bin", signature)],
-        "entry": [("late.json", entry(signature, "user3"))],
+        "entry": [("late.json", json_entry(signature, "user3"))],
         "files": approval(ceremony_ui.ceremony, "user3"),
     }[form]
     folder = ceremony_ui.hand_out().parent
-    renew(ceremony_ui)
+    renew_token(ceremony_ui)
     if way == "added":
         ceremony_ui.add(*files)
     else:
@@ -109,19 +97,19 @@ def test_approval_of_the_previous_token_is_in_its_row_until_the_user_signs_again
             (folder / name).write_bytes(data)
         ceremony_ui.look()
     assert visible_text(ceremony_ui.page.view).count("Signed the previous token") == 1
-    assert (row(ceremony_ui, "user3"), problems(ceremony_ui)) == (
+    assert (row(ceremony_ui, "user3"), page_problems(ceremony_ui)) == (
         "Signed the previous token",
         [],
     )
     approve(ceremony_ui)
     assert row(ceremony_ui, "user3").startswith("Approved")
-    assert problems(ceremony_ui) == []
-    assert status(ceremony_ui).next_action is NextAction.EXECUTE
+    assert page_problems(ceremony_ui) == []
+    assert current_status(ceremony_ui).next_action is NextAction.EXECUTE
 
 
 def test_previous_token_is_not_attributed_by_a_claimed_name(ceremony_ui):
-    forged = entry(signature_of("stranger", ceremony_ui.ceremony), "user3")
-    renew(ceremony_ui)
+    forged = json_entry(token_signature("stranger", ceremony_ui.ceremony), "user3")
+    renew_token(ceremony_ui)
     ceremony_ui.add(("user3.json", forged))
     assert row(ceremony_ui, "user3") == "Not accepted"
 
@@ -131,30 +119,30 @@ def test_mistakes_end_when_their_signers_approve(ceremony_ui):
     ceremony_ui.add(
         ("whole.bin", key_of("user2").sign(sha256(ceremony.original).digest())),
         ("twice.bin", key_of("user3").sign(sha256(ceremony.token.digest).digest())),
-        ("user3.sig", signature_of("user3", ceremony)[:200]),
+        ("user3.sig", token_signature("user3", ceremony)[:200]),
     )
     ceremony_ui.add(("token.json", ceremony.original))
     assert (row(ceremony_ui, "user2"), row(ceremony_ui, "user3")) == (
         "Not accepted",
         "Not accepted",
     )
-    assert len(problems(ceremony_ui)) == 2
+    assert len(page_problems(ceremony_ui)) == 2
     approve(ceremony_ui)
-    assert problems(ceremony_ui) == []
+    assert page_problems(ceremony_ui) == []
 
 
 def test_unreadable_rejection_outlasts_a_new_token_and_approvals_until_it_is_read(ceremony_ui):
     name, data = token_rejection(ceremony_ui.ceremony.token)
     ceremony_ui.add((name, data[:50]))
-    renew(ceremony_ui)
+    renew_token(ceremony_ui)
     approve(ceremony_ui)
-    (problem,) = problems(ceremony_ui)
+    (problem,) = page_problems(ceremony_ui)
     assert "It may be a rejection" in problem
     ceremony_ui.add((name, data))
-    assert (row(ceremony_ui, "user1"), problems(ceremony_ui)) == ("Rejected", [])
-    assert status(ceremony_ui).people[0].check_id == "M28"
+    assert (row(ceremony_ui, "user1"), page_problems(ceremony_ui)) == ("Rejected", [])
+    assert current_status(ceremony_ui).people[0].check_id == "M28"
     assert visible_text(ceremony_ui.page.view).count(REJECTION_REASON) == 1
-    assert status(ceremony_ui).next_action is NextAction.NONE
+    assert current_status(ceremony_ui).next_action is NextAction.NONE
 
 
 def test_unreadable_text_outlasts_other_pasted_text_and_the_execution(ceremony_ui):
@@ -162,42 +150,50 @@ def test_unreadable_text_outlasts_other_pasted_text_and_the_execution(ceremony_u
     ceremony_ui.add(("Pasted text", approved(ceremony_ui.ceremony.original, "user2", "user3")))
     ceremony_ui.act()
     assert ceremony_ui.headline == "Signed and verified"
-    assert problems(ceremony_ui)[0].startswith("Pasted text")
+    assert page_problems(ceremony_ui)[0].startswith("Pasted text")
 
 
 def test_unverified_rejection_outlasts_approvals_and_a_new_token(ceremony_ui):
     ceremony_ui.add(token_rejection(ceremony_ui.ceremony.token, signer="stranger"))
     approve(ceremony_ui)
-    (problem,) = problems(ceremony_ui)
+    (problem,) = page_problems(ceremony_ui)
     assert "cannot be verified" in problem
-    assert status(ceremony_ui).problems[0].may_be_rejection
-    renew(ceremony_ui)
-    assert problems(ceremony_ui) == [problem]
-    assert status(ceremony_ui).problems[0].may_be_rejection
+    assert current_status(ceremony_ui).problems[0].may_be_rejection
+    renew_token(ceremony_ui)
+    assert page_problems(ceremony_ui) == [problem]
+    assert current_status(ceremony_ui).problems[0].may_be_rejection
 
 
 def test_batch_names_a_late_signer_until_they_sign_again(coordinator_ui):
     batch = BatchPageDriver(coordinator_ui)
-    late = [("late.bin", signature_of("user3", ceremony)) for ceremony in batch.begin_all()]
-    assert status(batch).next_action is NextAction.SEND
-    expire(batch)
+    late = [("late.bin", token_signature("user3", ceremony)) for ceremony in batch.begin_all()]
+    assert current_status(batch).next_action is NextAction.SEND
+    expire_token(batch)
     batch.page.execution.batches.retry()
     batch.settle()
     batch.add(*late)
-    assert problems(batch) == ["user3 signed an earlier token. Ask them to sign the new one."]
+    assert page_problems(batch) == [
+        "user3 signed an earlier token. Ask them to sign the new one."
+    ]
     batch.approve(*batch.page.board.live)
-    assert (problems(batch), status(batch).next_action) == ([], NextAction.EXECUTE)
+    assert (page_problems(batch), current_status(batch).next_action) == ([], NextAction.EXECUTE)
 
 
 def test_request_keeps_a_damaged_reply_until_that_file_is_read(coordinator_ui):
     window = CoordinatorEnv(coordinator_ui)
-    (stored,) = ALIAS_send(window)
-    assert status(window).next_action is NextAction.SEND
-    name, data = ALIAS_reply(stored, "user3")
-    window.add((name, data[:50]), ALIAS_reply(stored, "user2"))
-    assert (len(problems(window)), status(window).next_action) == (1, NextAction.ADD_REPLIES)
+    (stored,) = show_request(window)
+    assert current_status(window).next_action is NextAction.SEND
+    name, data = acceptance_file(stored, "user3")
+    window.add((name, data[:50]), acceptance_file(stored, "user2"))
+    assert (len(page_problems(window)), current_status(window).next_action) == (
+        1,
+        NextAction.ADD_REPLIES,
+    )
     window.add((name, data))
-    assert (problems(window), status(window).next_action) == ([], NextAction.REQUEST_TOKEN)
+    assert (page_problems(window), current_status(window).next_action) == (
+        [],
+        NextAction.REQUEST_TOKEN,
+    )
 
 
 @pytest.mark.parametrize("end", ["expiry", "deletion", "logout"])
@@ -209,16 +205,16 @@ def test_cancelled_token_blocks_a_new_one_while_it_is_valid(coordinator_ui, end)
     ceremony = window.begin(DeleteUserOperation("user3", Role.CRYPTO_USER))
     window.do(lambda flow: flow.forget(ceremony.id))
     assert "stays valid" in visible_text(window.page.outcome.problems)
-    assert status(window).next_action is NextAction.NONE
+    assert current_status(window).next_action is NextAction.NONE
     if end == "expiry":
-        expire(window)
+        expire_token(window)
     elif end == "deletion":
         window.do(lambda flow: flow.delete_tokens())
     else:
         window.do(lambda flow: flow.log_out())
         window.stage.log_in("admin")
     assert not window.page.outcome.problems.isVisible()
-    assert status(window).next_action is NextAction.NEW_TOKEN
+    assert current_status(window).next_action is NextAction.NEW_TOKEN
 
 
 def test_batch_shows_a_reason_once_and_its_cancelled_tokens(coordinator_ui):
@@ -243,49 +239,49 @@ def test_batch_shows_the_whole_of_a_long_reason(coordinator_ui):
 
 def test_review_takes_replies_after_its_token_expires(coordinator_ui):
     window = CoordinatorEnv(coordinator_ui)
-    (stored,) = ALIAS_send(window)
-    window.add(ALIAS_reply(stored, "user1"), ALIAS_reply(stored, "user2"))
+    (stored,) = show_request(window)
+    window.add(acceptance_file(stored, "user1"), acceptance_file(stored, "user2"))
     window.press(window.page.request_view.act)
-    expire(window)
-    window.add(("user3.json", ALIAS_reply(stored, "stranger")[1]))
+    expire_token(window)
+    window.add(("user3.json", acceptance_file(stored, "stranger")[1]))
     assert "cannot be verified" in visible_text(window.page.outcome.problems)
-    window.add(ALIAS_reply(stored, "user3"))
+    window.add(acceptance_file(stored, "user3"))
     window.press(window.page.outcome.view_review)
     assert window.page.request_view.isVisible()
-    assert (row(window, "user3"), problems(window)) == ("Ready", [])
+    assert (row(window, "user3"), page_problems(window)) == ("Ready", [])
 
 
 def test_late_approval_of_a_reviewed_token_is_not_called_damaged(coordinator_ui):
     window = CoordinatorEnv(coordinator_ui)
-    (stored,) = ALIAS_send(window)
-    window.add(ALIAS_reply(stored, "user1"), ALIAS_reply(stored, "user2"))
+    (stored,) = show_request(window)
+    window.add(acceptance_file(stored, "user1"), acceptance_file(stored, "user2"))
     window.press(window.page.request_view.act)
-    expire(window)
+    expire_token(window)
     window.add(*approval(window.page.board.deed, "user2"))
     assert window.said[-1] == "user2.signed.sheet.json: Ask user2 to sign the new token."
-    assert problems(window) == []
+    assert page_problems(window) == []
 
 
 def test_review_says_that_its_cancelled_token_stays_valid(coordinator_ui):
     window = CoordinatorEnv(coordinator_ui)
-    (stored,) = ALIAS_send(window)
-    window.add(ALIAS_reply(stored, "user1"), ALIAS_reply(stored, "user2"))
+    (stored,) = show_request(window)
+    window.add(acceptance_file(stored, "user1"), acceptance_file(stored, "user2"))
     window.press(window.page.request_view.act)
     window.do(lambda flow: flow.forget(flow.require_login().live()[0].id))
     window.press(window.page.outcome.view_review)
     assert "stays valid" in visible_text(window.page.request_view.problems)
-    expire(window)
+    expire_token(window)
     assert "stays valid" not in visible_text(window.page.request_view.problems)
 
 
 def test_acceptance_ends_only_the_warning_about_its_senders_acceptance(coordinator_ui):
     window = CoordinatorEnv(coordinator_ui)
-    (stored,) = ALIAS_send(window)
-    wrong = ("a.user3.signed.request.json", ALIAS_reply(stored, "stranger")[1])
-    window.add(wrong, ("b.user3.signed.request.json", b"{"), ALIAS_reply(stored, "user2"))
-    assert len(problems(window)) == 2
-    window.add(ALIAS_reply(stored, "user3"))
-    (problem,) = status(window).problems
+    (stored,) = show_request(window)
+    wrong = ("a.user3.signed.request.json", acceptance_file(stored, "stranger")[1])
+    window.add(wrong, ("b.user3.signed.request.json", b"{"), acceptance_file(stored, "user2"))
+    assert len(page_problems(window)) == 2
+    window.add(acceptance_file(stored, "user3"))
+    (problem,) = current_status(window).problems
     assert problem.may_be_rejection
 
 
@@ -297,15 +293,15 @@ def test_unsigned_reply_stays_while_approvals_are_missing(ceremony_ui, is_own_co
         else ("a.json", ceremony_ui.ceremony.original)
     )
     ceremony_ui.add(*approval(ceremony_ui.ceremony, "user2"))
-    assert len(problems(ceremony_ui)) == (0 if is_own_copy else 1)
+    assert len(page_problems(ceremony_ui)) == (0 if is_own_copy else 1)
     ceremony_ui.add(*approval(ceremony_ui.ceremony, "user3"))
-    assert problems(ceremony_ui) == []
+    assert page_problems(ceremony_ui) == []
 
 
 def test_sent_files_are_not_unsigned_replies_if_selected_in_their_folder(ceremony_ui):
     sent = ceremony_ui.hand_out().parent.glob("*-token-1*.json")
     ceremony_ui.add(*sent, *approval(ceremony_ui.ceremony, "user2"))
-    assert problems(ceremony_ui) == []
+    assert page_problems(ceremony_ui) == []
 
 
 def test_unsigned_reply_with_a_numbered_name_in_a_folder_stays(ceremony_ui):
@@ -313,7 +309,7 @@ def test_unsigned_reply_with_a_numbered_name_in_a_folder_stays(ceremony_ui):
     (folder / "token.user3.signed-2.json").write_bytes(ceremony_ui.ceremony.original)
     ceremony_ui.add(folder)
     ceremony_ui.add(*approval(ceremony_ui.ceremony, "user2"))
-    (problem,) = problems(ceremony_ui)
+    (problem,) = page_problems(ceremony_ui)
     assert "signed-2" in problem
 
 
@@ -322,16 +318,16 @@ def test_payload_is_recognised_by_its_content_and_is_not_a_problem(coordinator_u
     window = CoordinatorEnv(coordinator_ui)
     window.begin(SignPayload(window.stage.a_signing().key, ecdsa(bytes(size), "app.bin")))
     window.add(window.stage.write_file(bytes(size), "copy.bin"))
-    assert problems(window) == []
+    assert page_problems(window) == []
     assert window.happened[0] == "copy.bin is the file to be signed, not a reply."
     window.add(window.stage.write_file(b"{" * size, "app.bin"))
-    assert len(problems(window)) == 1
+    assert len(page_problems(window)) == 1
 
 
 def test_missing_file_outlasts_a_new_token_as_a_possible_rejection(ceremony_ui):
     ceremony_ui.add(ceremony_ui.stage.drive / "missing.json")
-    renew(ceremony_ui)
-    (problem,) = status(ceremony_ui).problems
+    renew_token(ceremony_ui)
+    (problem,) = current_status(ceremony_ui).problems
     assert str(problem.words).startswith("missing.json")
     assert problem.may_be_rejection
 
@@ -346,7 +342,7 @@ def test_only_the_first_hundred_findings_of_a_check_are_problems(ceremony_ui, co
     ceremony_ui.add(
         *((f"{at:03}.json", signed) for at in range(count)), ("z.json", dump(token))
     )
-    listed = problems(ceremony_ui)
+    listed = page_problems(ceremony_ui)
     assert [text[:8] for text in listed[:100]] == [f"{at:03}.json" for at in range(100)]
     assert listed[100:-1] == summary
     assert listed[-1].startswith("z.json: This file is not signed")

@@ -6,7 +6,7 @@ from PySide6.QtWidgets import QApplication
 
 from approver_gui.ui.coordinator.ceremony._recipient_dialog import RecipientDialog
 from tests.flows.ceremony.recipients import openssl_succeeds
-from tests.ui.coordinator.ceremony.test_batch_page import NAMES, BatchPageDriver
+from tests.ui.coordinator.shown_pages import BATCH_FILES, BatchPageDriver
 from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
@@ -24,7 +24,7 @@ def save_and_copy(driver, folder):
 def downloads(tmp_path):
     folder = tmp_path / "downloads"
     folder.mkdir()
-    for name in NAMES:
+    for name in BATCH_FILES:
         (folder / name).write_text(name)
     return folder
 
@@ -36,10 +36,10 @@ def test_batch_command_fails_if_any_file_has_changed(coordinator_ui, downloads):
     driver.press(driver.bar.act)
     driver.press(driver.bar.for_recipients)
     command = save_and_copy(driver, downloads)
-    assert command.count("openssl") == len(NAMES)
+    assert command.count("openssl") == len(BATCH_FILES)
     assert openssl_succeeds(command, downloads)
     assert driver.page.unsaved() == 0
-    (downloads / NAMES[0]).write_text("changed")
+    (downloads / BATCH_FILES[0]).write_text("changed")
     assert not openssl_succeeds(command, downloads)
 
 

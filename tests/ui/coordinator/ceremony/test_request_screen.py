@@ -10,11 +10,8 @@ from approver_gui.codes.parcel import SignedAnswer
 from approver_gui.flows.approving.code_exchange import CodeContent
 from approver_gui.flows.ceremony.operations import CreateUserOperation
 from approver_gui.hsm.types import Role
-from approver_gui.keys.operation_approvals import signature_over
 from approver_gui.signing.messages import Secret
 from approver_gui.text import to_pgp_words
-from approver_gui.tokens import rejection, request_file
-from approver_gui.tokens.operation_file import encoding
 from approver_gui.ui.controls.codes import ReadCodeDialog
 from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ShowCodeDialog
 from approver_gui.ui.coordinator.ceremony.request_view import (
@@ -23,7 +20,12 @@ from approver_gui.ui.coordinator.ceremony.request_view import (
     RequestTokenDialog,
 )
 from tests.flows.cluster_harness import ecdsa
-from tests.hsm.approvers import key_of
+from tests.ui.coordinator.ceremony.page_steps import show_request
+from tests.ui.coordinator.ceremony.reply_files import (
+    acceptance_file,
+    rejection_file,
+    request_signature,
+)
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
 from tests.ui.findings import visible_text
 
@@ -35,39 +37,8 @@ def window(coordinator_ui) -> CoordinatorEnv:
     return CoordinatorEnv(coordinator_ui)
 
 
-def send(window, *operations):
-    """Create and show the request for these operations, by default for signing a file."""
-    context, wanted = window.stage.context, operations or (window.stage.a_signing(),)
-    errors = []
-    window.stage.do(
-        lambda flow: context.reviews.create(flow, wanted),
-        window.page.review.select_created,
-        errors.append,
-    )
-    assert errors == []
-    window.settle()
-    return window.page.requests.groups[window.page.board.chosen].requests
-
-
-def signature(stored, name):
-    return signature_over(key_of(name), encoding(stored.request.body))
-
-
-def reply(stored, name):
-    signed = stored.request.signed(signature(stored, name))
-    return f"{stored.id}.{name}.signed.request.json", request_file.dump(signed)
-
-
-def rejected(stored, name, signer):
-    body = rejection.body_of(
-        rejection.Rejection(stored.request.digest, name, "Wrong account", stored.sheet.made_at)
-    )
-    signed = signature_over(key_of(signer), rejection.signed_bytes(body))
-    return f"{signer}.rejected.json", rejection.dump(body, signed)
-
-
 def test_reviews_of_a_request_are_collected_and_kept_after_its_token_expires(window):
-    (stored,), stage, page = send(window), window.stage, window.page
+    (stored,), stage, page = show_request(window), window.stage, window.page
     view = page.request_view
     assert view.title.text() == "payment-0042.json"
     assert view.headline.text() == "Send the request to the approvers"
@@ -80,7 +51,7 @@ def test_reviews_of_a_request_are_collected_and_kept_after_its_token_expires(win
     window.press(dialog.primary)
     dialog.cancel.click()
     assert len(list(stage.drive.glob("*/[!.]*"))) == 2
-    for name, data in (reply(stored, "user2"), reply(stored, "user3")):
+    for name, data in (acceptance_file(stored, "user2"), acceptance_file(stored, "user3")):
         stage.write_file(data, name)
     for _scan in range(3):
         window.look()
@@ -107,12 +78,12 @@ def test_reviews_of_a_request_are_collected_and_kept_after_its_token_expires(win
 
 
 def test_request_page_shows_rejections_in_rows_and_unusable_files_in_panels(window):
-    (stored,), view = send(window), window.page.request_view
-    window.add(rejected(stored, "user2", signer="stranger"), ("notes.json", b"{"))
+    (stored,), view = show_request(window), window.page.request_view
+    window.add(rejection_file(stored, "user2", signer="stranger"), ("notes.json", b"{"))
     assert "cannot be verified" in visible_text(view.problems)
     assert "notes.json" in visible_text(view.problems)
     assert "Rejected" not in visible_text(view.seats)
-    window.add(rejected(stored, "user2", signer="user2"))
+    window.add(rejection_file(stored, "user2", signer="user2"))
     assert view.seats.cards[0].accessibleName() == "user2: Rejected. Wrong account"
     window.press(view.act)
     dialog = window.stage.dialog(RequestTokenDialog)
@@ -122,14 +93,14 @@ def test_request_page_shows_rejections_in_rows_and_unusable_files_in_panels(wind
 
 
 def test_reply_in_a_qr_code_is_counted(window):
-    (stored,), view = send(window), window.page.request_view
+    (stored,), view = show_request(window), window.page.request_view
     window.press(view.show_code)
     window.press(window.stage.dialog(RequestCodeDialog).primary)
     answer = SignedAnswer(
         token=stored.request.digest[:8],
         username="user2",
         role="crypto-user",
-        signatures=(signature(stored, "user2").signature,),
+        signatures=(request_signature(stored, "user2").signature,),
     )
     window.page.replies.take_code(window.stage.dialog(ReadCodeDialog), CodeContent({}, answer))
     window.settle()
@@ -137,8 +108,8 @@ def test_reply_in_a_qr_code_is_counted(window):
 
 
 def test_request_is_listed_after_a_restart_until_it_is_withdrawn(window):
-    (stored,) = send(window)
-    window.add(reply(stored, "user2"))
+    (stored,) = show_request(window)
+    window.add(acceptance_file(stored, "user2"))
     window.do(lambda flow: flow.log_out())
     assert window.page.board.requests == ()
     restarted = CoordinatorEnv(window.stage)
@@ -151,8 +122,8 @@ def test_request_is_listed_after_a_restart_until_it_is_withdrawn(window):
 
 @pytest.mark.parametrize("logs_out", [True, False])
 def test_request_reports_a_token_that_a_restart_voided(window, logs_out):
-    (stored,), view = send(window), window.page.request_view
-    window.add(reply(stored, "user2"), reply(stored, "user3"))
+    (stored,), view = show_request(window), window.page.request_view
+    window.add(acceptance_file(stored, "user2"), acceptance_file(stored, "user3"))
     assert not view.problems.isVisible()
     window.press(view.act)
     if logs_out:
@@ -167,14 +138,18 @@ def test_request_reports_a_token_that_a_restart_voided(window, logs_out):
 
 def test_approver_counts_as_ready_only_after_accepting_every_file_of_a_batch(window):
     signing = window.stage.a_signing()
-    first, second = send(
+    first, second = show_request(
         window, *(replace(signing, payload=ecdsa(n.encode(), n)) for n in "ab")
     )
     view = window.page.request_view
-    window.add(reply(first, "user2"), reply(second, "user2"), reply(first, "user3"))
+    window.add(
+        acceptance_file(first, "user2"),
+        acceptance_file(second, "user2"),
+        acceptance_file(first, "user3"),
+    )
     assert view.headline.text() == "1 of 2 ready"
     assert "Reviewed 1 of 2 files" in visible_text(view.seats)
-    window.add(reply(second, "user3"))
+    window.add(acceptance_file(second, "user3"))
     window.press(view.act)
     assert window.page.batch_view.headline.text() == "Send the tokens to the approvers"
 
@@ -184,7 +159,7 @@ def test_new_password_is_asked_for_when_the_token_is_requested(window):
     window.do(lambda flow: flow.log_out())
     stage.harness.raise_m()
     stage.log_in("admin")
-    send(window, CreateUserOperation("erin", Role.CRYPTO_USER, Secret("placeholder")))
+    show_request(window, CreateUserOperation("erin", Role.CRYPTO_USER, Secret("placeholder")))
     window.press(window.page.request_view.act)
     dialog = stage.dialog(RequestTokenDialog)
     assert not dialog.primary.isEnabled()

@@ -43,7 +43,7 @@ from tests.coins.wallet import NOBODY, bitcoin_payment, ethereum_payment, safe_t
 from tests.flows.cluster_harness import fail_before, hsm_refusal
 from tests.flows.harness import Harness
 from tests.hsm.approvers import key_of
-from tests.ui.coordinator.ceremony.test_request_screen import reply
+from tests.ui.coordinator.ceremony.reply_files import acceptance_file
 from tests.ui.coordinator.transaction_window import TransactionWindow
 from tests.ui.findings import visible_text
 
@@ -418,7 +418,7 @@ def test_psbt_with_three_inputs_is_reviewed_as_one_request_before_tokens_are_req
     window.press(window.operation.review)
     (stored,) = page.requests.groups[page.board.chosen].requests
     assert request_view.title.text() == "payment.psbt"
-    window.add(reply(stored, "user2"), reply(stored, "user3"))
+    window.add(acceptance_file(stored, "user2"), acceptance_file(stored, "user3"))
     assert request_view.act.text() == "Request tokens"
     window.press(request_view.act)
     assert window.seats["user2"] == "Reviewed"

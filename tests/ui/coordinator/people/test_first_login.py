@@ -20,7 +20,8 @@ from tests.flows.harness import pem_of
 from tests.hsm.approvers import key_of, public_pem
 from tests.journeys.window_user import Effort, WindowUser
 from tests.ui.base_driver import drop_on
-from tests.ui.coordinator.people.test_no_roster import log_in, stage
+from tests.ui.coordinator.people.first_login import login_asks_for_roster
+from tests.ui.coordinator.people.test_no_roster import stage
 from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
@@ -31,7 +32,7 @@ USERS = ("admin", "officer1", "officer2", "user1", "user2", "user3")
 
 
 def answer_no(stage):
-    assert log_in(stage)
+    assert login_asks_for_roster(stage)
     stage.dialog(FirstLoginDialog).no.click()
     stage.press(stage.dialog(FirstLoginDialog).primary)
     stage.settle()
@@ -59,7 +60,7 @@ def answers(stage):
 @pytest.mark.parametrize("names", [USERS[4:], USERS])
 def test_first_login_takes_seven_clicks_for_any_number_of_keys(stage, names):
     files = [stage.write_file(public_pem(name), f"{name}.pub") for name in names]
-    assert log_in(stage)
+    assert login_asks_for_roster(stage)
     user = WindowUser(stage, effort := Effort(), by_keyboard=False)
     assert not user.controls(type(user.front.primary), "Continue")
     user.click("No, this is the first time")
@@ -72,11 +73,11 @@ def test_first_login_takes_seven_clicks_for_any_number_of_keys(stage, names):
     assert user.front is stage.window
     assert keys_of(stage) == {name: key_of(name).public for name in names}
     assert answers(stage) == [False]
-    assert not log_in(stage)
+    assert not login_asks_for_roster(stage)
 
 
 def test_question_is_repeated_after_yes_or_logging_out_but_not_after_no(stage):
-    assert log_in(stage)
+    assert login_asks_for_roster(stage)
     dialog = stage.dialog(FirstLoginDialog)
     assert (dialog.no.isChecked(), dialog.yes.isChecked()) == (False, False)
     stage.press(dialog.cancel)
@@ -87,7 +88,7 @@ def test_question_is_repeated_after_yes_or_logging_out_but_not_after_no(stage):
     assert "only if both are lost" in visible_text(stage.dialog(NoRosterDialog))
     stage.press(answer_no(stage).cancel)
     assert answers(stage) == [True, False]
-    assert not log_in(stage)
+    assert not login_asks_for_roster(stage)
 
 
 def test_question_is_skipped_if_the_journal_records_a_roster_that_is_now_lost(stage):
@@ -95,14 +96,14 @@ def test_question_is_skipped_if_the_journal_records_a_roster_that_is_now_lost(st
     add(stage, dialog, ("user2.pub", public_pem("user2")))
     confirm(stage, dialog)
     stage.context.keeper.path.unlink()
-    assert log_in(stage)
+    assert login_asks_for_roster(stage)
     assert stage.dialogs(NoRosterDialog)
     assert not stage.dialogs(FirstLoginDialog)
 
 
 def test_roster_of_another_cluster_does_not_skip_the_question(stage):
     stage.journal.record(Act.KEY_CHANGED, cluster="another", user="crypto-user/user2")
-    assert log_in(stage)
+    assert login_asks_for_roster(stage)
     assert stage.dialogs(FirstLoginDialog)
 
 

@@ -18,6 +18,7 @@ from approver_gui.ui.coordinator.people.no_roster_dialog import NoRosterDialog
 from approver_gui.ui.coordinator.people.people_dialogs import ReviewDialog
 from tests.flows.cluster_harness import a_roster
 from tests.headless.console import run_directly
+from tests.ui.coordinator.people.first_login import is_asked_for_roster, login_asks_for_roster
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.late_results import close_early
 
@@ -31,32 +32,23 @@ def stage(qtbot, tmp_path):
     stage.close()
 
 
-def is_asked(stage):
-    return bool(stage.dialogs(NoRosterDialog) or stage.dialogs(FirstLoginDialog))
-
-
 def answer_yes(stage):
     stage.dialog(FirstLoginDialog).yes.click()
     stage.press(stage.dialog(FirstLoginDialog).primary)
     return stage.dialog(NoRosterDialog)
 
 
-def log_in(stage):
-    stage.restart().open_window().log_in()
-    return is_asked(stage)
-
-
 def test_escape_logs_out_and_only_continuing_is_remembered(stage):
-    assert log_in(stage)
+    assert login_asks_for_roster(stage)
     stage.bot.keyClick(answer_yes(stage), Qt.Key.Key_Escape)
     stage.settle()
     assert isinstance(stage.context.state, SignedOut)
     stage.journal.record(Act.ROSTER_WAIVED, cluster="another")
     stage.log_in()
     stage.press(answer_yes(stage).primary)
-    assert not is_asked(stage)
+    assert not is_asked_for_roster(stage)
     assert stage.state.who.username == "user1"
-    assert not log_in(stage)
+    assert not login_asks_for_roster(stage)
 
 
 def test_dialog_stays_until_a_roster_is_imported(stage):
@@ -68,15 +60,15 @@ def test_dialog_stays_until_a_roster_is_imported(stage):
     stage.press(dialog.load)
     assert dialog.trouble.isVisible()
     for is_confirmed in (False, True):
-        assert is_asked(stage)
+        assert is_asked_for_roster(stage)
         stage.choose(stage.write_file(dump(a_roster()), "roster.json"))
         stage.press(dialog.load)
         review = stage.dialog(ReviewDialog)
         for key in review.keys.values():
             key.ticked.setChecked(True)
         stage.press(review.primary if is_confirmed else review.cancel)
-    assert not is_asked(stage)
-    assert not log_in(stage)
+    assert not is_asked_for_roster(stage)
+    assert not login_asks_for_roster(stage)
     assert "roster_waived" not in stage.acts()
 
 
@@ -100,7 +92,7 @@ def test_command_warns_unless_a_roster_is_given_or_was_waived(stage):
 
     assert create() == [True, True]
     assert create("--roster", stage.write_file(dump(a_roster()), "given.json")) == [False]
-    assert log_in(stage)
+    assert login_asks_for_roster(stage)
     stage.press(answer_yes(stage).primary)
     assert create() == [False]
 
@@ -165,7 +157,7 @@ def test_admins_quorum_is_remembered_for_a_policy_change_without_a_session(stage
 
 
 def test_roster_is_not_reviewed_if_closed_early(stage):
-    log_in(stage)
+    login_asks_for_roster(stage)
     dialog = answer_yes(stage)
     stage.choose(stage.write_file(dump(a_roster()), "roster.json"))
     dialog.load.click()

@@ -20,8 +20,8 @@ from approver_gui.ui.coordinator.setup.authority_dialogs import (
 )
 from tests.cluster.authority_harness import a_request
 from tests.flows.setup.harness import authority_pair
-from tests.journeys.test_accessibility import unheard
 from tests.keys.stand_ins import PASSPHRASE, secret
+from tests.ui.accessibility_checks import screen_reader_faults
 from tests.ui.base_driver import type_twice
 from tests.ui.coordinator.setup.scenes import every_ca_dialog, with_three_cas
 from tests.ui.coordinator.setup.stage import SetupStage
@@ -288,7 +288,9 @@ def test_ca_with_a_damaged_certificate_is_reported(stage, filled):
 def test_ca_dialogs_are_usable_with_a_screen_reader(stage, filled):
     scenes = every_ca_dialog(stage, filled)
     assert [
-        f"{name}: {problem}" for name, window in scenes for problem in unheard(window)
+        f"{name}: {problem}"
+        for name, window in scenes
+        for problem in screen_reader_faults(window)
     ] == []
 
 

@@ -5,9 +5,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 import pytest
-from PySide6.QtCore import Qt
-from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QPushButton
+from PySide6.QtWidgets import QApplication
 
 from approver_gui.cluster.certificates import ROOT_FILE_NAMES, Root, read_folder
 from approver_gui.cluster.port import CertificateRole
@@ -31,46 +29,20 @@ from tests.flows.setup.runs import SlowPlane
 from tests.journeys.simulated_aws import SUBNETS, SimulatedAws
 from tests.keys.stand_ins import PASSPHRASE, secret
 from tests.ui.coordinator.setup.stage import SetupStage
+from tests.ui.coordinator.setup.stop_steps import (
+    click_button,
+    import_ca,
+    skip_backup,
+    trust_roots,
+    type_and_enter,
+)
 from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
 
 
-def click(stage: SetupStage, label: str) -> None:
-    buttons = stage.page.findChildren(QPushButton)
-    (control,) = (button for button in buttons if button.text() == label and button.isVisible())
-    stage.click(control)
-    stage.settle()
-
-
-def type_and_enter(stage: SetupStage, text: str) -> None:
-    """Type into the widget that has the focus, and press Enter."""
-    field = stage.page.window().focusWidget()
-    QTest.keyClicks(field, text)
-    QTest.keyClick(field, Qt.Key.Key_Return)
-    stage.settle()
-
-
 def can_continue(stage: SetupStage) -> bool:
     return stage.page.progress.primary.isEnabled()
-
-
-def import_ca(stage: SetupStage):
-    manager, paths = (
-        authority_manager(stage.context.office),
-        (stage.folder / "k", stage.folder / "c"),
-    )
-    for path, data in zip(paths, authority_pair(), strict=True):
-        path.write_bytes(data)
-    manager.import_pair(
-        "ours", paths[0], None, paths[1], passphrase=secret(), protection=Protection.KEYRING
-    )
-    return manager
-
-
-def skip_backup(stage: SetupStage) -> None:
-    click(stage, "Skip...")
-    stage.confirm(stage.dialog(SkipBackupDialog))
 
 
 def recovery_code(stage: SetupStage) -> str:
@@ -139,7 +111,7 @@ def test_discarded_backup_is_deleted_and_offered_again(backup):
     assert not can_continue(backup)
     type_and_enter(backup, PASSPHRASE)
     assert backup.stop.path.exists()
-    click(backup, "Discard backup")
+    click_button(backup, "Discard backup")
     assert list(backup.drive.iterdir()) == []
     assert isinstance(backup.stop, stops.BackupStop)
 
@@ -153,18 +125,18 @@ def test_backup_drive_is_preselected_only_if_it_is_the_only_one(backup):
         assert backup.view.drive.folder == folder
         assert can_continue(backup) is (folder is not None)
     backup.choose(backup.drive)
-    click(backup, "Choose a folder...")
+    click_button(backup, "Choose a folder...")
     backup.poll()
     backup.press()
     assert backup.stop.path.parent == backup.drive
 
 
 def test_skipping_the_backup_needs_a_confirmation_and_is_recorded(backup):
-    click(backup, "Skip...")
+    click_button(backup, "Skip...")
     backup.dialog(SkipBackupDialog).leave()
     backup.poll()
     assert isinstance(backup.stop, stops.BackupStop)
-    click(backup, "Skip...")
+    click_button(backup, "Skip...")
     dialog = backup.dialog(SkipBackupDialog)
     dialog.reason.setText("only a rehearsal")
     backup.confirm(dialog)
@@ -213,7 +185,7 @@ def test_returned_certificate_is_found_on_the_drive(stage, elsewhere):
 
 def test_signed_certificate_with_another_name_is_imported_in_a_dialog(stage, elsewhere):
     elsewhere(stage.drive / "answer.pem")
-    click(stage, "Import the signed certificate...")
+    click_button(stage, "Import the signed certificate...")
     dialog = stage.dialog(ImportSignedDialog)
     dialog.signed.take(stage.stop.saved)
     dialog.issuer.take(stage.drive / "customerCA.crt")
@@ -262,13 +234,6 @@ def wait_for_aws(stage: SetupStage) -> str:
     return shown
 
 
-def trust_roots(stage: SetupStage) -> None:
-    for root in Root:
-        assert stage.stop.root is root
-        stage.view.typed.setText(stage.stop.certificate.fingerprint.hex(":"))
-        stage.press("Trust this root certificate")
-
-
 def sign_and_skip_backup(stage: SetupStage) -> None:
     if isinstance(stage.stop, stops.WarningsStop):
         type_and_enter(stage, "the test certificates are known")
@@ -284,7 +249,7 @@ def unknown_root(computer, aws) -> SetupStage:
     wait_for_aws(computer)
     assert computer.stop.missing_roots == tuple(Root)
     computer.choose(aws.root_file(Root.AWS).rename(computer.drive / "any name.pem"))
-    click(computer, "Choose the AWS root...")
+    click_button(computer, "Choose the AWS root...")
     computer.view.drop.dropped.emit([aws.root_file(Root.MANUFACTURER)])
     computer.settle()
     return computer
@@ -366,7 +331,7 @@ def test_certificate_stop_cannot_be_accepted(computer, aws):
     wait_for_aws(computer)
     for label in ("Choose the AWS root...", "Choose the manufacturer's root..."):
         computer.choose(wrong)
-        click(computer, label)
+        click_button(computer, label)
     assert isinstance(computer.stop, stops.FailureStop)
     computer.press("Try again")
     assert computer.facts.stops
@@ -402,7 +367,7 @@ def test_host_commands_run_only_with_the_address_that_they_show(unknown_root):
     view = stage.view
     assert f"cloudhsm-{CLUSTER}-sg" in visible_text(view)
     assert "192.0.2.1 --hsm-ca-cert " in view.commands.lines[-2]
-    click(stage, "Show the commands for sudo")
+    click_button(stage, "Show the commands for sudo")
     view.manual.copy.click()
     assert QApplication.clipboard().text().startswith("sudo install ")
     view.address.setText("192.0.2.77")
@@ -437,7 +402,7 @@ def test_manual_setup_shows_commands_and_accepts_files(stage):
     stage.settle()
     assert stage.page.progress.trouble.isVisible()
     for _ in certificates:
-        click(stage, "Paste text...")
+        click_button(stage, "Paste text...")
         dialog = stage.dialog(PasteDialog)
         dialog.text.setPlainText("nonsense")
         stage.confirm(dialog)
@@ -448,7 +413,7 @@ def test_manual_setup_shows_commands_and_accepts_files(stage):
     for root, pem in plane.roots(own_id).items():
         (stage.drive / ROOT_FILE_NAMES[root]).write_bytes(pem)
     stage.choose(stage.drive)
-    click(stage, "Choose a folder...")
+    click_button(stage, "Choose a folder...")
     trust_roots(stage)
     sign_and_skip_backup(stage)
 
@@ -462,7 +427,7 @@ def test_manual_setup_shows_commands_and_accepts_files(stage):
     path = stage.drive / files.place(CertificateRole.CLUSTER).name
     path.write_bytes(plane.describe(own_id).certificates[CertificateRole.CLUSTER])
     stage.choose(path)
-    click(stage, "Choose files...")
+    click_button(stage, "Choose files...")
     assert isinstance(stage.stop, stops.HostStop)
     assert not can_continue(stage)  # without AWS access, the HSM's address is unknown
 

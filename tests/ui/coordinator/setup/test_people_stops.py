@@ -27,7 +27,7 @@ from tests.flows.setup.change_harness import enable_mfa
 from tests.flows.setup.harness import CLUSTER_CONFIG, USERS
 from tests.hsm.approvers import approved, key_of
 from tests.journeys.coordinator.test_replies_together import images_of, write_replies
-from tests.journeys.test_accessibility import unheard
+from tests.ui.accessibility_checks import screen_reader_faults
 from tests.ui.coordinator.setup.stage import SetupStage
 from tests.ui.findings import visible_text
 from tests.ui.layout_checks import layout_problems
@@ -73,7 +73,9 @@ def test_setup_runs_from_activation_to_finish_by_keyboard(stage):
     window, problems = stage.page.window(), []
 
     def press_enter(text: str = "") -> None:
-        problems.extend((*layout_problems(type(stage.stop).__name__, window), *unheard(window)))
+        problems.extend(
+            (*layout_problems(type(stage.stop).__name__, window), *screen_reader_faults(window))
+        )
         QTest.keyClicks(window.focusWidget(), text)
         QTest.keyClick(window.focusWidget(), Qt.Key.Key_Return)
         stage.settle()

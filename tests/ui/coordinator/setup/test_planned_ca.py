@@ -17,7 +17,7 @@ from tests.cluster.aws_stand_in import CLUSTER
 from tests.cluster.certificate_builders import hsm_certificates, write_certificates
 from tests.hsm.embedded import owned
 from tests.keys.stand_ins import PASSPHRASE, secret
-from tests.ui.coordinator.setup.test_cluster_stops import (
+from tests.ui.coordinator.setup.stop_steps import (
     import_ca,
     skip_backup,
     trust_roots,

@@ -13,7 +13,7 @@ from tests.cluster.published_certificates import (
     with_fake_aws_root,
 )
 from tests.ui.coordinator.setup.stage import SetupStage
-from tests.ui.coordinator.setup.test_cluster_stops import trust_roots, type_and_enter
+from tests.ui.coordinator.setup.stop_steps import trust_roots, type_and_enter
 from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long

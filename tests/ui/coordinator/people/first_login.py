@@ -1,0 +1,14 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Logs in on a computer that has no roster."""
+
+from approver_gui.ui.coordinator.people._first_login import FirstLoginDialog
+from approver_gui.ui.coordinator.people.no_roster_dialog import NoRosterDialog
+
+
+def is_asked_for_roster(stage):
+    return bool(stage.dialogs(NoRosterDialog) or stage.dialogs(FirstLoginDialog))
+
+
+def login_asks_for_roster(stage):
+    stage.restart().open_window().log_in()
+    return is_asked_for_roster(stage)
