@@ -9,14 +9,14 @@ from approver_gui.cluster.aws_answers import no_credentials
 from approver_gui.hsm.embedded.cluster import Cluster
 from tests.flows.setup.runs import CLUSTER, SUBNETS
 from tests.headless.setup_site import InProcessSite
-from tests.journeys.test_every_hsm import at_aws, disconnect
+from tests.journeys.missing_hsms import disconnect_hsms, finished_at_aws
 
 pytestmark = pytest.mark.linux_only("coordinators need Linux")
 
 
 @pytest.fixture
 def run(tmp_path):
-    run = at_aws(tmp_path)
+    run = finished_at_aws(tmp_path)
     run.site.edit_plan((SUBNETS, f'id = "{CLUSTER}"\nhsms = 2\n'))
     return run
 
@@ -29,7 +29,7 @@ def test_dry_run_lists_the_steps_without_a_state_after_a_failed_query(run, has_c
 
     if not has_credentials:
         run.plane.describe = refuse
-    disconnect(run.site.state, 2)
+    disconnect_hsms(run.site.state, 2)
     for options in (), ("--json",):
         ended = run.site.run("--dry-run", *options)
         text = ended.out + ended.err

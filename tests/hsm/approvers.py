@@ -4,6 +4,8 @@
 from dataclasses import replace
 from functools import cache
 
+from cryptography.hazmat.primitives import serialization
+
 from approver_gui.keys.operation_approvals import signature_of
 from approver_gui.signing import rsa_key
 from approver_gui.signing.token_file import Approval, ServiceToken, with_signatures
@@ -42,3 +44,15 @@ def signed(file: bytes, name: str) -> bytes:
     token = parse(file)
     assert not isinstance(token, ServiceToken)
     return dump(with_signatures(token, [key_of(name).sign(d) for d in digests(token)]))
+
+
+def private_pem(user: str, passphrase: bytes = b"") -> bytes:
+    key = serialization.load_der_private_key(
+        key_of(user).der(), None, unsafe_skip_rsa_key_validation=True
+    )
+    encryption = serialization.NoEncryption()
+    if passphrase:
+        encryption = serialization.BestAvailableEncryption(passphrase)
+    return key.private_bytes(
+        serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, encryption
+    )

@@ -9,6 +9,8 @@ from pathlib import Path
 
 import pexpect
 
+from approver_gui.flows.cluster.cluster_connection import Embedded, tool
+from approver_gui.hsm.cloudhsm_cli import CloudhsmCli
 from tests.headless.console import ROOT
 from tests.hsm.embedded.owned import owned_cluster
 
@@ -137,3 +139,7 @@ class ManualTeam:
 def openssl(*arguments: object, data: bytes = b"") -> bytes:
     line = ["openssl", *map(str, arguments)]
     return subprocess.run(line, input=data, capture_output=True, check=True).stdout
+
+
+def start_cli(connection: Embedded) -> CloudhsmCli:
+    return CloudhsmCli(tool(connection))

@@ -9,67 +9,23 @@ import pytest
 
 from approver_gui.flows.ceremony.ceremony import SignedOut
 from approver_gui.flows.cluster.cluster_identity import cluster_of
-from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.flows.exchange._returned import difference
 from approver_gui.flows.setup._key_doubts import open_doubts
 from approver_gui.flows.setup._other_accounts import recorded_accounts
 from approver_gui.flows.setup.plan_store import PlanStore
 from approver_gui.flows.setup.plan_writer import open_plan
 from approver_gui.flows.setup.stops import FinishedStop
-from approver_gui.hsm.requests import DescribeHsms
 from approver_gui.journal import Act
 from approver_gui.tokens.content import rejection_scope
 from approver_gui.ui.coordinator.setup._id_question import IdQuestionPanel
 from tests.flows.approving.operation import a_sheet, key_token
-from tests.flows.cluster_harness import alter_response
-from tests.headless.setup_site import InProcessSite, now
-from tests.hsm.approvers import public_pem, signed
 from tests.hsm.embedded.owned import owned_cluster
+from tests.journeys.changing_site import LATER_ID, NEW_ID, OLD_ID, ChangingSite
 from tests.ui.coordinator.setup.stage import SetupStage
 
 pytestmark = pytest.mark.linux_only("coordinators need Linux")
 
-OLD, NEW, LATER = "cluster-k4xq7mzt2ab", "cluster-fj2v5sgl7eu", "cluster-w3nd6hrc5yp"
-PLAN = """\
-version = 1
-rehearse = false
-users = [{name = "user1", role = "crypto-user"}, {name = "user2", role = "crypto-user"}]
-authority = {name = "issuing", common_name = "Example issuing CA"}
-host = {skip = true}
-registrations = {folder = "registrations"}
-quorum = {declined = "The cluster has only one admin"}
-key = {owner = "user1", label = "k", share_with = ["user2"], manage = 2, use = 2}
-rules = {requires_sheet = true, rejection_blocks = true}
-[cluster]
-plane = "by-hand"
-papers = "papers"
-connect = "local: tool=/bin/true"
-"""
 both_causes = pytest.mark.parametrize("serials", ["AB", "CD"], ids=["corrected", "restored"])
-
-
-class ChangingSite(InProcessSite):
-    """A cluster whose ID in the plan and whose serial numbers can be changed."""
-
-    def change(self, cluster_id: str, serials: str) -> None:
-        self.plan.write_text(f'{PLAN}id = "{cluster_id}"\n')
-        self.replace_hsms(serials)
-
-    def replace_hsms(self, serials: str) -> None:
-        self.faults[DescribeHsms] = alter_response(
-            lambda hsms: tuple(replace(hsms[0], serial_number=it) for it in serials)
-        )
-
-    def register(self, _seconds: float) -> None:
-        for path in self.registrations.glob("registration-*.json"):
-            name = path.name.split("-")[1]
-            path.with_name(f"{name}.json").write_bytes(signed(path.read_bytes(), name))
-            path.with_name(f"{name}.pem").write_bytes(public_pem(name))
-
-    def recorded(self, name: str = "") -> ClusterRecognition:
-        recognition = ClusterRecognition(self.places, now)
-        recognition.turn_to(name)
-        return recognition
 
 
 @pytest.fixture(scope="module")
@@ -80,7 +36,7 @@ def finished(tmp_path_factory):
     owned_cluster(folder / "bare.cluster")
     site = ChangingSite(folder)
     site.pauses = site.register
-    site.change(OLD, "AB")
+    site.change(OLD_ID, "AB")
     ended = site.run()
     assert ended.code == 0, ended.out + ended.err
     return folder
@@ -101,7 +57,7 @@ def stage(qtbot, site):
 
 
 def ask_in_window(stage: SetupStage, site: ChangingSite, serials: str) -> IdQuestionPanel:
-    site.change(NEW, serials)
+    site.change(NEW_ID, serials)
     PlanStore(site.places).save(open_plan(site.plan))
     stage.open_window()
     stage.press()
@@ -111,21 +67,21 @@ def ask_in_window(stage: SetupStage, site: ChangingSite, serials: str) -> IdQues
 @both_causes
 def test_command_finishes_with_the_policy_after_its_first_advice(site, serials):
     roster = site.recorded().keeper.load()
-    site.change(NEW, serials)
+    site.change(NEW_ID, serials)
     refused = site.run()
     assert refused.code != 0
-    assert f"first configure the host for {NEW}" in refused.err
+    assert f"first configure the host for {NEW_ID}" in refused.err
     assert ("host still reaches an HSM" in refused.err) == (serials == "AB")
     assert refused.err.count("Open reviews must be requested again") == 2
     for options in re.search(r"--\S+ \S+", refused.err)[0].split(), []:
         ended = site.run(*options)
         assert ended.code == 0, ended.out + ended.err
         assert ("Nothing was changed" in ended.out) == (not options)
-    recorded = site.recorded(NEW)
+    recorded = site.recorded(NEW_ID)
     assert recorded.keeper.load() == roster
     assert roster.policy.rejection_blocks
     (entry,) = recorded.journal.find(Act.CLUSTER_ID_CHANGED)
-    assert (entry.text("old"), entry.text("new")) == (OLD, NEW)
+    assert (entry.text("old"), entry.text("new")) == (OLD_ID, NEW_ID)
 
 
 @both_causes
@@ -136,7 +92,7 @@ def test_window_finishes_with_the_policy_if_it_is_the_same_cluster(stage, site, 
     stage.click(panel.same)
     assert isinstance(stage.stop, FinishedStop)
     assert panel.isHidden()
-    assert stage.facts.roster == site.recorded(NEW).keeper.load() == roster
+    assert stage.facts.roster == site.recorded(NEW_ID).keeper.load() == roster
 
 
 def test_window_ends_its_session_with_the_former_id(stage, site):
@@ -145,7 +101,7 @@ def test_window_ends_its_session_with_the_former_id(stage, site):
     stage.harness.connect = lambda: site.context().ports.open_hsm(stage.context.connection)
     stage.context.do(lambda flow: flow.open_session())
     stage.settle()
-    assert stage.context.state.face.cluster_id == OLD
+    assert stage.context.state.face.cluster_id == OLD_ID
     stage.click(panel.same)
     assert isinstance(stage.context.state, SignedOut)
     assert isinstance(stage.stop, FinishedStop)
@@ -155,39 +111,41 @@ def test_window_accepts_a_separate_cluster_only_once_the_host_reaches_it(stage, 
     panel = ask_in_window(stage, site, "AB")
     stage.click(panel.separate)
     assert stage.page.progress.trouble.isVisible()
-    assert site.recorded().face.cluster_id == OLD
-    site.change(NEW, "CD")
+    assert site.recorded().face.cluster_id == OLD_ID
+    site.change(NEW_ID, "CD")
     stage.click(panel.separate)
     assert panel.isHidden()
-    assert not site.recorded(NEW).keeper.load().steps
-    assert "recorded as a separate cluster" in site.run("--same-cluster", OLD).err
+    assert not site.recorded(NEW_ID).keeper.load().steps
+    assert "recorded as a separate cluster" in site.run("--same-cluster", OLD_ID).err
 
 
 def test_option_left_in_a_script_accepts_no_later_id(site):
-    site.change(NEW, "AB")
-    assert [site.run("--same-cluster", OLD).code for _ in range(2)] == [0, 0]
-    site.change(LATER, "AB")
-    assert f"has the ID {OLD} now" in site.run("--same-cluster", OLD).err
-    assert site.recorded().face.cluster_id == NEW
+    site.change(NEW_ID, "AB")
+    assert [site.run("--same-cluster", OLD_ID).code for _ in range(2)] == [0, 0]
+    site.change(LATER_ID, "AB")
+    assert f"has the ID {OLD_ID} now" in site.run("--same-cluster", OLD_ID).err
+    assert site.recorded().face.cluster_id == NEW_ID
 
 
 def test_option_says_why_it_does_not_apply(site):
-    known = site.recorded().book.update(OLD, lambda it: replace(it, users=it.users | {"zoe"}))
-    site.change(NEW, "CD")
+    known = site.recorded().book.update(
+        OLD_ID, lambda it: replace(it, users=it.users | {"zoe"})
+    )
+    site.change(NEW_ID, "CD")
     for options, reason in (
         (["--dry-run"], "no effect with --dry-run"),
         (["--other-cluster"], "contradict"),
         ([], "missing: zoe"),
     ):
-        assert reason in site.run("--same-cluster", OLD, *options).err
+        assert reason in site.run("--same-cluster", OLD_ID, *options).err
     assert site.recorded().face == known
 
 
 def test_reviews_and_rejections_without_a_payload_end_as_announced(site):
     before = replace(a_sheet(key_token()), cluster=cluster_of(site.recorded().face))
-    site.change(NEW, "AB")
+    site.change(NEW_ID, "AB")
     assert "without a payload no longer apply" in site.run("--dry-run").err
-    site.run("--same-cluster", OLD)
+    site.run("--same-cluster", OLD_ID)
     after = replace(before, cluster=cluster_of(site.recorded().face))
     assert str(difference(after, before)) == "Cluster"
     assert rejection_scope(before).overlaps(rejection_scope(after))
@@ -204,14 +162,14 @@ def test_key_doubts_and_leavers_accounts_outlast_two_changes(site):
     journal.record(Act.REGISTRATION_DOUBTED, user=user.ident, fingerprint=key)
     journal.record(Act.PEOPLE_CHANGE_STARTED, accounts=(f"left admin/zoe {key} {user.ident}",))
     journal.record(Act.PEOPLE_CHANGE_ENDED, outcome="finished")
-    for former_id, new_id in (OLD, NEW), (NEW, LATER):
+    for former_id, new_id in (OLD_ID, NEW_ID), (NEW_ID, LATER_ID):
         site.change(new_id, "CD")
         assert "Two different keys" in site.run("--same-cluster", former_id).err
     journal.record(Act.REGISTRATION_CONFIRMED, user=user.ident)  # on the original cluster
 
     recorded = site.recorded()
-    assert recorded.face.idents == {OLD, NEW, LATER}
-    assert open_doubts(journal, LATER, roster)
+    assert recorded.face.idents == {OLD_ID, NEW_ID, LATER_ID}
+    assert open_doubts(journal, LATER_ID, roster)
     assert [it.user for it in recorded_accounts(recorded.journal, roster)] == ["admin/zoe"]
     site.run("--confirm-key", user.username)
-    assert not open_doubts(journal, LATER, roster)
+    assert not open_doubts(journal, LATER_ID, roster)

@@ -3,39 +3,34 @@
 
 from contextlib import closing
 from datetime import timedelta
-from functools import partial
 
 import pytest
 
 from approver_gui.cluster.aws_answers import no_credentials
 from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony.operations import DeleteUserOperation
-from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.flows.setup import stops
-from approver_gui.flows.setup.plan_store import PlanStore, describe_at_aws
-from approver_gui.headless import execute_command
 from approver_gui.hsm.embedded.cluster import Cluster
-from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.types import Role
 from approver_gui.journal import Act
 from approver_gui.signing.messages import Secret
 from approver_gui.ui.coordinator.people.people_form import PeopleAction
 from tests.cluster.conftest import isolate_aws_environment
 from tests.flows.setup.runs import CLUSTER, SUBNETS, Run
-from tests.headless.console import run_directly
 from tests.hsm.approvers import approved
+from tests.journeys.missing_hsms import (
+    ADMINS,
+    MISSED_HSM,
+    disconnect_hsms,
+    execute_as_admin,
+    finished_at_aws,
+)
 from tests.journeys.setup_driver import setup_journey, simulated_aws
 from tests.ui.coordinator.setup.people_stage import PeopleStage
 from tests.ui.findings import rows, visible_text
 
 __all__ = ["isolate_aws_environment", "setup_journey", "simulated_aws"]
 pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]
-ADMINS, MISSED = ("admin", "admin2"), "may have missed an HSM"
-
-
-def disconnect(file, count):
-    with Cluster.open(file) as cluster:
-        cluster.set_fault(Fault(FaultKind.HSM_MISSING, count))
 
 
 def exists(file, name="user3"):
@@ -43,44 +38,12 @@ def exists(file, name="user3"):
         return any(it.username == name for it in cluster.status().accounts)
 
 
-def at_aws(folder, admins=()):
-    run = Run(folder, admins, at_aws=True)
-    run.restart(rehearse=not admins)
-    run.until(stops.FinishedStop)
-    PlanStore(run.site.places).remember_aws(run.plan)
-    return run
-
-
 def delete(run, pause=None):
-    return execute(run, "--delete-user", "user3", pause=pause)
-
-
-def execute(run, *operation, pause=None):
-    ports, connection = run.site.context().ports, run.plan.target.connection
-    meeting = ClusterRecognition(ports.places, ports.clock)
-    meeting.approach(connection)
-    context = execute_command.ExecuteContext(
-        *(partial(ports.open_hsm, connection), meeting.journal, ports.clock),
-        *(ports.places.roster_file, pause),
-        meeting=meeting,
-        describe=partial(describe_at_aws, ports),
-    )
-    return run_directly(
-        partial(execute_command.run, office=context),
-        *("execute", "--connect", "local:", "--as", "admin", "--role", "admin"),
-        *(
-            *operation,
-            "--out-token",
-            run.backups / "t.json",
-            "--watch",
-            run.drive,
-        ),
-        typed=lambda _prompt: "password of admin",
-    )
+    return execute_as_admin(run, "--delete-user", "user3", pause=pause)
 
 
 def test_execute_keeps_its_approvals_until_the_new_hsm_is_active(tmp_path):
-    run = at_aws(tmp_path, ADMINS)
+    run = finished_at_aws(tmp_path, ADMINS)
     run.plane.is_joining = True
     with pytest.raises(RefusedError, match="would miss this change"):
         delete(run)
@@ -104,17 +67,17 @@ def test_execute_reports_a_deletion_that_missed_an_hsm(tmp_path, has_credentials
     def refuse(_choice):
         raise no_credentials("NoCredentialsError")
 
-    run = at_aws(tmp_path)
+    run = finished_at_aws(tmp_path)
     if not has_credentials:
         run.site.aws = refuse
-    disconnect(run.site.state, 1)
+    disconnect_hsms(run.site.state, 1)
     ended = delete(run)
-    assert (MISSED in ended.out, "Completed" in ended.out) == (True, False)
+    assert (MISSED_HSM in ended.out, "Completed" in ended.out) == (True, False)
     assert ("Cannot check whether AWS" in ended.err) != has_credentials
 
 
 def test_plan_waits_for_a_new_hsm_and_repeats_a_missed_deletion(tmp_path):
-    run = at_aws(tmp_path, ADMINS)
+    run = finished_at_aws(tmp_path, ADMINS)
     site, seen, waits = run.site, set(), []
     site.edit_plan((SUBNETS, f'id = "{CLUSTER}"\n'), ("rehearse = true", 'leaving = ["user3"]'))
     site.edit_plan(('[[users]]\nname = "user3"\nrole = "crypto-user"\n', ""), (', "user3"', ""))
@@ -134,14 +97,14 @@ def test_plan_waits_for_a_new_hsm_and_repeats_a_missed_deletion(tmp_path):
                 reply.write_bytes(approved(token, *names, role=role))
                 seen.update((token, reply.read_bytes()))
                 run.plane.is_joining = True
-                disconnect(site.state, missing if is_admin else 0)
+                disconnect_hsms(site.state, missing if is_admin else 0)
 
     site.pauses, missing = pause, 1
     passwords = {name: f"password of {name}" for name in site.everybody}
     ended = site.run(**passwords)
     assert "Waiting: further HSM" in ended.err, ended.err
-    assert MISSED in ended.err, ended.err
-    disconnect(site.state, missing := 0)
+    assert MISSED_HSM in ended.err, ended.err
+    disconnect_hsms(site.state, missing := 0)
     assert (site.run(**passwords).code, exists(site.state)) == (0, False)
 
 
@@ -161,10 +124,10 @@ def test_plan_only_warns_if_a_third_hsm_may_have_been_deleted_on_purpose(tmp_pat
 
     site.pauses = pause
     passwords = {name: f"password of {name}" for name in ("admin", *site.everybody)}
-    disconnect(site.state, 1)
+    disconnect_hsms(site.state, 1)
     ended = site.run(**passwords)
-    assert (ended.code, MISSED in ended.err) == (0, True), ended.out + ended.err
-    disconnect(site.state, 0)  # It was only unreachable.
+    assert (ended.code, MISSED_HSM in ended.err) == (0, True), ended.out + ended.err
+    disconnect_hsms(site.state, 0)  # It was only unreachable.
     ended = site.run(**passwords)
     assert (ended.code, exists(site.state)) == (0, False), ended.out + ended.err
 
@@ -172,14 +135,14 @@ def test_plan_only_warns_if_a_third_hsm_may_have_been_deleted_on_purpose(tmp_pat
 def test_plan_names_the_command_that_repairs_a_partly_created_user(tmp_path):
     run = Run(tmp_path)
     stop = run.until(stops.VisitStop).stop
-    disconnect(run.site.state, 1)
+    disconnect_hsms(run.site.state, 1)
     run.answer(stop)
     run.runner.close()
-    disconnect(run.site.state, 0)
+    disconnect_hsms(run.site.state, 0)
     passwords = {name: f"password of {name}" for name in ("admin", *run.site.everybody)}
     ended = run.site.run("--wait", 0, **passwords)
     assert "execute --create-user" in ended.err
-    assert execute(run, "--create-user", stop.user.username).code == 0
+    assert execute_as_admin(run, "--create-user", stop.user.username).code == 0
     assert "inconsistent" not in run.site.run("--wait", 0, **passwords).out
 
 
@@ -223,15 +186,15 @@ def test_people_tab_stops_at_a_missed_deletion(qtbot, tmp_path, still_missing):
             isinstance(stage.stop, stops.PasswordStop) and stage.stop.user.username == "admin"
         ):
             stage.answer_stop()
-        disconnect(file := tmp_path / "the.cluster", 1)
+        disconnect_hsms(file := tmp_path / "the.cluster", 1)
         stage.answer_stop()
-        assert MISSED in visible_text(stage.page)
-        disconnect(file, still_missing)
+        assert MISSED_HSM in visible_text(stage.page)
+        disconnect_hsms(file, still_missing)
         stage.press()
         while not isinstance(stage.stop, stops.FinishedStop):
             stage.answer_stop()
-        assert (MISSED in visible_text(stage.view)) == bool(still_missing)
-        disconnect(file, 0)
+        assert (MISSED_HSM in visible_text(stage.view)) == bool(still_missing)
+        disconnect_hsms(file, 0)
         assert exists(file) == bool(still_missing)
 
 
@@ -243,4 +206,4 @@ def test_people_tab_only_warns_if_the_cluster_had_a_third_hsm(qtbot, tmp_path):
         while not isinstance(stage.stop, stops.FinishedStop | stops.FailureStop):
             stage.answer_stop()
         assert isinstance(stage.stop, stops.FinishedStop)
-        assert MISSED in visible_text(stage.view)
+        assert MISSED_HSM in visible_text(stage.view)

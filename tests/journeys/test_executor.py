@@ -18,17 +18,17 @@ from tests.flows.executor.conftest import executor, make_executor
 from tests.flows.executor.harness import LABEL
 from tests.hsm.approvers import approved_sheet, key_of
 from tests.journeys.coordinator.conftest import open_approver
-from tests.journeys.test_review_first import Approver, ByDrive
+from tests.journeys.review_drivers import ApproverDriver, DriveTransfer
 from tests.journeys.window_user import Effort, WindowUser
 from tests.payloads.real_life import SUPPLIERS, payments
 from tests.ui.base_driver import drop_on
-from tests.ui.coordinator.certificates.test_certificates_page import Operator, choose_key
+from tests.ui.coordinator.certificates.ca_operator import CaOperator, choose_key
 from tests.ui.coordinator.executor_stage import ExecutorStage
 from tests.ui.findings import visible_text
 
 __all__ = ["executor", "make_executor", "open_approver"]
 
-DRIVE = ByDrive()
+DRIVE = DriveTransfer()
 
 
 class FormStage(ExecutorStage):
@@ -48,17 +48,17 @@ class FormStage(ExecutorStage):
 
 
 @pytest.fixture
-def coordinator(qtbot, tmp_path, executor, open_approver) -> Iterator[Operator]:
+def coordinator(qtbot, tmp_path, executor, open_approver) -> Iterator[CaOperator]:
     stage = FormStage(qtbot, tmp_path, executor)
-    coordinator = Operator(stage)
+    coordinator = CaOperator(stage)
     coordinator.people = [
-        Approver(n, open_approver(n, stage.clock)) for n in ("user1", "user2")
+        ApproverDriver(n, open_approver(n, stage.clock)) for n in ("user1", "user2")
     ]
     yield coordinator
     stage.close()
 
 
-def review(coordinator: Operator) -> None:
+def review(coordinator: CaOperator) -> None:
     coordinator.send_for_review(suppliers=payments(SUPPLIERS))
     words = coordinator.view.phrase.words
     for person in coordinator.people:

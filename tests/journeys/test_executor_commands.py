@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """The coordinator's commands through a real executor process, locally and through sshd."""
 
-import io
 import json
 import os
 import shlex
@@ -9,141 +8,39 @@ import shutil
 import socket
 import subprocess
 from contextlib import closing
-from pathlib import Path
 
 import pytest
 from cryptography import x509
 
-from approver_gui.app import main
 from approver_gui.coins.secp256k1 import public_key_of
-from approver_gui.dependencies import Ports
 from approver_gui.flows.cluster.roster_keeper import read_roster
-from approver_gui.headless.terminal import Terminal
 from approver_gui.hsm.executor_protocol import FORMAT
 from approver_gui.journal import Act
 from approver_gui.keys.algorithms import KeyKind
-from approver_gui.keys.operation_approvals import signature_over
 from approver_gui.keys.roster import dump
 from approver_gui.signing.checks import Verdict
-from approver_gui.tokens import rejection
-from approver_gui.tokens.operation_file import parse_operation
 from approver_gui.verify import verify_receipt
 from tests.coins import wallet
-from tests.flows.executor.harness import LABEL, OWNER, ExecutorHost, now, secrets_of
+from tests.flows.executor.harness import LABEL, OWNER, ExecutorHost, secrets_of
 from tests.headless.codes import CLUSTER, DONE, REFUSED, USAGE
-from tests.headless.console import CommandResult, fail_on_prompt, piped
+from tests.headless.console import piped
 from tests.headless.request_steps import save_replies
-from tests.hsm.approvers import approved, approved_sheet, key_of
 from tests.hsm.ssh_server import SshServer, why_no_ssh
-from tests.keys.stand_ins import FAST_ARGON2, raise_no_keyring
+from tests.journeys.executor_client import (
+    PAYMENT,
+    ExecutorClient,
+    initialised_host,
+    refused_checks,
+    signature_count,
+)
 
 pytestmark = pytest.mark.long
-
-PAYMENT = b'{"pay": "10.00", "to": "supplier"}'
-
-
-class WatchedStream(io.StringIO):
-    """An error stream that runs an action when a command starts to wait for approvals."""
-
-    def __init__(self, action, when_blocked=lambda: None) -> None:
-        super().__init__()
-        self._action, self._when_blocked = action, when_blocked
-
-    def write(self, text):
-        if text.startswith("Waiting for") and "approvals" in text:
-            self._action()
-        if text.startswith("Not executing yet"):
-            self._when_blocked()
-        return super().write(text)
-
-
-class Coordinator:
-    """A coordinator's computer, which knows no password. Any prompt fails the command."""
-
-    def __init__(self, host: ExecutorHost, name="coordinator", connect="") -> None:
-        self.host, self.folder, self.connect = host, host.base / name, connect or host.via
-        self.folder.mkdir()
-        self.payload = self.folder / "payment.json"
-        self.payload.write_bytes(PAYMENT)
-        self._runs = 0
-
-    def run(self, *argv, meanwhile=lambda: None, when_blocked=lambda: None) -> CommandResult:
-        out, err = io.StringIO(), WatchedStream(meanwhile, when_blocked)
-        ports = Ports(
-            Terminal(out, err, fail_on_prompt, fail_on_prompt),
-            {},
-            now,
-            raise_no_keyring,
-            FAST_ARGON2,
-        )
-        code = main(["--home", str(self.folder / "home"), *map(str, argv)], ports)
-        return CommandResult(code, out.getvalue(), err.getvalue())
-
-    @property
-    def login(self):
-        return "--connect", self.connect, "--as", OWNER
-
-    def execute(
-        self, *argv, by=("user1", "user2"), rejected_by=(), is_batch=False
-    ) -> CommandResult:
-        """Run ``execute`` in a new folder, and answer all its tokens."""
-        self._runs += 1
-        self.drive, results = (self.folder / f"{n}{self._runs}" for n in ("drive", "results"))
-        self.drive.mkdir()
-        results.mkdir()
-        self.out = results if is_batch else results / "signed"
-        tokens = self.drive if is_batch else self.drive / "token.json"
-        files = ("--out-token", tokens, "--watch", self.drive, "--out", self.out)
-        return self.run(
-            *("execute", *self.login, *argv, *files, "--roster", self.host.roster),
-            *("--wait", 60),
-            meanwhile=lambda: self.answer(by, rejected_by),
-        )
-
-    def sign(self, *argv, **more) -> CommandResult:
-        return self.execute("--sign", self.payload, "--key", LABEL, *argv, **more)
-
-    def public_key(self) -> Path:
-        path = self.folder / "key.pem"
-        ended = self.run("hsm", "public-key", *self.login, "--key", LABEL, "--out", path)
-        assert ended.code == DONE, ended.err
-        return path
-
-    def answer(self, approvers, rejecters) -> None:
-        for number, path in enumerate(sorted(self.drive.rglob("*.sheet.json"))):
-            sheet = parse_operation(path.read_bytes())
-            token = path.with_name(path.name.replace(".sheet.json", ".json")).read_bytes()
-            for name in rejecters:
-                body = rejection.body_of(
-                    rejection.Rejection(sheet.sheet.token, name, "Why?", sheet.sheet.made_at)
-                )
-                signature = signature_over(key_of(name), rejection.signed_bytes(body))
-                rejected = self.drive / f"{number}.{name}.rejected.json"
-                rejected.write_bytes(rejection.dump(body, signature))
-            if approvers:
-                stem = f"{self.drive}/{number}.signed"
-                Path(f"{stem}.json").write_bytes(approved(token, *approvers))
-                Path(f"{stem}.sheet.json").write_bytes(approved_sheet(sheet, *approvers))
-
-
-def initialised(folder, kind=KeyKind.P256):
-    host = ExecutorHost(folder, kind)
-    assert host.init().code == DONE
-    return closing(host)
 
 
 @pytest.fixture
 def coordinator(tmp_path):
-    with initialised(tmp_path) as host:
-        yield Coordinator(host)
-
-
-def signatures(host):
-    return len(host.journal.find(Act.EXECUTION_DONE))
-
-
-def checks(host):
-    return [entry.text("check") for entry in host.journal.find(Act.EXECUTION_REFUSED)]
+    with initialised_host(tmp_path) as host:
+        yield ExecutorClient(host)
 
 
 def test_reviewed_request_is_signed_without_a_password_and_both_sides_have_a_receipt(
@@ -170,7 +67,7 @@ def test_reviewed_request_is_signed_without_a_password_and_both_sides_have_a_rec
     assert [result.verdict for result in verdicts] == [Verdict.GOOD] * 2
     (done,) = host.journal.find(Act.EXECUTION_DONE)
     assert (done.text("coordinator"), done.text("file")) == ("local", "payment.json")
-    assert checks(host) == []
+    assert refused_checks(host) == []
     assert "embedded" in (coordinator.folder / "home/data/clusters.json").read_text()
 
 
@@ -180,7 +77,7 @@ def test_batch_signs_every_file(coordinator):
     for name, size in (("small", 10), ("sent as digest", 100_000), ("omitted", 17 * 2**20)):
         (files / name).write_bytes(b"x" * size)
     ended = coordinator.execute("--sign", files, "--key", LABEL, is_batch=True)
-    assert (ended.code, signatures(coordinator.host)) == (DONE, 3), ended.err
+    assert (ended.code, signature_count(coordinator.host)) == (DONE, 3), ended.err
 
 
 def test_root_certificate_is_signed_by_the_cluster_key(coordinator):
@@ -197,33 +94,33 @@ def test_root_certificate_is_signed_by_the_cluster_key(coordinator):
 
 
 def test_transaction_with_three_inputs_gets_three_signatures(tmp_path):
-    with initialised(tmp_path, KeyKind.K256) as host:
-        coordinator = Coordinator(host)
+    with initialised_host(tmp_path, KeyKind.K256) as host:
+        coordinator = ExecutorClient(host)
         point = public_key_of(coordinator.public_key().read_bytes())
         coordinator.payload.write_bytes(wallet.bitcoin_payment(point, 3))
         ended = coordinator.execute(
             "--sign-transaction", coordinator.payload, "--network", "bitcoin", "--key", LABEL
         )
-        assert (ended.code, signatures(host)) == (DONE, 3), ended.err
+        assert (ended.code, signature_count(host)) == (DONE, 3), ended.err
         assert coordinator.out.stat().st_size > 0
 
 
 def test_rejection_binds_another_coordinator_until_its_author_approves(coordinator):
     host = coordinator.host
     rejected = coordinator.sign(by=(), rejected_by=["user3"])
-    assert (rejected.code, checks(host)) == (CLUSTER, ["E4"])
+    assert (rejected.code, refused_checks(host)) == (CLUSTER, ["E4"])
     assert "rejected by user3. (E4)" in rejected.out
-    other = Coordinator(host, "other")
+    other = ExecutorClient(host, "other")
     assert other.sign().code == CLUSTER
     assert coordinator.sign("--override-reason", "urgent").code == CLUSTER
-    assert (checks(host), signatures(host)) == (["E4"] * 3, 0)
+    assert (refused_checks(host), signature_count(host)) == (["E4"] * 3, 0)
     assert coordinator.sign(by=("user1", "user3")).code == DONE
     assert other.sign().code == DONE
 
 
 def test_rejection_reaches_the_executor_despite_override_reason(coordinator):
     ended = coordinator.sign("--override-reason", "urgent", by=(), rejected_by=["user3"])
-    assert (ended.code, checks(coordinator.host)) == (CLUSTER, ["E4"])
+    assert (ended.code, refused_checks(coordinator.host)) == (CLUSTER, ["E4"])
     assert "--override-reason is ignored" in ended.err
 
 
@@ -254,7 +151,7 @@ def test_rejection_ends_when_its_author_has_left_both_rosters(coordinator):
     host = coordinator.host
     assert coordinator.sign(by=(), rejected_by=["user3"]).code == CLUSTER
     host.roster.write_bytes(dump(read_roster(host.roster).with_key("crypto-user/user3", None)))
-    assert (coordinator.sign().code, checks(host)) == (CLUSTER, ["E4", "E4"])
+    assert (coordinator.sign().code, refused_checks(host)) == (CLUSTER, ["E4", "E4"])
     updated = host.run("update", "--roster", host.roster)
     assert updated.code == DONE, updated.err
     assert coordinator.sign().code == DONE
@@ -302,7 +199,7 @@ def test_owners_password_is_in_no_other_file(coordinator):
 
 
 def test_key_is_shared_on_the_host_and_is_refused_until_the_new_user_is_locked(coordinator):
-    host, direct = coordinator.host, Coordinator(coordinator.host, "direct")
+    host, direct = coordinator.host, ExecutorClient(coordinator.host, "direct")
     host.add_user("user4")
     direct.drive = direct.folder / "drive"
     direct.drive.mkdir()
@@ -344,7 +241,7 @@ def remote(tmp_path, monkeypatch):
         wrapper.write_text(f'#!/bin/sh\nexec {real} "$@"\n')
         wrapper.chmod(0o755)
         monkeypatch.setenv("PATH", f"{server.folder}:{os.environ['PATH']}")
-        coordinator = Coordinator(host, connect=f"executor:{destination}")
+        coordinator = ExecutorClient(host, connect=f"executor:{destination}")
         coordinator.destination, coordinator.keys = destination, keys
         yield coordinator
 
@@ -375,7 +272,7 @@ def test_sshd_gives_no_command_shell_terminal_sftp_or_forwarding(remote, tmp_pat
         assert ended.returncode == REFUSED
         assert json.loads(ended.stdout.splitlines()[-1])["error"]["code"] == "E1"
     assert FORMAT not in command.stdout + sftp.stdout
-    assert checks(remote.host) == ["E1"] * 3
+    assert refused_checks(remote.host) == ["E1"] * 3
     assert "PTY allocation request failed" in ssh("-tt", host, typed=f"touch {marker}\n").stderr
     assert not marker.exists()
     with socket.create_server(("127.0.0.1", 0)) as listener:

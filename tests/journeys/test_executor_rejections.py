@@ -13,7 +13,8 @@ from tests.flows.executor.harness import LABEL, secrets_of
 from tests.headless.codes import CLUSTER, DONE
 from tests.headless.request_steps import save_replies
 from tests.hsm.approvers import key_of
-from tests.journeys.test_executor_commands import Coordinator, coordinator, signatures
+from tests.journeys.executor_client import ExecutorClient, signature_count
+from tests.journeys.test_executor_commands import coordinator
 
 __all__ = ["coordinator"]
 REASON, UNDELIVERED = (
@@ -24,7 +25,7 @@ REASON, UNDELIVERED = (
 
 @pytest.fixture
 def other(coordinator):
-    return Coordinator(coordinator.host, "other")
+    return ExecutorClient(coordinator.host, "other")
 
 
 def create(coordinator, name="review"):
@@ -82,7 +83,7 @@ def test_other_coordinator_sees_the_rejection_before_approvals_and_cannot_sign(
     other.payload = other.payload.rename(other.folder / "renamed.json")
     ended = other.sign(*options)
     assert REASON in ended.err.partition("Waiting for")[0]
-    assert (ended.code, signatures(other.host)) == (CLUSTER, 0)
+    assert (ended.code, signature_count(other.host)) == (CLUSTER, 0)
 
 
 @pytest.mark.long
@@ -112,7 +113,7 @@ def test_rejection_is_not_reported_as_unrecorded_after_its_key_is_replaced(coord
     updated = host.run("update", *options, secrets=secrets_of("user3"))
     assert updated.code == DONE, updated.err
     ended = coordinator.sign()
-    assert (ended.code, signatures(host)) == (CLUSTER, 0)
+    assert (ended.code, signature_count(host)) == (CLUSTER, 0)
     assert "not record" not in ended.out + ended.err
     assert "use a direct connection" in ended.out + ended.err
 
@@ -167,7 +168,7 @@ def test_old_rejection_in_the_watched_folder_can_be_ended_by_another_coordinator
         *("--out", other.folder / "signed", "--roster", other.host.roster),
         meanwhile=lambda: other.answer(("user1", "user3"), ()),
     )
-    assert (ended.code, signatures(other.host)) == (DONE, 1), ended.err
+    assert (ended.code, signature_count(other.host)) == (DONE, 1), ended.err
 
 
 @pytest.mark.long

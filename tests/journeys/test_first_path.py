@@ -6,20 +6,16 @@ from pathlib import Path
 
 import pytest
 
-from approver_gui.flows.cluster.cluster_connection import Embedded, tool
+from approver_gui.flows.cluster.cluster_connection import Embedded
 from approver_gui.flows.cluster.cluster_identity import KnownClusters
 from approver_gui.flows.setup.plan_store import PlanStore
-from approver_gui.hsm.cloudhsm_cli import CloudhsmCli
 from approver_gui.keys.signatures import verifies
 from tests.hsm.approvers import approved, approved_sheet
+from tests.journeys.manual_team import start_cli
 from tests.journeys.setup_driver import USERS, SetupJourney, setup_journey
 
 __all__ = ["setup_journey"]
 PAYMENT = b'{"pay": "120.00 EUR", "to": "Stationery Ltd"}\n'
-
-
-def start_cli(connection: Embedded) -> CloudhsmCli:
-    return CloudhsmCli(tool(connection))
 
 
 def connect_to_new_cluster(journey: SetupJourney, file: Path) -> None:

@@ -19,8 +19,8 @@ import pytest
 from approver_gui.errors import RefusedError
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.keys.roster import Roster
+from tests.journeys.honest_life.payload_files import payroll_csv, write_text_file
 from tests.journeys.honest_life.team import ADMINS, USERS, Team
-from tests.journeys.honest_life.test_honest_life import payroll, write
 from tests.keys.stand_ins import PASSPHRASE
 
 pytestmark = [pytest.mark.long, pytest.mark.linux_only("the coordinator's commands need Linux")]
@@ -41,7 +41,7 @@ class TwoCoordinators(Team):
     def write_plan(self, users, leaving=()):
         super().write_plan(users, leaving)
         plan = Path("plan.toml").read_text()
-        write("plan.toml", plan.replace("rehearse = true", "rehearse = false"))
+        write_text_file("plan.toml", plan.replace("rehearse = true", "rehearse = false"))
 
     def keeper(self, computer):
         recognition = ClusterRecognition(self.places(computer), self.now)
@@ -78,8 +78,10 @@ class TwoCoordinators(Team):
 
     def pay(self):
         number = next(self._numbers)
-        text = payroll(self).replace("Salary", f"Salary {number}")
-        assert self.execute("--sign", write(f"{number}.csv", text), "--key", "payroll").exists()
+        text = payroll_csv(self).replace("Salary", f"Salary {number}")
+        assert self.execute(
+            "--sign", write_text_file(f"{number}.csv", text), "--key", "payroll"
+        ).exists()
 
     def continue_plan(self, code):
         passwords = (f'{user} = "{password}"' for user, password in self.passwords.items())
@@ -132,7 +134,7 @@ def prepare_team():
     line = ("backup", "restore", team.backup["file"], "--recovery-code-fd", "FD")
     team.run(BOB, *line, secrets=[team.backup["recovery_code"]])
     plan, name = Path("plan.toml").read_text(), f'name = "{BOB}"'
-    write("plan.toml", plan.replace(name, f'{name}, lost_key = "{lost}"'))
+    write_text_file("plan.toml", plan.replace(name, f'{name}, lost_key = "{lost}"'))
     assert "See Lost required key in the help" in team.at(NORTH).continue_plan(code=3)
     return team
 

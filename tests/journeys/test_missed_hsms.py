@@ -43,7 +43,12 @@ from tests.flows.cluster_harness import fail_after
 from tests.headless.console import run_directly
 from tests.headless.plan_changes import finished_site, recorded_changes, site_with_lost_key
 from tests.headless.setup_site import PASSWORD
-from tests.journeys.test_every_hsm import MISSED, at_aws, disconnect, execute
+from tests.journeys.missing_hsms import (
+    MISSED_HSM,
+    disconnect_hsms,
+    execute_as_admin,
+    finished_at_aws,
+)
 from tests.ui.coordinator.setup.people_stage import PeopleStage
 
 pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]
@@ -53,12 +58,12 @@ def hide_an_hsm(site):
     """Disconnect an HSM in such a way that the user list does not show it."""
     with Cluster.open(site.state) as cluster:
         cluster.set_fault(Fault(FaultKind.PARTIAL_PASSWORD_HIDDEN))
-    disconnect(site.state, 1)
+    disconnect_hsms(site.state, 1)
 
 
 def doubts(ended):
     assert ended.code == 0, ended.err
-    return [it for it in json.loads(ended.out).get("warnings", ()) if MISSED in it]
+    return [it for it in json.loads(ended.out).get("warnings", ()) if MISSED_HSM in it]
 
 
 def flow_of(site):
@@ -88,21 +93,21 @@ def test_replaced_key_is_in_doubt_until_the_plan_repeats_it_on_all_hsms(tmp_path
         assert "the old key could still approve" in warning
     assert warning in str(flow_of(site).report().outcome)
     count = len(recorded_changes(site))
-    disconnect(site.state, 0)
+    disconnect_hsms(site.state, 0)
     assert doubts(site.run("--json")) == []
     assert recorded_changes(site)[count:] == ["registration_begun"]
-    assert MISSED not in str(flow_of(site).report().outcome)
+    assert MISSED_HSM not in str(flow_of(site).report().outcome)
     assert "Nothing to do" in site.run().out
 
 
 def test_password_is_in_doubt_until_execute_repeats_it_on_all_hsms(tmp_path):
-    run = at_aws(tmp_path)
-    change = partial(execute, run, "--json", "--change-password")
+    run = finished_at_aws(tmp_path)
+    change = partial(execute_as_admin, run, "--json", "--change-password")
     hide_an_hsm(run.site)
     (warning,) = doubts(change("user3"))
     assert "1 of 2" in warning
     assert doubts(change("user3")) == [warning]
-    disconnect(run.site.state, 0)
+    disconnect_hsms(run.site.state, 0)
     assert doubts(change("user2")) == [warning]
     assert doubts(change("user3")) == []
 
@@ -115,9 +120,9 @@ def test_only_the_user_list_of_all_hsms_confirms_a_deletion(tmp_path):
     )
     assert doubts_after(site, DeleteUserOperation("temp", Role.CRYPTO_USER)) == 1
     assert doubts_after(site) == 1
-    disconnect(site.state, 0)
+    disconnect_hsms(site.state, 0)
     assert doubts_after(site) == 0
-    disconnect(site.state, 1)
+    disconnect_hsms(site.state, 1)
     assert doubts_after(site) == 0
 
 
@@ -142,7 +147,7 @@ def test_cluster_tab_shows_the_doubt_until_the_hsm_is_recorded_as_gone(qtbot, tm
         window.controller.turn_to(CLUSTER)
         panel = window.findChild(MissedHsmsPanel)
         qtbot.waitUntil(panel.isVisible)
-        assert MISSED in panel.words.text()
+        assert MISSED_HSM in panel.words.text()
         panel.gone.click()
         dialog = window.findChild(HsmGoneDialog)
         assert dialog.lacks()
@@ -267,7 +272,7 @@ def test_refused_change_leaves_no_doubt(tmp_path):
     with pytest.raises(HsmRefusedError):
         doubts_after(site, password("user3"))
     assert doubts_after(site) == 0
-    assert MISSED not in str(last_operation(site).words())
+    assert MISSED_HSM not in str(last_operation(site).words())
 
 
 def add_an_hsm(site):
@@ -284,19 +289,19 @@ def test_added_hsm_does_not_confirm_a_missed_deletion(tmp_path, has_credentials)
     def refuse(_choice):
         raise no_credentials("NoCredentialsError")
 
-    run = at_aws(tmp_path)
+    run = finished_at_aws(tmp_path)
     if not has_credentials:
         run.site.aws = refuse
-    disconnect(run.site.state, 1)
-    first = execute(run, "--delete-user", "user3")
+    disconnect_hsms(run.site.state, 1)
+    first = execute_as_admin(run, "--delete-user", "user3")
     assert first.err.count("hsm gone") == 1
     assert "hsm gone" not in first.out
     add_an_hsm(run.site)
     run.plane.zones.append("zone-a")
-    assert "user3" in doubts(execute(run, "--json", "--change-password", "user2"))[0]
-    disconnect(run.site.state, 0)
-    execute(run, "--delete-user", "user3")
-    assert doubts(execute(run, "--json", "--change-password", "user2")) == []
+    assert "user3" in doubts(execute_as_admin(run, "--json", "--change-password", "user2"))[0]
+    disconnect_hsms(run.site.state, 0)
+    execute_as_admin(run, "--delete-user", "user3")
+    assert doubts(execute_as_admin(run, "--json", "--change-password", "user2")) == []
 
 
 def test_repeating_a_change_on_an_added_hsm_keeps_the_doubt(tmp_path):
@@ -310,7 +315,7 @@ def test_repeating_a_change_on_an_added_hsm_keeps_the_doubt(tmp_path):
         for _ in range(2):
             session.run(password("user3"))
             assert "2 of 3" in str(*session.missed_hsms.warnings())
-    disconnect(site.state, 0)
+    disconnect_hsms(site.state, 0)
     assert doubts_after(site, password("user3")) == 0
 
 
@@ -319,7 +324,7 @@ def test_plan_repeats_a_doubtful_key_after_the_missed_hsm_is_replaced(tmp_path):
     missed = flow_of(site).facts.survey.hsms[-1]
     hide_an_hsm(site)
     assert doubts(site.run("--json"))
-    disconnect(site.state, 0)
+    disconnect_hsms(site.state, 0)
     with Cluster.open(site.state) as cluster:
         cluster.create_hsm()
         cluster.delete_hsm(missed.serial_number)
@@ -347,8 +352,8 @@ def test_replacement_of_a_gone_hsm_is_still_expected(tmp_path):
     site = finished_site(tmp_path)
     hide_an_hsm(site)
     doubts_after(site, password("user3"))
-    disconnect(site.state, 0)
+    disconnect_hsms(site.state, 0)
     doubts_after(site)
     flow_of(site).missed_hsms.record_gone("replaced by AWS")
-    disconnect(site.state, 1)
+    disconnect_hsms(site.state, 1)
     assert doubts_after(site, password("user2")) == 1

@@ -8,8 +8,7 @@ import pytest
 
 from approver_gui.journal import Act
 from tests.journeys.manual_team import ManualTeam
-from tests.journeys.test_plain_job import VERIFIED
-from tests.journeys.test_three_days import TeamMember
+from tests.journeys.team_member import OPENSSL_VERIFIED, TeamMember
 from tests.journeys.window_user import Effort
 from tests.keys.stand_ins import PASSPHRASE
 
@@ -32,7 +31,7 @@ def save_and_execute(user, team, label="Save combined file"):
     user.click_and_accept(label)
     user.read("^--approval")
     (saved,) = set(team.folder.iterdir()) - before
-    assert team.verify(team.execute(saved)) == VERIFIED
+    assert team.verify(team.execute(saved)) == OPENSSL_VERIFIED
 
 
 def test_one_window_signs_and_merges_three_tokens_despite_a_rejection(qtbot, tmp_path):

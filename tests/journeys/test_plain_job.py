@@ -7,28 +7,20 @@ The limits on clicks and words count a file choice as two clicks besides its but
 import base64
 import json
 import shutil
-from datetime import UTC, datetime
 
 import pytest
 from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel
 
-from tests.journeys.manual_team import APPROVERS, PASSWORD, ManualTeam
+from tests.journeys.manual_team import APPROVERS, PASSWORD, ManualTeam, start_cli
 from tests.journeys.setup_computers import CoordinatorComputer
-from tests.journeys.test_first_path import start_cli
+from tests.journeys.team_member import OPENSSL_VERIFIED, import_key_and_sign, system_time
 from tests.journeys.window_user import Effort, WindowUser, plain
-from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.stage import Stage
 
 pytestmark = [
     pytest.mark.linux_only("the embedded console needs a terminal"),
     pytest.mark.skipif(not shutil.which("openssl"), reason="needs openssl"),
 ]
-VERIFIED = b"Verified OK\n"
-
-
-def now():
-    """Return the system time, which the embedded console also uses."""
-    return datetime.now(UTC)
 
 
 class CountingUser(WindowUser):
@@ -75,25 +67,12 @@ def new_computer(qtbot, tmp_path):
 
     def open_window(name):
         (tmp_path / name).mkdir()
-        computers.append(Stage(qtbot, tmp_path / name, clock=now).open_window())
+        computers.append(Stage(qtbot, tmp_path / name, clock=system_time).open_window())
         return CountingUser(computers[-1])
 
     yield open_window
     for computer in computers:
         computer.close()
-
-
-def import_key_and_sign(user, key, token):
-    user.click_and_choose("Open a file", token)
-    user.click("Use a key I already have")
-    user.click_and_choose("PEM file or backup", key)
-    user.type("New passphrase", PASSPHRASE)
-    user.type("Repeat to confirm", PASSPHRASE)
-    user.click("Import key")
-    user.click("Approve")
-    user.type("Passphrase", PASSPHRASE)
-    user.click("Approve$")
-    user.read("^(Signed|Approval saved)")
 
 
 def combine(user, files, out, save="Save"):
@@ -120,7 +99,7 @@ def test_only_one_approver_uses_the_program(team, new_computer):
         {"username": "ben", "role": "crypto-user", "signature": from_ben.replace("\n", "")},
     ]
     token.write_text(json.dumps(edited))
-    assert team.verify(team.execute(token)) == VERIFIED
+    assert team.verify(team.execute(token)) == OPENSSL_VERIFIED
 
 
 def test_only_the_custodian_uses_the_program_with_public_keys(team, new_computer):
@@ -135,7 +114,7 @@ def test_only_the_custodian_uses_the_program_with_public_keys(team, new_computer
 
     assert {"Matches ann.pub", "Matches ben.pub"} <= set(cus.text.splitlines())
     assert cus.clicks <= 7
-    assert team.verify(team.execute(out)) == VERIFIED
+    assert team.verify(team.execute(out)) == OPENSSL_VERIFIED
 
 
 def test_only_the_custodian_uses_the_program_without_public_keys(team, new_computer):
@@ -147,13 +126,13 @@ def test_only_the_custodian_uses_the_program_without_public_keys(team, new_compu
     assert cus.text.count("Not verified: no public key") == 2
     assert cus.clicks <= 7
     assert cus.words <= 200
-    assert team.verify(team.execute(out)) == VERIFIED
+    assert team.verify(team.execute(out)) == OPENSSL_VERIFIED
 
 
 def test_everybody_uses_the_program(qtbot, tmp_path, team, new_computer):
     team.close()
     (drive := tmp_path / "drive").mkdir()
-    computer = CoordinatorComputer(qtbot, tmp_path / "cus", now)
+    computer = CoordinatorComputer(qtbot, tmp_path / "cus", system_time)
     computer.open_hsm = start_cli
     computer.open_window()
     try:
@@ -183,4 +162,4 @@ def test_everybody_uses_the_program(qtbot, tmp_path, team, new_computer):
         (signature,) = drive.rglob("*.sig.b64")
     finally:
         computer.close()
-    assert team.verify(base64.b64decode(signature.read_bytes())) == VERIFIED
+    assert team.verify(base64.b64decode(signature.read_bytes())) == OPENSSL_VERIFIED

@@ -2,10 +2,8 @@
 """``approver-gui rehearse`` in a subprocess, with no display and an empty home."""
 
 import json
-import re
 import shutil
 import signal
-from pathlib import Path
 
 import pytest
 from securesystemslib.dsse import Envelope
@@ -14,13 +12,13 @@ from securesystemslib.signer import SSlibKey
 
 from approver_gui.keys.pem import parse_public_pem
 from tests.headless.console import Console, child, everything_below, start
+from tests.journeys.rehearsal_output import REHEARSAL_APPROVERS, kept_cluster
 from tests.keys.soft_card import needs_soft_card
 
 pytestmark = pytest.mark.long
 
 WITH_CARD = () if needs_soft_card.args[0] else ("--card",)
 """Include the smart card steps if this computer supports them."""
-APPROVERS = ("user2", "user3", "user4")
 RECEIPT = "payment-0042.json.receipt.json"
 
 
@@ -32,12 +30,7 @@ def rehearsed(tmp_path_factory):
     home.mkdir()
     ended = child("rehearse", *WITH_CARD, "--keep", "--out", out, home=home)
     yield ended, out, home
-    shutil.rmtree(kept_in(ended))
-
-
-def kept_in(ended) -> Path:
-    """Return the cluster folder that ``--keep`` preserved."""
-    return Path(re.search(r"participants' folders: (\S+)", ended.out)[1])
+    shutil.rmtree(kept_cluster(ended))
 
 
 def test_rehearsal_passes_every_step(rehearsed):
@@ -54,7 +47,7 @@ def test_rehearsal_passes_every_step(rehearsed):
 
 
 def test_passwords_of_the_kept_cluster_are_saved_in_a_private_file(rehearsed):
-    passwords = kept_in(rehearsed[0]) / "passwords.txt"
+    passwords = kept_cluster(rehearsed[0]) / "passwords.txt"
     assert passwords.stat().st_mode & 0o777 == 0o600
     for whose in ("admin at the cluster: ", "the issuing CA ", "the approver's key user3: "):
         assert whose in passwords.read_text()
@@ -95,7 +88,7 @@ def test_receipt_verifies_against_exported_roster(rehearsed, tmp_path):
     )
     assert ended.code == 0, ended.err
     output = ended.json
-    assert output["approvers"] == output["token_approvers"] == list(APPROVERS)
+    assert output["approvers"] == output["token_approvers"] == list(REHEARSAL_APPROVERS)
     assert {check["verdict"] for check in output["checks"]} == {"good"}
     assert len(output["checks"]) == 4
 
@@ -104,7 +97,7 @@ def test_independent_dsse_library_verifies_sheet_signatures(rehearsed):
     _ended, out, _home = rehearsed
     receipt = json.loads((out / RECEIPT).read_text())
     keys = []
-    for name in APPROVERS:
+    for name in REHEARSAL_APPROVERS:
         pem = (out / f"registration-{name}.{name}.public.pem").read_bytes()
         key_id = parse_public_pem(pem).ssh_fingerprint()
         value = {"public": pem.decode()}

@@ -16,11 +16,9 @@ rejection is still standing, or user2 approved a later token, or it was overridd
 """
 
 import hashlib
-import tarfile
 from collections import Counter
 from collections.abc import Iterator
 from dataclasses import replace
-from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
@@ -31,54 +29,35 @@ from tests.coins.wallet import USDC
 from tests.flows.approving.operation import a_sheet, key_token
 from tests.headless.codes import DONE
 from tests.headless.console import Console
+from tests.journeys.released_homes import (
+    clock_after_0_3,
+    extract_folder,
+)
 from tests.journeys.window_user import Effort, WindowUser, plain
-from tests.keys.stand_ins import PASSPHRASE, Clock
+from tests.keys.stand_ins import PASSPHRASE
 from tests.payloads.real_life import SUPPLIERS, iban, payments
 from tests.ui.stage import Stage
 
-RELEASED = Path(__file__).parents[1] / "data/released-0.3.0.tar.xz"
-NEXT_DAY = datetime(2026, 12, 28, 9, tzinfo=UTC)
-"""A time at which all stored tokens have expired, and no request has."""
 CLUSTER = "cluster-embedded-executor"
 _, IN_BASELINE, IN_HISTORY = SUPPLIERS
 
 
-def unpack(part: str, folder: Path, file: Path = RELEASED) -> Path:
-    """Extract one folder of an archive, with the modes of its files."""
-    with tarfile.open(file) as archive:
-        for member in archive:
-            if member.isfile() and member.name.startswith(f"{part}/"):
-                path = folder / member.name.removeprefix(f"{part}/")
-                for parent in path.parents[::-1]:
-                    if not parent.exists():
-                        parent.mkdir(mode=0o700)
-                path.write_bytes(archive.extractfile(member).read())
-                path.chmod(member.mode)
-    return folder
-
-
-def next_day() -> Clock:
-    clock = Clock()
-    clock.now = NEXT_DAY
-    return clock
-
-
 @pytest.fixture
 def drive(tmp_path) -> Path:
-    return unpack("team/APPROVALS", tmp_path / "APPROVALS")
+    return extract_folder("team/APPROVALS", tmp_path / "APPROVALS")
 
 
 @pytest.fixture
 def console(tmp_path) -> Console:
-    approver = Console(unpack("team/user2/home", tmp_path / "home"))
-    approver.clock = next_day()
+    approver = Console(extract_folder("team/user2/home", tmp_path / "home"))
+    approver.clock = clock_after_0_3()
     return approver
 
 
 @pytest.fixture
 def computer(qtbot, tmp_path) -> Iterator[Stage]:
-    stage = Stage(qtbot, tmp_path, clock=next_day())
-    unpack("team/user2/home", tmp_path / "home")
+    stage = Stage(qtbot, tmp_path, clock=clock_after_0_3())
+    extract_folder("team/user2/home", tmp_path / "home")
     yield stage
     stage.close()
 
@@ -109,7 +88,7 @@ def test_every_key_profile_has_all_its_values(console, tmp_path):
     listed = console.run("profile", "list", "--json")
 
     assert (listed.code, listed.json["damaged"]) == (DONE, [])
-    baseline = (unpack("team/files", tmp_path / "files") / "baseline.xml").read_bytes()
+    baseline = (extract_folder("team/files", tmp_path / "files") / "baseline.xml").read_bytes()
     unset = dict.fromkeys(("cluster", "limit", "cap", "currency", "requester"))
     unset |= {"chains": [], "tokens": [], "baseline": []}
     assert sorted(listed.json["profiles"], key=lambda profile: profile["key"]) == [
@@ -148,7 +127,7 @@ def test_known_payee_warns_only_if_the_account_has_changed(warnings_for, known):
 def test_new_payee_list_replaces_a_stored_account(console, warnings_for, tmp_path, known):
     payee, account, *_ = known
     (path := tmp_path / "list.csv").write_text(f"Name;IBAN\n{payee};{iban(7)}\n", "utf-8")
-    baseline = unpack("team/files", tmp_path / "files") / "baseline.xml"
+    baseline = extract_folder("team/files", tmp_path / "files") / "baseline.xml"
     learned = console.run("profile", "learn", "0x2210", baseline, path, "--yes").out
     assert "(replaces an earlier account)" in learned
     assert "Already in it: 1." in learned
@@ -181,7 +160,9 @@ def test_profile_stops_another_requester(warnings_for):
 def test_new_request_for_a_rejected_or_executed_file_warns(
     warnings_for, tmp_path, name, check, words
 ):
-    warnings = warnings_for((unpack("team/files", tmp_path / "files") / name).read_bytes())
+    warnings = warnings_for(
+        (extract_folder("team/files", tmp_path / "files") / name).read_bytes()
+    )
     assert words in dict(warnings)[check]
 
 

@@ -14,7 +14,6 @@ approvals on the drive PEOPLE. The backups and the export were made last.
 import json
 from collections.abc import Iterator
 from contextlib import closing
-from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
@@ -30,18 +29,23 @@ from tests.headless.codes import DONE, FILE, TOO_FEW
 from tests.headless.console import Console, everything_below
 from tests.headless.probe_runs import probe_with_driver
 from tests.headless.test_probe_command import state
-from tests.journeys.test_people import FINISHED, PeopleJourney
-from tests.journeys.test_released_approver import unpack
-from tests.journeys.test_released_coordinator import moved, rename_plan
+from tests.journeys.people_driver import CHANGE_COMPLETE, PeopleJourney
+from tests.journeys.released_homes import (
+    DAY_AFTER_0_4,
+    clock_after_0_4,
+    console_after_0_4,
+    extract_and_relocate,
+    extract_folder,
+    rename_plan,
+)
 from tests.journeys.window_user import Effort, WindowUser, plain
-from tests.keys.stand_ins import PASSPHRASE, Clock, secret
+from tests.keys.stand_ins import PASSPHRASE, secret
 from tests.ui.stage import Stage
 
 __all__ = ["state"]
 pytestmark = pytest.mark.linux_only("the coordinator runs only on Linux")
 
 ARCHIVE = Path(__file__).parents[1] / "data/released-0.4.0.tar.xz"
-NEXT_DAY = datetime(2026, 12, 30, 9, tzinfo=UTC)
 PASSWORD = "lamp-Orbit-9 cactus"
 KEY_CODE = "RZSZ6-FCQM1-4W7NT-NY3WY-HHRHH-8ZWNQ"
 RECORDS_CODES = {
@@ -50,21 +54,9 @@ RECORDS_CODES = {
 }
 
 
-def next_day() -> Clock:
-    clock = Clock()
-    clock.now = NEXT_DAY
-    return clock
-
-
-def console_at(home: Path) -> Console:
-    console = Console(home)
-    console.clock = next_day()
-    return console
-
-
 @pytest.fixture
 def team(tmp_path) -> Path:
-    return moved("team", tmp_path / "team", ARCHIVE)
+    return extract_and_relocate("team", tmp_path / "team", ARCHIVE)
 
 
 @pytest.fixture
@@ -74,12 +66,12 @@ def drive(team) -> Path:
 
 @pytest.fixture
 def alex(team) -> Console:
-    return console_at(team / "alex/home")
+    return console_after_0_4(team / "alex/home")
 
 
 @pytest.fixture
 def coordinator(team) -> Console:
-    return console_at(team / "coordinator/home")
+    return console_after_0_4(team / "coordinator/home")
 
 
 # --- The homes ---
@@ -87,7 +79,7 @@ def coordinator(team) -> Console:
 
 @pytest.mark.parametrize("name", RECORDS_CODES)
 def test_settings_and_journal_load_completely(team, name):
-    console = console_at(team / name / "home")
+    console = console_after_0_4(team / name / "home")
     loaded = load(console.places.settings_file)
     assert (loaded.trouble, loaded.settings.unknown) == (None, {})
     assert console.run("journal", "verify").code == DONE
@@ -107,7 +99,7 @@ def test_inbox_saves_the_stored_reply_and_the_coordinator_counts_it(
 ):
     (request,) = drive.glob("*-march-*/*.request.json")
     status = "request", "status", request, "--watch", drive, "--json"
-    with closing(Stage(qtbot, team / "alex", clock=next_day())) as computer:
+    with closing(Stage(qtbot, team / "alex", clock=clock_after_0_4())) as computer:
         user = WindowUser(computer.open_window(), Effort(), by_keyboard=False)
         user.read("Reply ready to return")
         computer.drives = [drive]
@@ -119,7 +111,7 @@ def test_inbox_saves_the_stored_reply_and_the_coordinator_counts_it(
         assert (plain(rows[0].name.text()), rows[0].state.text()) == ("march.xml", "To confirm")
         assert "not listed" not in user.text
         records = records_of(computer.book)
-        assert (records.pending(), records.reminders(NEXT_DAY)) == ((), [])
+        assert (records.pending(), records.reminders(DAY_AFTER_0_4)) == ((), [])
 
     ended = coordinator.run(*status)
     assert ended.code == TOO_FEW, ended.err
@@ -146,7 +138,9 @@ def test_operation_folders_have_the_destination_ids_in_the_journal(coordinator, 
 
 def test_known_keys_load_without_the_journal(coordinator, tmp_path):
     (path,) = coordinator.places.data.glob("known-keys/*.json")
-    store = KnownKeysStore(path, Journal(tmp_path / "empty.jsonl", next_day()), frozenset())
+    store = KnownKeysStore(
+        path, Journal(tmp_path / "empty.jsonl", clock_after_0_4()), frozenset()
+    )
     (key,) = store.load().keys
     assert (key.label, key.owners, key.use, key.manage) == ("payments-key", {"casey"}, 2, 2)
     assert key.shared_with == {"alex", "robin"}
@@ -176,7 +170,7 @@ def test_probe_result_still_has_the_released_fields(team, state, tmp_path):
     ],
 )
 def test_backup_of_the_records_restores_them(team, tmp_path, name, folders):
-    old, new = console_at(team / name / "home"), console_at(tmp_path / "new")
+    old, new = console_after_0_4(team / name / "home"), console_after_0_4(tmp_path / "new")
     (backup,) = (team / "BACKUP" / name).iterdir()
 
     for act in ("verify", "restore"):
@@ -194,7 +188,7 @@ def test_backup_of_the_records_restores_them(team, tmp_path, name, folders):
 
 
 def test_restored_key_and_records_remember_a_rejection(team, drive, alex, tmp_path):
-    new = console_at(tmp_path / "new")
+    new = console_after_0_4(tmp_path / "new")
     (backup,) = (team / "BACKUP/alex").iterdir()
     assert new.run("backup", "restore", backup, typed=[RECORDS_CODES["alex"]]).code == DONE
     restored = new.run(
@@ -213,7 +207,7 @@ def test_restored_key_and_records_remember_a_rejection(team, drive, alex, tmp_pa
 
 
 def test_export_verifies_until_a_receipt_is_changed(team, tmp_path):
-    auditor, export = console_at(tmp_path / "auditor"), team / "export"
+    auditor, export = console_after_0_4(tmp_path / "auditor"), team / "export"
     ended = auditor.run("report", "--verify", export)
     assert ended.code == DONE, ended.out + ended.err
 
@@ -229,9 +223,9 @@ class PausedJourney(PeopleJourney):
     """The stored coordinator's computer, and new ones with the approvers' stored keys."""
 
     def load(self) -> None:
-        rename_plan(moved("team/coordinator", self.coordinator.folder, ARCHIVE))
-        keys = unpack("team", self.folder / "released", ARCHIVE)
-        self.tokens = unpack("team/media/PEOPLE", self.folder / "media/PEOPLE", ARCHIVE)
+        rename_plan(extract_and_relocate("team/coordinator", self.coordinator.folder, ARCHIVE))
+        keys = extract_folder("team", self.folder / "released", ARCHIVE)
+        self.tokens = extract_folder("team/media/PEOPLE", self.folder / "media/PEOPLE", ARCHIVE)
         self.coordinator.drives = [self.tokens]
         for name in ("casey", "alex", "dana"):
             (self.folder / name).mkdir()
@@ -256,7 +250,7 @@ class PausedJourney(PeopleJourney):
 
 @pytest.fixture
 def journey(qtbot, tmp_path) -> Iterator[PausedJourney]:
-    with closing(PausedJourney(qtbot, tmp_path, clock=next_day())) as journey:
+    with closing(PausedJourney(qtbot, tmp_path, clock=clock_after_0_4())) as journey:
         journey.load()
         yield journey
 
@@ -268,7 +262,7 @@ def test_paused_change_of_people_continues_to_its_end(journey):
     journey.user.read("Unfinished change: Replace robin with dana")
     journey.user.click("Show people")
     journey.user.click("Continue the change")
-    journey.run_until(FINISHED)
+    journey.run_until(CHANGE_COMPLETE)
     journey.user.click("Finish$")
 
     assert "registration_done" not in journey.events() - before

@@ -5,128 +5,48 @@
 real clock, as the cluster's process does. They depend on nothing that expires.
 """
 
-import hashlib
-import io
 import json
-from collections.abc import Iterator, Sequence
-from dataclasses import replace
-from pathlib import Path
+from collections.abc import Iterator
 
 import pytest
-from cryptography.hazmat.primitives.serialization import load_pem_private_key
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QListWidget
 
-from approver_gui.app import main
-from approver_gui.dependencies import Ports
 from approver_gui.flows.receipts.receipt_file import parse as parse_receipt
-from approver_gui.headless.terminal import Terminal
-from approver_gui.keys.operation_approvals import signature_of
-from approver_gui.signing.rsa_key import APPROVER, require_ours
-from approver_gui.signing.token_file import Approval
-from approver_gui.tokens import codec, operation_file
-from tests.flows.executor.harness import now
 from tests.headless.codes import CLUSTER, DONE, REFUSED, TOO_FEW
-from tests.headless.console import CommandResult, Console, fail_on_prompt, piped
-from tests.hsm.harness import password
+from tests.headless.console import CommandResult, Console, piped
+from tests.journeys.released_homes import (
+    DAY_AFTER_0_3,
+    clock_after_0_3,
+    extract_and_relocate,
+    rename_plan,
+)
+from tests.journeys.released_site import OWNERS_PASSWORD, ReleasedSite, execute_again
 from tests.journeys.setup_computers import CoordinatorComputer
 from tests.journeys.setup_driver import setup_journey
-from tests.journeys.test_executor_commands import WatchedStream
-from tests.journeys.test_released_approver import NEXT_DAY, RELEASED, next_day, unpack
 from tests.journeys.window_user import Effort, WindowUser
-from tests.keys.stand_ins import FAST_ARGON2, raise_no_keyring
 
 __all__ = ["setup_journey"]
 pytestmark = [pytest.mark.linux_only("the coordinator runs only on Linux"), pytest.mark.long]
 
-WRITTEN_IN = "/srv/approver"
-OWNERS_PASSWORD = password("owner").reveal().decode()
 REJECTED = [
     f"{kind}-{form}" for kind in ("payment", "transaction") for form in ("request", "token")
 ]
-
-
-def moved(part: str, folder: Path, archive: Path = RELEASED) -> Path:
-    """Extract a folder and correct the paths in its settings. Journals keep the old paths."""
-    unpack(part, folder, archive)
-    for name in ("settings.json", "clusters.json", "executor.json"):
-        for path in folder.rglob(name):
-            path.write_text(path.read_text().replace(f"{WRITTEN_IN}/{part}", str(folder)))
-    return folder
-
-
-def rename_plan(folder: Path) -> None:
-    """Rename a cluster's own copy of the plan, which is named after the cluster's path."""
-    (plan,), (cluster,) = folder.rglob("embedded-*.toml"), folder.rglob("*.cluster")
-    plan.rename(plan.with_stem(f"embedded-{hashlib.sha256(bytes(cluster)).hexdigest()[:16]}"))
-
-
-class Site:
-    """An extracted cluster with its approvers' keys, and a coordinator's home next to it."""
-
-    def __init__(self, folder: Path) -> None:
-        self.folder, self.home = folder, folder / "coordinator/home"
-        self.exchange = folder / "exchange"
-
-    def run(self, *argv, home: Path | None = None, meanwhile=lambda: None) -> CommandResult:
-        out, err = io.StringIO(), WatchedStream(meanwhile)
-        terminal = Terminal(out, err, fail_on_prompt, fail_on_prompt)
-        ports = Ports(terminal, {}, now, raise_no_keyring, FAST_ARGON2, released_at=now())
-        code = main(["--home", str(home or self.home), *map(str, argv)], ports)
-        return CommandResult(code, out.getvalue(), err.getvalue())
-
-    def execute(self, *argv, by: Sequence[str]) -> CommandResult:
-        self.exchange.mkdir()
-        return self.run(
-            *("execute", "--as", "owner", *argv, "--watch", self.exchange, "--json"),
-            *("--out-token", self.exchange / "token.json", "--out", self.folder / "signed"),
-            *("--wait", 60),
-            meanwhile=lambda: self.approve(self.exchange, by),
-        )
-
-    def approve(self, folder: Path, names: Sequence[str]) -> None:
-        """Sign every token in a folder, and its sheet."""
-        for path in sorted(folder.glob("*.sheet.json")):
-            stem = str(path).removesuffix(".sheet.json")
-            token = codec.parse(Path(f"{stem}.json").read_bytes())
-            sheet = operation_file.parse_operation(path.read_bytes())
-            for name in names:
-                pem = (self.folder / f"{name}.pem").read_bytes()
-                key = require_ours(load_pem_private_key(pem, None), APPROVER)
-                approval = Approval(name, "crypto-user", key.sign(token.digest))
-                signed = codec.dump(replace(token, approvals=(approval,)))
-                Path(f"{stem}.{name}.signed.json").write_bytes(signed)
-                signed = operation_file.dump(sheet.signed(signature_of(key, sheet)))
-                Path(f"{stem}.{name}.signed.sheet.json").write_bytes(signed)
 
 
 # --- The coordinator's home ---
 
 
 @pytest.fixture
-def team(tmp_path) -> Site:
-    return Site(moved("team", tmp_path / "team"))
+def team(tmp_path) -> ReleasedSite:
+    return ReleasedSite(extract_and_relocate("team", tmp_path / "team"))
 
 
 @pytest.fixture
 def console(team) -> Console:
     coordinator = Console(team.home)
-    coordinator.clock = next_day()
+    coordinator.clock = clock_after_0_3()
     return coordinator
-
-
-def execute_again(team: Site, name: str) -> CommandResult:
-    """Request a new token for one of the files, which everyone but user2 approves."""
-    (file,) = team.folder.glob(f"files/{name}.*")
-    operation = ("--sign", file, "--key", "payment-key")
-    if file.suffix == ".psbt":
-        operation = ("--sign-transaction", file, "--network", "bitcoin", "--key", "release-key")
-    with piped(OWNERS_PASSWORD) as descriptor:
-        return team.execute(
-            *("--connect", f"embedded:{team.folder / 'test.cluster'}", *operation),
-            *("--role", "crypto-user", "--password-fd", descriptor),
-            by=("user1", "user3"),
-        )
 
 
 @pytest.mark.parametrize("name", REJECTED)
@@ -193,7 +113,7 @@ def test_open_request_keeps_its_replies(team, console, tmp_path, month, code, ac
 @pytest.fixture
 def window(qtbot, team) -> Iterator[WindowUser]:
     """Return the user of the coordinator's window, logged in with the drive connected."""
-    computer = CoordinatorComputer(qtbot, team.home.parent, next_day())
+    computer = CoordinatorComputer(qtbot, team.home.parent, clock_after_0_3())
     computer.drives = [team.folder / "APPROVALS"]
     computer.open_window()
     user = WindowUser(computer, Effort(), by_keyboard=False)
@@ -221,7 +141,7 @@ def test_open_request_is_confirmed_without_its_payload_and_executed(team, window
     window.read(f"The token is saved in {folder.name}")
     (folder / "april.xml").unlink()
     approver = Console(team.folder / "user2/home")
-    approver.clock = next_day()
+    approver.clock = clock_after_0_3()
 
     (token,) = folder.glob("*-token-1.json")
     shown = approver.run("inspect", token, "--json").json
@@ -238,8 +158,8 @@ def test_open_request_is_confirmed_without_its_payload_and_executed(team, window
 
 def test_paused_setup_continues_to_its_end(setup_journey):
     """It was paused after user2, the first crypto user, got a registration token."""
-    rename_plan(moved("setup/coordinator", setup_journey.coordinator.folder))
-    setup_journey.clock.now = NEXT_DAY
+    rename_plan(extract_and_relocate("setup/coordinator", setup_journey.coordinator.folder))
+    setup_journey.clock.now = DAY_AFTER_0_3
     setup_journey.users = ["user1", "user2", "user3"]
     setup_journey.known_passwords = dict.fromkeys(
         ["admin", *setup_journey.users], "lamp-Orbit-9 cactus"
@@ -261,15 +181,15 @@ def test_paused_setup_continues_to_its_end(setup_journey):
 
 
 @pytest.fixture
-def executor(tmp_path) -> Site:
+def executor(tmp_path) -> ReleasedSite:
     """Return an executor that has signed one payment and recorded user3's rejection of another.
 
     Its ``update --lock user4`` lost the cluster's response. The coordinator's home is new.
     """
-    return Site(moved("executor", tmp_path / "executor"))
+    return ReleasedSite(extract_and_relocate("executor", tmp_path / "executor"))
 
 
-def sign_through(executor: Site, amount: str, *approvers: str) -> CommandResult:
+def sign_through(executor: ReleasedSite, amount: str, *approvers: str) -> CommandResult:
     payload = executor.folder / "payment.json"
     payload.write_text(json.dumps({"pay": amount, "to": "supplier"}))
     return executor.execute(

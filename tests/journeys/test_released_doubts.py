@@ -20,7 +20,7 @@ from approver_gui.journal import Act
 from tests.headless.codes import DONE, REFUSED
 from tests.headless.console import Console
 from tests.headless.setup_site import InProcessSite
-from tests.journeys.test_released_coordinator import moved
+from tests.journeys.released_homes import extract_and_relocate
 from tests.keys.stand_ins import PASSPHRASE
 
 pytestmark = pytest.mark.linux_only("the coordinator runs only on Linux")
@@ -30,7 +30,7 @@ ARCHIVE = Path(__file__).parents[1] / "data/released-0.7.0.tar.xz"
 
 @pytest.fixture
 def team(tmp_path) -> Path:
-    return moved("team", tmp_path / "team", ARCHIVE)
+    return extract_and_relocate("team", tmp_path / "team", ARCHIVE)
 
 
 @pytest.fixture

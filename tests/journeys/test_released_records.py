@@ -32,8 +32,12 @@ from approver_gui.tokens.content import RejectionScope
 from tests.flows.approving.operation import a_sheet, key_token
 from tests.headless.codes import DONE, FILE, REFUSED
 from tests.headless.console import Console, everything_below
-from tests.journeys.test_released_backups import console_at, next_day
-from tests.journeys.test_released_coordinator import WRITTEN_IN, moved
+from tests.journeys.released_homes import (
+    ORIGINAL_FOLDER,
+    clock_after_0_4,
+    console_after_0_4,
+    extract_and_relocate,
+)
 from tests.keys.stand_ins import PASSPHRASE
 from tests.payloads.real_life import iban
 
@@ -50,22 +54,22 @@ OVERRIDE_REASON = "user4 found the invoice"
 
 @pytest.fixture
 def team(tmp_path) -> Path:
-    return moved("team", tmp_path / "team", ARCHIVE)
+    return extract_and_relocate("team", tmp_path / "team", ARCHIVE)
 
 
 @pytest.fixture
 def coordinator(team) -> Console:
-    return console_at(team / "homes/coordinator")
+    return console_after_0_4(team / "homes/coordinator")
 
 
 @pytest.fixture
 def approver(team) -> Console:
-    return console_at(team / "homes/user2")
+    return console_after_0_4(team / "homes/user2")
 
 
 @pytest.fixture
 def new(tmp_path) -> Console:
-    return console_at(tmp_path / "new")
+    return console_after_0_4(tmp_path / "new")
 
 
 @pytest.fixture
@@ -86,7 +90,7 @@ def warnings_about(request: Path, console: Console) -> str:
 
 @pytest.mark.parametrize("name", CODES)
 def test_settings_and_journal_load_completely(team, name):
-    console = console_at(team / "homes" / name)
+    console = console_after_0_4(team / "homes" / name)
     loaded = load(console.places.settings_file)
     assert (loaded.trouble, loaded.settings.unknown) == (None, {})
     assert console.run("journal", "verify").code == DONE
@@ -134,14 +138,14 @@ def test_open_request_keeps_its_rejection(coordinator, march):
 @pytest.mark.parametrize(("key", "users"), [("0x2210", ["user2"]), ("0x2211", [])])
 def test_rejection_applies_to_other_operations_in_its_scope(coordinator, march, key, users):
     digest = hashlib.sha256(march.with_name("march.csv").read_bytes()).hexdigest()
-    index = index_of(Journal(coordinator.places.journal_file, next_day()))
+    index = index_of(Journal(coordinator.places.journal_file, clock_after_0_4()))
     record = index.record_for(RejectionScope("other content", key, digests=frozenset({digest})))
     assert [it.username for it in record.standing()] == users
 
 
 def test_joined_policy_is_accepted_on_the_other_side_of_the_fork(team, coordinator, tmp_path):
     assert coordinator.run("roster", "policy", "show", "--json").json["number"] == 3
-    journal = Journal(tmp_path / "deputy.jsonl", next_day())
+    journal = Journal(tmp_path / "deputy.jsonl", clock_after_0_4())
     keeper = FileRosterKeeper(tmp_path / "deputy.json", journal)
     (joined,) = coordinator.places.data.glob("rosters/*.json")
     for number, path in ((2, team / "forked.roster.json"), (3, joined)):
@@ -165,7 +169,7 @@ def test_plan_is_compared_with_the_type_of_the_noted_key(team, coordinator, kind
 
 @pytest.mark.parametrize("name", CODES)
 def test_backup_settings_keep_their_keys_and_values(team, name):
-    places = console_at(team / "homes" / name).places
+    places = console_after_0_4(team / "homes" / name).places
     stored = json.loads(places.backup_config_file.read_bytes())
     assert stored.items() <= json.loads(BackupConfig.load(places).dump()).items()
 
@@ -186,7 +190,7 @@ def test_backup_restores_the_records_and_lists_its_omissions(team, new, name, fo
     for act in ("verify", "restore"):
         ended = new.run("backup", act, backup, "--json", typed=[CODES[name]])
         assert ended.code == DONE, ended.err
-        assert ended.json["not_included"] == [f"{WRITTEN_IN}/team/{it}" for it in omitted]
+        assert ended.json["not_included"] == [f"{ORIGINAL_FOLDER}/team/{it}" for it in omitted]
 
     for folder in folders:
         expected = everything_below(team / "homes" / name / folder)

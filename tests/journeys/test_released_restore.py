@@ -19,8 +19,8 @@ from approver_gui.ui.journal.words import entry_words, fact_words
 from tests.headless.codes import DONE
 from tests.headless.console import Console
 from tests.headless.setup_site import PASSWORD
-from tests.journeys.test_changed_cluster_id import NEW, OLD, ChangingSite
-from tests.journeys.test_released_coordinator import moved
+from tests.journeys.changing_site import NEW_ID, OLD_ID, ChangingSite
+from tests.journeys.released_homes import extract_and_relocate
 
 pytestmark = pytest.mark.linux_only("the coordinator runs only on Linux")
 
@@ -29,7 +29,7 @@ ARCHIVE = Path(__file__).parents[1] / "data/released-0.9.0.tar.xz"
 
 @pytest.fixture
 def site(tmp_path) -> ChangingSite:
-    site = ChangingSite(moved("team", tmp_path / "team", ARCHIVE))
+    site = ChangingSite(extract_and_relocate("team", tmp_path / "team", ARCHIVE))
     site.replace_hsms("CD")
     return site
 
@@ -40,14 +40,14 @@ def test_journal_loads_completely(site):
     entries = console.run("journal", "show", "--json").json["entries"]
     assert len(entries) == len(site.places.journal_file.read_bytes().splitlines())
     facts = {entry["act"]: entry["facts"] for entry in entries}
-    assert facts[Act.CLUSTER_ID_CHANGED] == {"cluster": NEW, "old": OLD, "new": NEW}
+    assert facts[Act.CLUSTER_ID_CHANGED] == {"cluster": NEW_ID, "old": OLD_ID, "new": NEW_ID}
     assert facts[Act.TOKEN_SIGNED]["network"] == "impossible, proven"
 
 
 def test_cluster_keeps_both_ids_and_its_roster(site):
     assert site.run().code == DONE
-    recorded = site.recorded(NEW)
-    assert recorded.face.idents == {OLD, NEW}
+    recorded = site.recorded(NEW_ID)
+    assert recorded.face.idents == {OLD_ID, NEW_ID}
     members = recorded.keeper.load().members
     assert {it.username for it in members if it.key} == {"user1", "user2", "user3"}
 
@@ -64,7 +64,7 @@ def test_restore_is_derived_from_the_journal(site):
     assert "user4 was deleted" in ended.out
     assert "Not checked since the restore: k." in ended.out
     assert "--register-again user3" in ended.err
-    assert site.recorded(NEW).known_keys.load().listings == ()
+    assert site.recorded(NEW_ID).known_keys.load().listings == ()
 
     flow = open_setup(open_plan(site.plan).target, site.context().ports)
     flow.at_tool.find_key(Login("user1", Role.CRYPTO_USER, Secret(PASSWORD)), "k")

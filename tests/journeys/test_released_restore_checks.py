@@ -15,9 +15,8 @@ from approver_gui.flows.setup.people_change import pending_change
 from approver_gui.journal import Act
 from tests.headless.codes import DONE
 from tests.headless.console import Console
+from tests.journeys.released_homes import ORIGINAL_FOLDER, extract_folder
 from tests.journeys.restored_site import NEW, OLD, TEAM, RestoredSite, is_quiet
-from tests.journeys.test_released_approver import unpack
-from tests.journeys.test_released_coordinator import WRITTEN_IN
 
 pytestmark = pytest.mark.linux_only("the coordinator runs only on Linux")
 
@@ -27,9 +26,9 @@ ARCHIVE = Path(__file__).parents[1] / "data/released-0.10.0.tar.xz"
 @pytest.fixture
 def site(tmp_path) -> RestoredSite:
     site = RestoredSite(tmp_path / "team")
-    released = unpack("team", tmp_path / "released", ARCHIVE)
+    released = extract_folder("team", tmp_path / "released", ARCHIVE)
     clusters = released / "home/data/clusters.json"
-    clusters.write_text(clusters.read_text().replace(WRITTEN_IN, str(tmp_path)))
+    clusters.write_text(clusters.read_text().replace(ORIGINAL_FOLDER, str(tmp_path)))
     shutil.copytree(released, site.folder, dirs_exist_ok=True)
     site.registrations.mkdir()
     site.replace_hsms("RCN5519D-")

@@ -18,7 +18,7 @@ from approver_gui.pki.orders import prepare, prepare_order
 from tests.builders import a_file, a_service_token
 from tests.headless.codes import DONE
 from tests.headless.console import Console
-from tests.journeys.test_released_approver import unpack
+from tests.journeys.released_homes import extract_folder
 from tests.keys.stand_ins import PASSPHRASE
 from tests.pki.authority import CRL
 
@@ -31,7 +31,7 @@ CERTIFICATES = ("p224", "p320", "explicit")
 
 @pytest.fixture
 def team(tmp_path) -> Path:
-    return unpack("team", tmp_path, ARCHIVE)
+    return extract_folder("team", tmp_path, ARCHIVE)
 
 
 @pytest.mark.parametrize("home", ["coordinator", "bob"])

@@ -25,8 +25,7 @@ from approver_gui.tokens.operation_file import parse_operation
 from tests.headless.codes import DONE
 from tests.headless.console import Console
 from tests.headless.setup_site import InProcessSite, setup_flow_of
-from tests.journeys.test_released_backups import console_at
-from tests.journeys.test_released_coordinator import moved
+from tests.journeys.released_homes import console_after_0_4, extract_and_relocate
 from tests.keys.stand_ins import PASSPHRASE
 
 pytestmark = pytest.mark.linux_only("the coordinator runs only on Linux")
@@ -37,14 +36,14 @@ ADMINS = ("admin", "admin2", "admin3")
 
 
 def later_console(home: Path) -> Console:
-    console = console_at(home)
+    console = console_after_0_4(home)
     console.clock.move(days=1)
     return console
 
 
 @pytest.fixture
 def team(tmp_path) -> Path:
-    return moved("team", tmp_path / "team", ARCHIVE)
+    return extract_and_relocate("team", tmp_path / "team", ARCHIVE)
 
 
 @pytest.fixture

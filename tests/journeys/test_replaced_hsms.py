@@ -8,7 +8,7 @@ import pytest
 from approver_gui.tokens.sheet import SheetCluster
 from tests.flows.executor.harness import CLUSTER_NAME, USERS, ExecutorHost
 from tests.headless.codes import DONE, REFUSED
-from tests.journeys.test_executor_commands import Coordinator
+from tests.journeys.executor_client import ExecutorClient
 
 EARLIER = SheetCluster(CLUSTER_NAME, "cluster-here-0123456789ab", ("OLD-1", "OLD-2"))
 
@@ -25,7 +25,7 @@ def test_roster_is_accepted_after_one_confirmation_on_each_computer(host):
     ended = host.init()
     assert (ended.code, "(P9)" in ended.err) == (REFUSED, True)
     assert host.init("--new-hsms").code == DONE
-    coordinator = Coordinator(host)
+    coordinator = ExecutorClient(host)
     ended = coordinator.sign()
     assert (ended.code, "--roster and --new-hsms" in ended.err) == (REFUSED, True)
     assert coordinator.sign("--new-hsms").code == DONE

@@ -5,8 +5,7 @@ import re
 import shutil
 
 import pytest
-from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QApplication, QCheckBox, QLineEdit, QPlainTextEdit, QPushButton
+from PySide6.QtWidgets import QApplication, QLineEdit, QPlainTextEdit, QPushButton
 
 from approver_gui.errors import HsmUnreachableError
 from approver_gui.flows.cluster.cluster_connection import to_text
@@ -16,83 +15,28 @@ from approver_gui.hsm.requests import DescribeHsms
 from approver_gui.journal import Act
 from approver_gui.settings import Settings, save
 from approver_gui.text import say
-from approver_gui.ui.coordinator.controller import CEREMONY, CLUSTER, PEOPLE, SETUP
+from approver_gui.ui.coordinator.controller import CLUSTER, PEOPLE, SETUP
 from approver_gui.ui.help.window import HelpWindow
 from tests.flows.cluster_harness import fail_before
 from tests.headless.codes import DONE
-from tests.headless.setup_site import PASSWORD
+from tests.journeys.restored_executor import EXECUTOR_RULE
 from tests.journeys.restored_site import NEW, OLD, TEAM, RestoredSite
-from tests.journeys.test_restored_cluster_window import RestoredStage
-from tests.journeys.test_restored_executor import EXECUTOR
-from tests.journeys.window_user import Effort, WindowUser
-from tests.ui.base_driver import press_tab
+from tests.journeys.restored_window import (
+    RestoreGuideUser,
+    assert_only_present_team_signs,
+)
 
 pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]
 
 QUESTION = "Was the cluster restored from a backup, or were only its HSMs replaced"
-UNCHECKABLE = "A restored cluster has the passwords and quorum values of its backup"
-
-
-class Coordinator(WindowUser):
-    """The user of a window whose saved connection is the site's."""
-
-    def __init__(self, bot, site: RestoredSite) -> None:
-        self.site = site
-        self.stage = RestoredStage(bot, site)
-        super().__init__(self.stage, Effort(), by_keyboard=False)
-
-    def turn_to(self, tab: int) -> None:
-        press_tab(self.stage.window.tabs, tab)
-        self.stage.turn_to(tab)  # tells the driver which page is shown
-
-    def connect(self) -> None:
-        self.turn_to(CEREMONY)
-        self.click("Connect$")
-
-    def log_in(self, user: str = "user1") -> None:
-        self.select("User", f"{user},")
-        self.type("Password", PASSWORD)
-        self.click("Log in$")
-
-    def enter_id(self, cluster_id: str = NEW) -> None:
-        self.type("New cluster ID", cluster_id)
-        self.click("Continue$")
-
-    def change_id(self, cluster_id: str = NEW) -> None:
-        self.turn_to(SETUP)
-        self.click("Change cluster ID")
-        self.enter_id(cluster_id)
-        self.click("It is the same cluster$")
-
-    def select_user(self, name: str) -> None:
-        table = self.stage.page.table
-        row = [member.username for member in table.rows.rows].index(name)
-        center = table.visualRect(table.rows.index(row, 1)).center()
-        self.stage.bot.mouseClick(table.viewport(), Qt.MouseButton.LeftButton, pos=center)
-        self.settle()
-
-    def carry_out(self, label: str, *, has_executor: bool = False) -> None:
-        self.click(label)
-        if has_executor and not self.find(QCheckBox, "An executor").isChecked():
-            self.click("An executor")
-        self.click("Start")
-        self.stage.finish_change()
-        self.settle()
-
-    def assert_no_warning(self) -> None:
-        for tab in (PEOPLE, SETUP):
-            self.turn_to(tab)
-            text = self.text.replace(UNCHECKABLE, "")
-            assert not re.search("(?i)restor|backup may", text), text
-        self.read("Set-up is complete")
 
 
 @pytest.fixture
 def open_window(qtbot):
     users = []
 
-    def open_window(site) -> Coordinator:
-        users.append(Coordinator(qtbot, site))
+    def open_window(site) -> RestoreGuideUser:
+        users.append(RestoreGuideUser(qtbot, site))
         return users[-1]
 
     yield open_window
@@ -131,12 +75,6 @@ def stored_files(site) -> dict[str, bytes]:
         *PlanStore(site.places).current_file.parent.glob("*.toml"),
     )
     return {path.name: path.read_bytes() for path in paths}
-
-
-def assert_only_present_team_signs(site, password=None) -> None:
-    assert site.accepts(password, user2="user2", user3="fresh")
-    assert not site.accepts(password, user2="user2", user3="user3")
-    assert not site.accepts(password, user2="user2", user4="user4")
 
 
 @pytest.mark.parametrize("has_id", [False, True])
@@ -208,7 +146,7 @@ def test_guide_adds_a_user_whom_the_backup_lacks(open_window, tmp_path):
 
 def test_window_names_the_guide_and_the_locks_for_an_executor(open_window, site):
     site.cluster_id = OLD
-    site.write(top=EXECUTOR)
+    site.write(top=EXECUTOR_RULE)
     store_plan(site)
     user = open_window(site)
     user.change_id()

@@ -21,9 +21,9 @@ from approver_gui.settings import AppFolders
 from approver_gui.ui.coordinator.controller import CEREMONY, PEOPLE
 from tests.headless.codes import DONE
 from tests.headless.console import piped
+from tests.journeys.restored_executor import EXECUTOR_RULE, ExecutorSite
 from tests.journeys.restored_site import NEW, OLD, TEAM
-from tests.journeys.test_restore_guide import Coordinator, assert_only_present_team_signs
-from tests.journeys.test_restored_executor import EXECUTOR, ExecutorSite
+from tests.journeys.restored_window import RestoreGuideUser, assert_only_present_team_signs
 
 pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]
 
@@ -32,7 +32,7 @@ RECORD = ("--same-cluster", OLD, "--new-hsms")
 LOCKS = [word for name in TEAM for word in ("--lock", name)]
 
 
-class Computer(Coordinator):
+class Computer(RestoreGuideUser):
     """The user of a window on the admins' or a coordinator's computer."""
 
     def __init__(self, bot, site: ExecutorSite) -> None:
@@ -153,7 +153,7 @@ def change_team(bot, folder, *, is_locked: bool) -> list[ExecutorSite]:
 @pytest.mark.parametrize("is_locked", [False, True], ids=["before the lock", "after the lock"])
 def test_guide_ends_with_a_signature_and_without_the_leaver(qtbot, tmp_path, is_locked):
     admins, coordinator, deputy = change_team(qtbot, tmp_path / "site", is_locked=is_locked)
-    admins.restore(top=EXECUTOR)  # 1 and 2
+    admins.restore(top=EXECUTOR_RULE)  # 1 and 2
     assert admins.can_log_in("user4") != is_locked
 
     # 3. `run_bare` fails at any prompt for a password.

@@ -2,79 +2,21 @@
 """A team restores its cluster from an older backup, and follows the messages in the window."""
 
 import pytest
-from PySide6.QtWidgets import QCheckBox, QPushButton
+from PySide6.QtWidgets import QCheckBox
 
-from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.people_change import pending_change
 from approver_gui.flows.setup.plan_store import PlanStore
 from approver_gui.flows.setup.plan_writer import open_plan
 from approver_gui.hsm.types import Role
 from approver_gui.journal import Act
-from approver_gui.signing.messages import Secret
 from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.coordinator.ceremony.operation_page import OperationPage
 from approver_gui.ui.coordinator.controller import PEOPLE, SETUP
 from approver_gui.ui.coordinator.people.people_form import PeopleAction, PeopleChangeDialog
-from tests.headless.setup_site import PASSWORD
 from tests.journeys.restored_site import OLD, TEAM, RestoredSite, is_quiet
-from tests.ui.coordinator.setup.people_stage import PeopleStage
-from tests.ui.findings import visible_text
+from tests.journeys.restored_window import RestoredStage
 
 pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]
-
-
-class RestoredStage(PeopleStage):
-    """The window on the computer of a ``RestoredSite``."""
-
-    def __init__(self, bot, site: RestoredSite) -> None:
-        super().__init__(bot, site.folder, hsms=None, real_driver=True)
-        self.site = site
-        self.context.office = site.context().ports
-        self.controller = self.open_window(size=(1024, 600), tab=0)
-
-    @property
-    def window(self):
-        return self._window
-
-    @property
-    def text(self) -> str:
-        return visible_text(self._window)
-
-    def push(self, label: str) -> None:
-        buttons = self._window.findChildren(QPushButton)
-        (found,) = (it for it in buttons if it.isVisible() and it.text().strip() == label)
-        self.click(found)
-
-    def turn_to(self, tab: int) -> None:
-        self.controller.turn_to(tab)
-        self._page = self.controller.people if tab == PEOPLE else self.controller.setup
-        self.settle()
-
-    def connect(self, user: str = "", role: Role = Role.CRYPTO_USER) -> None:
-        self.controller.connecting.connect_to(open_plan(self.site.plan).target.connection)
-        self.settle()
-        if user:
-            self.context.do(lambda flow: flow.log_in(user, role, Secret(PASSWORD)))
-        self.turn_to(PEOPLE)
-
-    def answer_stop(self) -> None:
-        match stop := self.stop:
-            case stops.FailureStop(error=error):
-                raise error
-            case stops.PasswordStop() | stops.VisitStop():
-                self.type_password(PASSWORD)
-                self.press()
-            case stops.RegistrationStop(key_fingerprint=None) | stops.ApprovalsStop():
-                self.site.answer(stop.token.saved.path.parent)
-                self.poll()
-            case _:
-                self.press()
-        assert self.stop != stop, self.page.changing.error
-
-    def finish_change(self) -> None:
-        while not isinstance(self.stop, stops.FinishedStop):
-            self.answer_stop()
-        self.press("Finish")
 
 
 @pytest.fixture

@@ -15,10 +15,10 @@ from tests.flows.backup.homes import RecordsHome
 from tests.flows.executor.harness import USERS
 from tests.headless.codes import CLUSTER, DONE, REFUSED
 from tests.headless.console import piped
+from tests.journeys.executor_client import ExecutorClient, initialised_host, refused_checks
+from tests.journeys.released_homes import DAY_AFTER_0_3, extract_and_relocate
+from tests.journeys.released_site import OWNERS_PASSWORD, ReleasedSite, execute_again
 from tests.journeys.setup_driver import setup_journey
-from tests.journeys.test_executor_commands import Coordinator, checks, initialised
-from tests.journeys.test_released_approver import NEXT_DAY
-from tests.journeys.test_released_coordinator import OWNERS_PASSWORD, Site, execute_again, moved
 
 __all__ = ["setup_journey"]
 pytestmark = pytest.mark.linux_only("the coordinator runs only on Linux")
@@ -34,7 +34,7 @@ def replace_computer(old: Path, new: Path):
 @pytest.mark.long
 @pytest.mark.parametrize(("end", "code"), [("standing", REFUSED), ("approved", DONE)])
 def test_restored_coordinator_keeps_the_roster_policy_and_rejections(tmp_path, end, code):
-    team = Site(moved("team", tmp_path / "team"))
+    team = ReleasedSite(extract_and_relocate("team", tmp_path / "team"))
     old, team.home = team.home, tmp_path / "new"
 
     with piped(OWNERS_PASSWORD) as descriptor:  # Connecting first is not a decision.
@@ -59,7 +59,7 @@ def test_restored_coordinator_keeps_the_roster_policy_and_rejections(tmp_path, e
 def test_paused_setup_continues_with_the_new_path_of_its_embedded_cluster(
     setup_journey, tmp_path
 ):
-    old = moved("setup", tmp_path / "lost") / "coordinator/home"
+    old = extract_and_relocate("setup", tmp_path / "lost") / "coordinator/home"
     new = setup_journey.coordinator.folder / "home"
     places = AppFolders.under(new)
 
@@ -69,7 +69,7 @@ def test_paused_setup_continues_with_the_new_path_of_its_embedded_cluster(
     assert target.connection.state_file == next(new.rglob("rehearsal.cluster"))
     assert PlanStore(places).load_for(target).target == target
     assert KnownClusters(places.clusters_file).expected(target.connection)
-    setup_journey.clock.now, setup_journey.users = NEXT_DAY, ["user1", "user2", "user3"]
+    setup_journey.clock.now, setup_journey.users = DAY_AFTER_0_3, ["user1", "user2", "user3"]
     setup_journey.known_passwords = dict.fromkeys(
         ["admin", *setup_journey.users], "lamp-Orbit-9 cactus"
     )
@@ -88,8 +88,8 @@ def test_folder_recorded_with_backslashes_is_recognised(tmp_path):
 
 @pytest.mark.long
 def test_restored_executor_locks_everyone_again_and_keeps_its_rejections(tmp_path):
-    with initialised(tmp_path) as host:
-        assert Coordinator(host).sign(by=(), rejected_by=["user3"]).code == CLUSTER
+    with initialised_host(tmp_path) as host:
+        assert ExecutorClient(host).sign(by=(), rejected_by=["user3"]).code == CLUSTER
 
         restored = replace_computer(host.home, host.home)
 
@@ -99,6 +99,6 @@ def test_restored_executor_locks_everyone_again_and_keeps_its_rejections(tmp_pat
         ended = host.init("--roster", host.folder.keeper.path)
         assert ended.code == DONE, ended.err
         assert not any(map(host.can_log_in, USERS))
-        other = Coordinator(host, "other")
-        assert (other.sign().code, checks(host)) == (CLUSTER, ["E4", "E4"])
+        other = ExecutorClient(host, "other")
+        assert (other.sign().code, refused_checks(host)) == (CLUSTER, ["E4", "E4"])
         assert other.sign(by=("user1", "user3")).code == DONE

@@ -17,7 +17,7 @@ from cryptography.hazmat.primitives.asymmetric import padding, utils
 
 from tests.flows.backup.homes import ODD_NAMES, records_in
 from tests.headless.console import ROOT, SAMPLE, CommandResult, child
-from tests.journeys.test_released_approver import unpack
+from tests.journeys.released_homes import extract_folder
 from tests.keys.stand_ins import PASSPHRASE
 
 PYTHON, SCREEN = (os.environ.get(f"WINDOWS_{name}", "") for name in ("PYTHON", "SCREEN"))
@@ -106,7 +106,7 @@ def test_keys_backups_and_journal_are_portable_between_windows_and_linux(tmp_pat
 
 def test_records_move_from_linux_to_windows_and_back(tmp_path):
     first, windows, last = (tmp_path / name for name in ("first", "windows", "last"))
-    unpack("team/user2/home", first)
+    extract_folder("team/user2/home", first)
     for name in ODD_NAMES:
         (first / "data" / name).write_text(name, errors="backslashreplace")
     (drive := tmp_path / "drive").mkdir()

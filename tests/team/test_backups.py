@@ -16,9 +16,7 @@ from hypothesis.stateful import initialize, rule
 from tests.team.backup_team import BackupInvariant, BackupTeam, ExecutorBackupTeam
 from tests.team.executor_ledger import HOST, Rules
 from tests.team.ledger import APPROVERS
-from tests.team.random_runs import choices, pick, run_machine, usually
-from tests.team.team import Fate, FrontEnd, Invariant
-from tests.team.test_team import (
+from tests.team.machines import (
     BATCH,
     PAYOUT,
     RENT,
@@ -33,6 +31,8 @@ from tests.team.test_team import (
     rounds,
     subjects,
 )
+from tests.team.random_runs import choices, pick, run_machine, usually
+from tests.team.team import Fate, FrontEnd, Invariant
 
 pytestmark = [
     pytest.mark.linux_only("the coordinator requires Linux"),

@@ -4,7 +4,6 @@
 from dataclasses import replace
 
 import pytest
-from cryptography.hazmat.primitives import serialization
 
 from approver_gui.flows.ceremony.returned_files import ReturnedFile, add_returned
 from approver_gui.journal import Act
@@ -12,25 +11,13 @@ from approver_gui.signing.key_file import UnlockFactors, dump, encrypt_key
 from tests.flows.cluster_harness import CoordinatorHarness, a_roster, ecdsa
 from tests.headless.codes import DONE
 from tests.headless.execute_harness import ExecuteHarness, both_approve
-from tests.hsm.approvers import key_of
+from tests.hsm.approvers import key_of, private_pem
 from tests.keys.stand_ins import FAST_ARGON2, secret
 from tests.signing.key_headers import KEY_FILE_HEADER, KEYRING_FACTOR
 
 pytestmark = pytest.mark.linux_only("coordinators need Linux")
 
 NOTICE = "This is a private key, not an approval."
-
-
-def pem(user: str, passphrase: bytes = b"") -> bytes:
-    key = serialization.load_der_private_key(
-        key_of(user).der(), None, unsafe_skip_rsa_key_validation=True
-    )
-    encryption = serialization.NoEncryption()
-    if passphrase:
-        encryption = serialization.BestAvailableEncryption(passphrase)
-    return key.private_bytes(
-        serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, encryption
-    )
 
 
 def own_format(user: str, guard=KEY_FILE_HEADER.guard) -> bytes:
@@ -69,7 +56,7 @@ def is_named(coordinator: CoordinatorHarness, file: ReturnedFile) -> bool:
 def test_key_in_a_folder_is_named_only_if_it_is_evidently_a_colleagues(
     tmp_path, name, owner, form, expected
 ):
-    data = pem(owner, b"quince" if form == "encrypted" else b"")
+    data = private_pem(owner, b"quince" if form == "encrypted" else b"")
     data = {"der": key_of(owner).der(), "utf-16": data.decode().encode("utf-16")}.get(
         form, data
     )
@@ -79,7 +66,9 @@ def test_key_in_a_folder_is_named_only_if_it_is_evidently_a_colleagues(
 def test_key_is_named_while_no_token_is_active(tmp_path):
     coordinator = CoordinatorHarness(tmp_path)
     coordinator.log_in("user1")
-    delivery = add_returned(coordinator.flow, [ReturnedFile("private.pem", pem("user2"))])
+    delivery = add_returned(
+        coordinator.flow, [ReturnedFile("private.pem", private_pem("user2"))]
+    )
     assert [NOTICE in str(notice.words) for notice in delivery.notices] == [True]
 
 
@@ -100,7 +89,7 @@ def test_digest_info_is_not_taken_for_a_key(tmp_path):
 
 
 def test_key_that_the_user_adds_is_always_named(tmp_path):
-    file = ReturnedFile("a.pem", pem("stranger", b"quince"), is_found=False)
+    file = ReturnedFile("a.pem", private_pem("stranger", b"quince"), is_found=False)
     assert is_named(CoordinatorHarness(tmp_path), file)
 
 
@@ -116,15 +105,15 @@ def test_key_of_the_coordinators_other_account_is_not_named(tmp_path, evidence):
             for it in a_roster().members
         )
         coordinator.keeper.roster = replace(a_roster(), members=tuple(members))
-    assert not is_named(coordinator, ReturnedFile("private.pem", pem("user2")))
+    assert not is_named(coordinator, ReturnedFile("private.pem", private_pem("user2")))
 
 
 def test_execute_names_a_key_that_arrives_but_not_one_that_was_in_the_folder(tmp_path):
     terminal = ExecuteHarness(tmp_path)
-    sent = pem("user2")
-    (terminal.drive / "earlier.pem").write_bytes(pem("user3"))
+    sent = private_pem("user2")
+    (terminal.drive / "earlier.pem").write_bytes(private_pem("user3"))
     (terminal.drive / "earlier.json").write_bytes(own_format("user3"))
-    (terminal.drive / "user3.key.sig").write_bytes(pem("user3"))
+    (terminal.drive / "user3.key.sig").write_bytes(private_pem("user3"))
 
     def send():
         (terminal.drive / "private.pem").write_bytes(sent)
@@ -141,7 +130,7 @@ def test_execute_names_a_key_that_arrives_but_not_one_that_was_in_the_folder(tmp
 @pytest.mark.long
 def test_window_names_a_key_in_the_operations_folder(ceremony_ui, tmp_path):
     ceremony_ui.ask_to_sign()
-    sent = pem("user2", b"quince")
+    sent = private_pem("user2", b"quince")
     ceremony_ui.hand_out().with_name("user2.key").write_bytes(sent)
 
     for _scan in range(3):

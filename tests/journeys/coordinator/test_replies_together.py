@@ -11,7 +11,6 @@ from PySide6.QtWidgets import QApplication
 
 from approver_gui import tokens
 from approver_gui.codes.pictures import encode_grid, png
-from approver_gui.codes.series import split
 from approver_gui.errors import ApproverError
 from approver_gui.flows.approving.code_exchange import content_of, last_answer, pack_files
 from approver_gui.flows.ceremony.importing import FileToImport, import_files
@@ -19,13 +18,14 @@ from approver_gui.keys.operation_approvals import signature_over
 from approver_gui.keys.roster import dump
 from approver_gui.tokens.codec import parse
 from approver_gui.ui.controls.codes import ReadCodeDialog
-from tests.builders import a_file, a_service_token, an_approval
+from tests.builders import a_file, a_service_token
 from tests.flows.cluster_harness import a_roster
-from tests.flows.evidence.receipt_builders import a_rejection
 from tests.flows.executor.harness import LABEL
 from tests.headless.conftest import Console
 from tests.hsm.approvers import key_of
-from tests.journeys.test_executor_commands import coordinator, signatures
+from tests.journeys.coordinator.reply_files import write_qr_images, write_replies
+from tests.journeys.executor_client import signature_count
+from tests.journeys.test_executor_commands import coordinator
 from tests.ui.base_driver import drop_on
 from tests.ui.coordinator.ceremony.page_steps import expire_token, renew_token, show_request
 from tests.ui.coordinator.ceremony.reply_files import acceptance_file
@@ -33,27 +33,6 @@ from tests.ui.findings import visible_text
 
 __all__ = ["coordinator"]
 pytestmark = pytest.mark.long
-
-
-def images_of(path, parcel=None):
-    series = split(parcel or pack_files({"reply.json": path.read_bytes()}))
-    images = [path.with_suffix(f".{at}.png") for at in range(len(series.texts))]
-    for image, text in zip(images, series.texts, strict=True):
-        image.write_bytes(png(encode_grid(text, series.version)))
-    return images
-
-
-def write_replies(folder, token, order=1):
-    """Write a file with a quorum of approvals and a rejection; ``order`` -1 swaps them."""
-    for name in ("user2", "user3"):
-        signature = key_of(name).sign(token.digest)
-        token = token.with_approval(an_approval(name, "crypto-user", signature))
-    folder.mkdir(exist_ok=True)
-    paths = [folder / "a.json", folder / "b.json"]
-    replies = [a_file(token), a_rejection(token.digest).data]
-    for path, data in zip(paths, replies[::order], strict=True):
-        path.write_bytes(data)
-    return paths
 
 
 def unread_note(table):
@@ -97,15 +76,17 @@ def test_rejection_is_shown_when_added_with_an_approval(
     first, second = write_replies(folder, parse(token.read_bytes()), order)
     paths = [folder] if kind == "folder" else [first, second]
     if kind == "images":
-        paths = [*filter(None, chain(*zip_longest(images_of(first), images_of(second))))]
+        paths = [
+            *filter(None, chain(*zip_longest(write_qr_images(first), write_qr_images(second))))
+        ]
     elif kind == "mixed":
-        paths = [first, *images_of(second)]
+        paths = [first, *write_qr_images(second)]
     elif kind == "image folder":
-        images_of(second)
+        write_qr_images(second)
         second.unlink()
         paths = [folder]
     elif kind == "many":
-        paths = [*[first] * 64, *images_of(second)]
+        paths = [*[first] * 64, *write_qr_images(second)]
     console = Console(tmp_path / "console")
     if way == "merge":
         (roster := tmp_path / "roster.json").write_bytes(dump(a_roster()))
@@ -145,7 +126,7 @@ def check_execute(coordinator, order):
         meanwhile=lambda: write_replies(token.parent, parse(token.read_bytes()), order),
     )
     assert "Wrong account" in result.out + result.err
-    assert signatures(coordinator.host) == 0
+    assert signature_count(coordinator.host) == 0
 
 
 def add_replies(table, way, paths):
@@ -180,15 +161,15 @@ def test_unused_images_are_named(ceremony_ui, tmp_path):
     approval, rejection = write_replies(tmp_path, parse(ceremony_ui.ask_to_sign().original))
     (foreign := tmp_path / "menu.png").write_bytes(png(encode_grid("MENU", 1)))
     (damaged := tmp_path / "cut.png").write_bytes(foreign.read_bytes()[:40])
-    part = images_of(approval)[0]
-    drop_on(ceremony_ui.page, foreign, damaged, part, *images_of(rejection))
+    part = write_qr_images(approval)[0]
+    drop_on(ceremony_ui.page, foreign, damaged, part, *write_qr_images(rejection))
     dialog = ceremony_ui.stage.dialog(ReadCodeDialog)
     ceremony_ui.stage.bot.waitUntil(
         lambda: "The other QR codes were read" in visible_text(dialog)
     )
     assert all(path.name in visible_text(dialog) for path in (foreign, damaged, part))
     ceremony_ui.settle()
-    drop_on(dialog, *images_of(approval)[1:])
+    drop_on(dialog, *write_qr_images(approval)[1:])
     wait_for_scan(ceremony_ui.stage)
     ceremony_ui.settle()
     assert "Approved" in ceremony_ui.seat("user2")
@@ -199,7 +180,7 @@ def test_image_of_a_rejection_is_read_after_the_token_expires(ceremony_ui, tmp_p
     ceremony_ui.stage.pass_time(601)
     ceremony_ui.page.tick()
     ceremony_ui.settle()
-    add_replies(ceremony_ui, "drop", images_of(rejection))
+    add_replies(ceremony_ui, "drop", write_qr_images(rejection))
     assert "Wrong account" in visible_text(ceremony_ui.page)
 
 
@@ -208,7 +189,7 @@ def test_approver_gets_the_token_of_each_image(open_approver, tmp_path):
     images = []
     for name in ("user1", "user3"):
         (path := tmp_path / f"{name}.json").write_bytes(a_file(a_service_token(requester=name)))
-        images += images_of(path)
+        images += write_qr_images(path)
     stage.window.open_files(images)
     stage.bot.waitUntil(
         lambda: [item.path.name for item in stage.page.sitting.items] == ["reply.json"] * 2,
@@ -342,14 +323,16 @@ def test_late_approval_of_a_reviewed_token_gets_a_status_line(
     approval, rejection = write_replies(folder, reviewed_token(ceremony_ui))
     rejection.unlink()
     if kind == "image folder":
-        images_of(approval, last_answer(parse(approval.read_bytes()), None))
+        write_qr_images(approval, last_answer(parse(approval.read_bytes()), None))
         approval.unlink()
     elif kind == "unread image":
         (folder / "phone.heic").write_bytes(b"unsupported")
     expire_token(ceremony_ui)
     messages = [""]
     ceremony_ui.page.said.connect(messages.append)
-    add_replies(ceremony_ui, "drop", images_of(approval) if kind == "images" else [folder])
+    add_replies(
+        ceremony_ui, "drop", write_qr_images(approval) if kind == "images" else [folder]
+    )
     assert expected in messages[-1]
     assert ("phone.heic" in unread_note(ceremony_ui)) == (kind == "unread image")
 
@@ -373,7 +356,7 @@ def test_late_approval_keeps_the_status_line_about_an_image_on_the_drive(ceremon
 
 def test_combining_names_a_picture(open_approver, tmp_path):
     approval, rejection = write_replies(tmp_path, a_service_token())
-    image = images_of(rejection)[0]
+    image = write_qr_images(rejection)[0]
     (roster := tmp_path / "roster.json").write_bytes(dump(a_roster()))
     options = ("--roster", roster, "--need", 2, "--out", tmp_path / "all.json")
     result = Console(tmp_path / "console").run("merge", approval, image, *options)
@@ -390,7 +373,7 @@ def test_other_images_in_a_folder_are_named_until_the_execution(ceremony_ui, tmp
     folder = tmp_path / "replies"
     write_replies(folder, parse(original))[1].unlink()
     (token := folder / "token.json").write_bytes(original)
-    images_of(token)
+    write_qr_images(token)
     (folder / "photo.png").write_bytes(png(encode_grid("HOLIDAY", 2)))
     (folder / "phone.heic").write_bytes(b"unsupported")
     messages = []
@@ -426,7 +409,7 @@ def test_unread_note_ends_only_for_entries_that_were_read(ceremony_ui):
     folder = token.parent
     approval, rejection = write_replies(folder / "zip", parse(token.read_bytes()))
     rejection.rename(rejection.with_name("b.rejected.json"))
-    images = [image.rename(folder / image.name) for image in images_of(approval)]
+    images = [image.rename(folder / image.name) for image in write_qr_images(approval)]
     (photo := folder / "photo.png").write_bytes(png(encode_grid("HOLIDAY", 2)))
     assert unread_note(ceremony_ui).startswith("zip, a.0.png")
     drop_on(ceremony_ui.page, photo, *images)

@@ -16,6 +16,7 @@ from cryptography.hazmat.primitives import hashes, serialization
 
 from tests.headless.console import start
 from tests.hsm.embedded.owned import a_key
+from tests.journeys.honest_life.payload_files import payroll_csv, write_text_file
 from tests.journeys.honest_life.team import (
     ADMINS,
     APPROVERS,
@@ -26,7 +27,6 @@ from tests.journeys.honest_life.team import (
 )
 from tests.journeys.honest_life.twins import Twins, words_of
 from tests.keys.stand_ins import PASSPHRASE
-from tests.payloads.payments.accounts import numbered_iban
 
 pytestmark = pytest.mark.linux_only("the coordinator's commands need Linux")
 NEWCOMERS = {"add a person": "user5", "replace a person": "user6"}
@@ -49,23 +49,9 @@ UNAVOIDABLE = {
 }
 
 
-def write(name, text):
-    Path(name).write_text(text)
-    return Path(name)
-
-
 def release(version):
     digest = hashlib.sha256(version.encode()).hexdigest()
-    return write(f"app-{version}.sha256", f"{digest}  app-{version}.tar.gz\n")
-
-
-def payroll(team, *, is_diverted=False):
-    rows = (
-        f"Employee {name},{numbered_iban(600 if is_diverted and at == 1 else 100 + at)},"
-        f"{2500 + 130 * at}.00,EUR,Salary {team.now():%B %Y}\n"
-        for at, name in enumerate(("Alder", "Birch", "Cedar", "Dogwood", "Elm", "Fir"))
-    )
-    return "Name,IBAN,Amount,Currency,Reference\n" + "".join(rows)
+    return write_text_file(f"app-{version}.sha256", f"{digest}  app-{version}.tar.gz\n")
 
 
 def set_up(team):
@@ -118,17 +104,17 @@ def sign_by_hand(team):
 def pay_salaries(team, twins):
     team.begin("payroll 1", days=1)
     team.before_receipt = twins.withhold_receipt
-    team.execute(*team.request("payroll", write("payroll.csv", payroll(team))))
+    team.execute(*team.request("payroll", write_text_file("payroll.csv", payroll_csv(team))))
     team.before_receipt = lambda _digest: None
     team.begin("payroll 2", days=31)
-    request = team.request("payroll", write("payroll.csv", payroll(team)))
+    request = team.request("payroll", write_text_file("payroll.csv", payroll_csv(team)))
     team.begin("retry")
     team.execute(  # user3 is too late for the first token.
         *request,
         users=["user2"],
         wait_s=1,
         codes=(6,),
-        before=lambda: twins.swap_payroll(payroll(team, is_diverted=True)),
+        before=lambda: twins.swap_payroll(payroll_csv(team, is_diverted=True)),
     )
     team.begin("retry", days=0.01)
     team.execute(*request)
@@ -139,7 +125,7 @@ def issue_certificates(team):
     line = (*team.login(), "--key", "root", "--out", "root.pub")
     team.coordinate("hsm", "public-key", *line, secrets=[team.passwords["user1"]])
     order = 'kind = "root"\npublic_key = "root.pub"\nsubject = "CN=Example Root"\ndays = 7300\n'
-    team.coordinate("prepare", write("root.toml", order), "--out", "root.der")
+    team.coordinate("prepare", write_text_file("root.toml", order), "--out", "root.der")
     root = team.execute(*team.request("root", "root.der", "--form", "pem"), out="root.pem")
     team.begin("issuing certificate", days=1)
     subject = x509.Name.from_rfc4514_string("CN=Example Issuing CA")
@@ -149,7 +135,7 @@ def issue_certificates(team):
         f'kind = "certificate"\nissuer = "{root}"\nfor = "issuing.csr"\ndays = 1825\n'
         'ca = true\npath_length = 0\ncrl_url = "http://pki.example.com/root.crl"\n'
     )
-    team.coordinate("prepare", write("issuing.toml", order), "--out", "issuing.der")
+    team.coordinate("prepare", write_text_file("issuing.toml", order), "--out", "issuing.der")
     options = ("--form", "pem", "--certificate", root)
     team.execute(*team.request("root", "issuing.der", *options), out="issuing.pem")
 
@@ -164,7 +150,9 @@ def change_people(team, twins):
         team.execute("--share", "user5", "--key", label, out="")
     team.begin("payroll 3", days=0.1)
     users = ("user2", "user5")
-    request = team.request("payroll", write("payroll.csv", payroll(team)), users=users)
+    request = team.request(
+        "payroll", write_text_file("payroll.csv", payroll_csv(team)), users=users
+    )
     team.execute(*request, users=users)
     twins.disguise_as_key_test("user5")
     team.begin("replace a person", days=2)

@@ -2,7 +2,6 @@
 """A root CA's journey through the Certificates page, verified with OpenSSL."""
 
 import shutil
-import subprocess
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -12,24 +11,25 @@ from cryptography.hazmat.primitives.serialization import Encoding
 from PySide6.QtWidgets import QApplication, QFileDialog, QTableView
 
 from approver_gui import settings
-from approver_gui.flows.ceremony.signatures import OutputForm
 from approver_gui.flows.certificates.root_ca import CertificateProfile
 from approver_gui.pki.orders import prepare
 from approver_gui.ui.coordinator.certificates.certificate_dialogs import (
     CreateRootDialog,
     IssueCertificateDialog,
-    OrderDialog,
     PublishCrlDialog,
 )
 from approver_gui.ui.coordinator.certificates.certificate_view import CertificateDialog
-from approver_gui.ui.coordinator.certificates.certificates_page import CertificatesPage
-from approver_gui.ui.coordinator.controller import CERTIFICATES, CLUSTER
+from approver_gui.ui.coordinator.controller import CLUSTER
 from approver_gui.ui.coordinator.evidence.evidence_page import ReceiptDialog
 from tests.flows.cluster_harness import USERS
 from tests.journeys.coordinator.conftest import open_approver
-from tests.journeys.test_review_first import DAY_S, Approver, ByDrive, Coordinator
+from tests.journeys.review_drivers import (
+    DAY_S,
+    ApproverDriver,
+)
 from tests.pki.authority import CRL, LEAF, SoftwareCa
 from tests.pki.foreign_drafts import STRANGER
+from tests.ui.coordinator.certificates.ca_operator import CaOperator, choose_key
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.findings import visible_text
 from tests.ui.late_results import close_early
@@ -55,65 +55,18 @@ authorityKeyIdentifier = keyid
 """
 
 
-class Operator(Coordinator):
-    """A coordinator who uses the Certificates page, with two approvers."""
-
-    people: list[Approver]
-
-    def certificates(self) -> CertificatesPage:
-        self.stage.turn_to(CERTIFICATES)
-        self.settle()
-        return self.stage.controller.certificates
-
-    def submit(self, dialog: OrderDialog) -> None:
-        self.press(dialog.primary)
-        assert not self.stage.dialogs(OrderDialog), visible_text(dialog)
-        form = self.stage.controller.operation
-        assert form.approver_preview.isVisible(), visible_text(form)
-        assert form.sign.output.form() is OutputForm.PEM
-        self.press(form.review)
-        assert self.page.request_view.isVisible(), visible_text(form)
-
-    def approve_and_execute(self) -> None:
-        self.stage.controller.show_ceremonies()
-        drive, words = ByDrive(), self.view.phrase.words
-        for person in self.people:
-            drive.send(self, person)
-            person.accept(words)
-            drive.reply(person, self)
-        self.press(self.view.act)
-        words = self.view.phrase.words
-        for person in self.people:
-            drive.send(self, person)
-            person.confirm(words)
-            drive.reply(person, self)
-        self.press(self.view.act)
-        assert "Saved as " in self.page.outcome.notice.words.text()
-        assert not self.page.unsaved()
-
-    def openssl(self, arguments: str) -> str:
-        command = ["openssl", *arguments.split()]
-        done = subprocess.run(
-            command, cwd=self.stage.folder, capture_output=True, text=True, check=False
-        )
-        return done.stdout + done.stderr
-
-
 @pytest.fixture
-def operator(qtbot, tmp_path, open_approver) -> Iterator[Operator]:
+def operator(qtbot, tmp_path, open_approver) -> Iterator[CaOperator]:
     stage = CoordinatorStage(qtbot, tmp_path)
-    operator = Operator(stage)
-    operator.people = [Approver(name, open_approver(name, stage.clock)) for name in USERS[1:]]
+    operator = CaOperator(stage)
+    operator.people = [
+        ApproverDriver(name, open_approver(name, stage.clock)) for name in USERS[1:]
+    ]
     yield operator
     stage.close()
 
 
-def choose_key(dialog: OrderDialog, label: str) -> None:
-    names = [dialog.key.itemText(at) for at in range(dialog.key.count())]
-    dialog.key.setCurrentIndex(next(at for at, name in enumerate(names) if label in name))
-
-
-def create_root(operator: Operator, folder: Path) -> None:
+def create_root(operator: CaOperator, folder: Path) -> None:
     stage, page = operator.stage, operator.certificates()
     stage.choose(folder)
     operator.press(page.choose)
@@ -138,7 +91,7 @@ def create_root(operator: Operator, folder: Path) -> None:
     assert "No CRL yet" in visible_text(page.crl)
 
 
-def change_reason(operator: Operator) -> None:
+def change_reason(operator: CaOperator) -> None:
     page = operator.certificates()
     page.issued.view.choose(0)
     operator.press(page.revoke)
@@ -151,7 +104,7 @@ def change_reason(operator: Operator) -> None:
     assert [row.reason for row in operator.certificates().ca.issued] == ["keyCompromise"]
 
 
-def issue_intermediate(operator: Operator, folder: Path) -> None:
+def issue_intermediate(operator: CaOperator, folder: Path) -> None:
     stage = operator.stage
     operator.openssl(f"req -new {NEW_KEY} -keyout ca.key -subj /CN=Issuing -out ca.csr")
     operator.press(operator.certificates().issue)
@@ -180,7 +133,7 @@ def issue_intermediate(operator: Operator, folder: Path) -> None:
     operator.approve_and_execute()
 
 
-def issue_leaf(operator: Operator) -> None:
+def issue_leaf(operator: CaOperator) -> None:
     for name, text in (("ca.cnf", CONFIG), ("index.txt", ""), ("number.txt", "01\n")):
         (operator.stage.folder / name).write_text(text)
     operator.openssl(f"req -new {NEW_KEY} -keyout leaf.key -subj /CN=www -out leaf.csr")
@@ -293,7 +246,7 @@ def test_crl_saved_under_a_numbered_name_gets_advice(operator, tmp_path, monkeyp
 @pytest.mark.long
 def test_lost_revocations_are_shown_next_to_the_crl_status_until_repeated(qtbot, tmp_path):
     stage = CoordinatorStage(qtbot, tmp_path)
-    operator, ca = Operator(stage), SoftwareCa(tmp_path / "ca", now=stage.clock())
+    operator, ca = CaOperator(stage), SoftwareCa(tmp_path / "ca", now=stage.clock())
     revoke = [{"certificate": name} for name in ("a.pem", "b.pem")]
     serials = [ca.issue(entry["certificate"], LEAF).serial_number for entry in revoke]
     rivals = [
@@ -365,7 +318,7 @@ REQUESTED = (
 )
 
 
-def open_csr(operator: Operator, name: str, names: str) -> IssueCertificateDialog:
+def open_csr(operator: CaOperator, name: str, names: str) -> IssueCertificateDialog:
     operator.openssl(
         f"req -new {NEW_KEY} -keyout {name}.key -subj /O=Example/CN={name}.example.com"
         f" -out {name}.csr -addext subjectAltName={names}"
@@ -400,7 +353,7 @@ def test_server_certificates_are_issued_exported_and_revoked_in_one_crl(operator
     revoke_two_certificates(operator, folder)
 
 
-def view_certificate(operator: Operator, folder: Path) -> None:
+def view_certificate(operator: CaOperator, folder: Path) -> None:
     stage, page, tmp_path = operator.stage, operator.certificates(), folder.parent
     (folder / "pay-example-com.pem").rename(folder / "renamed.pem")
     operator.press(page.refresh)
@@ -430,7 +383,7 @@ def view_certificate(operator: Operator, folder: Path) -> None:
     operator.press(stage.dialog(CertificateDialog).cancel)
 
 
-def export_certificate(operator: Operator, folder: Path) -> None:
+def export_certificate(operator: CaOperator, folder: Path) -> None:
     stage, page, tmp_path = operator.stage, operator.certificates(), folder.parent
     exports = ("pay.pem", "chain.pem", "pay.cer")
     for action, name in zip(page.card.formats.actions(), exports, strict=True):
@@ -452,7 +405,7 @@ def export_certificate(operator: Operator, folder: Path) -> None:
     assert "CA:FALSE" in extensions
 
 
-def revoke_two_certificates(operator: Operator, folder: Path) -> None:
+def revoke_two_certificates(operator: CaOperator, folder: Path) -> None:
     stage, page = operator.stage, operator.certificates()
     page.issued.search.clear()
     operator.settle()
@@ -508,7 +461,7 @@ def test_names_of_one_csr_are_dropped_when_another_is_chosen(operator, tmp_path)
 
 def test_newest_crl_is_exported_as_der(qtbot, tmp_path):
     stage = CoordinatorStage(qtbot, tmp_path)
-    operator, ca = Operator(stage), SoftwareCa(tmp_path / "ca", now=stage.clock())
+    operator, ca = CaOperator(stage), SoftwareCa(tmp_path / "ca", now=stage.clock())
     page = operator.certificates()
     page.open_folder(ca.folder)
     operator.settle()

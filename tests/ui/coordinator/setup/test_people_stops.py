@@ -26,7 +26,7 @@ from tests.flows.cluster_harness import fail_after, password_of
 from tests.flows.setup.change_harness import enable_mfa
 from tests.flows.setup.harness import CLUSTER_CONFIG, USERS
 from tests.hsm.approvers import approved, key_of
-from tests.journeys.coordinator.test_replies_together import images_of, write_replies
+from tests.journeys.coordinator.reply_files import write_qr_images, write_replies
 from tests.ui.accessibility_checks import screen_reader_faults
 from tests.ui.coordinator.setup.stage import SetupStage
 from tests.ui.findings import visible_text
@@ -379,6 +379,6 @@ def test_user_with_mfa_is_advised_to_remove_it(stage):
 def test_image_and_file_that_are_added_together_are_both_read(approving, tmp_path, order):
     token = parse(approving.stop.token.saved.path.read_bytes())
     first, second = write_replies(tmp_path / "replies", token, order)
-    approving.view.drop.dropped.emit([first, *images_of(second)])
+    approving.view.drop.dropped.emit([first, *write_qr_images(second)])
     approving.bot.waitUntil(lambda: "Wrong account" in visible_text(approving.page))
     assert "user2" in approving.stop.approved

@@ -1,0 +1,52 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Runs a set-up and commands on a cluster with HSMs that do not respond."""
+
+from functools import partial
+
+from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
+from approver_gui.flows.setup import stops
+from approver_gui.flows.setup.plan_store import PlanStore, describe_at_aws
+from approver_gui.headless import execute_command
+from approver_gui.hsm.embedded.cluster import Cluster
+from approver_gui.hsm.embedded.state import Fault, FaultKind
+from tests.flows.setup.runs import Run
+from tests.headless.console import run_directly
+
+ADMINS, MISSED_HSM = ("admin", "admin2"), "may have missed an HSM"
+
+
+def disconnect_hsms(file, count):
+    with Cluster.open(file) as cluster:
+        cluster.set_fault(Fault(FaultKind.HSM_MISSING, count))
+
+
+def finished_at_aws(folder, admins=()):
+    run = Run(folder, admins, at_aws=True)
+    run.restart(rehearse=not admins)
+    run.until(stops.FinishedStop)
+    PlanStore(run.site.places).remember_aws(run.plan)
+    return run
+
+
+def execute_as_admin(run, *operation, pause=None):
+    ports, connection = run.site.context().ports, run.plan.target.connection
+    meeting = ClusterRecognition(ports.places, ports.clock)
+    meeting.approach(connection)
+    context = execute_command.ExecuteContext(
+        *(partial(ports.open_hsm, connection), meeting.journal, ports.clock),
+        *(ports.places.roster_file, pause),
+        meeting=meeting,
+        describe=partial(describe_at_aws, ports),
+    )
+    return run_directly(
+        partial(execute_command.run, office=context),
+        *("execute", "--connect", "local:", "--as", "admin", "--role", "admin"),
+        *(
+            *operation,
+            "--out-token",
+            run.backups / "t.json",
+            "--watch",
+            run.drive,
+        ),
+        typed=lambda _prompt: "password of admin",
+    )

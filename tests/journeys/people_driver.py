@@ -1,0 +1,66 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Test driver for replacing a person, with everyone at their own real window."""
+
+import re
+
+from tests.journeys.setup_driver import SetupJourney, words_in
+from tests.journeys.window_user import Effort, WindowUser
+from tests.ui.findings import rows
+
+CHANGE_COMPLETE = "The change is complete"
+
+
+class PeopleJourney(SetupJourney):
+    """A finished set-up, after which dana replaces robin."""
+
+    expected_warnings = (
+        f"{SetupJourney.expected_warnings}|service code 6, which is undocumented"
+        "|LOOSENS the approval policy of rehearsal: dana can now approve"
+    )
+
+    def set_up(self) -> None:
+        self.open()
+        self.plan()
+        self.start()
+        self.finish()
+        self.own = Effort()
+        self.user = WindowUser(self.coordinator, self.own, by_keyboard=False)
+        self._answers["Read the warnings"] = lambda: self.user.click("Continue anyway")
+        self._answers[r"^Approvals: (\d) of \d\n(.*)$"] = self._collect_for_change
+
+    @property
+    def page(self):
+        return self.coordinator.window.controller.people
+
+    def start_replacement(self) -> None:
+        self.user.choose_from_menu("People")
+        self.page.table.selectRow([row[1] for row in rows(self.page.rows)].index("robin"))
+        self.own.clicks.append("robin")
+        self.user.click("Replace person")
+        self.user.type("Newcomer's HSM user name", "dana")
+        self.user.click("Start")
+
+    def _collect_for_change(self, count: str, _title: str) -> None:
+        before = words_in(self.user), count
+        self._approve(("alex", "casey")[int(count)])
+
+        def shown() -> tuple[tuple[str, ...], str | None]:
+            match = re.search(r"Approvals: (\d)", self.user.text)
+            return words_in(self.user), match and match[1]
+
+        self.user.wait(lambda: shown() != before, "an approval")
+
+    def sign(self) -> None:
+        user = self.user
+        user.choose_from_menu("Requests")
+        user.select("User", "casey")
+        user.type("Password", self.password("casey"))
+        user.click("Log in")
+        (path := self.folder / "payment.json").write_bytes(b'{"pay": "120.00 EUR"}')
+        user.click_and_choose("Choose files", path)
+        user.select("Key", "payments-key")  # It has another purpose.
+        user.click("Request token")
+        user.click(f"Copy to {self.tokens.name}")
+        for name in ("alex", "dana"):
+            self._approve(name)
+        user.click("Sign with payments-key")
