@@ -12,9 +12,9 @@ from approver_gui import app
 from approver_gui.headless._allowed_modules import MODULES, PACKAGES, is_allowed
 from approver_gui.headless.release import PACKAGE, _allowed_files, report
 from approver_gui.settings import AppFolders
+from tests.app_process import run_window_until, unlisted_modules
 from tests.headless.console import ROOT, SAMPLE, bare_environment
 from tests.keys.stand_ins import PASSPHRASE
-from tests.test_app import run_window_until
 
 # These modules also start the coordinator, so only their real imports can be compared.
 ENTRY_POINTS = ("app.py", "dependencies.py", "launcher.py")
@@ -26,12 +26,6 @@ for argv in json.loads(sys.argv[1]):
 print()
 print(json.dumps(sorted(sys.modules)))
 """
-
-
-def not_allowed(modules):
-    """Return the project's modules that are not on the allow-list, sorted."""
-    names = (name.partition(".") for name in modules)
-    return sorted({it for top, _, it in names if top == "approver_gui" and not is_allowed(it)})
 
 
 def run(source, *argv, home):
@@ -79,7 +73,9 @@ def test_allow_list_names_existing_modules_and_excludes_the_coordinator():
 
 def test_allowed_modules_import_only_allowed_modules():
     others = {
-        name: not_allowed(filter(exists, imports(ast.parse((PACKAGE / name).read_bytes()))))
+        name: unlisted_modules(
+            filter(exists, imports(ast.parse((PACKAGE / name).read_bytes())))
+        )
         for name in _allowed_files(PACKAGE)
         if name not in ENTRY_POINTS
     }
@@ -106,13 +102,13 @@ def test_approver_commands_load_only_allowed_modules(tmp_path):
     # Some commands refuse their input, but only after their modules have been loaded.
     wanted = {f"approver_gui.headless.{argv[0]}_command" for argv in commands}
     assert wanted - {*loaded} == {"approver_gui.headless.tally_command"}
-    assert not_allowed(loaded) == []
+    assert unlisted_modules(loaded) == []
 
 
 def test_approver_window_loads_only_allowed_modules(tmp_path):
     home = tmp_path / "home"
     loaded = run_window_until(home, AppFolders.under(home).journal_file, "token_opened", SAMPLE)
-    assert not_allowed(loaded) == []
+    assert unlisted_modules(loaded) == []
     assert "approver_gui.ui.approver.window" in loaded
 
 

@@ -12,7 +12,8 @@ import pytest
 from approver_gui.app import main
 from approver_gui.headless.exit_codes import ExitCode
 from approver_gui.system import pip_command
-from tests.headless.console import ROOT, SAMPLE, Console, bare_environment
+from tests.app_process import run_python, run_window_until
+from tests.headless.console import ROOT, SAMPLE, Console
 from tests.hsm.embedded.owned import owned_cluster
 from tests.keys.stand_ins import PASSPHRASE
 
@@ -35,31 +36,6 @@ sys.stdout.flush()
 print(json.dumps(sorted(sys.modules)), file=sys.stderr)
 sys.exit(code)
 """
-# Runs the application, polls a file and closes the windows once it contains a given text.
-# A timer polls, because a Qt call in another thread can crash PySide (see CONTRIBUTING.md).
-_CLOSED_AT = """
-import faulthandler, json, pathlib, sys
-from PySide6.QtCore import QTimer
-from PySide6.QtWidgets import QApplication
-file, wanted, missing, *argv = sys.argv[1:]
-file = pathlib.Path(file)
-if missing:
-    sys.modules[missing] = None
-from approver_gui.app import main
-faulthandler.enable()
-def poll():
-    if file.exists() and wanted.encode() in file.read_bytes():
-        QApplication.closeAllWindows()
-    else:
-        QTimer.singleShot(20, poll)
-def run(_app, run_event_loop=QApplication.exec):
-    QTimer.singleShot(20, poll)
-    return run_event_loop()
-QApplication.exec = run
-code = main(argv)
-print(json.dumps(sorted(sys.modules)))
-sys.exit(code)
-"""
 
 
 @pytest.fixture
@@ -70,17 +46,6 @@ def console(tmp_path):
 def executor_modules(loaded):
     names = (name for name in loaded if name.startswith("approver_gui."))
     return [name for name in names if "executor" in name or name.endswith(".serve_command")]
-
-
-def python(source, *argv, home, **environ):
-    return subprocess.run(
-        [sys.executable, "-c", source, *map(str, argv)],
-        capture_output=True,
-        check=False,
-        cwd=ROOT,
-        timeout=60,
-        env={**bare_environment(home), **environ},
-    )
 
 
 @pytest.mark.long
@@ -107,7 +72,7 @@ def python(source, *argv, home, **environ):
 )
 def test_command_imports_only_the_modules_it_needs(tmp_path, argv, absent):
     argv = [tmp_path / "c" if argument == "c" else argument for argument in argv]
-    done = python(_LOADED, "", *argv, home=tmp_path)
+    done = run_python(_LOADED, "", *argv, home=tmp_path)
     assert done.returncode == ExitCode.DONE
     loaded = {*json.loads(done.stderr.splitlines()[-1])}
     assert (absent & loaded, executor_modules(loaded)) == (set(), [])
@@ -115,9 +80,9 @@ def test_command_imports_only_the_modules_it_needs(tmp_path, argv, absent):
 
 def test_qt_and_coordinator_modules_are_imported_lazily(tmp_path):
     shown = "import {}, sys, json; print(json.dumps(sorted(sys.modules)))"
-    root = python(shown.format("approver_gui.app"), home=tmp_path)
+    root = run_python(shown.format("approver_gui.app"), home=tmp_path)
     pages = "approver_gui.ui.approver.window, approver_gui.ui.approver.approve_page"
-    window = python(shown.format(pages), home=tmp_path)
+    window = run_python(shown.format(pages), home=tmp_path)
     assert "PySide6" not in json.loads(root.stdout)
     unwanted = {"approver_gui.flows.ceremony.coordinator", "approver_gui.ui.coordinator"}
     unwanted |= {"socket", "ssl", *COORDINATOR_MODULES}
@@ -127,11 +92,11 @@ def test_qt_and_coordinator_modules_are_imported_lazily(tmp_path):
 
 @pytest.mark.linux_only("the coordinator requires Linux")
 def test_missing_optional_dependency_is_reported_only_by_commands_that_need_it(tmp_path):
-    ended = python(_LOADED, "pexpect", "hsm", "check", home=tmp_path)
+    ended = run_python(_LOADED, "pexpect", "hsm", "check", home=tmp_path)
     assert ended.returncode == ExitCode.CLUSTER
     assert pip_command("pexpect").encode() in ended.stderr
     new = ("cluster", "new", "--state", tmp_path / "c")
-    assert python(_LOADED, "pexpect", *new, home=tmp_path).returncode == ExitCode.DONE
+    assert run_python(_LOADED, "pexpect", *new, home=tmp_path).returncode == ExitCode.DONE
 
 
 @pytest.mark.linux_only("Windows uses ACLs instead of file modes")
@@ -173,14 +138,6 @@ def test_ctrl_c_exits_without_output(console):
     ended = console.run(*CREATE, typed=[KeyboardInterrupt()])
     assert (ended.code, ended.out, ended.err.strip()) == (ExitCode.INTERRUPTED, "", "")
     assert not console.home.exists()
-
-
-def run_window_until(home, file, wanted, *arguments, missing=""):
-    """Run the application until ``file`` contains ``wanted``, then close its window."""
-    argv = (file, wanted, missing, "--home", home, *arguments)
-    done = python(_CLOSED_AT, *argv, home=home, QT_QPA_PLATFORM="offscreen")
-    assert (done.returncode, b"Traceback" in done.stderr) == (ExitCode.DONE, False), done.stderr
-    return {*json.loads(done.stdout.splitlines()[-1])}
 
 
 def test_file_arguments_without_command_open_in_approver_window(console):

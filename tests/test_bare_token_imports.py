@@ -6,8 +6,8 @@ import shutil
 
 import pytest
 
+from tests.app_process import run_python
 from tests.headless.console import ROOT, SAMPLE
-from tests.test_app import python
 
 OPERATION = ROOT / "resources" / "samples" / "operation"
 ON_FIRST_USE = (
@@ -44,7 +44,7 @@ ENTRY_POINTS = pytest.mark.parametrize("source", [_INSPECT, _WINDOW], ids=["insp
 
 
 def loaded_on_first_use(source, token, home):
-    done = python(source, token, home=home, QT_QPA_PLATFORM="offscreen")
+    done = run_python(source, token, home=home, QT_QPA_PLATFORM="offscreen")
     assert done.returncode == 0, done.stderr
     modules = json.loads(done.stdout.splitlines()[-1])
     return {name for name in ON_FIRST_USE if f"approver_gui.{name}" in modules}
@@ -74,5 +74,5 @@ def test_later_view_loads_no_slow_module(view, slow, tmp_path):
         f"import sys, approver_gui.ui.approver.{view}\n"
         f"assert 'approver_gui.{slow}' not in sys.modules"
     )
-    done = python(source, home=tmp_path)
+    done = run_python(source, home=tmp_path)
     assert done.returncode == 0, done.stderr

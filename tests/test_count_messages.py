@@ -12,8 +12,7 @@ from approver_gui.flows.approving.warning_identity import KnownWarnings
 from approver_gui.signing.checks import Finding, Verdict
 from approver_gui.text import Sentence, grouped, say
 from approver_gui.ui.controls.theme import install_translations, tr, translate
-from tests.test_sentences import calls, sources
-from tests.test_translations import places, sentence
+from tests.source_messages import calls_in, message_of, placeholders, source_files
 
 COUNTED = re.compile(
     r"\{(?P<name>\w+)\} (?:(?:more|other|further|new|different|earlier"
@@ -61,15 +60,15 @@ ONLY_WHEN_SHORT = (
 def messages() -> dict[str, bool]:
     """Return every message, and whether the code around each use chooses singular or plural."""
     is_chosen: dict[str, bool] = {}
-    for place, source in sources():
+    for place, source in source_files():
         # The signing path cannot import the variants. It counts only the parts of bad input.
         if place == "count_messages.py" or place.startswith("signing/"):
             continue
         if not re.search(r"\b(say|tr)\(", source):
             continue
         lines = source.splitlines()
-        for node in calls(source):
-            if text := sentence(node):
+        for node in calls_in(source):
+            if text := message_of(node):
                 nearby = "\n".join(lines[max(node.lineno - 6, 0) : node.end_lineno + 5])
                 is_chosen[text] = is_chosen.get(text, True) and bool(
                     CHOOSES_NUMBER.search(nearby) or re.search(r'\("(1|[Oo]ne) ', nearby)
@@ -82,7 +81,7 @@ def counts_without_singular(text: str) -> Iterator[str]:
     covered = {
         name
         for singular in SINGULAR.get(text, ())
-        for name in set(places(text)) - set(places(singular.template))
+        for name in set(placeholders(text)) - set(placeholders(singular.template))
     }
     for match in COUNTED.finditer(text):
         is_count = NOUNS.fullmatch(match["noun"]) and match["name"] not in NOT_COUNTS
@@ -122,10 +121,10 @@ def test_every_variant_belongs_to_a_message_and_has_its_placeholders():
     assert {*SINGULAR, *SURPLUS} - singulars - set(messages()) == set()
     for text, group in SINGULAR.items():
         for singular in group:
-            assert set(places(singular.template)) < set(places(text))
-            assert len(places(singular.template)) == len(places(text)) - 1
+            assert set(placeholders(singular.template)) < set(placeholders(text))
+            assert len(placeholders(singular.template)) == len(placeholders(text)) - 1
     for text, variant in SURPLUS.items():
-        assert places(variant.template) == places(text)
+        assert placeholders(variant.template) == placeholders(text)
 
 
 @pytest.mark.parametrize(

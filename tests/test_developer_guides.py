@@ -6,19 +6,18 @@ from pkgutil import resolve_name
 
 import pytest
 
-from tests.test_help import in_the_program
-from tests.test_help_signing import ROOT, names, sections
+from tests.guides import ROOT, find_in_source, page_sections, quoted_names
 
 pytestmark = pytest.mark.linux_only("imports the coordinator's modules")
 
 PACKAGE, TESTS = ROOT / "approver_gui", ROOT / "tests"
 ARCHITECTURE = (PACKAGE / "README.md").read_text("utf-8")
 TEST_GUIDE = (TESTS / "README.md").read_text("utf-8")
-ADAPTER = sections("python.md")[-2]
+ADAPTER = page_sections("python.md")[-2]
 
 
 def test_qualified_names_in_the_adapter_section_exist():
-    qualified = [name for name in names(ADAPTER) if "." in name]
+    qualified = [name for name in quoted_names(ADAPTER) if "." in name]
     assert qualified
     for name in qualified:
         resolve_name("approver_gui." + name.removeprefix("approver_gui."))
@@ -31,7 +30,7 @@ def test_functions_in_the_architecture_are_defined_in_the_named_files():
     assert in_prose
     for functions, path in rows + in_prose:
         module = "approver_gui." + path.replace("/", ".")
-        for name in names(functions):
+        for name in quoted_names(functions):
             assert resolve_name(f"{module}:{name}").__module__ == module
 
 
@@ -53,7 +52,7 @@ def test_named_files_and_folders_exist(guide, folders):
 @pytest.mark.parametrize("parent", ["", "flows", "ui"])
 def test_architecture_names_every_package(parent):
     packages = {f"{path.parent.name}/" for path in (PACKAGE / parent).glob("*/__init__.py")}
-    assert packages <= set(names(ARCHITECTURE))
+    assert packages <= set(quoted_names(ARCHITECTURE))
 
 
 def test_fixtures_are_defined_in_the_named_files():
@@ -61,11 +60,13 @@ def test_fixtures_are_defined_in_the_named_files():
     assert rows
     for fixtures, path in rows:
         source = (TESTS / path).read_text("utf-8")
-        assert set(names(fixtures)) <= set(re.findall(r"@pytest.fixture.*\ndef (\w+)", source))
+        assert set(quoted_names(fixtures)) <= set(
+            re.findall(r"@pytest.fixture.*\ndef (\w+)", source)
+        )
 
 
 def test_classes_in_the_glossary_and_the_adapter_section_exist():
     glossary = (ROOT / "CONTRIBUTING.md").read_text("utf-8").split("## Glossary")[1]
-    classes = {name for name in names(glossary + ADAPTER) if name[0].isupper()}
+    classes = {name for name in quoted_names(glossary + ADAPTER) if name[0].isupper()}
     assert "HsmSession" in classes
-    assert classes - {"ValueError"} <= in_the_program(r"\nclass (\w+)")
+    assert classes - {"ValueError"} <= find_in_source(r"\nclass (\w+)")

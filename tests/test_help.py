@@ -6,8 +6,6 @@ They cover every check, every fault of the embedded cluster, links and quoted la
 
 import re
 from itertools import takewhile
-from pathlib import Path
-from typing import Any
 
 import pytest
 
@@ -16,10 +14,8 @@ from approver_gui.headless.command_table import FAULTS
 from approver_gui.hsm.embedded import WHAT_IT_IS
 from approver_gui.keys.algorithms import KeyKind, Mechanism
 from approver_gui.translations import german
-from tests.test_help_german import slugs
+from tests.guides import HELP_FOLDER, ROOT, find_in_source, heading_slugs
 
-ROOT = Path(__file__).parents[1]
-PAGES = ROOT / "resources" / "help"
 VERDICTS = ("GOOD", "DOUBT", "STOP", "NOTE")
 _ENGLISH = ("**Passed:**", "**Warning:**", "**Stop:**")
 _GERMAN = ("**Bestanden:**", "**Warnung:**", "**Stopp:**")
@@ -36,22 +32,16 @@ LABELS = {
 }
 
 
-def in_the_program(pattern: str) -> set[Any]:
-    """Return a pattern's matches in the source, as tuples if it has several groups."""
-    sources = (path.read_text("utf-8") for path in (ROOT / "approver_gui").rglob("*.py"))
-    return {match for source in sources for match in re.findall(pattern, source)}
-
-
 def sections(page: str) -> dict[str, str]:
     """Return the text of each check's section by check ID, in page order."""
-    text = (PAGES / page).read_text("utf-8")
+    text = (HELP_FOLDER / page).read_text("utf-8")
     parts = re.split(r"^## ([A-Z]\d+): .+\n", text, flags=re.MULTILINE)
     return dict(zip(parts[1::2], parts[2::2], strict=True))
 
 
 @pytest.mark.parametrize("page", LABELS)
 def test_every_check_has_a_guide_section(page):
-    assert set(sections(page)) == in_the_program(rf'"([{LABELS[page][0]}]\d\d?)"')
+    assert set(sections(page)) == find_in_source(rf'"([{LABELS[page][0]}]\d\d?)"')
 
 
 def explained(page: str) -> set[tuple[str, str]]:
@@ -66,15 +56,15 @@ def explained(page: str) -> set[tuple[str, str]]:
 
 
 def test_guide_documents_exactly_the_verdicts_of_each_check():
-    explicit = in_the_program(r'Finding\(\s*"([TSXVK]\d+)",\s*Verdict\.([A-Z]+)')
+    explicit = find_in_source(r'Finding\(\s*"([TSXVK]\d+)",\s*Verdict\.([A-Z]+)')
     short = {
         (check, word.upper())
-        for call in in_the_program(r'\b((?:good|note|doubt|stop)\b[\w ]*\)?\(\s*"[TSXVK]\d+)"')
+        for call in find_in_source(r'\b((?:good|note|doubt|stop)\b[\w ]*\)?\(\s*"[TSXVK]\d+)"')
         for *verdicts, check in [re.findall(r"[TSXVK]\d+|good|note|doubt|stop", call)]
         for word in verdicts  # Both verdicts of "(good if ... else doubt)(".
     }
     assert explicit | short == explained("checks.md")
-    explicit = in_the_program(r'"(M\d+)", (?:Verdict\.|_)(GOOD|DOUBT|STOP)')
+    explicit = find_in_source(r'"(M\d+)", (?:Verdict\.|_)(GOOD|DOUBT|STOP)')
     # Chosen at run time.
     one_sentence = {(check, "DOUBT") for check in ("M12", "M13", "M14", "M28")}
     # M27 is an error ID.
@@ -94,13 +84,13 @@ def test_check_sections_are_sorted_by_id_and_complete(page):
 
 @pytest.mark.parametrize("page", LABELS)
 def test_check_guide_defines_verdicts_in_introduction(page):
-    opening = (PAGES / page).read_text("utf-8").split("\n---\n")[0]
+    opening = (HELP_FOLDER / page).read_text("utf-8").split("\n---\n")[0]
     assert all(label.replace(":", "") in opening for label in LABELS[page][2])
 
 
 @pytest.mark.parametrize("page", ["cluster.md", "cluster.de.md"])
 def test_every_embedded_cluster_fault_is_documented(page):
-    text = (PAGES / page).read_text("utf-8")
+    text = (HELP_FOLDER / page).read_text("utf-8")
     assert re.findall(r"^\| `([a-z0-9-]+)` \|", text, re.MULTILINE) == list(
         takewhile(lambda name: name != "partial-password-hidden", FAULTS)  # the rest: --help
     )
@@ -108,19 +98,24 @@ def test_every_embedded_cluster_fault_is_documented(page):
 
 
 def test_every_guide_exists_in_english_and_german():
-    pages = {path.stem.removesuffix(".de") for path in PAGES.glob("*.md")}
-    assert {path.stem for path in PAGES.glob("*.de.md")} == {f"{page}.de" for page in pages}
+    pages = {path.stem.removesuffix(".de") for path in HELP_FOLDER.glob("*.md")}
+    assert {path.stem for path in HELP_FOLDER.glob("*.de.md")} == {
+        f"{page}.de" for page in pages
+    }
 
 
 def test_every_link_points_to_existing_file_and_heading():
     folders = ("approver_gui", "packaging", "resources", "tests")
     guides = (page for folder in folders for page in (ROOT / folder).glob("*.md"))
-    for page in (*ROOT.glob("*.md"), *guides, *PAGES.glob("*.md")):
+    for page in (*ROOT.glob("*.md"), *guides, *HELP_FOLDER.glob("*.md")):
         for link in re.findall(r"\]\(([^)]+)\)", page.read_text("utf-8")):
             name, _, anchor = link.partition("#")
             target = page.parent / name if name else page
             assert target.is_file(), (page, link)
-            assert not anchor or anchor in slugs(target.read_text("utf-8")), (page, link)
+            assert not anchor or anchor in heading_slugs(target.read_text("utf-8")), (
+                page,
+                link,
+            )
 
 
 def test_readme_is_short():
@@ -135,7 +130,7 @@ def test_guides_are_in_the_index_and_do_not_mention_the_source_tree():
     index = (ROOT / "resources/README.md").read_text("utf-8")
     linked = re.findall(r"\]\(help/([^)]+\.md)\)", index)
     assert {*linked} == {f"{page}.md" for page in ENGLISH}
-    for page in PAGES.glob("*.md"):
+    for page in HELP_FOLDER.glob("*.md"):
         text = page.read_text("utf-8")  # An export has a README.txt.
         assert not re.search(r"packaging/|dev\.py|README(?!\.txt)|CONTRIBUTING", text)
 
@@ -143,7 +138,9 @@ def test_guides_are_in_the_index_and_do_not_mention_the_source_tree():
 @pytest.mark.parametrize("page", ["coordinator-reference.md", "coordinator-reference.de.md"])
 def test_guide_lists_mechanisms_and_hashes_of_every_key_type(page):
     documented = {}
-    for row in re.findall(r"^\| (`.*) \|$", (PAGES / page).read_text("utf-8"), re.MULTILINE):
+    for row in re.findall(
+        r"^\| (`.*) \|$", (HELP_FOLDER / page).read_text("utf-8"), re.MULTILINE
+    ):
         names, mechanisms, hashes, _places = (
             re.findall(r"`([^`]+)`", cell) for cell in row.split("|")
         )
@@ -158,7 +155,9 @@ def test_guide_lists_mechanisms_and_hashes_of_every_key_type(page):
 
 @pytest.mark.parametrize("page", ["setup.md", "setup.de.md"])
 def test_example_plan_in_setup_guide_is_valid(page, tmp_path):
-    example = re.search(r"    version = 1\n(?:    .*\n|\n)*", (PAGES / page).read_text("utf-8"))
+    example = re.search(
+        r"    version = 1\n(?:    .*\n|\n)*", (HELP_FOLDER / page).read_text("utf-8")
+    )
     plan = parse_plan(example[0].encode(), tmp_path / "setup.toml")
     assert (len(plan.wishes.users), plan.wishes.admin_quorum, plan.hsms) == (8, 2, 2)
 
@@ -166,7 +165,9 @@ def test_example_plan_in_setup_guide_is_valid(page, tmp_path):
 # --- Labels quoted in *italics* must match the program exactly ---
 # Text from files, commands and clusters is formatted as ``code`` instead.
 
-ENGLISH = sorted(page.stem for page in PAGES.glob("*.md") if not page.stem.endswith(".de"))
+ENGLISH = sorted(
+    page.stem for page in HELP_FOLDER.glob("*.md") if not page.stem.endswith(".de")
+)
 
 
 SHOWN: dict[str, set[str]] = {}
@@ -177,7 +178,7 @@ for _english, _german in german().items():
 
 
 def quoted(page: str) -> set[str]:
-    text = (PAGES / page).read_text("utf-8")
+    text = (HELP_FOLDER / page).read_text("utf-8")
     text = re.sub(r"^    .*$|`[^`]*`", "", text, flags=re.MULTILINE)
     labels = re.findall(r"(?<![*\w])\*([^*\s][^*]*?)\*(?![*\w])", text)
     # test_named_controls.py checks that the item of a path is in that menu.

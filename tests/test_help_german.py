@@ -6,9 +6,10 @@ from pathlib import Path
 
 import pytest
 
+from tests.guides import HEADING, heading_slugs
+
 PAGES = Path(__file__).parents[1] / "resources" / "help"
 GUIDES = sorted(page.stem for page in PAGES.glob("*.md") if not page.stem.endswith(".de"))
-HEADING = re.compile(r"^(#+) (.+)$", re.MULTILINE)
 FEATURES = {
     "list items": r"^ *(-|\d+\.) ",
     "table rows": r"^(\|)",
@@ -20,12 +21,6 @@ CHECK_ID = re.compile(r"(?<![\w-])[CEKMPQRSTVX]\d\d?(?![\w-])")
 LINK = re.compile(r"(?<!!)\[[^\]]*\]\(([^)]+)\)")
 
 
-def slugs(text: str) -> list[str]:
-    """Return the anchor that GitHub gives to each heading of a page."""
-    titles = (title.lower() for _level, title in HEADING.findall(text))
-    return [re.sub(r"[^\w -]", "", title).replace(" ", "-") for title in titles]
-
-
 def destination(target: str, text: str, language: str) -> str:
     """Return a link's target in a form that is the same in both languages.
 
@@ -35,7 +30,7 @@ def destination(target: str, text: str, language: str) -> str:
     name, _, anchor = target.partition("#")
     if name and not name.endswith(".md"):
         return target
-    anchors = slugs((PAGES / name).read_text("utf-8") if name else text)
+    anchors = heading_slugs((PAGES / name).read_text("utf-8") if name else text)
     if (anchor and anchor not in anchors) or (
         name and name.endswith(".de.md") != (language == "de")
     ):

@@ -9,12 +9,12 @@ import pytest
 
 from approver_gui import verify
 from approver_gui.tokens import operation_file
+from tests.guides import ROOT, code_in, page_sections, page_text, quoted_names
 from tests.keys.stand_ins import PASSPHRASE, a_key
-from tests.test_help_signing import ROOT, code_in, names, sections, text
 
 
 def examples(page):
-    blocks = (code_in(section).strip() for section in sections(page))
+    blocks = (code_in(section).strip() for section in page_sections(page))
     return [block for block in blocks if block]
 
 
@@ -75,7 +75,9 @@ def test_verify_example_accepts_only_the_key_that_signed(python, tmp_path):
 @pytest.mark.long
 @pytest.mark.linux_only("getpass reads only the console on Windows")
 def test_key_example_decrypts_the_key_that_the_guides_command_creates(python):
-    (command,) = (name for name in names(text("python.md")) if "keys create" in name)
+    (command,) = (
+        name for name in quoted_names(page_text("python.md")) if "keys create" in name
+    )
     typed = f"{PASSPHRASE}\n"
     python("-m", "approver_gui", *command.split()[1:], "--passphrase-fd", "0", typed=typed)
 

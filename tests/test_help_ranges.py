@@ -5,11 +5,11 @@ import re
 
 import pytest
 
-from tests.test_help import PAGES, ROOT, in_the_program
+from tests.guides import HELP_FOLDER, ROOT, find_in_source
 
 DOCUMENTS = (
     *(ROOT / name for name in ("README.md", "CONTRIBUTING.md", "packaging/README.md")),
-    *sorted(PAGES.glob("*.md")),
+    *sorted(HELP_FOLDER.glob("*.md")),
 )
 RANGE = re.compile(r"\b([A-Z])(\d+)\s+(?:to|bis)\s+\1(\d+)\b")
 
@@ -17,7 +17,7 @@ RANGE = re.compile(r"\b([A-Z])(\d+)\s+(?:to|bis)\s+\1(\d+)\b")
 @pytest.fixture(scope="module")
 def check_ids() -> set[str]:
     """Return the IDs of findings, and those that an error message gives in brackets."""
-    return in_the_program(r'["(]([A-Z]\d\d?)[")]')
+    return find_in_source(r'["(]([A-Z]\d\d?)[")]')
 
 
 def outdated_ranges(text: str, check_ids: set[str]) -> list[str]:

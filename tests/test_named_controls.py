@@ -17,7 +17,7 @@ from PySide6.QtWidgets import QMainWindow, QTabBar
 
 from approver_gui.translations import german
 from approver_gui.ui.controls.theme import install_translations
-from tests.test_translations import sentence
+from tests.source_messages import message_of
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.stage import Stage
 
@@ -91,10 +91,10 @@ def button_labels() -> frozenset[str]:
 
 def _button_labels_in(function: ast.FunctionDef, *, is_dialog: bool) -> Iterator[str]:
     nodes = [*ast.walk(function)]
-    if not any(map(sentence, nodes)):
+    if not any(map(message_of, nodes)):
         return
     if RETURNS_LABEL.search(function.name):
-        yield from map(sentence, nodes)
+        yield from map(message_of, nodes)
     arguments = []
     for call in (node for node in nodes if isinstance(node, ast.Call)):
         name = getattr(call.func, "id", getattr(call.func, "attr", ""))
@@ -102,14 +102,14 @@ def _button_labels_in(function: ast.FunctionDef, *, is_dialog: bool) -> Iterator
         # A dialog passes the label of its main button to its base class.
         if CREATES_BUTTON.search(name) or is_menu_item or (is_dialog and name == "__init__"):
             arguments += ast.walk(call)
-    yield from map(sentence, arguments)
+    yield from map(message_of, arguments)
     variables = {node.id for node in arguments if isinstance(node, ast.Name)} - {"self"}
     for node in nodes:
         if isinstance(node, ast.Assign | ast.For):
             target = node.targets[0] if isinstance(node, ast.Assign) else node.target
             value = node.value if isinstance(node, ast.Assign) else node.iter
             if variables & {getattr(name, "id", "") for name in ast.walk(target)}:
-                yield from map(sentence, ast.walk(value))
+                yield from map(message_of, ast.walk(value))
 
 
 def _add_window(controls: Controls, window: QMainWindow) -> None:

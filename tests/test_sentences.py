@@ -3,12 +3,10 @@
 
 import ast
 import re
-from collections.abc import Iterator
-from functools import cache
-from pathlib import Path
 from string import Formatter
 
-ROOT = Path(__file__).parents[1] / "approver_gui"
+from tests.source_messages import calls_in, source_files
+
 MESSAGE_FUNCTIONS = ("say", "tr")
 VALID = re.compile(r"\bvalid(ly|ated?)?\b", re.IGNORECASE)
 NOT_VALID = re.compile(r"\bnot (form )?(a )?valid\b")
@@ -21,23 +19,13 @@ ABOUT_CERTIFICATES = {
 }
 
 
-@cache
-def calls(source: str) -> tuple[ast.Call, ...]:
-    """Return every call in the source of the form ``name(...)``.
-
-    The result is cached, because most tests scan all source files.
-    """
-    nodes = (node for node in ast.walk(ast.parse(source)) if isinstance(node, ast.Call))
-    return tuple(node for node in nodes if isinstance(node.func, ast.Name))
-
-
 def message_texts(source: str) -> list[str | None]:
     """Return the text of each say() or tr() call, or None if it is not a literal."""
     return [
         node.args[0].value
         if isinstance(node.args[0], ast.Constant) and isinstance(node.args[0].value, str)
         else None
-        for node in calls(source)
+        for node in calls_in(source)
         if isinstance(node.func, ast.Name) and node.func.id in MESSAGE_FUNCTIONS and node.args
     ]
 
@@ -46,7 +34,7 @@ def titles(source: str) -> list[str]:
     """Return the titles that the source passes to error constructors."""
     return [
         title
-        for node in calls(source)
+        for node in calls_in(source)
         if isinstance(node.func, ast.Name) and node.func.id.endswith("Error") and node.args
         if node.func.id not in ("ParseError", "NotYetError", "RecordError")
         for title in message_texts(ast.unparse(node.args[0]))[:1]
@@ -54,14 +42,11 @@ def titles(source: str) -> list[str]:
     ]
 
 
-def sources() -> Iterator[tuple[str, str]]:
-    for path in sorted(ROOT.rglob("*.py")):
-        yield path.relative_to(ROOT).as_posix(), path.read_text("utf-8")
-
-
 def test_messages_use_the_word_valid_only_for_tokens_and_certificates():
     # Readers assume that anything called valid has been checked. Signatures are "verified".
-    messages = [(place, text) for place, source in sources() for text in message_texts(source)]
+    messages = [
+        (place, text) for place, source in source_files() for text in message_texts(source)
+    ]
     date_labels = {"Valid from", "Valid until"}
     assert [
         (place, text)
@@ -77,8 +62,8 @@ def test_messages_use_the_word_valid_only_for_tokens_and_certificates():
 def test_every_say_call_has_one_string_literal():
     broken = [
         (place, ast.unparse(node))
-        for place, source in sources()
-        for node in calls(source)
+        for place, source in source_files()
+        for node in calls_in(source)
         if isinstance(node.func, ast.Name)
         and node.func.id == "say"
         and not (len(node.args) == 1 and isinstance(node.args[0], ast.Constant))
@@ -87,14 +72,16 @@ def test_every_say_call_has_one_string_literal():
 
 
 def test_every_message_placeholder_is_a_plain_identifier():
-    for place, source in sources():
+    for place, source in source_files():
         for text in message_texts(source):
             fields = [field for _, field, _, _ in Formatter().parse(text or "") if field != ""]
             assert all(field is None or field.isidentifier() for field in fields), (place, text)
 
 
 def test_error_titles_have_at_most_eight_words():
-    all_titles = [(place, title) for place, source in sources() for title in titles(source)]
+    all_titles = [
+        (place, title) for place, source in source_files() for title in titles(source)
+    ]
     assert [pair for pair in all_titles if len(pair[1].split()) > 8] == []
     assert len(all_titles) > 20
 

@@ -18,9 +18,9 @@ from tests.flows.evidence.sample_receipt import (
     SAMPLE_RECEIPT,
     SAMPLE_RECEIPT_FILE,
 )
-from tests.test_help_signing import PYTHON, code_in, sections
+from tests.guides import PYTHON_PAGES, code_in, page_sections
 
-EXAMPLE = code_in(sections("python.md")[-1])
+EXAMPLE = code_in(page_sections("python.md")[-1])
 ROSTER = verify.load_roster(SAMPLE_FOLDER / "roster.json")
 
 
@@ -37,7 +37,7 @@ def python(*arguments, cwd):
 
 @pytest.mark.parametrize("guide", ["python.md", "python.de.md"])
 def test_guide_shows_the_real_signatures(guide):
-    shown = dict(re.findall(r"^- `(\w+)(\(.*?\))`", sections(guide)[-1], re.MULTILINE))
+    shown = dict(re.findall(r"^- `(\w+)(\(.*?\))`", page_sections(guide)[-1], re.MULTILINE))
     assert "verify_receipt" in shown
     for name, text in shown.items():
         parameters = inspect.signature(getattr(verify, name)).parameters.values()
@@ -73,9 +73,9 @@ def test_strict_mypy_accepts_the_example_and_rejects_misspelt_names(tmp_path):
     assert failed == {name for name in programs if name.startswith("typo")}, run.stdout
 
 
-@pytest.mark.parametrize("page", PYTHON)
+@pytest.mark.parametrize("page", PYTHON_PAGES)
 def test_guide_has_the_example_and_names_every_export(page):
-    section = sections(page)[-1]
+    section = page_sections(page)[-1]
     assert code_in(section).split() == EXAMPLE.split()
     undocumented = {name for name in verify.__all__ if f"`{name}" not in section}
     assert undocumented <= set(signing.__all__)

@@ -10,7 +10,7 @@ from approver_gui.text import say
 from approver_gui.ui.controls.theme import install_translations, tr
 from approver_gui.windows_messages import ON_WINDOWS
 from tests.randomness import OURS, constants_in
-from tests.test_translations import places
+from tests.source_messages import placeholders
 
 USUAL = "Your passphrase and this desktop's keyring"
 
@@ -29,7 +29,7 @@ def test_every_replaced_message_still_exists_in_source():
 
 def test_windows_messages_have_same_placeholders():
     pairs = ((usual, own.template) for usual, own in ON_WINDOWS.items())
-    assert [usual for usual, own in pairs if places(usual) != places(own)] == []
+    assert [usual for usual, own in pairs if placeholders(usual) != placeholders(own)] == []
 
 
 def test_windows_wording_replaces_default_message(qapp: QApplication, restore_english: None):

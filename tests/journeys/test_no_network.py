@@ -15,9 +15,9 @@ from pathlib import Path
 
 import pytest
 
+from tests.app_process import unlisted_modules
 from tests.headless.console import ROOT, SAMPLE, bare_environment
 from tests.keys.stand_ins import PASSPHRASE
-from tests.test_allowed_modules import not_allowed
 
 OPENED = re.compile(rb"socket(?:pair)?\(([A-Z0-9_]+)")
 LOCAL = {b"AF_UNIX", b"AF_LOCAL"}
@@ -151,4 +151,4 @@ def test_application_opens_no_internet_socket_and_imports_no_network_module(tmp_
     assert len(modules) == len(journey.steps)
     assert journey.unwanted & set.union(*modules) == set()
     driver = {"ui.rehearsal", "ui.rehearsal.window_driver"}  # operates the window for this test
-    assert {*not_allowed(set.union(*modules))} <= driver
+    assert {*unlisted_modules(set.union(*modules))} <= driver
