@@ -12,10 +12,9 @@ from approver_gui.keys.smart_cards import SmartCardKey
 from approver_gui.keys.store import KeyStore, Protection
 from approver_gui.signing.key_file import Secret
 from tests.cluster.authority_harness import AuthorityHarness, a_request
-from tests.keys.soft_card import PIN, needs_soft_card, soft_card
+from tests.keys.soft_card import PIN, needs_soft_card
 from tests.keys.stand_ins import FAST_ARGON2, Clock, raise_no_keyring, secret
 
-__all__ = ["soft_card"]
 pytestmark = needs_soft_card
 
 

@@ -11,17 +11,9 @@ from approver_gui.signing.key_file import Secret
 from approver_gui.text import grouped_hex, to_pgp_words
 from approver_gui.tokens.operation_file import parse_operation
 from tests.headless.codes import DONE, LOCKED
-from tests.keys.soft_card import (
-    PIN,
-    add_soft_card,
-    needs_odd_card,
-    odd_card,
-    soft_card,
-    take_into_use,
-)
+from tests.keys.soft_card import PIN, add_soft_card, needs_odd_card, take_into_use
 from tests.keys.stand_ins import FAST_ARGON2, raise_no_keyring
 
-__all__ = ["odd_card", "soft_card"]
 pytestmark = [needs_odd_card, pytest.mark.long]
 WHO = ("--key", "mine", "--as", "user1", "--role", "crypto-user")
 

@@ -8,7 +8,6 @@ from collections.abc import Callable, Iterator, Sequence
 from datetime import date
 from pathlib import Path
 
-import pytest
 from PySide6.QtWidgets import QAbstractButton, QComboBox, QLineEdit
 from pytestqt.qtbot import QtBot
 
@@ -23,7 +22,7 @@ from approver_gui.keys.roster import parse as parse_roster
 from approver_gui.tokens.voters import Policy
 from approver_gui.ui.controls.blocks import ComparisonPhrase
 from approver_gui.ui.coordinator.fields import Fingerprint
-from tests.cluster.aws_stand_in import REGION, stand_in
+from tests.cluster.aws_stand_in import REGION
 from tests.hsm.approvers import public_pem
 from tests.journeys.setup_computers import CoordinatorComputer, approver_computer
 from tests.journeys.simulated_aws import SUBNETS, SimulatedAws
@@ -329,17 +328,3 @@ class SetupJourney:
 def words_in(user: WindowUser) -> tuple[str, ...]:
     """Return the comparison words that a window shows, or an empty tuple."""
     return next((phrase.words for phrase in user.controls(ComparisonPhrase)), ())
-
-
-@pytest.fixture
-def setup_journey(qtbot, tmp_path) -> Iterator[SetupJourney]:
-    setup_journey = SetupJourney(qtbot, tmp_path)
-    yield setup_journey
-    setup_journey.close()
-
-
-@pytest.fixture
-def simulated_aws(setup_journey, isolate_aws_environment) -> Iterator[SimulatedAws]:
-    (folder := setup_journey.folder / "aws").mkdir()
-    with stand_in() as server:
-        yield SimulatedAws(server, folder, setup_journey.clock)

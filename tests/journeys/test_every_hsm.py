@@ -15,7 +15,7 @@ from approver_gui.hsm.types import Role
 from approver_gui.journal import Act
 from approver_gui.signing.messages import Secret
 from approver_gui.ui.coordinator.people.people_form import PeopleAction
-from tests.cluster.conftest import isolate_aws_environment
+from tests.cluster.conftest import isolate_aws_environment  # noqa: F401
 from tests.flows.setup.runs import CLUSTER, SUBNETS, Run
 from tests.hsm.approvers import approved
 from tests.journeys.missing_hsms import (
@@ -25,11 +25,9 @@ from tests.journeys.missing_hsms import (
     execute_as_admin,
     finished_at_aws,
 )
-from tests.journeys.setup_driver import setup_journey, simulated_aws
 from tests.ui.coordinator.setup.people_stage import PeopleStage
 from tests.ui.findings import rows, visible_text
 
-__all__ = ["isolate_aws_environment", "setup_journey", "simulated_aws"]
 pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]
 
 

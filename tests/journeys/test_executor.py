@@ -14,10 +14,9 @@ from approver_gui.ui.coordinator.certificates.certificate_dialogs import (
     CreateRootDialog,
     PublishCrlDialog,
 )
-from tests.flows.executor.conftest import executor, make_executor
+from tests.flows.executor.conftest import executor, make_executor  # noqa: F401
 from tests.flows.executor.harness import LABEL
 from tests.hsm.approvers import approved_sheet, key_of
-from tests.journeys.coordinator.conftest import open_approver
 from tests.journeys.review_drivers import ApproverDriver, DriveTransfer
 from tests.journeys.window_user import Effort, WindowUser
 from tests.payloads.real_life import SUPPLIERS, payments
@@ -25,8 +24,6 @@ from tests.ui.base_driver import drop_on
 from tests.ui.coordinator.certificates.ca_operator import CaOperator, choose_key
 from tests.ui.coordinator.executor_stage import ExecutorStage
 from tests.ui.findings import visible_text
-
-__all__ = ["executor", "make_executor", "open_approver"]
 
 DRIVE = DriveTransfer()
 
@@ -48,7 +45,7 @@ class FormStage(ExecutorStage):
 
 
 @pytest.fixture
-def coordinator(qtbot, tmp_path, executor, open_approver) -> Iterator[CaOperator]:
+def coordinator(qtbot, tmp_path, executor, open_approver) -> Iterator[CaOperator]:  # noqa: F811
     stage = FormStage(qtbot, tmp_path, executor)
     coordinator = CaOperator(stage)
     coordinator.people = [
@@ -69,7 +66,7 @@ def review(coordinator: CaOperator) -> None:
 
 
 @pytest.mark.long
-def test_file_is_signed_from_the_connection_form_to_the_receipt(coordinator, executor):
+def test_file_is_signed_from_the_connection_form_to_the_receipt(coordinator, executor):  # noqa: F811
     stage = coordinator.stage
     assert stage.window.who.accessibleName() == "owner \u00b7 executor, no isolation"
     assert "rehearsal" in stage.window.cluster.accessibleName()

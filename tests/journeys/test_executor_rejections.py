@@ -13,14 +13,18 @@ from tests.flows.executor.harness import LABEL, secrets_of
 from tests.headless.codes import CLUSTER, DONE
 from tests.headless.request_steps import save_replies
 from tests.hsm.approvers import key_of
-from tests.journeys.executor_client import ExecutorClient, signature_count
-from tests.journeys.test_executor_commands import coordinator
+from tests.journeys.executor_client import ExecutorClient, initialised_host, signature_count
 
-__all__ = ["coordinator"]
 REASON, UNDELIVERED = (
     "wrong account",
     "The executor has not recorded user3's rejection of payment",
 )
+
+
+@pytest.fixture
+def coordinator(tmp_path):
+    with initialised_host(tmp_path) as host:
+        yield ExecutorClient(host)
 
 
 @pytest.fixture

@@ -12,9 +12,8 @@ from approver_gui.flows.setup.plan_store import PlanStore
 from approver_gui.keys.signatures import verifies
 from tests.hsm.approvers import approved, approved_sheet
 from tests.journeys.manual_team import start_cli
-from tests.journeys.setup_driver import USERS, SetupJourney, setup_journey
+from tests.journeys.setup_driver import USERS, SetupJourney
 
-__all__ = ["setup_journey"]
 PAYMENT = b'{"pay": "120.00 EUR", "to": "Stationery Ltd"}\n'
 
 

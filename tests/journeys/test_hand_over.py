@@ -11,15 +11,12 @@ import pytest
 from PySide6.QtWidgets import QAbstractButton, QFileDialog
 
 from tests.flows.cluster_harness import USERS, password_of
-from tests.journeys.coordinator.conftest import open_approver
 from tests.journeys.setup_driver import words_in
 from tests.journeys.window_user import Effort, WindowUser
 from tests.keys.stand_ins import PASSPHRASE
 from tests.payloads.real_life import SUPPLIERS, payments
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.stage import Stage
-
-__all__ = ["open_approver"]
 
 REQUESTER, *APPROVERS = USERS
 

@@ -28,7 +28,8 @@ from approver_gui.settings import load
 from tests.headless.codes import DONE, FILE, TOO_FEW
 from tests.headless.console import Console, everything_below
 from tests.headless.probe_runs import probe_with_driver
-from tests.headless.test_probe_command import state
+from tests.hsm.embedded.in_file import FileCluster
+from tests.hsm.harness import activated
 from tests.journeys.people_driver import CHANGE_COMPLETE, PeopleJourney
 from tests.journeys.released_homes import (
     DAY_AFTER_0_4,
@@ -42,7 +43,6 @@ from tests.journeys.window_user import Effort, WindowUser, plain
 from tests.keys.stand_ins import PASSPHRASE, secret
 from tests.ui.stage import Stage
 
-__all__ = ["state"]
 pytestmark = pytest.mark.linux_only("the coordinator runs only on Linux")
 
 ARCHIVE = Path(__file__).parents[1] / "data/released-0.4.0.tar.xz"
@@ -52,6 +52,14 @@ RECORDS_CODES = {
     "alex": "QPZN2-S74XJ-VCM48-E3FRG-CCYQ4-Z2Q9S",
     "coordinator": "Y1W0T-2SPD2-FMX6T-TDXWX-GM5GH-8JPEK",
 }
+
+
+@pytest.fixture
+def state(tmp_path):
+    path = tmp_path / "my cluster.db"
+    with closing(FileCluster(path)) as place:
+        activated(place)
+    return path
 
 
 @pytest.fixture

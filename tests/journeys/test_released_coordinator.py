@@ -23,10 +23,8 @@ from tests.journeys.released_homes import (
 )
 from tests.journeys.released_site import OWNERS_PASSWORD, ReleasedSite, execute_again
 from tests.journeys.setup_computers import CoordinatorComputer
-from tests.journeys.setup_driver import setup_journey
 from tests.journeys.window_user import Effort, WindowUser
 
-__all__ = ["setup_journey"]
 pytestmark = [pytest.mark.linux_only("the coordinator runs only on Linux"), pytest.mark.long]
 
 REJECTED = [

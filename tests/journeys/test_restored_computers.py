@@ -18,9 +18,7 @@ from tests.headless.console import piped
 from tests.journeys.executor_client import ExecutorClient, initialised_host, refused_checks
 from tests.journeys.released_homes import DAY_AFTER_0_3, extract_and_relocate
 from tests.journeys.released_site import OWNERS_PASSWORD, ReleasedSite, execute_again
-from tests.journeys.setup_driver import setup_journey
 
-__all__ = ["setup_journey"]
 pytestmark = pytest.mark.linux_only("the coordinator runs only on Linux")
 
 

@@ -17,7 +17,6 @@ from approver_gui.ui.controls.codes import (
     RejectionCodeDialog,
 )
 from tests.flows.cluster_harness import USERS
-from tests.journeys.coordinator.conftest import open_approver
 from tests.journeys.review_drivers import (
     DAY_S,
     TOKEN_LIFE_S,
@@ -31,8 +30,6 @@ from tests.payloads.real_life import SUPPLIERS, payments
 from tests.ui.base_driver import drop_on
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.findings import visible_text
-
-__all__ = ["open_approver"]
 
 FLAGGED = payments([*SUPPLIERS, SUPPLIERS[0]])  # the repeated payment needs a tick
 

@@ -16,14 +16,13 @@ from approver_gui.keys.store import Protection
 from approver_gui.signing.messages import Secret
 from approver_gui.tokens.voters import Policy
 from tests.cluster.aws_stand_in import CLUSTER
-from tests.cluster.conftest import isolate_aws_environment
+from tests.cluster.conftest import isolate_aws_environment  # noqa: F401
 from tests.flows.cluster_harness import password_of
 from tests.flows.setup.harness import SetupHarness
 from tests.journeys.setup_computers import CoordinatorComputer
-from tests.journeys.setup_driver import CA, SetupJourney, setup_journey, simulated_aws
+from tests.journeys.setup_driver import CA, SetupJourney
 from tests.journeys.simulated_aws import SUBNETS
 
-__all__ = ["isolate_aws_environment", "setup_journey", "simulated_aws"]
 HALF_FINISHED = Path(__file__).parents[1] / "data/released-setup-0.2.0"
 
 

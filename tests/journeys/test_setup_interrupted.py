@@ -9,10 +9,9 @@ import pytest
 from PySide6.QtWidgets import QApplication, QLineEdit
 
 from approver_gui.hsm.embedded.cluster import Cluster
-from tests.cluster.conftest import isolate_aws_environment
-from tests.journeys.setup_driver import FINISHED, PAUSED, USERS, setup_journey, simulated_aws
+from tests.cluster.conftest import isolate_aws_environment  # noqa: F401
+from tests.journeys.setup_driver import FINISHED, PAUSED, USERS
 
-__all__ = ["isolate_aws_environment", "setup_journey", "simulated_aws"]
 CHANGES = {
     "cluster_created": 1,
     "hsm_created": 2,

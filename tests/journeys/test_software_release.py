@@ -20,10 +20,9 @@ from PySide6.QtWidgets import (
 
 from approver_gui.flows.ceremony.payload import MAX_KEPT_BYTES
 from tests.flows.ceremony.recipients import openssl_succeeds
-from tests.journeys.setup_driver import USERS, SetupJourney, setup_journey
+from tests.journeys.setup_driver import USERS, SetupJourney
 from tests.keys.stand_ins import PASSPHRASE
 
-__all__ = ["setup_journey"]
 pytestmark = pytest.mark.long
 
 OWNER, *APPROVERS = USERS

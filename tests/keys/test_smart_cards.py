@@ -24,19 +24,14 @@ from tests.keys.soft_card import (
     PIN,
     add_key,
     add_soft_card,
-    keyed_card,
     needs_odd_card,
     needs_soft_card,
-    odd_card,
     put_cards_in,
-    soft_card,
     take_into_use,
 )
 from tests.keys.stand_ins import DIGEST, FAST_ARGON2, Clock, MemoryKeyring, a_key
 
 pytestmark = pytest.mark.long
-
-__all__ = ["keyed_card", "odd_card", "soft_card"]
 
 
 def a_store(folder, connect=SmartCardClient) -> KeyStore:

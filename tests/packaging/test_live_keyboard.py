@@ -30,13 +30,12 @@ from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.controls.recovery_code import RecoveryCodeField
 from tests.flows.approving.operation import a_sheet, key_token, write_token
 from tests.keys.stand_ins import FAST_ARGON2
-from tests.ui.conftest import _apply_theme, keyless_stage
+from tests.ui.conftest import _apply_theme, keyless_stage  # noqa: F401
 from tests.ui.findings import visible_text
 from tests.ui.stage import Stage
 
 pytestmark = pytest.mark.long
 
-__all__ = ["_apply_theme", "keyless_stage"]
 
 USER = "user2"
 _QT_NAMES = {"ret": "Return", "spc": "Space", "\t": "Tab"}
@@ -112,7 +111,7 @@ class OffscreenMachine:
 
 
 @pytest.fixture
-def boot(keyless_stage, monkeypatch) -> Iterator[Callable[..., OffscreenMachine]]:
+def boot(keyless_stage, monkeypatch) -> Iterator[Callable[..., OffscreenMachine]]:  # noqa: F811
     """Return a function that opens the window as the live system does."""
     monkeypatch.setenv("APPROVER_LIVE", str(keyless_stage.folder / "run"))
     keyless_stage.store = KeyStore(
@@ -150,7 +149,7 @@ def lay_token(drive: Path) -> None:
     (folder / PAYLOAD_NAME).write_bytes(PAYLOAD)
 
 
-def test_first_key_is_created_backed_up_and_exported(keyless_stage, boot):
+def test_first_key_is_created_backed_up_and_exported(keyless_stage, boot):  # noqa: F811
     machine = boot()
     keyless_stage.drives.append(keyless_stage.drive)
     key_steps.create_key(machine, USER)
@@ -163,7 +162,7 @@ def test_first_key_is_created_backed_up_and_exported(keyless_stage, boot):
     assert not keyless_stage.window.isVisible()
 
 
-def test_key_in_memory_is_backed_up_to_another_drive_than_the_home(keyless_stage, boot):
+def test_key_in_memory_is_backed_up_to_another_drive_than_the_home(keyless_stage, boot):  # noqa: F811
     machine = boot(keys_in_memory=True)
     keyless_stage.drives += [keyless_stage.folder / "home", keyless_stage.drive]
     key_steps.create_key(machine, USER)
@@ -174,7 +173,8 @@ def test_key_in_memory_is_backed_up_to_another_drive_than_the_home(keyless_stage
 
 
 def test_quitting_asks_for_confirmation_before_discarding_a_key_stored_only_in_memory(
-    keyless_stage, boot
+    keyless_stage,  # noqa: F811
+    boot,
 ):
     machine = boot(keys_in_memory=True)
     key_steps.create_key(machine, "temporary")
@@ -188,7 +188,7 @@ def test_quitting_asks_for_confirmation_before_discarding_a_key_stored_only_in_m
 
 
 @pytest.mark.parametrize("size", [(1280, 800), (1024, 768)])
-def test_token_on_an_inserted_drive_is_approved(keyless_stage, boot, size):
+def test_token_on_an_inserted_drive_is_approved(keyless_stage, boot, size):  # noqa: F811
     keyless_stage.store.create(USER, Secret(key_steps.PASSPHRASE), Protection.PASSPHRASE_ONLY)
     machine = boot(size)
     lay_token(keyless_stage.drive)

@@ -9,15 +9,20 @@ from PySide6.QtCore import QCoreApplication, QEvent, Qt
 from PySide6.QtWidgets import QApplication, QWidget
 from pytestqt.qtbot import QtBot
 
+from approver_gui.keys.store import Protection
 from approver_gui.ui.controls.theme import (
     apply_theme,
     install_translations,
     set_appearance,
     top_windows,
 )
+from tests.flows.harness import pem_of
+from tests.hsm.approvers import key_of
+from tests.keys.stand_ins import Clock, secret
 from tests.ui.stage import Stage
 
 W = TypeVar("W", bound=QWidget)
+Approvers = Callable[..., Stage]
 
 
 @pytest.fixture(scope="session", autouse=True)
@@ -90,3 +95,21 @@ def show(qtbot: QtBot) -> Callable[[W], W]:
         return widget
 
     return shown
+
+
+@pytest.fixture
+def open_approver(qtbot, tmp_path) -> Iterator[Approvers]:
+    """Yield a factory for approver windows, each with its own home and key."""
+    stages: list[Stage] = []
+
+    def called_in(name: str, clock: Clock | None = None) -> Stage:
+        folder = tmp_path / f"machine of {name}"
+        folder.mkdir()
+        stage = Stage(qtbot, folder, clock=clock)
+        stage.store.import_pem(name, pem_of(key_of(name)), None, secret(), Protection.KEYRING)
+        stages.append(stage.open_window())
+        return stage
+
+    yield called_in
+    for stage in stages:
+        stage.close()

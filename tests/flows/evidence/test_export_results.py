@@ -6,6 +6,7 @@ import platform
 import shutil
 from datetime import UTC, date, datetime, timedelta
 from hashlib import sha256
+from pathlib import Path
 
 import pytest
 
@@ -27,16 +28,21 @@ from tests.flows.evidence.exports import (
     index_rows,
     update_checksums,
 )
-from tests.flows.evidence.test_audit_export import coordinator, out, year
+from tests.headless.console import Console
 from tests.hsm.approvers import key_of
 
 pytestmark = pytest.mark.long
 
-__all__ = ["coordinator", "out", "year"]
 
 WHOLE_YEAR = ExportPeriod(date(2026, 1, 1), date(2026, 12, 31))
 NO_OPERATIONS = "The journal has no operations in this period."
 DIFFERS = "index.csv and the journal do not agree."
+
+
+@pytest.fixture
+def coordinator(year, tmp_path) -> Console:
+    """Return a copy of the home at another path."""
+    return Console(Path(shutil.copytree(year[0], tmp_path / "restored")))
 
 
 def at(day, hour=12):

@@ -2,8 +2,10 @@
 """Tests for the cells of index.csv, and for the policy that judges a row's receipt."""
 
 import re
+import shutil
 from dataclasses import replace
 from datetime import date
+from pathlib import Path
 
 import pytest
 
@@ -20,14 +22,22 @@ from tests.flows.evidence.exports import (
     update_checksums,
 )
 from tests.flows.evidence.released_exports import REPLACED_KEY_ARCHIVE, extract_team_files
-from tests.flows.evidence.test_audit_export import auditor, coordinator, out, year
 from tests.headless.codes import DONE, FILE, REFUSED
 from tests.headless.console import Console
 from tests.hsm.approvers import key_of
 
 pytestmark = pytest.mark.long
 
-__all__ = ["auditor", "coordinator", "out", "year"]
+
+@pytest.fixture
+def coordinator(year, tmp_path) -> Console:
+    """Return a copy of the home at another path."""
+    return Console(Path(shutil.copytree(year[0], tmp_path / "restored")))
+
+
+@pytest.fixture
+def auditor(tmp_path) -> Console:
+    return Console(tmp_path / "auditor")
 
 
 @pytest.fixture

@@ -21,18 +21,22 @@ from approver_gui.ui.controls.codes import ReadCodeDialog
 from tests.builders import a_file, a_service_token
 from tests.flows.cluster_harness import a_roster
 from tests.flows.executor.harness import LABEL
-from tests.headless.conftest import Console
+from tests.headless.console import Console
 from tests.hsm.approvers import key_of
 from tests.journeys.coordinator.reply_files import write_qr_images, write_replies
-from tests.journeys.executor_client import signature_count
-from tests.journeys.test_executor_commands import coordinator
+from tests.journeys.executor_client import ExecutorClient, initialised_host, signature_count
 from tests.ui.base_driver import drop_on
 from tests.ui.coordinator.ceremony.page_steps import expire_token, renew_token, show_request
 from tests.ui.coordinator.ceremony.reply_files import acceptance_file
 from tests.ui.findings import visible_text
 
-__all__ = ["coordinator"]
 pytestmark = pytest.mark.long
+
+
+@pytest.fixture
+def coordinator(tmp_path):
+    with initialised_host(tmp_path) as host:
+        yield ExecutorClient(host)
 
 
 def unread_note(table):

@@ -12,17 +12,9 @@ from approver_gui.tokens.operation_file import parse_operation
 from approver_gui.tokens.rejection import parse_rejection
 from approver_gui.ui.approver.approve_dialogs import ApproveDialog
 from tests.flows.approving.operation import write_token
-from tests.keys.soft_card import (
-    PIN,
-    OddCard,
-    needs_odd_card,
-    odd_card,
-    soft_card,
-    take_into_use,
-)
+from tests.keys.soft_card import PIN, OddCard, needs_odd_card, take_into_use
 from tests.ui.stage import Stage
 
-__all__ = ["odd_card", "soft_card"]
 pytestmark = [needs_odd_card, pytest.mark.long]
 
 

@@ -19,7 +19,7 @@ from approver_gui.payloads.preview import (
     untrusted_texts,
 )
 from approver_gui.payloads.readers import build_preview
-from approver_gui.signing.checks import Verdict, doubt
+from approver_gui.signing.checks import doubt
 from approver_gui.text import say
 from approver_gui.tokens.sheet import ARGUMENTS
 from approver_gui.ui.controls.theme import set_text_size
@@ -27,7 +27,7 @@ from approver_gui.ui.controls.widgets import breakable
 from approver_gui.ui.payload.content_view import ContentView
 from tests.flows.approving.drafts import approve_draft, open_draft
 from tests.flows.approving.operation import Request, open_next
-from tests.flows.harness import ACKNOWLEDGED, Harness
+from tests.flows.harness import ACKNOWLEDGED
 from tests.payloads.payments.accounts import numbered_iban, salary_rows
 from tests.payloads.real_life import (
     OTHER_IBAN,
@@ -56,29 +56,6 @@ def as_json(rows: Sequence[Payment]) -> bytes:
 
 
 FORMATS = pytest.mark.parametrize("write", [payments, as_csv, as_json])
-
-
-@pytest.fixture
-def flow(tmp_path) -> Harness:
-    return Harness(tmp_path)
-
-
-@pytest.fixture
-def review(flow, show):
-    """Return a function that approves the earlier payloads and shows the last one."""
-
-    def show_last(*payloads: bytes) -> tuple[ContentView, list]:
-        for payload in payloads[:-1]:
-            flow.approve(open_next(flow, Request(payload, "earlier")), ACKNOWLEDGED)
-            flow.clock.move(seconds=1)
-        opened = open_next(flow, Request(payloads[-1], "current"))
-        warnings = [item for item in opened.findings if item.verdict is Verdict.DOUBT]
-        view = show(ContentView())
-        view.resize(800, 500)
-        view.show_content(opened.enclosed, warnings)
-        return view, warnings
-
-    return show_last
 
 
 @FORMATS

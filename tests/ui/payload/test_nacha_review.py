@@ -8,9 +8,6 @@ from tests.flows.approving.operation import Request, open_next
 from tests.payloads.payments.accounts import BOFA_ROUTING, routed_csv
 from tests.payloads.payments.ach_files import OTHER_BANK, ach_file, batch, entry
 from tests.ui.payload.tables import column_by_title
-from tests.ui.payload.test_content_view import flow, review
-
-__all__ = ["flow", "review"]
 
 ANN, BOB = entry("ANN LEE", 150_000, number="104217"), entry("BOB RAY", 99_000)
 MIXED = ach_file(batch(ANN, BOB, entry("MEMBER", 4_800, 27)))

@@ -29,14 +29,11 @@ from approver_gui.ui.coordinator.cluster.connect_page import EXECUTOR, Connectio
 from approver_gui.ui.coordinator.controller import CLUSTER, EVIDENCE, PEOPLE, SETUP
 from tests.coins.wallet import bitcoin_payment
 from tests.flows.ceremony.replies import REJECTION_REASON, rejection_of, token_rejection
-from tests.flows.executor.conftest import make_executor
 from tests.flows.executor.harness import LABEL, SHEETS
 from tests.hsm.approvers import approved_sheet
 from tests.ui.coordinator.chosen_files import NEW, ChosenFileWindow
 from tests.ui.coordinator.executor_stage import ExecutorStage
 from tests.ui.findings import rows, visible_text
-
-__all__ = ["make_executor"]
 
 
 class ExecutorWindow(ExecutorStage):

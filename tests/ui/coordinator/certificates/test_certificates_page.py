@@ -22,7 +22,6 @@ from approver_gui.ui.coordinator.certificates.certificate_view import Certificat
 from approver_gui.ui.coordinator.controller import CLUSTER
 from approver_gui.ui.coordinator.evidence.evidence_page import ReceiptDialog
 from tests.flows.cluster_harness import USERS
-from tests.journeys.coordinator.conftest import open_approver
 from tests.journeys.review_drivers import (
     DAY_S,
     ApproverDriver,
@@ -33,8 +32,6 @@ from tests.ui.coordinator.certificates.ca_operator import CaOperator, choose_key
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.findings import visible_text
 from tests.ui.late_results import close_early
-
-__all__ = ["open_approver"]
 
 pytestmark = pytest.mark.skipif(not shutil.which("openssl"), reason="needs OpenSSL")
 NEW_KEY = "-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes"

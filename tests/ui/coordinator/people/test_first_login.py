@@ -21,14 +21,20 @@ from tests.hsm.approvers import key_of, public_pem
 from tests.journeys.window_user import Effort, WindowUser
 from tests.ui.base_driver import drop_on
 from tests.ui.coordinator.people.first_login import login_asks_for_roster
-from tests.ui.coordinator.people.test_no_roster import stage
+from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
 
-__all__ = ["stage"]
 
 USERS = ("admin", "officer1", "officer2", "user1", "user2", "user3")
+
+
+@pytest.fixture
+def stage(qtbot, tmp_path):
+    stage = CoordinatorStage(qtbot, tmp_path, with_roster=False, knows_clusters=True)
+    yield stage
+    stage.close()
 
 
 def answer_no(stage):

@@ -12,7 +12,6 @@ from approver_gui.ui.controls.dialogs import SecretField
 from approver_gui.ui.coordinator.controller import PEOPLE
 from approver_gui.ui.coordinator.people.people_form import PeopleAction, PeopleChangeDialog
 from approver_gui.ui.coordinator.people.people_page import PeoplePage
-from tests.flows.executor.conftest import make_executor
 from tests.flows.executor.harness import ADMINS
 from tests.hsm.approvers import approved, key_of, public_pem, signed
 from tests.hsm.harness import password
@@ -21,7 +20,6 @@ from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
 
-__all__ = ["make_executor"]
 
 NEWCOMER = "user9"
 
