@@ -1,4 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
+"""Fixtures for a private desktop and its screen reader."""
+
 import tempfile
 from contextlib import ExitStack
 from pathlib import Path

@@ -11,6 +11,7 @@ def error_texts(error):
 
 
 def refusal_texts(action, *arguments, **options):
+    """Call an action that must fail, and return its error's title, detail and hint."""
     with pytest.raises(ApproverError) as raised:
         action(*arguments, **options)
     return error_texts(raised.value)

@@ -161,4 +161,5 @@ def everything_below(folder: Path) -> dict[str, bytes | None]:
 
 
 def output_of(ended):
+    """Return standard output and standard error together, on one line."""
     return " ".join((ended.out + ended.err).split())

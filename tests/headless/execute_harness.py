@@ -115,6 +115,7 @@ class ExecuteHarness:
 
 
 def both_approve(terminal: ExecuteHarness) -> Callable[[], object]:
+    """Return a scripted step in which user2 and user3 return their approvals."""
     return terminal.add_approvals("user2", "user3")
 
 

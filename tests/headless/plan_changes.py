@@ -6,6 +6,7 @@ from tests.headless.setup_site import DECLINED, USERS, InProcessSite
 
 
 def finished_site(folder, admins=(), more=""):
+    """Return a site whose set-up has run to the end."""
     site = InProcessSite(folder, admins, "admins = 2\n" if admins else DECLINED)
     site.give_keys(*admins, *USERS)
     site.write_plan(more=more)
@@ -27,6 +28,7 @@ def add_plan_line(site, line):
 
 
 def recorded_changes(site):
+    """Return the journal events that begin a change or change the policy."""
     return [act for act in site.acts() if act.endswith("_begun") or act == "rules_changed"]
 
 

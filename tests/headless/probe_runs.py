@@ -12,6 +12,7 @@ INITIAL_CONTENTS = ({"admin", "app_user"}, 0)
 
 
 def probe_with_driver(console, state, *faults, way=None, secret=ADMIN_PASSWORD):
+    """Probe a cluster, and check that it is left as it was. Returns the result and report."""
     with Cluster.open(state) as cluster:
         for fault in faults:
             cluster.set_fault(Fault(FaultKind(fault)))

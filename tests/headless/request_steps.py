@@ -21,6 +21,7 @@ from tests.hsm.approvers import key_of
 
 
 def create_request(terminal: ExecuteHarness, *options: object, who: str = "user1") -> Path:
+    """Run ``request create``, and return the path of the request."""
     cluster, role = terminal.desk, "admin" if who in ADMINS else "crypto-user"
     context = ExecuteContext(cluster._connect, cluster.journal, cluster.clock, terminal.roster)
     ended = run_directly(

@@ -117,4 +117,5 @@ def signature_count(host):
 
 
 def refused_checks(host):
+    """Return the ID of the check behind each refusal in the executor's journal."""
     return [entry.text("check") for entry in host.journal.find(Act.EXECUTION_REFUSED)]

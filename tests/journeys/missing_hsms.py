@@ -21,6 +21,7 @@ def disconnect_hsms(file, count):
 
 
 def finished_at_aws(folder, admins=()):
+    """Return a finished set-up whose cluster is at a simulated AWS."""
     run = Run(folder, admins, at_aws=True)
     run.restart(rehearse=not admins)
     run.until(stops.FinishedStop)

@@ -12,16 +12,19 @@ ACME_CHANGED = ["Account changed: Acme"]
 
 
 def alerts(opened):
+    """Return the urgent findings, except those about repeated payments."""
     return [it for it in urgent_texts(opened) if not it.startswith("Paid again")]
 
 
 def payee_list_csv(**accounts):
+    """Return a payee list. Each keyword is a payee, and its value numbers the account."""
     return "Name;IBAN\n" + "".join(
         f"{name};{numbered_iban(it)}\n" for name, it in accounts.items()
     )
 
 
 def payments_csv(day=None, **accounts):
+    """Return a file that pays 90.00 to each payee, given as for ``payee_list_csv``."""
     rows = (f"{name};{numbered_iban(it)};90.00;{day or ''}\n" for name, it in accounts.items())
     return "Name;IBAN;Amount;Execution date\n" + "".join(rows)
 
@@ -34,6 +37,7 @@ def read_baseline(approver, text, name="file.csv", columns=None):
 
 
 def load_baseline(approver, text, name="file.csv", columns=None):
+    """Learn a file as a baseline, and return its comparison with the earlier ones."""
     files = read_baseline(approver, text, name, columns)
     (comparison,) = compare_baseline(approver.flow.profiles, PROFILE_KEY, files, NOW)
     approver.flow.profiles.learn(PROFILE_KEY, files, NOW)

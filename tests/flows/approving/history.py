@@ -38,12 +38,13 @@ def salary_file(
 
 
 def released_salaries(*changes: tuple[str, str], count: int) -> bytes:
-    """Return a salary file with the made-up accounts whose hashes are in ``RELEASED``."""
+    """Return a salary file with the made-up accounts that the released histories contain."""
     accounts = ((f"Person {at}", f"DE{at:020}") for at in range(1, count + 1))
     return salary_file(*accounts, *changes, count=count)
 
 
 def open_new_request(approver, data=VALID_PAYMENTS, **changes):
+    """Restart the approver a second later, and open a new request."""
     approver.clock.move(seconds=1)
     return approver.restart().open(send_request(approver, data, **changes))
 
@@ -56,5 +57,6 @@ def approve_token(approver, data=VALID_PAYMENTS, **changes):
 
 
 def history_warnings(approver, data=INVOICE, **changes):
+    """Open a new request, and return the warnings of check S10 as one text."""
     findings = open_new_request(approver, data, **changes).findings
     return " ".join(str(f.words) for f in findings if (f.check_id, f.mark) == ("S10", "doubt"))

@@ -56,12 +56,14 @@ def a_receipt(
 
 
 def approve_for_receipt(approver, name="request", **options):
+    """Approve a new token, and return the receipt that a coordinator would send."""
     opened = approver.flow.open(write_request(approver.drive / name, **options))
     signed = approver.approve(opened, DESPITE_FINDINGS)
     return a_receipt(signed.token, signed.sheet)
 
 
 def record_receipt(approver, receipt, payload=None):
+    """Match a receipt against the journal, and record the result."""
     path = approver.drive / "receipt.json"
     path.write_bytes(dump(receipt))
     match = match_receipt(path, approver.journal, approver.store.cards(), payload)
@@ -77,6 +79,7 @@ def receipt_for(approver, signed, payload=VALID_PAYMENTS):
 
 
 def record_with_payloads(approver, received, receipt):
+    """Like ``record_receipt``, but with the payloads stored in ``received``."""
     path = approver.drive / "receipt.json"
     path.write_bytes(dump(receipt))
     match = match_receipt(path, approver.journal, approver.store.cards(), received=received)
@@ -84,5 +87,6 @@ def record_with_payloads(approver, received, receipt):
 
 
 def close_pending(approver):
+    """Close every approval that still awaits a receipt."""
     pending = records_of(approver.journal).pending()
     close_without_receipt([it.digest for it in pending], approver.journal)

@@ -25,6 +25,7 @@ def new_drive_folder(approver):
 
 
 def sheet_for(approver, token, data, life, changes):
+    """Return a sheet for ``data`` that is valid from now for ``life``."""
     now = approver.clock()
     payload = SheetPayload(PAYMENTS_NAME, len(data), hashlib.sha256(data).digest())
     fields = {"payload": payload, "made_at": now, "valid_until": now + life, **changes}
@@ -45,6 +46,7 @@ def send_request(approver, data=VALID_PAYMENTS, life=timedelta(days=7), **change
 
 
 def accept_request(approver, data=VALID_PAYMENTS, decision=USER1, note="", **changes):
+    """Send a new request and accept it, which approves nothing."""
     opened = approver.flow.open(send_request(approver, data, **changes))
     return approver.flow.approve(opened, decision, secret(), keep_unlocked=False, note=note)
 
@@ -68,10 +70,12 @@ def marks_of(opened, check_id):
 
 
 def flagged_checks(opened):
+    """Return the IDs of the checks that did not pass."""
     return {f.check_id for f in opened.findings if f.verdict is not Verdict.GOOD}
 
 
 def reject_file(approver, path):
+    """Open and reject a file. Returns the opened file and the rejection."""
     opened = approver.flow.open(path)
     how = {"username": "user1", "passphrase": secret()}
     return opened, approver.flow.reject(opened, "Wrong account", "user1", **how)
@@ -85,6 +89,7 @@ def open_without_payload(approver, **changes):
 
 
 def withdraw_review(approver):
+    """Withdraw the only acceptance that awaits a token, and return it."""
     (review,) = approver.flow.awaiting_token()
     approver.flow.withdraw(review)
     return review

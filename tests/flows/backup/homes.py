@@ -108,6 +108,7 @@ def write_independently(file: Path, members, edit=lambda _archive: None, *, hold
 
 
 def next_auto_backup(home, step=timedelta(seconds=-1)):
+    """Record a decision, let time pass, and return the automatic backup's file."""
     home.decide()
     home.now += step  # The order of backups does not depend on the clock.
     return back_up_automatically(home.places, home.journal, home.now).file

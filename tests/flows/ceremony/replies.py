@@ -15,6 +15,7 @@ REJECTION_REASON = "Account number is wrong, do not sign"
 
 
 def token_rejection(token, name="user1", signer=None):
+    """Return the name and content of a user's signed rejection of a token."""
     digest = hashlib.sha256(token.approval_data).digest()
     body = rejection.body_of(rejection.Rejection(digest, name, REJECTION_REASON, REJECTED_AT))
     signature = signature_over(key_of(signer or name), rejection.signed_bytes(body))
@@ -42,6 +43,7 @@ def deliver_replies(custodian, *files):
 
 
 def approval_files(ceremony, name):
+    """Return the names and contents of a user's signed token and sheet."""
     return (
         (f"{name}.signed.json", approved(ceremony.original, name)),
         (f"{name}.signed.sheet.json", approved_sheet(ceremony.sheet, name)),

@@ -115,6 +115,7 @@ class ReviewHarness(CoordinatorHarness):
 
 
 def rejected_request(coordinator, name="user3"):
+    """Create a request, and add a user's rejection of it."""
     stored = coordinator.create()
     coordinator.add_replies(stored, rejection_of(stored.request, name))
     return stored

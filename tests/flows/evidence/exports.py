@@ -71,6 +71,7 @@ def row_warnings(ended) -> list[str]:
 
 
 def update_checksums(folder: Path) -> None:
+    """Rewrite SHA256SUMS, so that it matches an export that a test has changed."""
     files = (path for path in folder.rglob("*.*") if path.is_file())
     (folder / "SHA256SUMS").write_text(
         "".join(f"{file_sha256(it)}  {it.relative_to(folder).as_posix()}\n" for it in files)

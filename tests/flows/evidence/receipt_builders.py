@@ -29,6 +29,7 @@ def private_key_of(name):
 
 
 def receipt_roster(**rules):
+    """Return the roster that verifies these receipts, with additional policy rules."""
     users = (
         RosterUser(name, "crypto-user", who, private_key_of(name).public)
         for name, who in PERSONS.items()

@@ -16,4 +16,5 @@ def report_table(report: Report, title: str) -> list[tuple[str, ...]]:
 
 
 def journal_limits(report: Report) -> str:
+    """Return the report's section on what the journal cannot show."""
     return " ".join(text for (text,) in report_table(report, LIMITS_TITLE))

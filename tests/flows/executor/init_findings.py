@@ -14,6 +14,7 @@ def warning_lines(ended) -> list[str]:
 
 
 def assert_init_refused(host, ended, *reasons) -> None:
+    """Assert that ``init`` stopped for these reasons, and changed nothing."""
     assert (ended.code, ended.out) == (REFUSED, "")
     assert len(stop_lines(ended)) == len(reasons), ended.err
     assert all(any(reason in stop for stop in stop_lines(ended)) for reason in reasons), (

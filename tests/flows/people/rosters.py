@@ -35,9 +35,11 @@ def with_policy_step(roster, before, after, signers=(), **fields) -> Roster:
 
 
 def with_last_steps(roster, count=1) -> Roster:
+    """Return the roster with only its last ``count`` policy changes."""
     return replace(roster, steps=roster.steps[-count:])
 
 
 def with_persons(roster, **persons):
+    """Return the roster with a person's name for each given user."""
     members = (replace(it, person=persons.get(it.username, "")) for it in roster.members)
     return replace(roster, members=tuple(members))

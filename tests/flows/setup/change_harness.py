@@ -144,6 +144,7 @@ class ChangeHarness:
 
 
 def replacing_user3(team: ChangeHarness, *more: str, **options) -> PeopleChange:
+    """Return a change in which user4 joins and user3 leaves."""
     return PeopleChange(
         (Newcomer(user_config("user4"), (team.key, *more)),), (user_config("user3"),), **options
     )

@@ -16,6 +16,7 @@ ALGERIAN_IBAN = "DZ580002100001113000000570"  # Algeria is not in the registry.
 
 
 def numbered_iban(number: int) -> str:
+    """Return a valid German IBAN with this account number."""
     account = f"37040044{number:010}"
     return f"DE{98 - int(f'{account}131400') % 97:02}{account}"
 
@@ -49,6 +50,7 @@ def account_warnings(data: bytes) -> list[str]:
 
 
 def routed_csv(*numbers: str, heading: str = "Routing Number", currency: str = "") -> bytes:
+    """Return a payment file with one payment to each routing number."""
     rows = (f"Firm {at};{it};77001234{at};10.00 {currency}\n" for at, it in enumerate(numbers))
     return f"Payee;{heading};Account No;Amount\n{''.join(rows)}".encode()
 

@@ -23,6 +23,7 @@ def open_payload(stage: Stage, payload=BINARY, name=BINARY_NAME, number=1, sent_
 
 
 def paste_checksum(stage: Stage, text: str) -> ChecksumOutcome:
+    """Paste text into the checksum field, and return the comparison's outcome."""
     QApplication.clipboard().setText(text)
     assert stage.page.review.checksum.field.isVisible()
     stage.page.review.checksum.field.paste()

@@ -84,6 +84,7 @@ def confirm(stage: Stage, passphrase: str = PASSPHRASE) -> None:
 
 
 def inbox_states(approver):
+    """Read the drives again, and return the state shown in each inbox row."""
     poll(approver)
     return [row.state.text() for row in approver.page.blank.requests.rows]
 

@@ -20,6 +20,7 @@ def file_names_in(folder: Path) -> set[str]:
 
 
 def approve_on_drive(window, folder: Path, *ceremonies) -> None:
+    """Save the approvals of user2 and user3 in a folder, and let the window read them."""
     for ceremony in ceremonies:
         signed = window.stage.signed_by(ceremony, "user2", "user3")
         (folder / f"{ceremony.id}.signed.json").write_bytes(signed)

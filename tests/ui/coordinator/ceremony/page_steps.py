@@ -20,6 +20,7 @@ def show_request(window, *operations):
 
 
 def open_confirmation(window, button):
+    """Click a button, and return the dialog that asks whether to execute."""
     button.click()
     window.settle()
     return window.stage.dialog(ConfirmExecutionDialog)

@@ -24,11 +24,13 @@ def request_signature(stored, name):
 
 
 def acceptance_file(stored, name):
+    """Return the name and content of a user's acceptance of a request."""
     signed = stored.request.signed(request_signature(stored, name))
     return f"{stored.id}.{name}.signed.request.json", request_file.dump(signed)
 
 
 def rejection_file(stored, name, signer):
+    """Return the name and content of a user's rejection of a request."""
     body = rejection.body_of(
         rejection.Rejection(stored.request.digest, name, "Wrong account", stored.sheet.made_at)
     )

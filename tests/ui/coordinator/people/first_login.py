@@ -10,5 +10,6 @@ def is_asked_for_roster(stage):
 
 
 def login_asks_for_roster(stage):
+    """Restart and log in. Returns whether a dialog asks about the missing roster."""
     stage.restart().open_window().log_in()
     return is_asked_for_roster(stage)
