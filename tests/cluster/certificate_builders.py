@@ -444,16 +444,3 @@ def openssl_accepts(
     line += " -CAfile root" + " -untrusted between" * bool(between) + " made"
     ended = subprocess.run(line.split(), cwd=folder, capture_output=True, check=False)
     return ended.returncode == 0
-
-
-INTERMEDIATE_NAME = name({"CN": "Intermediate"})
-
-
-def an_intermediate(**changes):
-    fields = {"subject": INTERMEDIATE_NAME, "key": key("intermediate"), "extensions": CA}
-    return pem(certificate(**fields | {"issuer": AWS_NAME, "signer": key("aws")} | changes))
-
-
-def with_intermediates(intermediates, issuer=INTERMEDIATE_NAME):
-    files = hsm_certificates(aws_hardware={"issuer": issuer, "signer": key("intermediate")})
-    return replace(files, aws_hardware=files.aws_hardware + intermediates)

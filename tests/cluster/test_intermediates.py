@@ -10,11 +10,9 @@ from approver_gui.cluster import reading
 from approver_gui.cluster.chains import check_certificates
 from tests.cluster.certificate_builders import (
     CA,
-    INTERMEDIATE_NAME,
     LIMITED,
     MANUFACTURER_NAME,
     NOW,
-    an_intermediate,
     hsm_certificates,
     hsm_name,
     is_ca,
@@ -22,8 +20,8 @@ from tests.cluster.certificate_builders import (
     key_usage,
     name,
     trust_in,
-    with_intermediates,
 )
+from tests.cluster.intermediates import INTERMEDIATE_NAME, an_intermediate, with_intermediates
 
 
 def remarks(files):

@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 from approver_gui.signing.key_file import KeyFileHeader, UnlockFactors
 from tests.keys.stand_ins import a_key
 
-KEYRING_FACTOR = bytes(range(32))
+FACTOR = bytes(range(32))
 KEY_ID = "0123456789abcdef" * 2
 KEY_FILE_HEADER = KeyFileHeader(
     "user1",

@@ -26,16 +26,16 @@ from approver_gui.signing.key_file import (
 from approver_gui.signing.messages import KeyStoreError, WrongPassphraseError
 from tests.builders import sample
 from tests.keys.stand_ins import DIGEST, FAST_ARGON2, PASSPHRASE, a_key, another_key, secret
-from tests.signing.key_headers import KEY_FILE_HEADER, KEY_ID, KEYRING_FACTOR
+from tests.signing.key_headers import FACTOR, KEY_FILE_HEADER, KEY_ID
 
 
 def a_sealed_key(header: KeyFileHeader = KEY_FILE_HEADER) -> EncryptedKey:
-    return encrypt_key(a_key(), header, secret(), KEYRING_FACTOR, FAST_ARGON2)
+    return encrypt_key(a_key(), header, secret(), FACTOR, FAST_ARGON2)
 
 
 def test_encrypted_key_decrypts_with_passphrase_and_keyring_secret():
     file, other = parse_key(dump(a_sealed_key())), a_sealed_key()
-    key = decrypt_key(file, secret(), KEYRING_FACTOR, trusted=True)
+    key = decrypt_key(file, secret(), FACTOR, trusted=True)
     assert file.header == KEY_FILE_HEADER
     assert key.sign(DIGEST) == a_key().sign(DIGEST)
     fresh = ({encrypted.salt, encrypted.nonce, encrypted.sealed} for encrypted in (file, other))
@@ -52,11 +52,11 @@ def test_key_file_is_json_object_without_plaintext_secrets():
 
 
 def test_decryption_fails_if_passphrase_or_keyring_secret_is_wrong():
-    for factor in (b"", KEYRING_FACTOR[:-1], KEYRING_FACTOR + b"\0", bytes(32)):
+    for factor in (b"", FACTOR[:-1], FACTOR + b"\0", bytes(32)):
         with pytest.raises(WrongPassphraseError):
             decrypt_key(a_sealed_key(), secret(), factor, trusted=True)
     with pytest.raises(WrongPassphraseError, match="cases cannot be distinguished") as caught:
-        decrypt_key(a_sealed_key(), secret(PASSPHRASE + " "), KEYRING_FACTOR, trusted=True)
+        decrypt_key(a_sealed_key(), secret(PASSPHRASE + " "), FACTOR, trusted=True)
     assert PASSPHRASE not in str(caught.value)
 
 
@@ -71,7 +71,7 @@ def test_decryption_fails_if_passphrase_or_keyring_secret_is_wrong():
 def test_wrong_passphrase_error_lists_other_possible_causes(guard, message):
     file = a_sealed_key(replace(KEY_FILE_HEADER, guard=guard))
     with pytest.raises(WrongPassphraseError, match=message):
-        decrypt_key(file, secret("no"), KEYRING_FACTOR, trusted=True)
+        decrypt_key(file, secret("no"), FACTOR, trusted=True)
 
 
 def test_decryption_fails_if_header_or_kdf_cost_was_edited():
@@ -88,15 +88,13 @@ def test_decryption_fails_if_header_or_kdf_cost_was_edited():
     ]
     for change in changes:
         with pytest.raises(WrongPassphraseError):
-            decrypt_key(
-                replace(a_sealed_key(), **change), secret(), KEYRING_FACTOR, trusted=True
-            )
+            decrypt_key(replace(a_sealed_key(), **change), secret(), FACTOR, trusted=True)
 
 
 def test_private_key_that_does_not_match_public_key_is_rejected():
-    file = encrypt_key(another_key(), KEY_FILE_HEADER, secret(), KEYRING_FACTOR, FAST_ARGON2)
+    file = encrypt_key(another_key(), KEY_FILE_HEADER, secret(), FACTOR, FAST_ARGON2)
     with pytest.raises(KeyStoreError, match="does not match the public key") as caught:
-        decrypt_key(file, secret(), KEYRING_FACTOR, trusted=True)
+        decrypt_key(file, secret(), FACTOR, trusted=True)
     assert not isinstance(caught.value, WrongPassphraseError)
     assert str(caught.value) == (
         f"The key file is inconsistent: The private key in '{KEY_FILE_HEADER.name}' does not"
@@ -110,7 +108,7 @@ def test_key_file_with_changed_byte_or_truncation_is_rejected(dice):
     for at, byte in enumerate(whole):
         changed = whole[:at] + bytes([byte ^ dice.choice((1, 0x20))]) + whole[at + 1 :]
         with pytest.raises(KeyStoreError):
-            decrypt_key(parse_key(changed), secret(), KEYRING_FACTOR, trusted=True)
+            decrypt_key(parse_key(changed), secret(), FACTOR, trusted=True)
         if at < len(whole) - 1:
             with pytest.raises(KeyStoreError):
                 parse_key(whole[:at])
@@ -164,7 +162,7 @@ def test_key_file_cannot_be_decrypted_if_any_field_is_changed(data):
     if file == original or file.cost != FAST_ARGON2:  # Another cost could take seconds to fail.
         return
     with pytest.raises(KeyStoreError):
-        decrypt_key(file, secret(), KEYRING_FACTOR, trusted=True)
+        decrypt_key(file, secret(), FACTOR, trusted=True)
 
 
 def edited(**changes: object) -> bytes:
@@ -248,13 +246,11 @@ def test_backup_from_released_version_decrypts_and_signs():
 
 
 def test_passphrase_is_normalised_and_validated_before_decryption():
-    file = encrypt_key(
-        a_key(), KEY_FILE_HEADER, secret("Sch\u00fcssel"), KEYRING_FACTOR, FAST_ARGON2
-    )
-    assert decrypt_key(file, secret("Schu\u0308ssel"), KEYRING_FACTOR, trusted=True)
+    file = encrypt_key(a_key(), KEY_FILE_HEADER, secret("Sch\u00fcssel"), FACTOR, FAST_ARGON2)
+    assert decrypt_key(file, secret("Schu\u0308ssel"), FACTOR, trusted=True)
     for typed in (b"\xff", "x" * 1025):  # Neither can be a passphrase.
         with pytest.raises(WrongPassphraseError, match="No attempt was made"):
-            decrypt_key(file, secret(typed), KEYRING_FACTOR, trusted=True)
+            decrypt_key(file, secret(typed), FACTOR, trusted=True)
 
 
 def test_secret_reveals_its_value_until_wiped():

@@ -13,7 +13,7 @@ from tests.headless.codes import DONE
 from tests.headless.execute_harness import ExecuteHarness, both_approve
 from tests.hsm.approvers import key_of, private_pem
 from tests.keys.stand_ins import FAST_ARGON2, secret
-from tests.signing.key_headers import KEY_FILE_HEADER, KEYRING_FACTOR
+from tests.signing.key_headers import FACTOR, KEY_FILE_HEADER
 
 pytestmark = pytest.mark.linux_only("coordinators need Linux")
 
@@ -22,7 +22,7 @@ NOTICE = "This is a private key, not an approval."
 
 def own_format(user: str, guard=KEY_FILE_HEADER.guard) -> bytes:
     header = replace(KEY_FILE_HEADER, public=key_of(user).public, guard=guard)
-    return dump(encrypt_key(key_of(user), header, secret(), KEYRING_FACTOR, FAST_ARGON2))
+    return dump(encrypt_key(key_of(user), header, secret(), FACTOR, FAST_ARGON2))
 
 
 def copies(folder, data: bytes) -> set[str]:
