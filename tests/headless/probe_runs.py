@@ -11,7 +11,7 @@ ADMIN_PASSWORD = password("admin").reveal().decode()
 INITIAL_CONTENTS = ({"admin", "app_user"}, 0)
 
 
-def probe_with_driver(console, state, *faults, way=None, secret=ADMIN_PASSWORD):
+def run_probe(console, state, *faults, way=None, secret=ADMIN_PASSWORD):
     """Probe a cluster, and check that it is left as it was. Returns the result and report."""
     with Cluster.open(state) as cluster:
         for fault in faults:

@@ -38,7 +38,7 @@ from approver_gui.settings import AppFolders
 from approver_gui.text import say
 from tests.headless.codes import CLUSTER, DONE, USAGE
 from tests.headless.console import everything_below, start
-from tests.headless.probe_runs import ADMIN_PASSWORD, INITIAL_CONTENTS, probe_with_driver
+from tests.headless.probe_runs import ADMIN_PASSWORD, INITIAL_CONTENTS, run_probe
 from tests.hsm.approvers import key_of
 from tests.hsm.embedded.in_file import FIRST, FileCluster
 from tests.hsm.embedded.memory import SERIALS, START, MemoryCluster
@@ -435,7 +435,7 @@ def state(tmp_path):
 def test_driver_finds_faults_whatever_the_wording(console, state):
     # refusal-uses-token stays assumed only if the session survives the unknown refusal
     faults = {"other-wording", "other-quoting", "no-secp256k1-digest", "password-ends-session"}
-    ended, text = probe_with_driver(console, state, *faults, "unknown-command-exits")
+    ended, text = run_probe(console, state, *faults, "unknown-command-exits")
     assert ended.code == DONE, ended.err
     assert having("other", json.loads(text)) == faults
     assert having("assumed", json.loads(text)) == PROBED - faults
@@ -443,13 +443,13 @@ def test_driver_finds_faults_whatever_the_wording(console, state):
 
 @pytest.mark.long
 def test_missing_password_prompt_is_reported_as_other(console, state):
-    ended, text = probe_with_driver(console, state, "needs-terminal", "other-wording")
+    ended, text = run_probe(console, state, "needs-terminal", "other-wording")
     assert (ended.code, having("other", json.loads(text))) == (CLUSTER, {"needs-terminal"})
 
 
 @pytest.mark.long
 def test_wrong_password_is_not_mistaken_for_a_missing_prompt(console, state):
-    ended, text = probe_with_driver(console, state, "other-wording", secret="not the password")
+    ended, text = run_probe(console, state, "other-wording", secret="not the password")
     assert (ended.code, text) == (CLUSTER, "")
 
 
@@ -462,7 +462,7 @@ def test_next_run_cleans_up_after_sigkill(console, state):
         process.stdin.flush()
         assert any(b"Generating" in line for line in process.stderr)
         process.kill()
-    ended, text = probe_with_driver(console, state)
+    ended, text = run_probe(console, state)
     assert (ended.code, text) == (DONE, "")
     assert "only finishes the clean-up" in ended.err
 
@@ -483,7 +483,7 @@ def test_probe_through_ssh_reveals_nothing_and_keeps_the_home_folder(
         (folder / name).write_text(f'#!/bin/sh\nexec {shlex.join(command)} "$@"\n')
         (folder / name).chmod(0o755)
     monkeypatch.setenv("PATH", f"{folder}:{os.environ['PATH']}")
-    ended, text = probe_with_driver(console, state, way=f"ssh:{destination} tool={folder}/cli")
+    ended, text = run_probe(console, state, way=f"ssh:{destination} tool={folder}/cli")
     assert ended.code == DONE, ended.err
     assert having("assumed", json.loads(text)) == PROBED
     assert "> crypto sign ecdsa" in text

@@ -112,7 +112,7 @@ def initialised_host(folder, kind=KeyKind.P256):
     return closing(host)
 
 
-def signature_count(host):
+def execution_count(host):
     return len(host.journal.find(Act.EXECUTION_DONE))
 
 

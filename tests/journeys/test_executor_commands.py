@@ -29,9 +29,9 @@ from tests.hsm.ssh_server import SshServer, why_no_ssh
 from tests.journeys.executor_client import (
     PAYMENT,
     ExecutorClient,
+    execution_count,
     initialised_host,
     refused_checks,
-    signature_count,
 )
 
 pytestmark = pytest.mark.long
@@ -77,7 +77,7 @@ def test_batch_signs_every_file(coordinator):
     for name, size in (("small", 10), ("sent as digest", 100_000), ("omitted", 17 * 2**20)):
         (files / name).write_bytes(b"x" * size)
     ended = coordinator.execute("--sign", files, "--key", LABEL, is_batch=True)
-    assert (ended.code, signature_count(coordinator.host)) == (DONE, 3), ended.err
+    assert (ended.code, execution_count(coordinator.host)) == (DONE, 3), ended.err
 
 
 def test_root_certificate_is_signed_by_the_cluster_key(coordinator):
@@ -101,7 +101,7 @@ def test_transaction_with_three_inputs_gets_three_signatures(tmp_path):
         ended = coordinator.execute(
             "--sign-transaction", coordinator.payload, "--network", "bitcoin", "--key", LABEL
         )
-        assert (ended.code, signature_count(host)) == (DONE, 3), ended.err
+        assert (ended.code, execution_count(host)) == (DONE, 3), ended.err
         assert coordinator.out.stat().st_size > 0
 
 
@@ -113,7 +113,7 @@ def test_rejection_binds_another_coordinator_until_its_author_approves(coordinat
     other = ExecutorClient(host, "other")
     assert other.sign().code == CLUSTER
     assert coordinator.sign("--override-reason", "urgent").code == CLUSTER
-    assert (refused_checks(host), signature_count(host)) == (["E4"] * 3, 0)
+    assert (refused_checks(host), execution_count(host)) == (["E4"] * 3, 0)
     assert coordinator.sign(by=("user1", "user3")).code == DONE
     assert other.sign().code == DONE
 

@@ -13,7 +13,7 @@ from tests.flows.executor.harness import LABEL, secrets_of
 from tests.headless.codes import CLUSTER, DONE
 from tests.headless.request_steps import save_replies
 from tests.hsm.approvers import key_of
-from tests.journeys.executor_client import ExecutorClient, initialised_host, signature_count
+from tests.journeys.executor_client import ExecutorClient, execution_count, initialised_host
 
 REASON, UNDELIVERED = (
     "wrong account",
@@ -87,7 +87,7 @@ def test_other_coordinator_sees_the_rejection_before_approvals_and_cannot_sign(
     other.payload = other.payload.rename(other.folder / "renamed.json")
     ended = other.sign(*options)
     assert REASON in ended.err.partition("Waiting for")[0]
-    assert (ended.code, signature_count(other.host)) == (CLUSTER, 0)
+    assert (ended.code, execution_count(other.host)) == (CLUSTER, 0)
 
 
 @pytest.mark.long
@@ -117,7 +117,7 @@ def test_rejection_is_not_reported_as_unrecorded_after_its_key_is_replaced(coord
     updated = host.run("update", *options, secrets=secrets_of("user3"))
     assert updated.code == DONE, updated.err
     ended = coordinator.sign()
-    assert (ended.code, signature_count(host)) == (CLUSTER, 0)
+    assert (ended.code, execution_count(host)) == (CLUSTER, 0)
     assert "not record" not in ended.out + ended.err
     assert "use a direct connection" in ended.out + ended.err
 
@@ -172,7 +172,7 @@ def test_old_rejection_in_the_watched_folder_can_be_ended_by_another_coordinator
         *("--out", other.folder / "signed", "--roster", other.host.roster),
         meanwhile=lambda: other.answer(("user1", "user3"), ()),
     )
-    assert (ended.code, signature_count(other.host)) == (DONE, 1), ended.err
+    assert (ended.code, execution_count(other.host)) == (DONE, 1), ended.err
 
 
 @pytest.mark.long

@@ -27,7 +27,7 @@ from approver_gui.keys.store import Protection
 from approver_gui.settings import load
 from tests.headless.codes import DONE, FILE, TOO_FEW
 from tests.headless.console import Console, everything_below
-from tests.headless.probe_runs import probe_with_driver
+from tests.headless.probe_runs import run_probe
 from tests.hsm.embedded.in_file import FileCluster
 from tests.hsm.harness import activated
 from tests.journeys.people_driver import CHANGE_COMPLETE, PeopleJourney
@@ -158,7 +158,7 @@ def test_known_keys_load_without_the_journal(coordinator, tmp_path):
 def test_probe_result_still_has_the_released_fields(team, state, tmp_path):
     """Only people and their scripts read this format."""
     released = json.loads((team / "probe.json").read_bytes())
-    current = json.loads(probe_with_driver(Console(tmp_path / "home"), state)[1])
+    current = json.loads(run_probe(Console(tmp_path / "home"), state)[1])
     assert current["format"] == released["format"]
     assert released.keys() <= current.keys()
     assert released["assumptions"].keys() <= current["assumptions"].keys()

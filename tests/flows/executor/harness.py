@@ -84,7 +84,7 @@ class ExecutorHost:
         self.places = AppFolders.under(self.home)
         self.journal = Journal(self.places.journal_file, now)
         self.folder = ExecutorFolder(self.places, self.journal)
-        self.faults: dict[type, Callable[..., object]] = {}  # see TroubledHsm
+        self.faults: dict[type, Callable[..., object]] = {}  # see FaultyHsm
         self.asked: list[requests.AnyRequest] = []
         hsm_type, mode = min(kind.places)
         owned_cluster(self.state_file, hsm_type=hsm_type, mode=mode, letters="executor")

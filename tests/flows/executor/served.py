@@ -118,7 +118,7 @@ class ServedExecutor(Journalled):
         self.folder = ExecutorFolder(self.places, self.journal)
         self.folder.save_config(ExecutorConfig("local:", OWNER, frozenset(USERS)))
         self.folder.write(PASSWORD, password(OWNER).reveal())
-        self.faults: dict[type, Callable[..., object]] = {}  # see TroubledHsm
+        self.faults: dict[type, Callable[..., object]] = {}  # see FaultyHsm
         self.asked: list[requests.AnyRequest] = []
         self.connections: list[FaultyHsm] = []
         self.sessions: list[ServedSession] = []

@@ -8,8 +8,7 @@ from approver_gui.hsm.embedded.state import ClusterData, Fault, FaultKind
 from approver_gui.hsm.types import Hash, KeyFilter, Mechanism, Role, Service
 from tests.hsm.embedded.fake_crypto import FakeClusterKeys, approved, fake_key, signed
 from tests.hsm.embedded.memory import SERIALS, MemoryCluster, MemoryHsm
-from tests.hsm.harness import PAYLOAD, an_ec_key
-from tests.hsm.harness import password as word
+from tests.hsm.harness import PAYLOAD, an_ec_key, password
 
 KEY = KeyFilter(label="key")
 PUBLIC = KeyFilter(label="key_pub")
@@ -18,11 +17,11 @@ PEOPLE = {"admin": ADMIN, "officer1": ADMIN, "user1": CU, "user2": CU, "user3": 
 
 
 def log_in(name, role=CU):
-    return r.LogIn(name, role, word(name))
+    return r.LogIn(name, role, password(name))
 
 
 def create(name, role=CU, approval=None):
-    return r.CreateUser(name, role, word(name), approval)
+    return r.CreateUser(name, role, password(name), approval)
 
 
 def a_pair(*shared, quorum=0, label="key"):
@@ -37,7 +36,7 @@ def a_sign(approval=None, key=KEY):
 def _beginning(serials) -> ClusterData:
     """Return the cached state of an activated cluster with all users registered."""
     cluster = Stage(serials, None)
-    cluster.session().ask(r.Activate(word("admin")))
+    cluster.session().ask(r.Activate(password("admin")))
     admin = cluster.user("admin")
     for name, role in PEOPLE.items():
         if name != "admin":

@@ -24,8 +24,8 @@ from approver_gui.keys.cluster_keys import ClusterKeys
 from approver_gui.keys.signatures import digest_info, digester, verifies
 from tests.hsm.embedded.fake_crypto import FakeClusterKeys, approved
 from tests.hsm.embedded.memory import SERIALS, MemoryCluster
-from tests.hsm.embedded.stage import ADMIN, KEY, PUBLIC, Stage, a_pair, a_sign, create, word
-from tests.hsm.harness import PAYLOAD
+from tests.hsm.embedded.stage import ADMIN, KEY, PUBLIC, Stage, a_pair, a_sign, create
+from tests.hsm.harness import PAYLOAD, password
 from tests.keys.stand_ins import FAST_ARGON2
 
 THREE = ("HSM-0001", "HSM-0002", "HSM-0003")
@@ -370,7 +370,7 @@ def user_at(cluster_type, safe):
     """Return a crypto user's session on a new cluster."""
     cluster = MemoryCluster(safe)
     cluster.state = new_cluster(SERIALS, *cluster_type)
-    cluster.session().ask(r.Activate(word("admin")))
+    cluster.session().ask(r.Activate(password("admin")))
     cluster.session().log_in("admin", ADMIN).ask(create("user1"))
     return cluster.session().log_in("user1")
 

@@ -18,12 +18,13 @@ from approver_gui.signing.key_file import Secret
 from approver_gui.tokens.codec import dump, parse
 from tests.hsm.embedded.fake_crypto import FakeClusterKeys, approved, fake_key, signed
 from tests.hsm.embedded.memory import MemoryCluster
-from tests.hsm.embedded.stage import ADMIN, CU, KEY, PUBLIC, Stage, a_sign, create, log_in, word
+from tests.hsm.embedded.stage import ADMIN, CU, KEY, PUBLIC, Stage, a_sign, create, log_in
+from tests.hsm.harness import password as password_of
 
 REGISTRATION = r.GenerateToken(Service.REGISTRATION)
 WRONG = r.LogIn("user1", CU, Secret("wrong"))
-MFA_LOGIN = r.LogInWithMfa("user1", CU, word("user1"))
-NEW = word("new")
+MFA_LOGIN = r.LogInWithMfa("user1", CU, password_of("user1"))
+NEW = password_of("new")
 
 
 def finish(file, signer="phone", key=None):
@@ -55,8 +56,8 @@ def test_activation_sets_admin_password_once():
     assert hsm.refusal(log_in("admin", ADMIN)) == messages.LOGIN_FAILED
     for password, why in (("", messages.NO_PASSWORD), ("a" * 7, messages.BAD_PASSWORD)):
         assert hsm.refusal(r.Activate(Secret(password))) == why
-    hsm.ask(r.Activate(word("admin")))
-    assert hsm.refusal(r.Activate(word("admin"))) == messages.ALREADY_ACTIVE
+    hsm.ask(r.Activate(password_of("admin")))
+    assert hsm.refusal(r.Activate(password_of("admin"))) == messages.ALREADY_ACTIVE
     assert hsm.ask(log_in("admin", ADMIN)) == UserRef("admin", "admin")
     assert [event.opcode for event in cluster.log[-2:]] == ["CN_CHANGE_PSWD", "CN_LOGIN"]
 
@@ -67,7 +68,7 @@ def test_each_login_starts_new_session(stage):
     assert hsm.refusal(log_in("user1")) == messages.ALREADY_LOGGED_IN
     hsm.ask(r.LogOut())
     assert hsm.refusal(r.LogOut()) == messages.NOT_LOGGED_IN
-    hsm.ask(r.LogIn("USER1", CU, word("user1")))
+    hsm.ask(r.LogIn("USER1", CU, password_of("user1")))
     assert hsm.session.who == first.who == UserRef("user1", "crypto-user")
     assert hsm.session.id != first.id
     assert hsm.session.master == first.master is not None
@@ -92,7 +93,7 @@ def test_fifth_consecutive_wrong_password_locks_account(stage):
         assert hsm.refusal(WRONG) == messages.LOGIN_FAILED
         assert stage.shown("user1").is_locked == is_locked
     assert hsm.refusal(log_in("user1")) == messages.LOCKED
-    stage.admin.ask(r.ChangePassword("user1", CU, word("user1")))
+    stage.admin.ask(r.ChangePassword("user1", CU, password_of("user1")))
     assert not stage.shown("user1").is_locked
     hsm.ask(log_in("user1"))
 
@@ -114,7 +115,10 @@ def test_mfa_login_succeeds_once_the_challenge_for_each_hsm_is_signed(mfa_sessio
         mfa_session.refusal(r.LogInWithMfa("user1", CU, Secret("wrong")))
         == messages.LOGIN_FAILED
     )
-    assert mfa_session.refusal(r.LogInWithMfa("user2", CU, word("user2"))) == messages.NO_MFA
+    assert (
+        mfa_session.refusal(r.LogInWithMfa("user2", CU, password_of("user2")))
+        == messages.NO_MFA
+    )
     file = mfa_session.ask(MFA_LOGIN).file
     assert len({entry.digest for entry in parse(file).entries}) == 2
     assert mfa_session.session.who is None
@@ -181,7 +185,7 @@ def test_mfa_login_fails_if_the_user_is_modified_after_the_challenge_is_issued(
 
 
 def test_user_name_is_lower_cased_and_unique_per_role(stage):
-    stage.admin.ask(r.CreateUser("USER_9", CU, word("x")))
+    stage.admin.ask(r.CreateUser("USER_9", CU, password_of("x")))
     stage.admin.ask(create("officer9", ADMIN))
     assert stage.admin.ask(create("user1", ADMIN)).role == "admin"
     assert stage.shown("user_9").role == "crypto-user"
@@ -195,7 +199,7 @@ def test_user_name_is_lower_cased_and_unique_per_role(stage):
     ("who", "request_", "why"),
     [
         *(
-            ("admin", r.CreateUser(name, CU, word("x")), messages.BAD_USERNAME)
+            ("admin", r.CreateUser(name, CU, password_of("x")), messages.BAD_USERNAME)
             for name in ("", "a-b", "a b", "\u00e4", "x" * 32, "a\n")
         ),
         ("admin", create("user1"), messages.USER_EXISTS),
@@ -302,7 +306,7 @@ def test_managing_own_account_needs_no_approval(two_admins):
 def test_user_made_inconsistent_by_a_missing_hsm_is_repaired_by_repeating_the_change(stage):
     def change():
         stage.admin.ask(create("user9"))
-        stage.admin.ask(r.ChangePassword("user2", CU, word("user2")))
+        stage.admin.ask(r.ChangePassword("user2", CU, password_of("user2")))
         stage.register("user3")
 
     def coverages(*names):
@@ -459,16 +463,16 @@ def test_mfa_change_sets_password_and_unlocks_account(two_admins):
     for _ in range(5):
         two_admins.session().refusal(WRONG)
     file = two_admins.admin.ask(
-        r.StartMfa("user1", CU, two_admins.both(), word("another"))
+        r.StartMfa("user1", CU, two_admins.both(), password_of("another"))
     ).file
     assert two_admins.shown("user1").is_locked  # nothing changes until completion
     two_admins.admin.ask(finish(file))
     assert not two_admins.shown("user1").is_locked
     hsm = two_admins.session()
-    asked = hsm.ask(r.LogInWithMfa("user1", CU, word("another")))
+    asked = hsm.ask(r.LogInWithMfa("user1", CU, password_of("another")))
     hsm.ask(r.AnswerLogIn(signed(asked.file, "phone")))
-    hsm.ask(r.RemoveMfa("user1", CU, password=word("a third")))
-    two_admins.session().ask(r.LogIn("user1", CU, word("a third")))
+    hsm.ask(r.RemoveMfa("user1", CU, password=password_of("a third")))
+    two_admins.session().ask(r.LogIn("user1", CU, password_of("a third")))
 
 
 def test_mfa_registration_requires_key_that_signed_challenge(stage):

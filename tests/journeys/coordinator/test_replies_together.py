@@ -24,7 +24,7 @@ from tests.flows.executor.harness import LABEL
 from tests.headless.console import Console
 from tests.hsm.approvers import key_of
 from tests.journeys.coordinator.reply_files import write_qr_images, write_replies
-from tests.journeys.executor_client import ExecutorClient, initialised_host, signature_count
+from tests.journeys.executor_client import ExecutorClient, execution_count, initialised_host
 from tests.ui.base_driver import drop_on
 from tests.ui.coordinator.ceremony.page_steps import expire_token, renew_token, show_request
 from tests.ui.coordinator.ceremony.reply_files import acceptance_file
@@ -130,7 +130,7 @@ def check_execute(coordinator, order):
         meanwhile=lambda: write_replies(token.parent, parse(token.read_bytes()), order),
     )
     assert "Wrong account" in result.out + result.err
-    assert signature_count(coordinator.host) == 0
+    assert execution_count(coordinator.host) == 0
 
 
 def add_replies(table, way, paths):
