@@ -84,7 +84,7 @@ def dialogs_opened_by(stage: BaseDriver, *triggers: Callable[[], object]) -> Ite
 
 def every_payment_scene(stage: Stage, size: tuple[int, int]) -> Iterator[Scene]:
     """Yield the review of a payment file with findings, its dialogs and its receipt."""
-    stage.lay_keys("user1")
+    stage.install_keys("user1")
     stage.open_window(size=size)
     stage.open_files(write_request(stage.drive / "request"))
     signed = stage.approve().signed
@@ -265,7 +265,7 @@ def _keys(stage: Stage) -> Iterator[Scene]:
     _close(stage, steps)
     yield "keys: made one", stage.window
     (stage.places.keys_folder / "damaged.key.json").write_bytes(b"{}")
-    stage.lay_keys("user2")
+    stage.install_keys("user2")
     stage.context.look_for_keys()
     stage.settle()
     stage.activate()

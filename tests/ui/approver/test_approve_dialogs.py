@@ -500,7 +500,7 @@ def test_json_tab_is_marked_unverified_and_is_copyable_but_read_only(show):
 
 @pytest.fixture
 def both_keys(stage):
-    stage.lay_keys("user2")
+    stage.install_keys("user2")
     return stage.store.cards()
 
 

@@ -132,7 +132,7 @@ def test_existing_key_is_offered_and_the_token_can_be_signed_once_it_is_found(ke
         bar.other_key.click()
     keyless_stage.settle()
     QApplication.activeModalWidget().close()
-    keyless_stage.lay_keys("user2")
+    keyless_stage.install_keys("user2")
     keyless_stage.context.look_for_keys()
     keyless_stage.settle()
     assert keyless_stage.page.state is opened

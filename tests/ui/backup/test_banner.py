@@ -552,7 +552,7 @@ def test_key_whose_keyring_secret_is_lost_is_restored(computer):
 @pytest.mark.long
 def test_only_the_chosen_key_file_is_preselected(computer, tmp_path):
     stage = computer.stage
-    stage.lay_keys("user2")
+    stage.install_keys("user2")
     (computer.folder / "user2.json").write_bytes(stage.store.backup("user2", secret()).data)
     (tmp_path / "new").mkdir()
     with closing(Stage(stage.bot, tmp_path / "new")) as new:
