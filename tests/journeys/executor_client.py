@@ -41,7 +41,11 @@ class ExecutorClient:
     """A coordinator's computer, which knows no password. Any prompt fails the command."""
 
     def __init__(self, host: ExecutorHost, name="coordinator", connect="") -> None:
-        self.host, self.folder, self.connect = host, host.base / name, connect or host.via
+        self.executor_host, self.folder, self.connect = (
+            host,
+            host.base / name,
+            connect or host.via,
+        )
         self.folder.mkdir()
         self.payload = self.folder / "payment.json"
         self.payload.write_bytes(PAYMENT)
@@ -75,7 +79,7 @@ class ExecutorClient:
         tokens = self.drive if is_batch else self.drive / "token.json"
         files = ("--out-token", tokens, "--watch", self.drive, "--out", self.out)
         return self.run(
-            *("execute", *self.login, *argv, *files, "--roster", self.host.roster),
+            *("execute", *self.login, *argv, *files, "--roster", self.executor_host.roster),
             *("--wait", 60),
             meanwhile=lambda: self.answer(by, rejected_by),
         )

@@ -46,7 +46,7 @@ def coordinator(tmp_path):
 def test_reviewed_request_is_signed_without_a_password_and_both_sides_have_a_receipt(
     coordinator,
 ):
-    host, review = coordinator.host, coordinator.folder / "review"
+    host, review = coordinator.executor_host, coordinator.folder / "review"
     created = coordinator.run(
         *("request", "create", *coordinator.login, "--sign", coordinator.payload),
         *("--key", LABEL, "--out", review, "--roster", host.roster),
@@ -77,7 +77,7 @@ def test_batch_signs_every_file(coordinator):
     for name, size in (("small", 10), ("sent as digest", 100_000), ("omitted", 17 * 2**20)):
         (files / name).write_bytes(b"x" * size)
     ended = coordinator.execute("--sign", files, "--key", LABEL, is_batch=True)
-    assert (ended.code, execution_count(coordinator.host)) == (DONE, 3), ended.err
+    assert (ended.code, execution_count(coordinator.executor_host)) == (DONE, 3), ended.err
 
 
 def test_root_certificate_is_signed_by_the_cluster_key(coordinator):
@@ -106,7 +106,7 @@ def test_transaction_with_three_inputs_gets_three_signatures(tmp_path):
 
 
 def test_rejection_binds_another_coordinator_until_its_author_approves(coordinator):
-    host = coordinator.host
+    host = coordinator.executor_host
     rejected = coordinator.sign(by=(), rejected_by=["user3"])
     assert (rejected.code, refused_checks(host)) == (CLUSTER, ["E4"])
     assert "rejected by user3. (E4)" in rejected.out
@@ -120,7 +120,7 @@ def test_rejection_binds_another_coordinator_until_its_author_approves(coordinat
 
 def test_rejection_reaches_the_executor_despite_override_reason(coordinator):
     ended = coordinator.sign("--override-reason", "urgent", by=(), rejected_by=["user3"])
-    assert (ended.code, refused_checks(coordinator.host)) == (CLUSTER, ["E4"])
+    assert (ended.code, refused_checks(coordinator.executor_host)) == (CLUSTER, ["E4"])
     assert "--override-reason is ignored" in ended.err
 
 
@@ -131,7 +131,7 @@ def test_damaged_rejection_blocks_until_removed_although_the_policy_only_warns(c
     ended = coordinator.run(
         *("execute", *coordinator.login, "--sign", coordinator.payload, "--key", LABEL),
         *("--out-token", drive / "token.json", "--watch", drive, "--wait", 60),
-        *("--out", coordinator.folder / "signed", "--roster", coordinator.host.roster),
+        *("--out", coordinator.folder / "signed", "--roster", coordinator.executor_host.roster),
         meanwhile=lambda: coordinator.answer(("user1", "user2"), ()),
         when_blocked=lambda: damaged.unlink(missing_ok=True),
     )
@@ -140,15 +140,15 @@ def test_damaged_rejection_blocks_until_removed_although_the_policy_only_warns(c
 
 def test_report_on_the_host_refers_to_the_coordinator_and_the_journal(coordinator):
     assert coordinator.sign().code == DONE
-    (done,) = coordinator.host.journal.find(Act.EXECUTION_DONE)
+    (done,) = coordinator.executor_host.journal.find(Act.EXECUTION_DONE)
     ceremony = done.text("ceremony")
-    ended = coordinator.run("--home", coordinator.host.home, "report", ceremony)
+    ended = coordinator.run("--home", coordinator.executor_host.home, "report", ceremony)
     assert ended.code == USAGE
     assert f"journal show --filter {ceremony}" in ended.err
 
 
 def test_rejection_ends_when_its_author_has_left_both_rosters(coordinator):
-    host = coordinator.host
+    host = coordinator.executor_host
     assert coordinator.sign(by=(), rejected_by=["user3"]).code == CLUSTER
     host.roster.write_bytes(dump(read_roster(host.roster).with_key("crypto-user/user3", None)))
     assert (coordinator.sign().code, refused_checks(host)) == (CLUSTER, ["E4", "E4"])
@@ -158,7 +158,7 @@ def test_rejection_ends_when_its_author_has_left_both_rosters(coordinator):
 
 
 def test_broken_journal_on_the_host_is_not_blamed_on_the_coordinator(coordinator):
-    path = coordinator.host.journal.path
+    path = coordinator.executor_host.journal.path
     path.write_bytes(path.read_bytes().replace(b"owner", b"other", 1))
     ended = coordinator.sign()
     assert (ended.code, "On the executor's host" in ended.err) == (CLUSTER, True)
@@ -166,7 +166,7 @@ def test_broken_journal_on_the_host_is_not_blamed_on_the_coordinator(coordinator
 
 
 def test_unsupported_operations_are_refused_before_a_token_is_requested(coordinator):
-    host, large = coordinator.host, coordinator.folder / "large"
+    host, large = coordinator.executor_host, coordinator.folder / "large"
     large.write_bytes(bytes(17 * 2**20))
     review = ("request", "create", *coordinator.login, "--out", coordinator.folder / "review")
     review += ("--roster", host.roster)
@@ -183,14 +183,14 @@ def test_unsupported_operations_are_refused_before_a_token_is_requested(coordina
 
 
 def test_role_is_still_required_for_a_direct_connection(coordinator):
-    coordinator.connect = coordinator.host.connect
+    coordinator.connect = coordinator.executor_host.connect
     ended = coordinator.sign()
     assert (ended.code, "required: --role" in ended.err) == (USAGE, True)
 
 
 def test_owners_password_is_in_no_other_file(coordinator):
     assert coordinator.sign().code == DONE
-    host = coordinator.host
+    host = coordinator.executor_host
     password = host.folder.password().reveal()
     files = (path for path in host.base.rglob("*") if path.is_file())
     assert [path for path in files if password in path.read_bytes()] == [
@@ -199,7 +199,10 @@ def test_owners_password_is_in_no_other_file(coordinator):
 
 
 def test_key_is_shared_on_the_host_and_is_refused_until_the_new_user_is_locked(coordinator):
-    host, direct = coordinator.host, ExecutorClient(coordinator.host, "direct")
+    host, direct = (
+        coordinator.executor_host,
+        ExecutorClient(coordinator.executor_host, "direct"),
+    )
     host.add_user("user4")
     direct.drive = direct.folder / "drive"
     direct.drive.mkdir()
@@ -256,7 +259,7 @@ def ssh(*argv, typed=""):
 def test_file_is_signed_through_sshd_under_the_coordinators_name(remote):
     ended = remote.sign()
     assert ended.code == DONE, ended.err
-    (done,) = remote.host.journal.find(Act.EXECUTION_DONE)
+    (done,) = remote.executor_host.journal.find(Act.EXECUTION_DONE)
     assert done.text("coordinator") == "carol"
     remote.keys.write_text("")
     removed = remote.sign()
@@ -272,7 +275,7 @@ def test_sshd_gives_no_command_shell_terminal_sftp_or_forwarding(remote, tmp_pat
         assert ended.returncode == REFUSED
         assert json.loads(ended.stdout.splitlines()[-1])["error"]["code"] == "E1"
     assert FORMAT not in command.stdout + sftp.stdout
-    assert refused_checks(remote.host) == ["E1"] * 3
+    assert refused_checks(remote.executor_host) == ["E1"] * 3
     assert "PTY allocation request failed" in ssh("-tt", host, typed=f"touch {marker}\n").stderr
     assert not marker.exists()
     with socket.create_server(("127.0.0.1", 0)) as listener:

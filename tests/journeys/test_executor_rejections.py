@@ -29,7 +29,7 @@ def coordinator(tmp_path):
 
 @pytest.fixture
 def other(coordinator):
-    return ExecutorClient(coordinator.host, "other")
+    return ExecutorClient(coordinator.executor_host, "other")
 
 
 def create(coordinator, name="review"):
@@ -37,7 +37,7 @@ def create(coordinator, name="review"):
     folder = coordinator.folder / name
     created = coordinator.run(
         *("request", "create", *coordinator.login, "--sign", coordinator.payload),
-        *("--key", LABEL, "--out", folder, "--roster", coordinator.host.roster),
+        *("--key", LABEL, "--out", folder, "--roster", coordinator.executor_host.roster),
     )
     assert created.code == DONE, created.err
     (request,) = folder.glob("*.request.json")
@@ -45,7 +45,7 @@ def create(coordinator, name="review"):
 
 
 def status(coordinator, request):
-    options = "--watch", request.parent, "--roster", coordinator.host.roster
+    options = "--watch", request.parent, "--roster", coordinator.executor_host.roster
     return coordinator.run("request", "status", request, *options)
 
 
@@ -71,11 +71,11 @@ def unreachable(host):
 def test_rejection_in_review_is_delivered_once_and_without_a_token(coordinator):
     request, first = reject_in_review(coordinator)
     assert "The executor has recorded user3's rejection." in first.err
-    sessions = len(coordinator.host.journal.find(Act.SESSION_OPENED))
+    sessions = len(coordinator.executor_host.journal.find(Act.SESSION_OPENED))
     assert "executor" not in status(coordinator, request).err
-    assert len(coordinator.host.journal.find(Act.SESSION_OPENED)) == sessions
-    assert recorded(coordinator.host) == ["user3"]
-    assert not coordinator.host.journal.find(Act.TOKEN_ASKED)
+    assert len(coordinator.executor_host.journal.find(Act.SESSION_OPENED)) == sessions
+    assert recorded(coordinator.executor_host) == ["user3"]
+    assert not coordinator.executor_host.journal.find(Act.TOKEN_ASKED)
 
 
 @pytest.mark.long
@@ -87,7 +87,7 @@ def test_other_coordinator_sees_the_rejection_before_approvals_and_cannot_sign(
     other.payload = other.payload.rename(other.folder / "renamed.json")
     ended = other.sign(*options)
     assert REASON in ended.err.partition("Waiting for")[0]
-    assert (ended.code, execution_count(other.host)) == (CLUSTER, 0)
+    assert (ended.code, execution_count(other.executor_host)) == (CLUSTER, 0)
 
 
 @pytest.mark.long
@@ -110,7 +110,7 @@ def test_rejection_that_has_ended_at_the_executor_has_ended_for_everyone(coordin
 @pytest.mark.long
 def test_rejection_is_not_reported_as_unrecorded_after_its_key_is_replaced(coordinator):
     reject_in_review(coordinator)
-    host, key = coordinator.host, key_of("replacement").public
+    host, key = coordinator.executor_host, key_of("replacement").public
     host.roster.write_bytes(dump(read_roster(host.roster).with_key("crypto-user/user3", key)))
     host.reset_password("user3")
     options = "--roster", host.roster, "--confirm", "user3", "--lock", "user3"
@@ -137,21 +137,21 @@ def test_rejection_is_reported_while_the_executor_is_unreachable_and_sent_later(
 ):
     _, request = create(coordinator)
     save_replies(request, "user3", make=rejection_of)
-    with unreachable(coordinator.host):
+    with unreachable(coordinator.executor_host):
         assert UNDELIVERED in status(coordinator, request).err
         assert UNDELIVERED in coordinator.run("request", "withdraw", request).err
-    assert recorded(coordinator.host) == []
+    assert recorded(coordinator.executor_host) == []
     if by_status:
         assert "has recorded user3's rejection" in status(coordinator, request).err
     else:
         coordinator.payload.write_bytes(b"another operation")
         assert coordinator.sign().code == DONE
-    assert recorded(coordinator.host) == ["user3"]
+    assert recorded(coordinator.executor_host) == ["user3"]
 
 
 @pytest.mark.long
 def test_rejection_that_the_executors_roster_cannot_verify_is_reported(coordinator):
-    host, pinned = coordinator.host, coordinator.folder / "pinned.json"
+    host, pinned = coordinator.executor_host, coordinator.folder / "pinned.json"
     pinned.write_bytes(dump(read_roster(host.roster).with_key("crypto-user/user3", None)))
     assert host.run("update", "--roster", pinned).code == DONE
     _, ended = reject_in_review(coordinator)
@@ -169,10 +169,10 @@ def test_old_rejection_in_the_watched_folder_can_be_ended_by_another_coordinator
     ended = other.run(
         *("execute", *other.login, "--sign", other.payload, "--key", LABEL, "--wait", 60),
         *("--out-token", other.drive / "token.json", "--watch", other.drive),
-        *("--out", other.folder / "signed", "--roster", other.host.roster),
+        *("--out", other.folder / "signed", "--roster", other.executor_host.roster),
         meanwhile=lambda: other.answer(("user1", "user3"), ()),
     )
-    assert (ended.code, execution_count(other.host)) == (DONE, 1), ended.err
+    assert (ended.code, execution_count(other.executor_host)) == (DONE, 1), ended.err
 
 
 @pytest.mark.long
@@ -183,7 +183,7 @@ def test_ended_rejection_of_a_token_in_the_watched_folder_stops_nobody(coordinat
     ended = other.run(
         *("execute", *other.login, "--sign", other.payload, "--key", LABEL, "--wait", 60),
         *("--out-token", other.drive / "later.json", "--watch", other.drive),
-        *("--out", other.folder / "signed", "--roster", other.host.roster),
+        *("--out", other.folder / "signed", "--roster", other.executor_host.roster),
         meanwhile=lambda: other.answer(("user1", "user2"), ()),
     )
     assert (ended.code, "REJECTED" in ended.err) == (DONE, False), ended.err
@@ -192,6 +192,6 @@ def test_ended_rejection_of_a_token_in_the_watched_folder_stops_nobody(coordinat
 @pytest.mark.long
 def test_rejection_still_applies_after_the_hosts_journal_was_renamed(coordinator, other):
     reject_in_review(coordinator)
-    coordinator.host.journal.path.rename(coordinator.host.base / "old.jsonl")
+    coordinator.executor_host.journal.path.rename(coordinator.executor_host.base / "old.jsonl")
     ended = other.sign()
     assert (ended.code, REASON in ended.err) == (CLUSTER, True)

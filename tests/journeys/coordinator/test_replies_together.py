@@ -126,11 +126,11 @@ def check_execute(coordinator, order):
     result = coordinator.run(
         *("execute", *coordinator.login, "--sign", coordinator.payload, "--key", LABEL),
         *("--out-token", token, "--watch", token.parent, "--wait", 10),
-        *("--out", coordinator.folder / "signed", "--roster", coordinator.host.roster),
+        *("--out", coordinator.folder / "signed", "--roster", coordinator.executor_host.roster),
         meanwhile=lambda: write_replies(token.parent, parse(token.read_bytes()), order),
     )
     assert "Wrong account" in result.out + result.err
-    assert execution_count(coordinator.host) == 0
+    assert execution_count(coordinator.executor_host) == 0
 
 
 def add_replies(table, way, paths):
