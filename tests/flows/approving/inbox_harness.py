@@ -44,7 +44,7 @@ class InboxHarness(Harness):
     def notes(self, *places):
         return [(row.state.name, row.note.name) for row in self.inbox(*places).rows]
 
-    def request(self, folder=None):
+    def open_request(self, folder=None):
         folder, until = folder or self.operation, self.clock() + timedelta(days=7)
         sheet = a_sheet(key_token(), key=SHEET_KEY, valid_until=until)
         (folder / SALARIES).write_bytes(PAYLOAD)

@@ -57,11 +57,11 @@ def registration(approver):
 @pytest.mark.parametrize(
     ("opening", "deciding", "files", "state"),
     [
-        (InboxHarness.request, InboxHarness.decide, 1, "CONFIRM"),
+        (InboxHarness.open_request, InboxHarness.decide, 1, "CONFIRM"),
         (InboxHarness.token, InboxHarness.decide, 2, "RECEIPT"),
         (open_transaction, InboxHarness.decide, 4, "RECEIPT"),
         (registration, InboxHarness.decide, 2, "DONE"),
-        (InboxHarness.request, InboxHarness.reject, 1, "DONE"),
+        (InboxHarness.open_request, InboxHarness.reject, 1, "DONE"),
         (open_transaction, InboxHarness.reject, 1, "DONE"),
     ],
 )
@@ -96,7 +96,11 @@ def test_stored_approval_of_a_transaction_gives_its_original_qr_code(approver):
 
 @pytest.mark.parametrize(
     ("opening", "is_withdrawn"),
-    [(InboxHarness.request, True), (InboxHarness.request, False), (InboxHarness.token, False)],
+    [
+        (InboxHarness.open_request, True),
+        (InboxHarness.open_request, False),
+        (InboxHarness.token, False),
+    ],
 )
 def test_qr_code_is_not_offered_after_a_change_of_mind(approver, opening, is_withdrawn):
     opened = opening(approver)
@@ -167,7 +171,7 @@ def test_reply_for_another_folder_is_not_saved_next_to_its_token(approver):
 
 def test_reply_to_a_scanned_request_is_due_until_its_qr_code_is_shown(approver):
     (scan := approver.received / "2026-03-14T120000Z").mkdir(parents=True)
-    opened = approver.request(scan)
+    opened = approver.open_request(scan)
     assert approver.reject(opened).error is None
     assert approver.notes() == [("REPLY", "UNSENT")]
     approver.flow.replies.note_shown(opened.related.all_digests, approver.clock())
@@ -180,7 +184,7 @@ def test_signed_login_is_neither_stored_nor_listed(approver):
 
 
 def test_unsigned_rejection_is_a_reminder_until_a_signed_one_follows(approver):
-    opened = approver.request()
+    opened = approver.open_request()
     approver.flow.reject(opened, "The account is forged")
     assert approver.notes() == approver.notes(approver.drive) == [("TELL", "UNTOLD")]
     approver.reject(opened)
@@ -188,7 +192,7 @@ def test_unsigned_rejection_is_a_reminder_until_a_signed_one_follows(approver):
 
 
 def test_token_of_a_rejected_request_is_listed_with_that_rejection(approver):
-    approver.reject(approver.request())
+    approver.reject(approver.open_request())
     approver.token()
     assert ("REVIEW", "REJECTED") in approver.notes(approver.drive)
 
@@ -196,7 +200,7 @@ def test_token_of_a_rejected_request_is_listed_with_that_rejection(approver):
 def test_every_failure_after_signing_is_reported(approver):
     for name in ("replies", "reviewed", "history"):
         approver.journal.path.with_name(name).write_text("not a folder")
-    message = str(approver.approve(approver.request(), DESPITE_FINDINGS).history_error)
+    message = str(approver.approve(approver.open_request(), DESPITE_FINDINGS).history_error)
     for part in ("copy of your reply", "added to the history", "payload could not be kept"):
         assert part in message
 
@@ -212,7 +216,7 @@ def test_every_file_that_cannot_be_saved_is_reported(approver):
 
 
 def test_receipt_for_a_token_that_only_others_approved_is_recorded_once(approver):
-    approver.decide(approver.request())
+    approver.decide(approver.open_request())
     approver.receipt(approver.token())
     for places in ([approver.drive], [approver.drive], []):
         assert approver.notes(*places) == [("DONE", "OTHERS")]
@@ -221,7 +225,7 @@ def test_receipt_for_a_token_that_only_others_approved_is_recorded_once(approver
 
 
 def test_false_receipt_is_a_stop_until_closed_and_questions_the_next_token(approver):
-    approver.decide(approver.request())
+    approver.decide(approver.open_request())
     approver.receipt(opened := approver.token(), b"900000")
     assert ("REVIEW", "MISMATCH") in approver.notes(approver.drive)
     assert problems(approver.token(2))["V5"] == "doubt"
@@ -233,7 +237,7 @@ def test_false_receipt_is_a_stop_until_closed_and_questions_the_next_token(appro
 
 @pytest.mark.parametrize("changes", [{}, {"cluster": SheetCluster("Renamed")}])
 def test_receipt_for_a_rejected_operation_is_a_warning_until_closed(approver, changes):
-    approver.reject(approver.request())
+    approver.reject(approver.open_request())
     approver.receipt(approver.token(**changes))
     assert approver.notes(approver.drive)[0] == approver.notes()[0] == ("REVIEW", "OVERRIDDEN")
     close_row(approver.inbox().rows[0], approver.journal)
@@ -259,7 +263,7 @@ def test_last_decision_determines_whether_a_matching_receipt_is_a_warning(
 
 
 def test_receipt_from_before_a_request_does_not_end_its_acceptance(approver):
-    approver.decide(approver.request())
+    approver.decide(approver.open_request())
     token = key_token()
     sheet = a_sheet(token, key=SHEET_KEY, made_at=approver.clock() - timedelta(days=30))
     (approver.drive / "old.receipt.json").write_bytes(dump(a_receipt(token, new(sheet))))
@@ -308,7 +312,7 @@ def test_new_token_adds_a_row_and_leaves_the_state_of_the_approved_one(approver)
     ],
 )
 def test_rejection_applies_to_every_token_for_the_same_payload(approver, changes):
-    approver.reject(approver.request())
+    approver.reject(approver.open_request())
     assert problems(approver.token(**changes))["V4"] == "doubt"
 
 
@@ -334,7 +338,7 @@ def test_rejection_by_another_approver_is_shown_as_a_claim_even_after_its_token_
     approver.reject(first, "My own reason")
     first.path.unlink()
     first.enclosed.path.unlink()
-    for opened in (approver.request(), approver.token(2)):
+    for opened in (approver.open_request(), approver.token(2)):
         (claim,) = (finding for finding in opened.findings if finding.check_id == "V6")
         assert (claim.mark, claim.is_featured) == ("note", True)
         assert str(claim.words).startswith("Unverified")
@@ -358,7 +362,7 @@ def test_retry_of_a_transaction_raises_no_stop_after_its_void_files_are_removed(
 
 
 def test_request_names_a_different_file_that_has_the_name_of_its_payload(approver):
-    path = approver.request().path
+    path = approver.open_request().path
     (approver.operation / SALARIES).rename(approver.operation / "salaries (conflict).csv")
     (approver.operation / SALARIES).write_bytes(b"name;amount\n")
     (note,) = (it for it in approver.flow.open(path).findings if it.check_id == "S14")
@@ -372,7 +376,7 @@ def test_payload_with_a_temporary_name_is_found(approver):
 
 def test_folder_extracted_into_itself_is_listed_and_receives_the_reply(approver):
     (inner := approver.operation / OPERATION_FOLDER).mkdir()
-    approver.request(inner)
+    approver.open_request(inner)
     (row,) = approver.inbox(approver.drive).rows
     ((saved,), _error) = approver.decide(approver.flow.open(row.file.path))
     assert saved.path.parent == inner

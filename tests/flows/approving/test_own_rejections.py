@@ -48,7 +48,9 @@ def said(opened, check_id):
     return [(it.mark, str(it.words)) for it in opened.findings if it.check_id == check_id]
 
 
-@pytest.mark.parametrize("kind", [InboxHarness.request, InboxHarness.token, open_transaction])
+@pytest.mark.parametrize(
+    "kind", [InboxHarness.open_request, InboxHarness.token, open_transaction]
+)
 def test_own_rejection_gives_the_same_warning_as_the_lost_journal_and_is_recorded_once(
     approver, kind
 ):
@@ -64,7 +66,7 @@ def test_own_rejection_gives_the_same_warning_as_the_lost_journal_and_is_recorde
     assert problems(approver.flow.open(opened.path))["T15"] == "doubt"
 
 
-@pytest.mark.parametrize("kind", [InboxHarness.request, InboxHarness.token])
+@pytest.mark.parametrize("kind", [InboxHarness.open_request, InboxHarness.token])
 def test_own_rejection_applies_to_the_same_payload_in_another_folder(approver, kind):
     approver.reject(kind(approver))
     lose_records(approver)
@@ -89,7 +91,9 @@ def test_own_rejection_applies_to_a_transaction_that_was_saved_again(approver):
     assert problems(approver.flow.open(path))["V4"] == "doubt"
 
 
-@pytest.mark.parametrize("kind", [InboxHarness.request, InboxHarness.token, open_transaction])
+@pytest.mark.parametrize(
+    "kind", [InboxHarness.open_request, InboxHarness.token, open_transaction]
+)
 def test_inbox_lists_an_own_rejection_as_done_and_remembers_it(approver, kind):
     approver.reject(kind(approver))
     lose_records(approver)
@@ -128,9 +132,9 @@ def test_rejection_in_the_approvers_name_without_their_signature_stays_a_claim(a
 
 
 def test_later_acceptance_settles_a_recognised_rejection(approver):
-    approver.reject(approver.request())
+    approver.reject(approver.open_request())
     lose_records(approver)
-    approver.decide(approver.request())
+    approver.decide(approver.open_request())
     approver.inbox(approver.drive)
     opened = approver.token()
     assert opened.is_confirmation
@@ -138,7 +142,7 @@ def test_later_acceptance_settles_a_recognised_rejection(approver):
 
 
 def test_recognised_rejection_ends_an_acceptance_in_an_older_backup(approver):
-    approver.decide(request := approver.request())
+    approver.decide(request := approver.open_request())
     backup = approver.journal.path.read_bytes()
     approver.clock.move(seconds=5)
     approver.reject(request)
@@ -202,6 +206,8 @@ def test_missing_records_are_reported_only_if_the_key_was_restored_without_them(
     for act in acts:
         approver.journal.record(act, fingerprint="ab" * 32)
     assert bool(KeyManager(approver.store, approver.journal).missing_records()) is is_missing
-    assert [mark for mark, _words in said(approver.request(), "V4")] == ["note"] * is_missing
+    assert [mark for mark, _words in said(approver.open_request(), "V4")] == [
+        "note"
+    ] * is_missing
     approver.clock.move(days=30)
-    assert said(approver.request(), "V4") == []
+    assert said(approver.open_request(), "V4") == []
