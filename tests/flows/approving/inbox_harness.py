@@ -52,7 +52,7 @@ class InboxHarness(Harness):
         path.write_bytes(request_file.dump(request_file.new(sheet)))
         return self.flow.open(path)
 
-    def token(self, number=1, **changes):
+    def open_token(self, number=1, **changes):
         token = key_token(hsms=number, requester=changes.get("requester", "user9"))
         sheet = a_sheet(token, **{"key": SHEET_KEY, **changes})
         return self.flow.open(

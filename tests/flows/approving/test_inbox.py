@@ -58,7 +58,7 @@ def registration(approver):
     ("opening", "deciding", "files", "state"),
     [
         (InboxHarness.open_request, InboxHarness.decide, 1, "CONFIRM"),
-        (InboxHarness.token, InboxHarness.decide, 2, "RECEIPT"),
+        (InboxHarness.open_token, InboxHarness.decide, 2, "RECEIPT"),
         (open_transaction, InboxHarness.decide, 4, "RECEIPT"),
         (registration, InboxHarness.decide, 2, "DONE"),
         (InboxHarness.open_request, InboxHarness.reject, 1, "DONE"),
@@ -99,7 +99,7 @@ def test_stored_approval_of_a_transaction_gives_its_original_qr_code(approver):
     [
         (InboxHarness.open_request, True),
         (InboxHarness.open_request, False),
-        (InboxHarness.token, False),
+        (InboxHarness.open_token, False),
     ],
 )
 def test_qr_code_is_not_offered_after_a_change_of_mind(approver, opening, is_withdrawn):
@@ -111,13 +111,13 @@ def test_qr_code_is_not_offered_after_a_change_of_mind(approver, opening, is_wit
     if is_withdrawn:
         approver.flow.withdraw(row.acceptance)
     else:
-        approver.reject(approver.token(2))
+        approver.reject(approver.open_token(2))
     assert not any(it.shown_reply for it in approver.inbox().rows)
     assert approver.flow.replies.shown(approver.clock()) == []
 
 
 def test_stored_reply_is_not_saved_on_another_drive_at_the_same_mount_point(approver):
-    opened = approver.token()
+    opened = approver.open_token()
     approver.unplug()
     approver.reject(opened)
     approver.operation.mkdir(parents=True)
@@ -135,18 +135,18 @@ def test_stored_reply_is_not_saved_on_another_drive_at_the_same_mount_point(appr
 def test_only_a_stored_rejection_is_saved_after_its_token_was_replaced(
     approver, deciding, files
 ):
-    opened = approver.token()
+    opened = approver.open_token()
     shutil.rmtree(approver.operation)
     deciding(approver, opened)
     approver.operation.mkdir()
-    approver.token(2)
+    approver.open_token(2)
     approver.inbox(approver.drive)
     assert len(list(approver.operation.glob("*.user1.*"))) == files
 
 
 @pytest.mark.parametrize("end", ["rejection", "expiry", "discarding"])
 def test_stored_approval_is_never_saved_after_it_has_ended(approver, end):
-    opened = approver.token()
+    opened = approver.open_token()
     drive = approver.unplug()
     approver.decide(opened)
     if end == "rejection":
@@ -164,7 +164,7 @@ def test_stored_approval_is_never_saved_after_it_has_ended(approver, end):
 def test_reply_for_another_folder_is_not_saved_next_to_its_token(approver):
     out = approver.folder / "missing" / "signed.json"
     approver.flow.approve(
-        approver.token(), DESPITE_FINDINGS, secret(), keep_unlocked=False, out=out
+        approver.open_token(), DESPITE_FINDINGS, secret(), keep_unlocked=False, out=out
     )
     assert approver.notes(approver.drive) == [("REPLY", "UNSENT")]
 
@@ -193,7 +193,7 @@ def test_unsigned_rejection_is_a_reminder_until_a_signed_one_follows(approver):
 
 def test_token_of_a_rejected_request_is_listed_with_that_rejection(approver):
     approver.reject(approver.open_request())
-    approver.token()
+    approver.open_token()
     assert ("REVIEW", "REJECTED") in approver.notes(approver.drive)
 
 
@@ -206,7 +206,9 @@ def test_every_failure_after_signing_is_reported(approver):
 
 
 def test_every_file_that_cannot_be_saved_is_reported(approver):
-    signed = [approver.approve(approver.token(number), DESPITE_FINDINGS) for number in (1, 2)]
+    signed = [
+        approver.approve(approver.open_token(number), DESPITE_FINDINGS) for number in (1, 2)
+    ]
     approver.unplug()
     detail = str(save_all(approver.flow, signed)[1].detail)
     assert ("token-1" in detail, "token-2" in detail) == (True, True)
@@ -217,18 +219,18 @@ def test_every_file_that_cannot_be_saved_is_reported(approver):
 
 def test_receipt_for_a_token_that_only_others_approved_is_recorded_once(approver):
     approver.decide(approver.open_request())
-    approver.receipt(approver.token())
+    approver.receipt(approver.open_token())
     for places in ([approver.drive], [approver.drive], []):
         assert approver.notes(*places) == [("DONE", "OTHERS")]
     assert approver.acts().count("receipt_noted") == 1
-    assert problems(approver.token(2))["V5"] == "doubt"
+    assert problems(approver.open_token(2))["V5"] == "doubt"
 
 
 def test_false_receipt_is_a_stop_until_closed_and_questions_the_next_token(approver):
     approver.decide(approver.open_request())
-    approver.receipt(opened := approver.token(), b"900000")
+    approver.receipt(opened := approver.open_token(), b"900000")
     assert ("REVIEW", "MISMATCH") in approver.notes(approver.drive)
-    assert problems(approver.token(2))["V5"] == "doubt"
+    assert problems(approver.open_token(2))["V5"] == "doubt"
     close_row(approver.inbox().rows[0], approver.journal)
     assert ("REVIEW", "MISMATCH") not in approver.notes(approver.drive)
     approver.receipt(opened, b"800000")
@@ -238,7 +240,7 @@ def test_false_receipt_is_a_stop_until_closed_and_questions_the_next_token(appro
 @pytest.mark.parametrize("changes", [{}, {"cluster": SheetCluster("Renamed")}])
 def test_receipt_for_a_rejected_operation_is_a_warning_until_closed(approver, changes):
     approver.reject(approver.open_request())
-    approver.receipt(approver.token(**changes))
+    approver.receipt(approver.open_token(**changes))
     assert approver.notes(approver.drive)[0] == approver.notes()[0] == ("REVIEW", "OVERRIDDEN")
     close_row(approver.inbox().rows[0], approver.journal)
     assert {state for state, _note in approver.notes(approver.drive)} == {"DONE"}
@@ -248,7 +250,7 @@ def test_receipt_for_a_rejected_operation_is_a_warning_until_closed(approver, ch
 def test_last_decision_determines_whether_a_matching_receipt_is_a_warning(
     approver, is_rejected_last
 ):
-    opened = approver.token()
+    opened = approver.open_token()
     approver.reject(opened)
     ((saved,), _error) = approver.decide(approver.flow.refresh(opened))
     if is_rejected_last:
@@ -294,8 +296,8 @@ def test_entries_of_version_0_3_0_start_no_reminder(approver):
 
 
 def test_new_token_adds_a_row_and_leaves_the_state_of_the_approved_one(approver):
-    approver.decide(approver.token())
-    approver.token(2)
+    approver.decide(approver.open_token())
+    approver.open_token(2)
     assert approver.notes(approver.drive) == [("REVIEW", "NEW"), *approver.notes()]
 
 
@@ -313,7 +315,7 @@ def test_new_token_adds_a_row_and_leaves_the_state_of_the_approved_one(approver)
 )
 def test_rejection_applies_to_every_token_for_the_same_payload(approver, changes):
     approver.reject(approver.open_request())
-    assert problems(approver.token(**changes))["V4"] == "doubt"
+    assert problems(approver.open_token(**changes))["V4"] == "doubt"
 
 
 @pytest.mark.parametrize(
@@ -331,14 +333,14 @@ def test_rejection_by_another_approver_is_shown_as_a_claim_even_after_its_token_
 ):
     (tmp_path / "other").mkdir()
     other = InboxHarness(tmp_path / "other")
-    first = approver.token()
+    first = approver.open_token()
     other.reject(other.flow.open(first.path), "Acme has another account")
     (theirs,) = approver.operation.glob("*.rejected.json")
     sign_with_another_key(theirs)
     approver.reject(first, "My own reason")
     first.path.unlink()
     first.enclosed.path.unlink()
-    for opened in (approver.open_request(), approver.token(2)):
+    for opened in (approver.open_request(), approver.open_token(2)):
         (claim,) = (finding for finding in opened.findings if finding.check_id == "V6")
         assert (claim.mark, claim.is_featured) == ("note", True)
         assert str(claim.words).startswith("Unverified")
@@ -391,7 +393,7 @@ def test_zipped_operation_is_named_until_it_is_extracted(approver):
 
 
 def test_sheet_without_its_token_is_reported_unless_the_token_was_rejected(approver):
-    opened = approver.token()
+    opened = approver.open_token()
     approver.reject(opened)
     rejections = {it: it.read_bytes() for it in approver.operation.glob("*reject*")}
     for path in (opened.path, *rejections):

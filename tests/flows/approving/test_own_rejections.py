@@ -49,7 +49,7 @@ def said(opened, check_id):
 
 
 @pytest.mark.parametrize(
-    "kind", [InboxHarness.open_request, InboxHarness.token, open_transaction]
+    "kind", [InboxHarness.open_request, InboxHarness.open_token, open_transaction]
 )
 def test_own_rejection_gives_the_same_warning_as_the_lost_journal_and_is_recorded_once(
     approver, kind
@@ -66,7 +66,7 @@ def test_own_rejection_gives_the_same_warning_as_the_lost_journal_and_is_recorde
     assert problems(approver.flow.open(opened.path))["T15"] == "doubt"
 
 
-@pytest.mark.parametrize("kind", [InboxHarness.open_request, InboxHarness.token])
+@pytest.mark.parametrize("kind", [InboxHarness.open_request, InboxHarness.open_token])
 def test_own_rejection_applies_to_the_same_payload_in_another_folder(approver, kind):
     approver.reject(kind(approver))
     lose_records(approver)
@@ -76,11 +76,11 @@ def test_own_rejection_applies_to_the_same_payload_in_another_folder(approver, k
 
 
 def test_own_rejection_of_a_removed_token_applies_to_its_successor(approver):
-    approver.reject(first := approver.token())
+    approver.reject(first := approver.open_token())
     first.path.unlink()
     first.enclosed.path.unlink()
     lose_records(approver)
-    assert problems(approver.token(2)) == {"V4": "doubt"}
+    assert problems(approver.open_token(2)) == {"V4": "doubt"}
 
 
 def test_own_rejection_applies_to_a_transaction_that_was_saved_again(approver):
@@ -92,7 +92,7 @@ def test_own_rejection_applies_to_a_transaction_that_was_saved_again(approver):
 
 
 @pytest.mark.parametrize(
-    "kind", [InboxHarness.open_request, InboxHarness.token, open_transaction]
+    "kind", [InboxHarness.open_request, InboxHarness.open_token, open_transaction]
 )
 def test_inbox_lists_an_own_rejection_as_done_and_remembers_it(approver, kind):
     approver.reject(kind(approver))
@@ -101,7 +101,7 @@ def test_inbox_lists_an_own_rejection_as_done_and_remembers_it(approver, kind):
 
 
 def test_scope_is_added_when_the_sheet_arrives_after_the_rejection(approver):
-    approver.reject(first := approver.token())
+    approver.reject(first := approver.open_token())
     sheet = first.enclosed.path.read_bytes()
     first.enclosed.path.unlink()
     lose_records(approver)
@@ -123,7 +123,7 @@ def alter_reason(path):
 
 @pytest.mark.parametrize("forge", [sign_with_another_key, alter_reason])
 def test_rejection_in_the_approvers_name_without_their_signature_stays_a_claim(approver, forge):
-    forge(approver.reject(first := approver.token()).path)
+    forge(approver.reject(first := approver.open_token()).path)
     lose_records(approver)
     assert approver.notes(approver.drive) == [("REVIEW", "NEW")]
     opened = approver.flow.open(first.path)
@@ -136,7 +136,7 @@ def test_later_acceptance_settles_a_recognised_rejection(approver):
     lose_records(approver)
     approver.decide(approver.open_request())
     approver.inbox(approver.drive)
-    opened = approver.token()
+    opened = approver.open_token()
     assert opened.is_confirmation
     assert [mark for mark, _words in said(opened, "V4")] == ["note"]
 
@@ -148,14 +148,14 @@ def test_recognised_rejection_ends_an_acceptance_in_an_older_backup(approver):
     approver.reject(request)
     lose_records(approver)
     approver.journal.path.write_bytes(backup)
-    opened = approver.token()
+    opened = approver.open_token()
     assert (opened.review, problems(opened)) == (None, {"V4": "doubt"})
 
 
 def test_token_is_not_signed_if_its_rejection_could_not_be_recorded_when_it_was_opened(
     approver,
 ):
-    approver.reject(first := approver.token())
+    approver.reject(first := approver.open_token())
     lose_records(approver)
     approver.journal.fails_at = ("rejection_recognised",)
     opened = approver.flow.open(first.path)
