@@ -39,7 +39,7 @@ def alarms(table):
 
 
 @pytest.fixture
-def ceremony_ui(logged_in_ui):
+def collecting_ui(logged_in_ui):
     table = CeremonyDriver(logged_in_ui)
     table.ask_to_sign()
     return table
@@ -48,61 +48,61 @@ def ceremony_ui(logged_in_ui):
 @pytest.mark.long
 @pytest.mark.parametrize("form", [bytes, encodebytes, json_entry])
 @pytest.mark.parametrize("way", ["added", "watched"])
-def test_signature_counts_for_its_key_whatever_the_file_name(ceremony_ui, form, way):
-    data = form(token_signature("user2", ceremony_ui.ceremony))
+def test_signature_counts_for_its_key_whatever_the_file_name(collecting_ui, form, way):
+    data = form(token_signature("user2", collecting_ui.ceremony))
     if way == "added":
-        ceremony_ui.add(ceremony_ui.stage.write_file(data, "user3.dat"))
+        collecting_ui.add(collecting_ui.stage.write_file(data, "user3.dat"))
     else:
-        ceremony_ui.hand_out().with_name("user3.dat").write_bytes(data)
-        ceremony_ui.look()
-    assert (approvers(ceremony_ui.ceremony), alarms(ceremony_ui)) == (["user2"], [])
-    (added,) = ceremony_ui.stage.journal.find(Act.FILES_ADDED)
+        collecting_ui.hand_out().with_name("user3.dat").write_bytes(data)
+        collecting_ui.look()
+    assert (approvers(collecting_ui.ceremony), alarms(collecting_ui)) == (["user2"], [])
+    (added,) = collecting_ui.stage.journal.find(Act.FILES_ADDED)
     assert added.texts("sha256") == (sha256(data).hexdigest(),)
 
 
-def test_pasted_signature_counts(ceremony_ui):
+def test_pasted_signature_counts(collecting_ui):
     QGuiApplication.clipboard().setText(
-        b64encode(token_signature("user2", ceremony_ui.ceremony)).decode()
+        b64encode(token_signature("user2", collecting_ui.ceremony)).decode()
     )
-    ceremony_ui.page.replies.paste()
-    ceremony_ui.settle()
-    assert approvers(ceremony_ui.ceremony) == ["user2"]
+    collecting_ui.page.replies.paste()
+    collecting_ui.settle()
+    assert approvers(collecting_ui.ceremony) == ["user2"]
 
 
-def test_wrong_signatures_are_explained_and_not_counted(ceremony_ui):
-    good = token_signature("user2", ceremony_ui.ceremony)
-    ceremony_ui.add(("a.json", json_entry(good, name="user3")))
-    assert checks(ceremony_ui.ceremony) == ["M11"]
-    ceremony_ui.add(
+def test_wrong_signatures_are_explained_and_not_counted(collecting_ui):
+    good = token_signature("user2", collecting_ui.ceremony)
+    collecting_ui.add(("a.json", json_entry(good, name="user3")))
+    assert checks(collecting_ui.ceremony) == ["M11"]
+    collecting_ui.add(
         (
             "b.json",
-            json_entry(token_signature("user3", ceremony_ui.ceremony), "user3", "admin"),
+            json_entry(token_signature("user3", collecting_ui.ceremony), "user3", "admin"),
         ),
         ("c.bin", key_of("user1").sign(bytes(32))),
         ("d.bin", NOISE),
-        ("user1.sig", token_signature("stranger", ceremony_ui.ceremony)),
+        ("user1.sig", token_signature("stranger", collecting_ui.ceremony)),
     )
-    assert (approvers(ceremony_ui.ceremony), checks(ceremony_ui.ceremony)) == (
+    assert (approvers(collecting_ui.ceremony), checks(collecting_ui.ceremony)) == (
         [],
         ["M11", "M10", "M12", "M14"],
     )
-    assert any("d.bin: This signature does not count" in it for it in alarms(ceremony_ui))
+    assert any("d.bin: This signature does not count" in it for it in alarms(collecting_ui))
 
 
 @pytest.mark.long
-def test_watched_folder_warns_only_about_signatures_meant_for_this_token(ceremony_ui):
-    folder, earlier = ceremony_ui.hand_out().parent, key_of("user2").sign(bytes(32))
+def test_watched_folder_warns_only_about_signatures_meant_for_this_token(collecting_ui):
+    folder, earlier = collecting_ui.hand_out().parent, key_of("user2").sign(bytes(32))
     unrelated = {"a.bin": NOISE, "payment.sig": b64encode(NOISE), "user2.sig": earlier}
     for name, data in {**unrelated, "old.json": json_entry(earlier)}.items():
         (folder / name).write_bytes(data)
-    ceremony_ui.look()
-    assert (checks(ceremony_ui.ceremony), alarms(ceremony_ui)) == ([], [])
-    assert "Not for this token: old.json, user2.sig" in ceremony_ui.happened
-    hashed_twice = key_of("user3").sign(sha256(ceremony_ui.ceremony.token.digest).digest())
+    collecting_ui.look()
+    assert (checks(collecting_ui.ceremony), alarms(collecting_ui)) == ([], [])
+    assert "Not for this token: old.json, user2.sig" in collecting_ui.happened
+    hashed_twice = key_of("user3").sign(sha256(collecting_ui.ceremony.token.digest).digest())
     (folder / "x.bin").write_bytes(hashed_twice)
-    (folder / "user1.sig").write_bytes(token_signature("stranger", ceremony_ui.ceremony))
-    ceremony_ui.look()
-    assert (checks(ceremony_ui.ceremony), len(alarms(ceremony_ui))) == (["M13"], 2)
+    (folder / "user1.sig").write_bytes(token_signature("stranger", collecting_ui.ceremony))
+    collecting_ui.look()
+    assert (checks(collecting_ui.ceremony), len(alarms(collecting_ui))) == (["M13"], 2)
 
 
 @pytest.mark.long
@@ -197,26 +197,28 @@ def approve_without_sheets(table):
 
 
 @pytest.mark.long
-def test_missing_sheet_is_a_note_until_the_user_has_returned_one(ceremony_ui):
-    approve_without_sheets(ceremony_ui)
-    assert token_only_marks(ceremony_ui) == {"user2": "good", "user3": "good"}
-    ceremony_ui.add(("user2.sheet.json", approved_sheet(ceremony_ui.ceremony.sheet, "user2")))
-    ceremony_ui.stage.press(ceremony_ui.page.view.act)
-    ceremony_ui.settle()
-    assert isinstance(ceremony_ui.ceremony.stage, Executed)
-    ceremony_ui.ask_to_sign("second.json", b"{}")
-    approve_without_sheets(ceremony_ui)
-    ceremony_ui.stage.press(ceremony_ui.page.view.act)
-    dialog = ceremony_ui.stage.dialog(ConfirmExecutionDialog)
+def test_missing_sheet_is_a_note_until_the_user_has_returned_one(collecting_ui):
+    approve_without_sheets(collecting_ui)
+    assert token_only_marks(collecting_ui) == {"user2": "good", "user3": "good"}
+    collecting_ui.add(
+        ("user2.sheet.json", approved_sheet(collecting_ui.ceremony.sheet, "user2"))
+    )
+    collecting_ui.stage.press(collecting_ui.page.view.act)
+    collecting_ui.settle()
+    assert isinstance(collecting_ui.ceremony.stage, Executed)
+    collecting_ui.ask_to_sign("second.json", b"{}")
+    approve_without_sheets(collecting_ui)
+    collecting_ui.stage.press(collecting_ui.page.view.act)
+    dialog = collecting_ui.stage.dialog(ConfirmExecutionDialog)
     assert "but not the sheet: user2." in visible_text(dialog)
     assert "no record of a sheet from user3." in visible_text(dialog)
 
 
 @pytest.mark.long
-def test_missing_sheet_is_a_warning_if_the_user_has_accepted_a_request(ceremony_ui):
-    ceremony_ui.stage.journal.record(Act.REVIEW_REPLY_ADDED, accepted_by=("user3",))
-    approve_without_sheets(ceremony_ui)
-    assert token_only_marks(ceremony_ui) == {"user2": "good", "user3": "doubt"}
+def test_missing_sheet_is_a_warning_if_the_user_has_accepted_a_request(collecting_ui):
+    collecting_ui.stage.journal.record(Act.REVIEW_REPLY_ADDED, accepted_by=("user3",))
+    approve_without_sheets(collecting_ui)
+    assert token_only_marks(collecting_ui) == {"user2": "good", "user3": "doubt"}
 
 
 @pytest.mark.long
@@ -246,18 +248,21 @@ MISTAKES = {
 
 @pytest.mark.long
 @pytest.mark.parametrize("way", ["added", "watched"])
-def test_each_unusable_signature_gets_one_warning_with_the_reason(ceremony_ui, way):
-    folder, good = ceremony_ui.hand_out().parent, token_signature("user2", ceremony_ui.ceremony)
+def test_each_unusable_signature_gets_one_warning_with_the_reason(collecting_ui, way):
+    folder, good = (
+        collecting_ui.hand_out().parent,
+        token_signature("user2", collecting_ui.ceremony),
+    )
     for number, (name, (mistake, reason)) in enumerate(MISTAKES.items(), 1):
-        data = mistake(good, ceremony_ui.ceremony)
+        data = mistake(good, collecting_ui.ceremony)
         if way == "added":
-            ceremony_ui.add((name, data))
+            collecting_ui.add((name, data))
         else:
             (folder / name).write_bytes(data)
-            ceremony_ui.look()
-        assert len(alarms(ceremony_ui)) == number
-        assert any(it.startswith(name) and reason in it for it in alarms(ceremony_ui))
-    assert approvers(ceremony_ui.ceremony) == []
+            collecting_ui.look()
+        assert len(alarms(collecting_ui)) == number
+        assert any(it.startswith(name) and reason in it for it in alarms(collecting_ui))
+    assert approvers(collecting_ui.ceremony) == []
 
 
 @pytest.mark.long
@@ -316,12 +321,12 @@ def test_one_file_of_entries_counts_for_every_token_of_a_batch(coordinator_ui):
 
 
 @pytest.mark.long
-def test_damaged_sheet_makes_every_missing_sheet_a_warning(ceremony_ui):
-    approve_without_sheets(ceremony_ui)
-    ceremony_ui.add(
-        ("user2.signed.sheet.json", approved_sheet(ceremony_ui.ceremony.sheet, "user2")[:-40])
+def test_damaged_sheet_makes_every_missing_sheet_a_warning(collecting_ui):
+    approve_without_sheets(collecting_ui)
+    collecting_ui.add(
+        ("user2.signed.sheet.json", approved_sheet(collecting_ui.ceremony.sheet, "user2")[:-40])
     )
-    assert token_only_marks(ceremony_ui) == {"user2": "doubt", "user3": "doubt"}
+    assert token_only_marks(collecting_ui) == {"user2": "doubt", "user3": "doubt"}
 
 
 @pytest.mark.long

@@ -37,7 +37,7 @@ pytestmark = pytest.mark.long
 
 
 @pytest.fixture
-def ceremony_ui(logged_in_ui):
+def collecting_ui(logged_in_ui):
     table = CeremonyDriver(logged_in_ui)
     table.ask_to_sign()
     return table
@@ -59,109 +59,115 @@ def approve(table):
     table.add(*approval(table.ceremony, "user2"), *approval(table.ceremony, "user3"))
 
 
-def test_token_is_not_sent_by_showing_its_qr_code_but_by_a_reply(ceremony_ui):
-    ceremony_ui.page.collecting.show_code()
-    ceremony_ui.stage.dialog(ShowCodeDialog).reject()
-    assert current_status(ceremony_ui).next_action is NextAction.SEND
-    assert "not been copied" in visible_text(ceremony_ui.page.view)
-    assert "No reply" not in visible_text(ceremony_ui.page.view)
-    ceremony_ui.add(*approval(ceremony_ui.ceremony, "user2"))
-    assert current_status(ceremony_ui).next_action is NextAction.ADD_REPLIES
-    renew_token(ceremony_ui)
-    assert current_status(ceremony_ui).next_action is NextAction.SEND
+def test_token_is_not_sent_by_showing_its_qr_code_but_by_a_reply(collecting_ui):
+    collecting_ui.page.collecting.show_code()
+    collecting_ui.stage.dialog(ShowCodeDialog).reject()
+    assert current_status(collecting_ui).next_action is NextAction.SEND
+    assert "not been copied" in visible_text(collecting_ui.page.view)
+    assert "No reply" not in visible_text(collecting_ui.page.view)
+    collecting_ui.add(*approval(collecting_ui.ceremony, "user2"))
+    assert current_status(collecting_ui).next_action is NextAction.ADD_REPLIES
+    renew_token(collecting_ui)
+    assert current_status(collecting_ui).next_action is NextAction.SEND
 
 
-def test_token_is_sent_if_the_journal_has_a_copy(ceremony_ui):
-    send_tokens([ceremony_ui.ceremony], ceremony_ui.stage.drive, ceremony_ui.stage.journal)
-    ceremony_ui.look()
-    assert ceremony_ui.headline == "0 of 2 approvals"
+def test_token_is_sent_if_the_journal_has_a_copy(collecting_ui):
+    send_tokens(
+        [collecting_ui.ceremony], collecting_ui.stage.drive, collecting_ui.stage.journal
+    )
+    collecting_ui.look()
+    assert collecting_ui.headline == "0 of 2 approvals"
 
 
 @pytest.mark.parametrize("form", ["signature", "entry", "files"])
 @pytest.mark.parametrize("way", ["added", "watched"])
 def test_approval_of_the_previous_token_is_in_its_row_until_the_user_signs_again(
-    ceremony_ui, form, way
+    collecting_ui, form, way
 ):
-    signature = token_signature("user3", ceremony_ui.ceremony)
+    signature = token_signature("user3", collecting_ui.ceremony)
     files = {
         "signature": [("late.bin", signature)],
         "entry": [("late.json", json_entry(signature, "user3"))],
-        "files": approval(ceremony_ui.ceremony, "user3"),
+        "files": approval(collecting_ui.ceremony, "user3"),
     }[form]
-    folder = ceremony_ui.hand_out().parent
-    renew_token(ceremony_ui)
+    folder = collecting_ui.hand_out().parent
+    renew_token(collecting_ui)
     if way == "added":
-        ceremony_ui.add(*files)
+        collecting_ui.add(*files)
     else:
         for name, data in files:
             (folder / name).write_bytes(data)
-        ceremony_ui.look()
-    assert visible_text(ceremony_ui.page.view).count("Signed the previous token") == 1
-    assert (row(ceremony_ui, "user3"), page_problems(ceremony_ui)) == (
+        collecting_ui.look()
+    assert visible_text(collecting_ui.page.view).count("Signed the previous token") == 1
+    assert (row(collecting_ui, "user3"), page_problems(collecting_ui)) == (
         "Signed the previous token",
         [],
     )
-    approve(ceremony_ui)
-    assert row(ceremony_ui, "user3").startswith("Approved")
-    assert page_problems(ceremony_ui) == []
-    assert current_status(ceremony_ui).next_action is NextAction.EXECUTE
+    approve(collecting_ui)
+    assert row(collecting_ui, "user3").startswith("Approved")
+    assert page_problems(collecting_ui) == []
+    assert current_status(collecting_ui).next_action is NextAction.EXECUTE
 
 
-def test_previous_token_is_not_attributed_by_a_claimed_name(ceremony_ui):
-    forged = json_entry(token_signature("stranger", ceremony_ui.ceremony), "user3")
-    renew_token(ceremony_ui)
-    ceremony_ui.add(("user3.json", forged))
-    assert row(ceremony_ui, "user3") == "Not accepted"
+def test_previous_token_is_not_attributed_by_a_claimed_name(collecting_ui):
+    forged = json_entry(token_signature("stranger", collecting_ui.ceremony), "user3")
+    renew_token(collecting_ui)
+    collecting_ui.add(("user3.json", forged))
+    assert row(collecting_ui, "user3") == "Not accepted"
 
 
-def test_mistakes_end_when_their_signers_approve(ceremony_ui):
-    ceremony = ceremony_ui.ceremony
-    ceremony_ui.add(
+def test_mistakes_end_when_their_signers_approve(collecting_ui):
+    ceremony = collecting_ui.ceremony
+    collecting_ui.add(
         ("whole.bin", key_of("user2").sign(sha256(ceremony.original).digest())),
         ("twice.bin", key_of("user3").sign(sha256(ceremony.token.digest).digest())),
         ("user3.sig", token_signature("user3", ceremony)[:200]),
     )
-    ceremony_ui.add(("token.json", ceremony.original))
-    assert (row(ceremony_ui, "user2"), row(ceremony_ui, "user3")) == (
+    collecting_ui.add(("token.json", ceremony.original))
+    assert (row(collecting_ui, "user2"), row(collecting_ui, "user3")) == (
         "Not accepted",
         "Not accepted",
     )
-    assert len(page_problems(ceremony_ui)) == 2
-    approve(ceremony_ui)
-    assert page_problems(ceremony_ui) == []
+    assert len(page_problems(collecting_ui)) == 2
+    approve(collecting_ui)
+    assert page_problems(collecting_ui) == []
 
 
-def test_unreadable_rejection_outlasts_a_new_token_and_approvals_until_it_is_read(ceremony_ui):
-    name, data = token_rejection(ceremony_ui.ceremony.token)
-    ceremony_ui.add((name, data[:50]))
-    renew_token(ceremony_ui)
-    approve(ceremony_ui)
-    (problem,) = page_problems(ceremony_ui)
+def test_unreadable_rejection_outlasts_a_new_token_and_approvals_until_it_is_read(
+    collecting_ui,
+):
+    name, data = token_rejection(collecting_ui.ceremony.token)
+    collecting_ui.add((name, data[:50]))
+    renew_token(collecting_ui)
+    approve(collecting_ui)
+    (problem,) = page_problems(collecting_ui)
     assert "It may be a rejection" in problem
-    ceremony_ui.add((name, data))
-    assert (row(ceremony_ui, "user1"), page_problems(ceremony_ui)) == ("Rejected", [])
-    assert current_status(ceremony_ui).people[0].check_id == "M28"
-    assert visible_text(ceremony_ui.page.view).count(REJECTION_REASON) == 1
-    assert current_status(ceremony_ui).next_action is NextAction.NONE
+    collecting_ui.add((name, data))
+    assert (row(collecting_ui, "user1"), page_problems(collecting_ui)) == ("Rejected", [])
+    assert current_status(collecting_ui).people[0].check_id == "M28"
+    assert visible_text(collecting_ui.page.view).count(REJECTION_REASON) == 1
+    assert current_status(collecting_ui).next_action is NextAction.NONE
 
 
-def test_unreadable_text_outlasts_other_pasted_text_and_the_execution(ceremony_ui):
-    ceremony_ui.add(("Pasted text", b"{"))
-    ceremony_ui.add(("Pasted text", approved(ceremony_ui.ceremony.original, "user2", "user3")))
-    ceremony_ui.act()
-    assert ceremony_ui.headline == "Signed and verified"
-    assert page_problems(ceremony_ui)[0].startswith("Pasted text")
+def test_unreadable_text_outlasts_other_pasted_text_and_the_execution(collecting_ui):
+    collecting_ui.add(("Pasted text", b"{"))
+    collecting_ui.add(
+        ("Pasted text", approved(collecting_ui.ceremony.original, "user2", "user3"))
+    )
+    collecting_ui.act()
+    assert collecting_ui.headline == "Signed and verified"
+    assert page_problems(collecting_ui)[0].startswith("Pasted text")
 
 
-def test_unverified_rejection_outlasts_approvals_and_a_new_token(ceremony_ui):
-    ceremony_ui.add(token_rejection(ceremony_ui.ceremony.token, signer="stranger"))
-    approve(ceremony_ui)
-    (problem,) = page_problems(ceremony_ui)
+def test_unverified_rejection_outlasts_approvals_and_a_new_token(collecting_ui):
+    collecting_ui.add(token_rejection(collecting_ui.ceremony.token, signer="stranger"))
+    approve(collecting_ui)
+    (problem,) = page_problems(collecting_ui)
     assert "cannot be verified" in problem
-    assert current_status(ceremony_ui).problems[0].may_be_rejection
-    renew_token(ceremony_ui)
-    assert page_problems(ceremony_ui) == [problem]
-    assert current_status(ceremony_ui).problems[0].may_be_rejection
+    assert current_status(collecting_ui).problems[0].may_be_rejection
+    renew_token(collecting_ui)
+    assert page_problems(collecting_ui) == [problem]
+    assert current_status(collecting_ui).problems[0].may_be_rejection
 
 
 def test_batch_names_a_late_signer_until_they_sign_again(coordinator_ui):
@@ -286,30 +292,30 @@ def test_acceptance_ends_only_the_warning_about_its_senders_acceptance(coordinat
 
 
 @pytest.mark.parametrize("is_own_copy", [False, True])
-def test_unsigned_reply_stays_while_approvals_are_missing(ceremony_ui, is_own_copy):
-    ceremony_ui.add(
-        ceremony_ui.hand_out().parent
+def test_unsigned_reply_stays_while_approvals_are_missing(collecting_ui, is_own_copy):
+    collecting_ui.add(
+        collecting_ui.hand_out().parent
         if is_own_copy
-        else ("a.json", ceremony_ui.ceremony.original)
+        else ("a.json", collecting_ui.ceremony.original)
     )
-    ceremony_ui.add(*approval(ceremony_ui.ceremony, "user2"))
-    assert len(page_problems(ceremony_ui)) == (0 if is_own_copy else 1)
-    ceremony_ui.add(*approval(ceremony_ui.ceremony, "user3"))
-    assert page_problems(ceremony_ui) == []
+    collecting_ui.add(*approval(collecting_ui.ceremony, "user2"))
+    assert len(page_problems(collecting_ui)) == (0 if is_own_copy else 1)
+    collecting_ui.add(*approval(collecting_ui.ceremony, "user3"))
+    assert page_problems(collecting_ui) == []
 
 
-def test_sent_files_are_not_unsigned_replies_if_selected_in_their_folder(ceremony_ui):
-    sent = ceremony_ui.hand_out().parent.glob("*-token-1*.json")
-    ceremony_ui.add(*sent, *approval(ceremony_ui.ceremony, "user2"))
-    assert page_problems(ceremony_ui) == []
+def test_sent_files_are_not_unsigned_replies_if_selected_in_their_folder(collecting_ui):
+    sent = collecting_ui.hand_out().parent.glob("*-token-1*.json")
+    collecting_ui.add(*sent, *approval(collecting_ui.ceremony, "user2"))
+    assert page_problems(collecting_ui) == []
 
 
-def test_unsigned_reply_with_a_numbered_name_in_a_folder_stays(ceremony_ui):
-    folder = ceremony_ui.hand_out().parent
-    (folder / "token.user3.signed-2.json").write_bytes(ceremony_ui.ceremony.original)
-    ceremony_ui.add(folder)
-    ceremony_ui.add(*approval(ceremony_ui.ceremony, "user2"))
-    (problem,) = page_problems(ceremony_ui)
+def test_unsigned_reply_with_a_numbered_name_in_a_folder_stays(collecting_ui):
+    folder = collecting_ui.hand_out().parent
+    (folder / "token.user3.signed-2.json").write_bytes(collecting_ui.ceremony.original)
+    collecting_ui.add(folder)
+    collecting_ui.add(*approval(collecting_ui.ceremony, "user2"))
+    (problem,) = page_problems(collecting_ui)
     assert "signed-2" in problem
 
 
@@ -324,10 +330,10 @@ def test_payload_is_recognised_by_its_content_and_is_not_a_problem(coordinator_u
     assert len(page_problems(window)) == 1
 
 
-def test_missing_file_outlasts_a_new_token_as_a_possible_rejection(ceremony_ui):
-    ceremony_ui.add(ceremony_ui.stage.drive / "missing.json")
-    renew_token(ceremony_ui)
-    (problem,) = current_status(ceremony_ui).problems
+def test_missing_file_outlasts_a_new_token_as_a_possible_rejection(collecting_ui):
+    collecting_ui.add(collecting_ui.stage.drive / "missing.json")
+    renew_token(collecting_ui)
+    (problem,) = current_status(collecting_ui).problems
     assert str(problem.words).startswith("missing.json")
     assert problem.may_be_rejection
 
@@ -335,16 +341,16 @@ def test_missing_file_outlasts_a_new_token_as_a_possible_rejection(ceremony_ui):
 @pytest.mark.parametrize(
     ("count", "summary"), [(100, []), (102, ["More findings like these: 2."])]
 )
-def test_only_the_first_hundred_findings_of_a_check_are_problems(ceremony_ui, count, summary):
-    token = ceremony_ui.ceremony.token
+def test_only_the_first_hundred_findings_of_a_check_are_problems(collecting_ui, count, summary):
+    token = collecting_ui.ceremony.token
     stranger = Approval("guest", "crypto-user", bytes(256))
     signed = dump(token.with_approval(stranger))
-    ceremony_ui.add(
+    collecting_ui.add(
         *((f"{at:03}.json", signed) for at in range(count)), ("z.json", dump(token))
     )
-    listed = page_problems(ceremony_ui)
+    listed = page_problems(collecting_ui)
     assert [text[:8] for text in listed[:100]] == [f"{at:03}.json" for at in range(100)]
     assert listed[100:-1] == summary
     assert listed[-1].startswith("z.json: This file is not signed")
-    log = ceremony_ui.page.board.event_log(ceremony_ui.ceremony.id)
+    log = collecting_ui.page.board.event_log(collecting_ui.ceremony.id)
     assert sum(event.check_id == "M8" for event in log.entries) == count
