@@ -12,7 +12,7 @@ from tests.flows.evidence.exports import StoringCoordinator
 
 
 @pytest.fixture(scope="module")
-def year(tmp_path_factory):
+def year_home(tmp_path_factory):
     """Return a home in which user3 left and the policy became stricter, and its ceremonies."""
     home = StoringCoordinator(tmp_path_factory.mktemp("year") / "home")
     home.change_policy(Policy(needed=2))

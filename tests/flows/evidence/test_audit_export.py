@@ -43,9 +43,9 @@ pytestmark = pytest.mark.long
 
 
 @pytest.fixture
-def coordinator(year, tmp_path) -> Console:
+def coordinator(year_home, tmp_path) -> Console:
     """Return a copy of the home at another path."""
-    return Console(Path(shutil.copytree(year[0], tmp_path / "restored")))
+    return Console(Path(shutil.copytree(year_home[0], tmp_path / "restored")))
 
 
 @pytest.fixture
@@ -58,7 +58,7 @@ def needed_in(report: Path) -> str:
 
 
 def test_export_of_a_year_verifies_in_an_empty_home_by_its_instructions(
-    year, coordinator, auditor, out, monkeypatch
+    year_home, coordinator, auditor, out, monkeypatch
 ):
     before = everything_below(coordinator.home)
     ended = coordinator.run("report", *YEAR_OPTIONS, "--out", out, "--json")
@@ -70,7 +70,7 @@ def test_export_of_a_year_verifies_in_an_empty_home_by_its_instructions(
         "time id cluster key file sha256 total requester approvers rejections outcome receipt"
         " roster report operation operation_id"
     )
-    assert [row["id"].removeprefix("'") for row in rows] == year[1]
+    assert [row["id"].removeprefix("'") for row in rows] == year_home[1]
     assert [(row["total"], row["approvers"], row["outcome"]) for row in rows] == [
         ("100.50 EUR", "user1; user3", "done"),
         ("9,000.50 EUR", "", "request rejected and withdrawn"),
@@ -125,13 +125,13 @@ def test_changed_export_fails_verification(coordinator, auditor, out, change):
     assert ended.json["problems"]
 
 
-def test_missing_roster_and_receipt_are_reported(year, coordinator, auditor, out):
+def test_missing_roster_and_receipt_are_reported(year_home, coordinator, auditor, out):
     shutil.rmtree(coordinator.places.rosters_folder / "earlier")
-    SignatureStore(coordinator.places.signatures_folder).receipt_path(year[1][2]).unlink()
+    SignatureStore(coordinator.places.signatures_folder).receipt_path(year_home[1][2]).unlink()
     ended = coordinator.run("report", *YEAR_OPTIONS, "--out", out, "--json")
     gone, missing = row_warnings(ended)
-    assert gone.startswith(f"{year[1][0]}: The roster that was in effect")
-    assert missing.startswith(f"{year[1][2]}: No receipt is stored")
+    assert gone.startswith(f"{year_home[1][0]}: The roster that was in effect")
+    assert missing.startswith(f"{year_home[1][2]}: No receipt is stored")
     rows = index_rows(out)
     assert [bool(row["roster"]) for row in rows] == [False, False, False, True]
     assert "no longer stored" in (out / rows[0]["report"]).read_text("utf-8")
@@ -188,9 +188,9 @@ def test_failed_export_leaves_nothing(coordinator, auditor, out, tmp_path):
 
 
 def test_receipt_verify_with_the_stored_roster_uses_that_of_the_execution(
-    year, coordinator, auditor
+    year_home, coordinator, auditor
 ):
-    receipt = SignatureStore(coordinator.places.signatures_folder).receipt_path(year[1][0])
+    receipt = SignatureStore(coordinator.places.signatures_folder).receipt_path(year_home[1][0])
     (stored,) = coordinator.places.rosters_folder.glob("*.json")
     ended = coordinator.run("receipt", "verify", receipt, "--roster", stored)
     assert (ended.code, "in effect at the execution (SHA-256" in ended.err) == (DONE, True)
@@ -206,8 +206,10 @@ def test_receipt_verify_with_the_stored_roster_uses_that_of_the_execution(
     assert (ended.code, "no longer stored" in ended.err) == (REFUSED, True)
 
 
-def test_earlier_roster_is_not_used_for_another_sheet_with_the_same_token(year, coordinator):
-    data = SignatureStore(coordinator.places.signatures_folder).receipt(year[1][0])
+def test_earlier_roster_is_not_used_for_another_sheet_with_the_same_token(
+    year_home, coordinator
+):
+    data = SignatureStore(coordinator.places.signatures_folder).receipt(year_home[1][0])
     receipt, history = parse_receipt(data), RosterHistory(coordinator.places)
     assert history.of_receipt(receipt).roster
     other = replace(receipt.sheet, body=receipt.sheet.body + b" ")

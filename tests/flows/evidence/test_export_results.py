@@ -40,9 +40,9 @@ DIFFERS = "index.csv and the journal do not agree."
 
 
 @pytest.fixture
-def coordinator(year, tmp_path) -> Console:
+def coordinator(year_home, tmp_path) -> Console:
     """Return a copy of the home at another path."""
-    return Console(Path(shutil.copytree(year[0], tmp_path / "restored")))
+    return Console(Path(shutil.copytree(year_home[0], tmp_path / "restored")))
 
 
 def at(day, hour=12):
@@ -423,12 +423,12 @@ def test_short_line_of_the_index_counts_as_empty_cells(home):
     assert texts(verify_export(home.out).damage) == [f"{ceremony}: {DIFFERS}"]
 
 
-def test_year_has_the_files_and_fingerprints_of_each_operation(year, coordinator, out):
+def test_year_has_the_files_and_fingerprints_of_each_operation(year_home, coordinator, out):
     now = datetime(2027, 1, 1, tzinfo=UTC)
     result = export_period(coordinator.places, WHOLE_YEAR, out, lambda: now, language="de")
     assert (result.operations, result.holds, len(result.notes)) == (4, True, 1)
     rows, rosters = index_rows(out), set()
-    for row, name, amount in zip(rows, year[1], (100, 9000, 200, 300), strict=True):
+    for row, name, amount in zip(rows, year_home[1], (100, 9000, 200, 300), strict=True):
         assert row["sha256"].removeprefix("'") == sha256(PAYMENTS_TEMPLATE % amount).hexdigest()
         assert row["report"] == f"reports/{name}.html"
         report = (out / row["report"]).read_text("utf-8")
@@ -459,8 +459,8 @@ def test_year_has_the_files_and_fingerprints_of_each_operation(year, coordinator
     assert (verified.receipts, texts(verified.unproven)) == (
         1,
         [
-            f"{year[1][0]}: The receipt belongs to another ceremony.",
-            f"{year[1][3]}: No receipt is stored, so only the journal shows who approved.",
+            f"{year_home[1][0]}: The receipt belongs to another ceremony.",
+            f"{year_home[1][3]}: No receipt is stored, so only the journal shows who approved.",
         ],
     )
 
@@ -515,12 +515,12 @@ def test_current_roster_replaces_a_lost_one_and_each_doubt_is_a_note(tmp_path, o
     assert texts(verify_export(out).warnings[2:]) == [doubt]
 
 
-def test_unreadable_receipt_is_exported_and_unproven(year, coordinator, out):
+def test_unreadable_receipt_is_exported_and_unproven(year_home, coordinator, out):
     store = SignatureStore(coordinator.places.signatures_folder)
-    store.receipt_path(year[1][3]).write_bytes(b"damaged")
+    store.receipt_path(year_home[1][3]).write_bytes(b"damaged")
     with pytest.raises(ApproverError) as caught:
         receipt_file.parse(b"damaged")
-    expected = f"{year[1][3]}: {caught.value.detail}"
+    expected = f"{year_home[1][3]}: {caught.value.detail}"
     result = export_period(coordinator.places, WHOLE_YEAR, out, lambda: at(28))
     assert texts(result.notes)[-1] == expected
     verified = verify_export(out)

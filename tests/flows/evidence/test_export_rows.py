@@ -30,9 +30,9 @@ pytestmark = pytest.mark.long
 
 
 @pytest.fixture
-def coordinator(year, tmp_path) -> Console:
+def coordinator(year_home, tmp_path) -> Console:
     """Return a copy of the home at another path."""
-    return Console(Path(shutil.copytree(year[0], tmp_path / "restored")))
+    return Console(Path(shutil.copytree(year_home[0], tmp_path / "restored")))
 
 
 @pytest.fixture
