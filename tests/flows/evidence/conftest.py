@@ -36,5 +36,5 @@ def year_home(tmp_path_factory):
 
 
 @pytest.fixture
-def out(tmp_path) -> Path:
+def export_folder(tmp_path) -> Path:
     return tmp_path / "export"

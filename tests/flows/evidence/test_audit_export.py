@@ -58,14 +58,14 @@ def needed_in(report: Path) -> str:
 
 
 def test_export_of_a_year_verifies_in_an_empty_home_by_its_instructions(
-    year_home, coordinator, auditor, out, monkeypatch
+    year_home, coordinator, auditor, export_folder, monkeypatch
 ):
     before = everything_below(coordinator.home)
-    ended = coordinator.run("report", *YEAR_OPTIONS, "--out", out, "--json")
+    ended = coordinator.run("report", *YEAR_OPTIONS, "--out", export_folder, "--json")
     assert (ended.code, ended.json["operations"], row_warnings(ended)) == (DONE, 4, [])
     assert everything_below(coordinator.home) == before | {"state/in-use.lock": b""}
     shutil.rmtree(coordinator.home)
-    rows = index_rows(out)
+    rows = index_rows(export_folder)
     assert " ".join(rows[0]) == (
         "time id cluster key file sha256 total requester approvers rejections outcome receipt"
         " roster report operation operation_id"
@@ -79,7 +79,7 @@ def test_export_of_a_year_verifies_in_an_empty_home_by_its_instructions(
     ]
     assert (rows[1]["file"], rows[1]["rejections"]) == ("a;'=1+1.csv", "user2: wrong account")
     assert rows[1]["key"] == rows[0]["key"]
-    monkeypatch.chdir(out)
+    monkeypatch.chdir(export_folder)
     lines = Path("README.txt").read_text("utf-8").splitlines()
     whole, single = (line.split()[1:] for line in lines if line.startswith("    approver-gui"))
     verified = auditor.run(*whole)
@@ -93,7 +93,7 @@ def test_export_of_a_year_verifies_in_an_empty_home_by_its_instructions(
     ):
         assert text in verified.out
     for row, amount in zip((rows[3], rows[0], rows[2]), (300, 100, 200), strict=True):
-        (payload := out.parent / "pay.csv").write_bytes(PAYMENTS_TEMPLATE % amount)
+        (payload := export_folder.parent / "pay.csv").write_bytes(PAYMENTS_TEMPLATE % amount)
         values = {"RECEIPT": row["receipt"], "ROSTER": row["roster"], "FILE": payload}
         values["NUMBER"] = needed_in(Path(row["report"]))
         ended = auditor.run(*(values.get(word, word) for word in single), "--strict")
@@ -104,86 +104,96 @@ def test_export_of_a_year_verifies_in_an_empty_home_by_its_instructions(
 @pytest.mark.parametrize(
     "change", ["report", "row", "total", "journal", "archive", "receipt", "roster"]
 )
-def test_changed_export_fails_verification(coordinator, auditor, out, change):
-    coordinator.run("report", *YEAR_OPTIONS, "--out", out)
-    rows, index = index_rows(out), out / "index.csv"
-    (archive,) = out.glob("journal.set-aside-*")
+def test_changed_export_fails_verification(coordinator, auditor, export_folder, change):
+    coordinator.run("report", *YEAR_OPTIONS, "--out", export_folder)
+    rows, index = index_rows(export_folder), export_folder / "index.csv"
+    (archive,) = export_folder.glob("journal.set-aside-*")
     path, data = {
-        "report": (out / rows[0]["report"], b"changed"),
+        "report": (export_folder / rows[0]["report"], b"changed"),
         "row": (index, b"".join(index.read_bytes().splitlines(keepends=True)[:-1])),
         "total": (index, index.read_bytes().replace(b"300.50", b"3.50")),
         "journal": (archive, archive.read_bytes().replace(b"logged_in", b"logged_on")),
         "archive": (archive, b"".join(archive.read_bytes().splitlines(keepends=True)[:-1])),
-        "receipt": (out / rows[0]["receipt"], (out / rows[2]["receipt"]).read_bytes()),
-        "roster": (out / rows[0]["roster"], (out / rows[3]["roster"]).read_bytes()),
+        "receipt": (
+            export_folder / rows[0]["receipt"],
+            (export_folder / rows[2]["receipt"]).read_bytes(),
+        ),
+        "roster": (
+            export_folder / rows[0]["roster"],
+            (export_folder / rows[3]["roster"]).read_bytes(),
+        ),
     }[change]
     path.write_bytes(data)
     if change != "report":
-        update_checksums(out)
-    ended = auditor.run("report", "--verify", out, "--json")
+        update_checksums(export_folder)
+    ended = auditor.run("report", "--verify", export_folder, "--json")
     assert ended.code == (REFUSED if change in ("receipt", "roster") else FILE)
     assert ended.json["problems"]
 
 
-def test_missing_roster_and_receipt_are_reported(year_home, coordinator, auditor, out):
+def test_missing_roster_and_receipt_are_reported(
+    year_home, coordinator, auditor, export_folder
+):
     shutil.rmtree(coordinator.places.rosters_folder / "earlier")
     SignatureStore(coordinator.places.signatures_folder).receipt_path(year_home[1][2]).unlink()
-    ended = coordinator.run("report", *YEAR_OPTIONS, "--out", out, "--json")
+    ended = coordinator.run("report", *YEAR_OPTIONS, "--out", export_folder, "--json")
     gone, missing = row_warnings(ended)
     assert gone.startswith(f"{year_home[1][0]}: The roster that was in effect")
     assert missing.startswith(f"{year_home[1][2]}: No receipt is stored")
-    rows = index_rows(out)
+    rows = index_rows(export_folder)
     assert [bool(row["roster"]) for row in rows] == [False, False, False, True]
-    assert "no longer stored" in (out / rows[0]["report"]).read_text("utf-8")
-    assert missing in " ".join((out / "README.txt").read_text("utf-8").split())
-    verified = auditor.run("report", "--verify", out, "--json")
+    assert "no longer stored" in (export_folder / rows[0]["report"]).read_text("utf-8")
+    assert missing in " ".join((export_folder / "README.txt").read_text("utf-8").split())
+    verified = auditor.run("report", "--verify", export_folder, "--json")
     assert (verified.code, verified.json["problems"]) == (REFUSED, [gone, missing])
 
 
-def test_broken_journal_is_exported_and_reported(coordinator, out):
+def test_broken_journal_is_exported_and_reported(coordinator, export_folder):
     journal = coordinator.places.journal_file
     journal.write_bytes(journal.read_bytes().replace(b"300.50", b"3.50"))
-    ended = coordinator.run("report", *YEAR_OPTIONS, "--out", out)
+    ended = coordinator.run("report", *YEAR_OPTIONS, "--out", export_folder)
     assert (ended.code, "fails verification" in ended.err) == (FILE, True)
-    assert (out / "journal.jsonl").read_bytes() == journal.read_bytes()
+    assert (export_folder / "journal.jsonl").read_bytes() == journal.read_bytes()
 
 
-def test_missing_archive_is_reported(coordinator, out):
+def test_missing_archive_is_reported(coordinator, export_folder):
     next(coordinator.places.state.glob("journal.set-aside-*")).unlink()
     assert (
         "is missing, with its operations"
-        in coordinator.run("report", *YEAR_OPTIONS, "--out", out).err
+        in coordinator.run("report", *YEAR_OPTIONS, "--out", export_folder).err
     )
 
 
 @pytest.mark.parametrize(("days", "count"), [((0, 0), 4), ((-9, -1), 0), ((1, 9), 0)])
-def test_period_includes_both_days_and_an_empty_one_is_reported(coordinator, out, days, count):
-    coordinator.run("report", *YEAR_OPTIONS, "--out", whole := out.with_name("whole"))
+def test_period_includes_both_days_and_an_empty_one_is_reported(
+    coordinator, export_folder, days, count
+):
+    coordinator.run("report", *YEAR_OPTIONS, "--out", whole := export_folder.with_name("whole"))
     day = date.fromisoformat(index_rows(whole)[0]["time"][:10]).toordinal()
     first, last = (date.fromordinal(day + offset) for offset in days)
-    ended = coordinator.run("report", "--from", first, "--to", last, "--out", out)
-    assert (ended.code, len(index_rows(out))) == (DONE, count)
+    ended = coordinator.run("report", "--from", first, "--to", last, "--out", export_folder)
+    assert (ended.code, len(index_rows(export_folder))) == (DONE, count)
     assert ("no operations in this period" in ended.err) is (count == 0)
 
 
-def test_failed_export_leaves_nothing(coordinator, auditor, out, tmp_path):
+def test_failed_export_leaves_nothing(coordinator, auditor, export_folder, tmp_path):
     for options in (
-        ("--from", "2026-02-01", "--to", "2026-01-31", "--out", out),
-        ("--from", "2026-02-30", "--to", "2026-03-31", "--out", out),
-        ("--from", "2026-02-01", "--out", out),
-        ("abc", *YEAR_OPTIONS, "--out", out),
-        ("--verify", out, "--out", out),
+        ("--from", "2026-02-01", "--to", "2026-01-31", "--out", export_folder),
+        ("--from", "2026-02-30", "--to", "2026-03-31", "--out", export_folder),
+        ("--from", "2026-02-01", "--out", export_folder),
+        ("abc", *YEAR_OPTIONS, "--out", export_folder),
+        ("--verify", export_folder, "--out", export_folder),
         (),
     ):
         assert coordinator.run("report", *options).code == USAGE, options
-    assert auditor.run("report", *YEAR_OPTIONS, "--out", out).code == REFUSED
+    assert auditor.run("report", *YEAR_OPTIONS, "--out", export_folder).code == REFUSED
     assert (
         coordinator.run("report", *YEAR_OPTIONS, "--out", coordinator.places.data / "x").code
         == REFUSED
     )
     assert coordinator.run("report", *YEAR_OPTIONS, "--out", tmp_path).code == FILE
     coordinator.places.clusters_file.write_text("damaged")  # read after the journals are copied
-    assert coordinator.run("report", *YEAR_OPTIONS, "--out", out).code == FILE
+    assert coordinator.run("report", *YEAR_OPTIONS, "--out", export_folder).code == FILE
     assert [*tmp_path.iterdir()] == [coordinator.home]
 
 
@@ -236,7 +246,7 @@ def test_roster_from_the_command_line_is_kept_for_its_execution(tmp_path):
     assert RosterHistory(home.places).of_ceremony(ceremony_id).data == given.read_bytes()
 
 
-def test_unrecorded_roster_is_found_among_the_kept_ones(tmp_path, auditor, out):
+def test_unrecorded_roster_is_found_among_the_kept_ones(tmp_path, auditor, export_folder):
     home = StoringCoordinator(tmp_path / "home", has_roster=False)
     (given := tmp_path / "given.json").write_bytes(dump(a_roster()))
     home.flow.keep = GivenRoster(given, "crypto-user")  # Like 0.3.0, it records no digest.
@@ -248,19 +258,25 @@ def test_unrecorded_roster_is_found_among_the_kept_ones(tmp_path, auditor, out):
     home.flow.reload_roster()
     home.sign(2, "user1", "user3")
     (warning,) = row_warnings(
-        Console(home.folder).run("report", *YEAR_OPTIONS, "--out", out, "--json")
+        Console(home.folder).run("report", *YEAR_OPTIONS, "--out", export_folder, "--json")
     )
     assert "was not recorded" in warning
-    assert auditor.run("report", "--verify", out).code == DONE
-    row = index_rows(out)[0]
+    assert auditor.run("report", "--verify", export_folder).code == DONE
+    row = index_rows(export_folder)[0]
     (payload := tmp_path / "pay.csv").write_bytes(PAYMENTS_TEMPLATE % 1)
-    files = out / row["receipt"], "--roster", out / row["roster"], "--payload", payload
-    need = needed_in(out / row["report"])
+    files = (
+        export_folder / row["receipt"],
+        "--roster",
+        export_folder / row["roster"],
+        "--payload",
+        payload,
+    )
+    need = needed_in(export_folder / row["report"])
     assert auditor.run("receipt", "verify", *files, "--need", need, "--strict").code == DONE
 
 
 @pytest.mark.parametrize("seconds", [0, 1])
-def test_restore_explains_its_open_requests_and_its_gap(tmp_path, out, seconds):
+def test_restore_explains_its_open_requests_and_its_gap(tmp_path, export_folder, seconds):
     home = StoringCoordinator(tmp_path / "home")
     pending, withdrawn = (home.create(home.payment(amount)) for amount in (1, 2))
     home.reviews.withdraw([withdrawn])
@@ -270,8 +286,8 @@ def test_restore_explains_its_open_requests_and_its_gap(tmp_path, out, seconds):
     assert "send again: 1." in " ".join(map(str, new.restore(old.back_up().file).notes))
     with pytest.raises(RefusedError, match="before the records were restored"):
         RequestStore.of(new.places).find(pending.request)
-    ended = Console(new.folder).run("report", *YEAR_OPTIONS, "--out", out)
-    assert [row["id"].removeprefix("'") for row in index_rows(out)] == [withdrawn.id]
+    ended = Console(new.folder).run("report", *YEAR_OPTIONS, "--out", export_folder)
+    assert [row["id"].removeprefix("'") for row in index_rows(export_folder)] == [withdrawn.id]
     assert (ended.code, "between these times" in ended.err) == (DONE, True)
 
 
@@ -302,7 +318,7 @@ def test_usual_periods_cross_the_start_of_a_year():
     )
 
 
-def test_late_rejection_is_in_the_export_and_the_report_command(tmp_path, out):
+def test_late_rejection_is_in_the_export_and_the_report_command(tmp_path, export_folder):
     home = StoringCoordinator(tmp_path / "home")
     stored = home.create(home.payment(100))
     ceremony = home.approve(home.issue(stored), "user1", "user2")
@@ -313,21 +329,23 @@ def test_late_rejection_is_in_the_export_and_the_report_command(tmp_path, out):
     )
     close_late_rejections(home.journal, late_rejections(home.journal), "Payment recalled")
     console = Console(home.folder)
-    assert console.run("report", *YEAR_OPTIONS, "--out", out).code == DONE
+    assert console.run("report", *YEAR_OPTIONS, "--out", export_folder).code == DONE
     (late,) = console.run("report", ceremony.id, "--json").json["late_rejections"]
     assert (late["username"], late["closed_reason"]) == ("user3", "Payment recalled")
-    (row,) = (row for row in index_rows(out) if row["id"].endswith(ceremony.id))
+    (row,) = (row for row in index_rows(export_folder) if row["id"].endswith(ceremony.id))
     assert row["outcome"] == "done"
     assert row["rejections"].endswith("(executed, then rejected)")
     for name in ("README.txt", row["report"]):
-        text = " ".join((out / name).read_text("utf-8").split())
+        text = " ".join((export_folder / name).read_text("utf-8").split())
         assert ("Executed, then rejected" in text, "Payment recalled" in text) == (True, True)
-    ended = console.run("report", "--verify", out, "--json")
+    ended = console.run("report", "--verify", export_folder, "--json")
     assert (ended.code, ended.json["problems"]) == (DONE, [])
     assert "Executed, then rejected" in " ".join(row_warnings(ended))
 
 
-def test_export_names_only_the_rehearsals_and_still_verifies_them(tmp_path, auditor, out):
+def test_export_names_only_the_rehearsals_and_still_verifies_them(
+    tmp_path, auditor, export_folder
+):
     home = StoringCoordinator(tmp_path / "home")
     real = home.sign(100, "user1", "user2")
     embedded_id = "cluster-embedded-abcdefgh"
@@ -337,13 +355,18 @@ def test_export_names_only_the_rehearsals_and_still_verifies_them(tmp_path, audi
     rehearsed = home.sign(200, "user1", "user2")
     home.flow.close()
 
-    exported = Console(home.folder).run("report", *YEAR_OPTIONS, "--out", out, "--json")
-    verified = auditor.run("report", "--verify", out, "--json")
+    exported = Console(home.folder).run(
+        "report", *YEAR_OPTIONS, "--out", export_folder, "--json"
+    )
+    verified = auditor.run("report", "--verify", export_folder, "--json")
 
     assert exported.json["rehearsals"] == verified.json["rehearsals"] == [rehearsed]
     assert (verified.code, verified.json["receipts"], row_warnings(verified)) == (DONE, 2, [])
-    for text in ((out / "README.txt").read_text(), auditor.run("report", "--verify", out).out):
+    for text in (
+        (export_folder / "README.txt").read_text(),
+        auditor.run("report", "--verify", export_folder).out,
+    ):
         assert (rehearsed in text, real in text) == (True, False)
-    (out / index_rows(out)[1]["receipt"]).write_text("{}")
-    update_checksums(out)
-    assert auditor.run("report", "--verify", out).code == REFUSED
+    (export_folder / index_rows(export_folder)[1]["receipt"]).write_text("{}")
+    update_checksums(export_folder)
+    assert auditor.run("report", "--verify", export_folder).code == REFUSED

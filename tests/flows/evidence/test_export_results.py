@@ -423,39 +423,45 @@ def test_short_line_of_the_index_counts_as_empty_cells(home):
     assert texts(verify_export(home.out).damage) == [f"{ceremony}: {DIFFERS}"]
 
 
-def test_year_has_the_files_and_fingerprints_of_each_operation(year_home, coordinator, out):
+def test_year_has_the_files_and_fingerprints_of_each_operation(
+    year_home, coordinator, export_folder
+):
     now = datetime(2027, 1, 1, tzinfo=UTC)
-    result = export_period(coordinator.places, WHOLE_YEAR, out, lambda: now, language="de")
+    result = export_period(
+        coordinator.places, WHOLE_YEAR, export_folder, lambda: now, language="de"
+    )
     assert (result.operations, result.holds, len(result.notes)) == (4, True, 1)
-    rows, rosters = index_rows(out), set()
+    rows, rosters = index_rows(export_folder), set()
     for row, name, amount in zip(rows, year_home[1], (100, 9000, 200, 300), strict=True):
         assert row["sha256"].removeprefix("'") == sha256(PAYMENTS_TEMPLATE % amount).hexdigest()
         assert row["report"] == f"reports/{name}.html"
-        report = (out / row["report"]).read_text("utf-8")
+        report = (export_folder / row["report"]).read_text("utf-8")
         assert 'lang="de"' in report
         labels = ("Files in this export", ">Journal<", ">Receipt<", ">Roster<", "(--need)<")
         assert [it in report for it in labels] == [True, True, *[amount != 9000] * 3]
         if amount != 9000:
-            digest = sha256((out / row["roster"]).read_bytes()).hexdigest()
+            digest = sha256((export_folder / row["roster"]).read_bytes()).hexdigest()
             assert row["roster"] == f"rosters/{digest}.json"
             assert row["receipt"].startswith(f"receipts/{name}.")
             assert row["receipt"] in report
             rosters.add(("Roster", digest))
     (current,) = coordinator.places.rosters_folder.glob("*.json")
-    assert (out / "rosters" / current.name).read_bytes() == current.read_bytes()
-    verified = verify_export(out)
+    assert (export_folder / "rosters" / current.name).read_bytes() == current.read_bytes()
+    verified = verify_export(export_folder)
     assert (verified.operations, verified.receipts, verified.unproven) == (4, 3, ())
     seals = {
         (f"Last seal of {it.name}", summarise(it, lambda _entry: None).last_seal)
-        for it in out.glob("*.jsonl")
+        for it in export_folder.glob("*.jsonl")
     }
     approver = "Approver crypto-user/user3", key_of("user3").public.fingerprint().hex()
     assert {*rosters, *seals, approver} <= {*verified.fingerprints}
 
-    (out / rows[0]["receipt"]).write_bytes((out / rows[2]["receipt"]).read_bytes())
-    (out / rows[3]["receipt"]).unlink()
-    update_checksums(out)
-    verified = verify_export(out)
+    (export_folder / rows[0]["receipt"]).write_bytes(
+        (export_folder / rows[2]["receipt"]).read_bytes()
+    )
+    (export_folder / rows[3]["receipt"]).unlink()
+    update_checksums(export_folder)
+    verified = verify_export(export_folder)
     assert (verified.receipts, texts(verified.unproven)) == (
         1,
         [
@@ -475,7 +481,7 @@ def test_copy_from_an_interrupted_archiving_adds_no_row(home):
     assert (len(row.entries), row.journal_file, journals.gaps) == (2, copy, [])
 
 
-def test_notes_explain_an_unknown_file_and_total_of_a_request(tmp_path, out):
+def test_notes_explain_an_unknown_file_and_total_of_a_request(tmp_path, export_folder):
     home = StoringCoordinator(tmp_path / "home")
     stored = home.create(home.payment(1))
     home.reviews.withdraw([stored])
@@ -485,21 +491,24 @@ def test_notes_explain_an_unknown_file_and_total_of_a_request(tmp_path, out):
     for entry in (it for it in entries if it.text("review_request")):
         facts = {name: it for name, it in entry.facts.items() if name != "payload_facts"}
         other.journal.record(Act(entry.act), **facts)
-    notes = export_period(other.places, WHOLE_YEAR, out, home.clock).notes
+    notes = export_period(other.places, WHOLE_YEAR, export_folder, home.clock).notes
     assert texts(notes[2:]) == [
         f"{stored.id}: The request is no longer stored, so its file is unknown.",
         f"{stored.id}: An earlier version created this request and did not record its total.",
     ]
-    assert (index_rows(out)[0]["total"], verify_export(out).damage) == ("", ())
+    assert (index_rows(export_folder)[0]["total"], verify_export(export_folder).damage) == (
+        "",
+        (),
+    )
 
 
-def test_current_roster_replaces_a_lost_one_and_each_doubt_is_a_note(tmp_path, out):
+def test_current_roster_replaces_a_lost_one_and_each_doubt_is_a_note(tmp_path, export_folder):
     home = StoringCoordinator(tmp_path / "home")
     ceremony = home.approve(home.request(home.payment(1)), "user1", "user2")
     home.execute(ceremony)
     home.change_policy(Policy(needed=2))
     shutil.rmtree(home.places.rosters_folder / "earlier")
-    notes = export_period(home.places, WHOLE_YEAR, out, home.clock).notes
+    notes = export_period(home.places, WHOLE_YEAR, export_folder, home.clock).notes
     token_only = (
         f"{ceremony.id}: user1, user2 approved the token. The policy did not require signed"
         " sheets, so the receipt does not prove that enough of them saw the whole operation."
@@ -509,19 +518,19 @@ def test_current_roster_replaces_a_lost_one_and_each_doubt_is_a_note(tmp_path, o
         lost == f"{ceremony.id}: {RosterHistory(home.places).of_ceremony(ceremony.id).words()}"
     )
     assert doubt.startswith(token_only)
-    (row,) = index_rows(out)
-    assert (out / row["roster"]).read_bytes() == home.keeper.path.read_bytes()
-    assert (out / row["report"]).read_text("utf-8").count(">Warning<") >= 2
-    assert texts(verify_export(out).warnings[2:]) == [doubt]
+    (row,) = index_rows(export_folder)
+    assert (export_folder / row["roster"]).read_bytes() == home.keeper.path.read_bytes()
+    assert (export_folder / row["report"]).read_text("utf-8").count(">Warning<") >= 2
+    assert texts(verify_export(export_folder).warnings[2:]) == [doubt]
 
 
-def test_unreadable_receipt_is_exported_and_unproven(year_home, coordinator, out):
+def test_unreadable_receipt_is_exported_and_unproven(year_home, coordinator, export_folder):
     store = SignatureStore(coordinator.places.signatures_folder)
     store.receipt_path(year_home[1][3]).write_bytes(b"damaged")
     with pytest.raises(ApproverError) as caught:
         receipt_file.parse(b"damaged")
     expected = f"{year_home[1][3]}: {caught.value.detail}"
-    result = export_period(coordinator.places, WHOLE_YEAR, out, lambda: at(28))
+    result = export_period(coordinator.places, WHOLE_YEAR, export_folder, lambda: at(28))
     assert texts(result.notes)[-1] == expected
-    verified = verify_export(out)
+    verified = verify_export(export_folder)
     assert (verified.receipts, texts(verified.unproven)) == (2, [expected])

@@ -45,7 +45,7 @@ def home(tmp_path) -> StoringCoordinator:
     return StoringCoordinator(tmp_path / "home")
 
 
-def test_rows_name_their_operation_and_have_the_id_of_the_windows(home, auditor, out):
+def test_rows_name_their_operation_and_have_the_id_of_the_windows(home, auditor, export_folder):
     ceremony = home.approve(home.request(home.payment(1)), "user1", "user2")
     home.execute(ceremony)
     home.clock.move(seconds=1)
@@ -55,21 +55,21 @@ def test_rows_name_their_operation_and_have_the_id_of_the_windows(home, auditor,
     home.log_in("admin")
     home.clock.move(seconds=1)
     deletion = home.request(DeleteUser("officer1", Role.ADMIN))
-    Console(home.folder).run("report", *YEAR_OPTIONS, "--out", out)
-    rows = index_rows(out)
+    Console(home.folder).run("report", *YEAR_OPTIONS, "--out", export_folder)
+    rows = index_rows(export_folder)
     ids = [row["operation_id"].removeprefix("'") for row in rows]
     assert ids == [ceremony.operation_id, request.id[:8], deletion.operation_id]
     for row, op_id, words in zip(
         rows, ids, ("pay.csv", "late.csv", "delete the user officer1"), strict=True
     ):
         assert words in row["operation"]
-        assert op_id in (out / row["report"]).read_text("utf-8")
+        assert op_id in (export_folder / row["report"]).read_text("utf-8")
     assert Console(home.folder).run("report", f"'{ids[0]}").code == DONE
-    assert auditor.run("report", "--verify", out).code == DONE
-    index = out / "index.csv"
+    assert auditor.run("report", "--verify", export_folder).code == DONE
+    index = export_folder / "index.csv"
     index.write_bytes(index.read_bytes().replace(b"user officer1", b"user officer2"))
-    update_checksums(out)
-    assert auditor.run("report", "--verify", out).code == FILE
+    update_checksums(export_folder)
+    assert auditor.run("report", "--verify", export_folder).code == FILE
 
 
 @pytest.mark.parametrize("value", ["12e45678", "00123456", "12dec123", "123456789012"])
@@ -85,32 +85,40 @@ def test_ids_stay_text_in_a_spreadsheet(coordinator, value):
     assert line_agrees(line, row, cells)
 
 
-def test_every_file_has_a_portable_name(coordinator, out):
-    coordinator.run("report", *YEAR_OPTIONS, "--out", out)
-    names = [path.name for path in out.rglob("*")]
+def test_every_file_has_a_portable_name(coordinator, export_folder):
+    coordinator.run("report", *YEAR_OPTIONS, "--out", export_folder)
+    names = [path.name for path in export_folder.rglob("*")]
     assert [name for name in names if not re.fullmatch(r"[\w.-]+\w", name, re.ASCII)] == []
-    assert "approver-gui.exe' report --verify ." in (out / "README.txt").read_text("utf-8")
+    assert "approver-gui.exe' report --verify ." in (export_folder / "README.txt").read_text(
+        "utf-8"
+    )
 
 
-def test_token_without_signed_sheets_is_judged_by_the_policy_of_its_time(home, auditor, out):
+def test_token_without_signed_sheets_is_judged_by_the_policy_of_its_time(
+    home, auditor, export_folder
+):
     home.execute(home.approve(home.request(home.payment(1)), "user1", "user2"))
     home.change_policy(Policy(needed=2, requires_sheet=True))
-    Console(home.folder).run("report", *YEAR_OPTIONS, "--out", out)
-    ended = auditor.run("report", "--verify", out, "--json")
+    Console(home.folder).run("report", *YEAR_OPTIONS, "--out", export_folder)
+    ended = auditor.run("report", "--verify", export_folder, "--json")
     assert (ended.code, ended.json["problems"]) == (DONE, [])
     assert "user1, user2 approved the token" in " ".join(ended.json["warnings"])
-    (out / index_rows(out)[0]["roster"]).write_bytes(home.keeper.path.read_bytes())
-    update_checksums(out)
-    assert auditor.run("report", "--verify", out).code == REFUSED
+    (export_folder / index_rows(export_folder)[0]["roster"]).write_bytes(
+        home.keeper.path.read_bytes()
+    )
+    update_checksums(export_folder)
+    assert auditor.run("report", "--verify", export_folder).code == REFUSED
 
 
-def test_receipt_that_0_4_0_executed_with_a_replaced_key_verifies(tmp_path, auditor, out):
+def test_receipt_that_0_4_0_executed_with_a_replaced_key_verifies(
+    tmp_path, auditor, export_folder
+):
     console = Console(extract_team_files(REPLACED_KEY_ARCHIVE, "home", tmp_path))
-    console.run("report", *YEAR_OPTIONS, "--out", out)
-    ended = auditor.run("report", "--verify", out, "--json")
+    console.run("report", *YEAR_OPTIONS, "--out", export_folder)
+    ended = auditor.run("report", "--verify", export_folder, "--json")
     assert (ended.code, ended.json["receipts"]) == (DONE, 1)
     (stored,) = console.places.rosters_folder.glob("*.json")
-    receipt = out / index_rows(out)[0]["receipt"]
+    receipt = export_folder / index_rows(export_folder)[0]["receipt"]
     assert console.run("receipt", "verify", receipt, "--roster", stored).code == DONE
 
 
