@@ -10,19 +10,21 @@ from tests.flows.harness import ACKNOWLEDGED, Harness
 
 
 @pytest.fixture
-def flow(tmp_path) -> Harness:
+def approver_harness(tmp_path) -> Harness:
     return Harness(tmp_path)
 
 
 @pytest.fixture
-def review(flow, show):
+def review(approver_harness, show):
     """Return a function that approves the earlier payloads and shows the last one."""
 
     def show_last(*payloads: bytes) -> tuple[ContentView, list]:
         for payload in payloads[:-1]:
-            flow.approve(open_next(flow, Request(payload, "earlier")), ACKNOWLEDGED)
-            flow.clock.move(seconds=1)
-        opened = open_next(flow, Request(payloads[-1], "current"))
+            approver_harness.approve(
+                open_next(approver_harness, Request(payload, "earlier")), ACKNOWLEDGED
+            )
+            approver_harness.clock.move(seconds=1)
+        opened = open_next(approver_harness, Request(payloads[-1], "current"))
         warnings = [item for item in opened.findings if item.verdict is Verdict.DOUBT]
         view = show(ContentView())
         view.resize(800, 500)

@@ -240,10 +240,12 @@ def test_warning_summary_is_not_row_specific_if_it_includes_a_general_warning():
     assert ([mark.number for mark in summary.marks], summary.is_only_about_rows) == ([5], False)
 
 
-def test_ticked_rows_are_cleared_when_another_payload_is_shown(review, flow):
+def test_ticked_rows_are_cleared_when_another_payload_is_shown(review, approver_harness):
     view, _warnings = review(payments([*SUPPLIERS, SUPPLIERS[1]]))
     view.table.rows.toggle(0)
-    opened = open_next(flow, Request(payments([*SUPPLIERS, SUPPLIERS[1], *salary_rows(1)])))
+    opened = open_next(
+        approver_harness, Request(payments([*SUPPLIERS, SUPPLIERS[1], *salary_rows(1)]))
+    )
     view.show_content(opened.enclosed, opened.findings)
     assert (view.flagged_count, view.ticked_count) == (1, 0)
 
@@ -278,9 +280,13 @@ def test_crl_is_shown_as_a_table_and_a_certificate_as_sections(review):
     assert view.sections.isVisible()
 
 
-def test_overview_shows_the_total_and_its_difference_from_the_previous_file(flow):
-    flow.approve(open_next(flow, Request(payments(salary_rows(2)), "may.xml")), ACKNOWLEDGED)
-    summary = overview(open_next(flow, Request(payments(salary_rows(3)), "june.xml")).enclosed)
+def test_overview_shows_the_total_and_its_difference_from_the_previous_file(approver_harness):
+    approver_harness.approve(
+        open_next(approver_harness, Request(payments(salary_rows(2)), "may.xml")), ACKNOWLEDGED
+    )
+    summary = overview(
+        open_next(approver_harness, Request(payments(salary_rows(3)), "june.xml")).enclosed
+    )
     assert [str(text) for text in (summary.kicker, summary.headline, summary.detail)] == [
         "Sign payment file \u00b7 june.xml",
         "EUR 300.00",
@@ -290,8 +296,8 @@ def test_overview_shows_the_total_and_its_difference_from_the_previous_file(flow
 
 
 @pytest.mark.parametrize("operation", sorted(ARGUMENTS.keys() - {"sign", "sign-transaction"}))
-def test_operation_without_a_payload_shows_every_argument(flow, show, operation):
-    attached = open_next(flow, Request(b"text")).enclosed
+def test_operation_without_a_payload_shows_every_argument(approver_harness, show, operation):
+    attached = open_next(approver_harness, Request(b"text")).enclosed
     arguments = tuple((name, f"x{at}") for at, name in enumerate(ARGUMENTS[operation]))
     sheet = replace(attached.file.sheet, operation=operation, arguments=arguments, payload=None)
     attached = replace(attached, file=replace(attached.file, sheet=sheet), picture=None)
@@ -328,12 +334,13 @@ def test_main_list_and_other_sections_contain_every_value(payload):
     assert {*in_list, *values(entries.other_sections)} >= values(preview.parts)
 
 
-def test_crl_rows_name_the_certificates_approved_on_this_computer(flow, show):
+def test_crl_rows_name_the_certificates_approved_on_this_computer(approver_harness, show):
     approve_draft(
-        flow, tbs_certificate(LEAF_CONSTRAINTS, subject="pay.example.com", key=STRANGER_KEY)
+        approver_harness,
+        tbs_certificate(LEAF_CONSTRAINTS, subject="pay.example.com", key=STRANGER_KEY),
     )
     view = show(ContentView())
-    view.show_content(open_draft(flow, tbs_crl(1, [1, 6])).enclosed)
+    view.show_content(open_draft(approver_harness, tbs_crl(1, [1, 6])).enclosed)
     assert column_by_title(view, "Subject") == ["pay.example.com", "-"]
 
 

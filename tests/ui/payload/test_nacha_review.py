@@ -33,8 +33,8 @@ def test_direct_debit_among_transfers_is_labelled(review):
     assert column_by_title(view, "Payee") == ["ANN LEE", "BOB RAY", "MEMBER (direct debit)"]
 
 
-def test_headline_does_not_add_direct_debits_to_transfers(flow):
-    shown = repr(overview(open_next(flow, Request(MIXED, "current")).enclosed))
+def test_headline_does_not_add_direct_debits_to_transfers(approver_harness):
+    shown = repr(overview(open_next(approver_harness, Request(MIXED, "current")).enclosed))
     assert "2,490.00" in shown
     assert "2,538.00" not in shown
 
@@ -45,9 +45,9 @@ def test_reason_may_state_only_the_transfers():
     assert any(contradictions("Total 1,490.00 USD", payments))
 
 
-def test_short_routing_number_in_a_table_is_a_note_on_its_row(review, flow):
+def test_short_routing_number_in_a_table_is_a_note_on_its_row(review, approver_harness):
     data = routed_csv(BOFA_ROUTING, "21000021")
     view, warnings = review(data)
     assert (warnings, view.table.rows.row_flags.notes.keys()) == ([], {2})
-    findings = open_next(flow, Request(data, "again")).findings
+    findings = open_next(approver_harness, Request(data, "again")).findings
     assert [it.check_id for it in findings if "too short" in str(it.words)] == ["S9"]
