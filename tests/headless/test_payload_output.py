@@ -124,7 +124,7 @@ def test_json_distinguishes_a_missing_payload_from_an_operation_that_has_no_payl
     (without_sheet := tmp_path / "token.json").write_bytes(a_file(key_token()))
     assert payload_of(token_without_payload)["coverage"] == "none"
     assert payload_of(without_sheet)["coverage"] == "none"
-    assert payload_of(CREATE_USER.write_files(tmp_path / "user", 1)) is None
+    assert payload_of(CREATE_USER.write_to(tmp_path / "user", 1)) is None
 
 
 def test_local_payload_copy_is_shown_only_if_it_matches_the_sheet(

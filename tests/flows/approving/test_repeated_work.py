@@ -87,7 +87,7 @@ def test_each_entry_is_synced_before_the_next_step_of_an_approval(approver, monk
             synced.append((approver.acts()[-1], len(approver.store.signed)))
 
     monkeypatch.setattr(os, "fsync", fsync)
-    opened = flow.open(Request(payments(SUPPLIERS)).write_files(approver.drive / "1", 1))
+    opened = flow.open(Request(payments(SUPPLIERS)).write_to(approver.drive / "1", 1))
     assert synced == [("token_opened", 0)]
     signed = flow.sign(opened, DESPITE_FINDINGS)
     assert synced[1:] == [("approval_decided", 0), ("token_signed", 1)]

@@ -18,7 +18,7 @@ OTHER_CHECKSUM = sha256(b"other").hexdigest()
 def open_payload(stage: Stage, payload=BINARY, name=BINARY_NAME, number=1, sent_as="data"):
     arguments = tuple({**dict(RSA_ARGUMENTS), "sent_as": sent_as}.items())
     request = Request(payload, name, sheet={"arguments": arguments})
-    stage.open_files(request.write_files(stage.drive / f"{number}", number))
+    stage.open_files(request.write_to(stage.drive / f"{number}", number))
     return stage.page.review
 
 

@@ -267,9 +267,9 @@ def test_page_of_a_checksum_list_shows_whether_it_was_compared(approver):
 @pytest.mark.parametrize("is_batch", [False, True])
 def test_question_about_the_author_mentions_a_batch_only_if_there_is_one(approver, is_batch):
     folder = approver.drive / "key-usage-app-0123abcd"
-    token = Request(BINARY, BINARY_NAME).write_files(folder, 1)
+    token = Request(BINARY, BINARY_NAME).write_to(folder, 1)
     if is_batch:
-        other = Request(b"other", "b.bin").write_files(approver.folder / "other", 2)
+        other = Request(b"other", "b.bin").write_to(approver.folder / "other", 2)
         for file in other.parent.iterdir():
             file.rename(folder / f"b-{file.name}")
     approver.open_files(token)

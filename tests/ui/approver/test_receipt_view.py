@@ -31,7 +31,7 @@ def test_review_states_that_a_key_usage_token_can_sign_anything(approver):
     assert "sign anything" in limit.text()
     assert limit.visibleRegion().boundingRect() == limit.rect()
     assert approver.page.state.verdict is Verdict.GOOD
-    approver.open_files(CREATE_USER.write_files(approver.drive / "user", 1))
+    approver.open_files(CREATE_USER.write_to(approver.drive / "user", 1))
     assert "any operation of this service" in limit.text()
 
 
