@@ -249,7 +249,7 @@ def written(rows, separator):
 
 
 @pytest.mark.long
-@settings(max_examples=150, derandomize=True, deadline=None)
+@settings(max_examples=150, deadline=None)
 @given(PAYMENTS, SEPARATORS, st.data())
 def test_any_changed_cell_or_row_changes_the_preview(payments, separator, data):
     rows = [["Run 7"], ["Name", "IBAN", "Amount"], *payments, ["Checked by Cem"]]
@@ -280,7 +280,7 @@ def test_any_changed_cell_or_row_changes_the_preview(payments, separator, data):
 
 
 @pytest.mark.long
-@settings(max_examples=100, derandomize=True, deadline=None)
+@settings(max_examples=100, deadline=None)
 @given(PAYMENTS, SEPARATORS, st.permutations(range(3)), st.booleans())
 def test_payments_agree_with_the_csv_module(payments, separator, order, has_headings):
     headings, *rows = (

@@ -58,7 +58,7 @@ def test_number_in_the_reason_causes_no_warning_if_it_matches_or_is_unrelated(re
 
 
 @pytest.mark.long
-@settings(max_examples=200, derandomize=True)
+@settings(max_examples=200)
 @given(st.lists(st.sampled_from([*"0019.,' -$k", "EUR", " total ", " payments", "000"])))
 def test_figure_check_never_fails_on_arbitrary_reason(parts):
     warns("".join(parts))

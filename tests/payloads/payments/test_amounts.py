@@ -46,7 +46,7 @@ def test_three_decimal_places_are_ambiguous_unless_the_currency_uses_three():
     assert amounts.read_column(cells, ["KWD", "KWD"]).values[1] == 900
 
 
-@settings(max_examples=20, derandomize=True)
+@settings(max_examples=20)
 @given(st.lists(st.integers(-(10**38), 10**38), max_size=20))
 def test_total_is_never_rounded(cents):
     total = amounts.total(amounts.scaled(Decimal(value), 2) for value in cents)
