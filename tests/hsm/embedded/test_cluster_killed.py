@@ -24,6 +24,8 @@ KILLS = 200
 USUALLY = 20
 """The number of kills when the random seed is fixed."""
 LONGEST_S = 0.1
+KEPT_USERS = 2
+"""The number of users that each process keeps. Without a limit, the cluster could fill up."""
 
 
 @dataclass
@@ -40,7 +42,7 @@ def prepare(folder):
 
 
 def work(point):
-    """Create users in a loop and delete every second one.
+    """Create users in a loop and delete all but the first few.
 
     Progress is reported before and after each creation or deletion.
     """
@@ -52,7 +54,7 @@ def work(point):
         admin.ask(r.GenerateToken(Service.USER))
         name = f"u{os.getpid()}_{number}"
         requests = [r.CreateUser(name, Role.CRYPTO_USER, password(name))]
-        if number % 2:
+        if number >= KEPT_USERS:
             requests.append(r.DeleteUser(name, Role.CRYPTO_USER))
         for request in requests:
             report(f"will {name}")
