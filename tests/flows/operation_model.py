@@ -199,7 +199,8 @@ class ApproverModel:
     def may_have_copy(self, file: PaymentFile, now: datetime) -> bool:
         memory = self.memory[file]
         grace = RECEIPT_WAIT if memory.awaits_receipt else timedelta()
-        return bool(memory.reviews(now - grace)) or now < (memory.scanned_until or now)
+        is_scan_kept = memory.scanned_until is not None and now < memory.scanned_until + grace
+        return bool(memory.reviews(now - grace)) or is_scan_kept
 
     def _history_warnings(self, file: PaymentFile, now: datetime) -> Bounds:
         others = {other: memory for other, memory in self.memory.items() if other != file}

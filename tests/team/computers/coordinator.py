@@ -45,6 +45,7 @@ from approver_gui.headless.exit_codes import ExitCode
 from approver_gui.hsm import requests
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.state import Fault, FaultKind
+from approver_gui.hsm.executor_protocol import NO_OVERRIDE
 from approver_gui.hsm.port import HsmSession
 from approver_gui.hsm.types import Hash, Mechanism, Role
 from approver_gui.journal import summarise
@@ -361,7 +362,7 @@ class CoordinatorComputer:
     def copy_to(self, job: Job, root: Path) -> None:
         """Copy a job's request or tokens to a drive or folder, and watch it."""
         if not self._select(job):  # A late rejection ends an executor's token at once.
-            assert "(E4)" in self.page_text(), f"{job} is not listed"
+            assert str(NO_OVERRIDE) in self.page_text(), f"{job} is not listed"
             return
         self.window.page.watch.choose(root)
         self.window.poll()
