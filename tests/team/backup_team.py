@@ -31,7 +31,7 @@ from tests.team.executor_ledger import HOST
 from tests.team.executor_team import ExecutorTeam
 from tests.team.ledger import SubjectKind
 from tests.team.places import FileKind, files_in, read_facts
-from tests.team.team import Team
+from tests.team.team import Invariant, Team
 
 _REFUSED = 3
 _PAYLOAD_CHECKS = {"S3", "S9", "S13"}
@@ -75,6 +75,7 @@ class BackupTeam(Team):
         self.computers = {**self.coordinators, **self.approvers}
         self.backups: dict[str, Backup] = {}  # the latest of each computer
         self._key_backups: dict[str, BackupFile] = {}
+        self._with_former_hsms: set[str] = set()  # whose backups know none of today's HSMs
         self._folder, self._numbers = folder, count(1)
 
     def _new_folder(self, kind: str) -> Path:
@@ -94,7 +95,17 @@ class BackupTeam(Team):
     def _remember(self, name: str) -> Callable[[], None]:
         return self.ledger.remember(name)
 
+    def _confirm_new_hsms(self, name: str) -> None:
+        if name in self._with_former_hsms:
+            run = self.coordinators[name].run_public_key("--new-hsms")
+            self.require(run.code == 0, Invariant.CLUSTER_OUTLIVES_HSMS, run.output)
+
     # --- Actions ---
+
+    def replace_hsms(self, *, are_all: bool) -> None:
+        super().replace_hsms(are_all=are_all)
+        if are_all:
+            self._with_former_hsms.update(self.coordinators)
 
     def back_up(self, name: str) -> None:
         """Back up a computer's records while its window and commands are running."""
@@ -106,6 +117,7 @@ class BackupTeam(Team):
         records = back_up_records(computer.home, folder, earlier and earlier.records)
         copy = shutil.copytree(computer.home.folder, folder / "copy")
         self.backups[name] = Backup(records, copy, self._decisions(name), self._remember(name))
+        self._with_former_hsms.discard(name)
 
     def restore_over(self, name: str) -> None:
         """Try to restore a backup on its own computer, if that has made decisions since."""
@@ -139,6 +151,7 @@ class BackupTeam(Team):
         self.require(ended.code == 0, BackupInvariant.RESTORE_SUCCEEDS, ended.err)
         if computer.key and not is_key_first:
             restore_key(computer.home, computer.key[0], self._key_backups[name])
+        self._confirm_new_hsms(name)
         self._check_restored(name, expected)
         self.counts[f"restored {age} {self._role(name)}"] += 1
 
@@ -158,6 +171,7 @@ class BackupTeam(Team):
         shutil.copytree(self.backups[name].copy, home)
         for drive in self.drives:
             self.connect(drive, name)
+        self._confirm_new_hsms(name)
         return self._verdicts(name)
 
     @contextmanager
