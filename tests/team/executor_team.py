@@ -20,7 +20,7 @@ from tests.team.ledger import (
     SubjectKind,
 )
 from tests.team.places import Place, signers_of, token_digest
-from tests.team.team import Attempt, FrontEnd, Team
+from tests.team.team import STILL_READING, Attempt, FrontEnd, Team
 
 _BOARD = APPROVERS[:0:-1]  # Together, they can change each of the test's policies.
 
@@ -172,6 +172,9 @@ class ExecutorTeam(Team):
         if attempt.command is None:
             self.scan(job.coordinator)
         self.execute(job, overrides=True)
+        if STILL_READING in attempt.report:
+            self._wait_for_incomplete_files(job)
+            self.execute(job, overrides=True)
         if due == set(job.subject.payloads):
             window = "" if attempt.command else self.coordinators[job.coordinator].page_text()
             self.require(

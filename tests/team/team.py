@@ -332,6 +332,12 @@ class Team:
         if attempt.command.code is not None:
             self._end_attempt(job)
 
+    def _wait_for_incomplete_files(self, job: Job) -> None:
+        """Let a job's front end scan until it stops waiting for a file to be completed."""
+        for _ in range(PATIENCE_LOOKS // SCANS + 2):
+            if job in self.attempts:  # A command ends once it has signed.
+                self._poll(job)
+
     def scan(self, coordinator: str) -> None:
         """Let a coordinator's window read the connected places, and write what is due."""
         self._begin(f"{coordinator}'s window scans")
@@ -435,8 +441,7 @@ class Team:
             return
         was_available = self._click_sign(job, attempt, overrides=False)
         if STILL_READING in attempt.report:  # The window has no findings until it has finished.
-            for _ in range(PATIENCE_LOOKS // SCANS + 2):
-                self.scan(job.coordinator)
+            self._wait_for_incomplete_files(job)
             was_available = self._click_sign(job, attempt, overrides=False)
         if was_available and job.is_open and attempt.shown:
             shown = f"{attempt.report}\n{self.coordinators[job.coordinator].page_text()}"
