@@ -127,6 +127,7 @@ class Memory:
     is_rejected: bool = False  # whether the latest decision is a rejection
     is_waiting: bool = False  # whether the latest decision is an acceptance
     receipts: list[Handout] = field(default_factory=list)  # the executed tokens
+    matches: set[Handout] = field(default_factory=set)  # those executed with their approval
     approved_warnings: frozenset[Concern] = frozenset()
     is_settled: bool = False  # whether its history entry is permanent
     is_doubtful: bool = False  # whether it may or may not count as history
@@ -136,7 +137,7 @@ class Memory:
 
     @property
     def awaits_receipt(self) -> bool:
-        return any(token not in self.receipts for token in self.approvals)
+        return any(token not in self.matches for token in self.approvals)
 
     def reviews(self, now: datetime) -> list[Handout]:
         return [request for request in self.acceptances if now < request.until]
@@ -179,8 +180,10 @@ class ApproverModel:
         until = handout.until + CLOCK_TOLERANCE
         memory.scanned_until = max(until, memory.scanned_until or until)
 
-    def receive_receipt(self, token: Handout, now: datetime) -> None:
+    def receive_receipt(self, token: Handout, now: datetime, *, is_match: bool) -> None:
         memory = self.memory[token.file]
+        if is_match:
+            memory.matches.add(token)
         if token not in memory.receipts:
             memory.receipts.append(token)
             is_earlier = any(token.made_at < it.made_at for it in memory.reviews(now)[-1:])

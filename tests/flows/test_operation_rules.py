@@ -120,6 +120,7 @@ class Operations(RuleBasedStateMachine):
         self.requests: dict[Handout, StoredRequest] = {}  # those not yet executed or withdrawn
         self.tokens: dict[Handout, tuple[CoordinatorInstance, str, Handout | None]] = {}
         self.withheld: list[Reply] = []
+        self.merged: set[tuple[Handout, str]] = set()  # the approvals that arrived in time
         self.receipts: list[tuple[Handout, bytes]] = []
         self.on_screen: dict[str, list[OnScreen]] = {user: [] for user in USERS}
         self.active: set[str] = set()  # the approvers who acted in this step
@@ -228,6 +229,7 @@ class Operations(RuleBasedStateMachine):
             self.note_rejection(reply)
         elif handout in self.tokens and self.ceremony(handout).is_live:
             self.objections.receive_approval(handout, reply.user, reply.step)
+            self.merged.add((handout, reply.user))
 
     def note_rejection(self, reply: Reply) -> None:
         file, step = reply.handout.file, self.next_step()
@@ -462,7 +464,8 @@ class Operations(RuleBasedStateMachine):
         token, data = pick(self.receipts, index)
         computer = self.computers[user]
         computer.open_receipt(pick(computer.instances, instance), data)
-        self.models[user].receive_receipt(token, self.clock())
+        is_match = (token, user) in self.merged
+        self.models[user].receive_receipt(token, self.clock(), is_match=is_match)
         self.active.add(user)
 
     @precondition(lambda self: len(self.files) > 2 and len(self.handouts) < 6)
