@@ -443,11 +443,11 @@ class Team:
         if STILL_READING in attempt.report:  # The window has no findings until it has finished.
             self._wait_for_incomplete_files(job)
             was_available = self._click_sign(job, attempt, overrides=False)
-        absent = [drive for drive in self.drives if not drive.is_at(job.coordinator)]
-        if any(f"in {drive.label} have not been read" in attempt.report for drive in absent):
-            return  # The window waits for that drive, which the command does not read.
+        computer = self.coordinators[job.coordinator]
+        if STILL_READING in attempt.report and computer.awaits_drive():
+            return  # The command does not read that drive.
         if was_available and job.is_open and attempt.shown:
-            shown = f"{attempt.report}\n{self.coordinators[job.coordinator].page_text()}"
+            shown = f"{attempt.report}\n{computer.page_text()}"
             reports = shown, self.ask_status(job, place)
             window, command = (
                 self.ledger.findings_in(r, job.subject.payloads) for r in reports
