@@ -28,7 +28,7 @@ class ExecutorUser(UserRef):
     """The user as whom an executor has logged in, on the coordinator's behalf."""
 
     is_executor: ClassVar[bool] = True
-    is_current: bool = False  # False for version 0.3.0, which has no ``reject`` request
+    is_current: ClassVar[bool] = True  # An outdated executor is refused before the login.
     cluster_name: str = ""  # in its pinned roster; empty if unknown
 
 

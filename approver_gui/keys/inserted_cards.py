@@ -50,7 +50,6 @@ class Card:
     maker: str
     keys: tuple[CardKey, ...]  # RSA-2048 keys that can be used for approvals
     tries: Sentence | None = None  # warning about remaining PIN attempts, or None
-    is_ready: bool = True
     slot: int = 0  # the module's slot number
     has_twin: bool = False  # whether another card has the same serial number and label
 

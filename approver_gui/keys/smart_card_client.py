@@ -85,8 +85,8 @@ class SmartCardClient:
         label: str = "",
         slot: int | None = None,
         public: rsa_key.PublicKey | None = None,
-    ) -> bool:
-        """Unlock a key, and return whether the smart card needs the PIN for every signature.
+    ) -> None:
+        """Unlock a key.
 
         The PIN is tried on only one smart card. ``label`` and ``slot`` distinguish smart cards
         with the same serial number, and ``public`` distinguishes keys with the same ID. Raises
@@ -94,7 +94,7 @@ class SmartCardClient:
         """
         request = _with_pin("unlock", serial, ident, pin)
         request |= {"card": label, "slot": slot, "spki": public.spki.hex() if public else ""}
-        return bool(self._ask(request, self._answer_s).get("asks_each_time"))
+        self._ask(request, self._answer_s)
 
     def sign(self, info: bytes) -> bytes:
         """Sign a DigestInfo on the smart card and return the unverified signature."""
@@ -193,7 +193,6 @@ class SmartCardClient:
                     if key_fields["bits"] == rsa_key.KEY_BITS
                 ),
                 tries=_pin_warning(fields),
-                is_ready=bool(fields["is_ready"]),
                 slot=int(fields["slot"]),
             )
         except (KeyError, TypeError, ValueError) as error:

@@ -78,12 +78,9 @@ class SmartCardKey:
 class CardSigner:
     """A smart card key that was unlocked with its PIN. Every signature is verified."""
 
-    def __init__(
-        self, link: "SmartCardClient", public: rsa_key.PublicKey, *, asks_each_time: bool
-    ) -> None:
+    def __init__(self, link: "SmartCardClient", public: rsa_key.PublicKey) -> None:
         self._client = link
         self.public = public
-        self.asks_each_time = asks_each_time
 
     def sign(self, digest: bytes) -> bytes:
         """Sign a pre-computed SHA-256 digest."""
@@ -298,10 +295,10 @@ class SmartCardKeys:
     def unlock(self, one: SmartCardKey, pin: Secret) -> CardSigner:
         client = self._start_client(one.module)
         try:
-            asks_each_time = client.unlock(
+            client.unlock(
                 one.serial, one.ident, pin, label=one.label, slot=one.slot, public=one.public
             )
         except BaseException:
             client.close()
             raise
-        return CardSigner(client, one.public, asks_each_time=asks_each_time)
+        return CardSigner(client, one.public)

@@ -22,14 +22,14 @@ from approver_gui.flows.exchange.places import ReplyPlaces
 from approver_gui.flows.folder_timeout import SilentFolderError, in_folder, watching
 from approver_gui.tokens.sheet import OperationRequest
 
-PendingOperations = Mapping[str, OperationRequest | None]
+PendingOperations = Mapping[str, OperationRequest]
 """The sheets of the operations that have not been executed, by operation ID."""
 UnreadEntries = Mapping[str, Collection[Path]]
 """The unread images and subfolders, by operation ID."""
 
 
-def sheets_by_id(ceremonies: Iterable[Ceremony]) -> dict[str, OperationRequest | None]:
-    return {it.operation_id: it.sheet.sheet if it.sheet else None for it in ceremonies}
+def sheets_by_id(ceremonies: Iterable[Ceremony]) -> dict[str, OperationRequest]:
+    return {it.operation_id: it.sheet.sheet for it in ceremonies}
 
 
 def pending_operations(

@@ -47,8 +47,8 @@ def selected_group(state: CeremonyPageState) -> tuple[str, FolderGroup]:
 
 def with_receipts(group: FolderGroup) -> list[Ceremony]:
     """Return the ceremonies that have a receipt. A transaction needs all its signatures."""
-    executed = [c for c in group if c.sheet and isinstance(c.stage, Executed)]
-    parts = executed[0].sheet.sheet.parts if executed and executed[0].sheet else 0
+    executed = [c for c in group if isinstance(c.stage, Executed)]
+    parts = executed[0].sheet.sheet.parts if executed else 0
     return executed if len(executed) >= parts else []
 
 

@@ -38,12 +38,6 @@ from approver_gui.tokens.policy import is_same_cluster
 from approver_gui.tokens.rejection import RejectionFile, parse_rejection
 from approver_gui.tokens.sheet import SheetCluster
 
-OLD_EXECUTOR = say(
-    "This executor runs an earlier version. It records a rejection only when a token for the"
-    " operation is cancelled. It cannot report other coordinators' rejections, or a signature"
-    " that it failed to record. Ask its administrator to update Approver GUI."
-)
-
 
 def not_delivered(
     store: RejectionStore, rejection: RecordedRejection, why: Sentence

@@ -31,8 +31,6 @@ def receipt_of(deed: Ceremony | DirectOperation) -> ReceiptFile | None:
     """
     if not isinstance(deed, Ceremony) or not isinstance(deed.stage, Executed):
         return None
-    if deed.sheet is None:
-        return None
     result = deed.stage.receipt
     operation = deed.operation
     receipt = ReceiptFile(

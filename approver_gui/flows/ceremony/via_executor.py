@@ -17,14 +17,13 @@ from approver_gui.flows.cluster.cluster_state import CanAsk
 from approver_gui.hsm import requests
 from approver_gui.hsm.answers import ExecutorUser, UserRef
 from approver_gui.hsm.executor_protocol import (
-    MAX_REJECTIONS,
     NO_OVERRIDE,
     ONLY_SIGNS,
     executor_refusal,
 )
 from approver_gui.hsm.refusals import NEW_SESSION, SESSION_OVER
 from approver_gui.hsm.types import Hash, Mechanism
-from approver_gui.journal import Act, Journal
+from approver_gui.journal import Journal
 from approver_gui.text import Sentence, nested_sentences, say
 from approver_gui.tokens.operation_file import dump
 from approver_gui.tokens.rejection import RejectionFile
@@ -79,22 +78,17 @@ def require_executors_name(who: UserRef, cluster: SheetCluster) -> None:
         raise executor_refusal("E6", other_name_words(cluster, who.cluster_name), hint)
 
 
-def _is_current(who: UserRef) -> bool:
-    return isinstance(who, ExecutorUser) and who.is_current
-
-
 def binding_rejections(
-    rejections: tuple[RejectionFile, ...], state: LoggedIn, journal: Journal | None = None
+    rejections: tuple[RejectionFile, ...], state: LoggedIn, journal: Journal
 ) -> tuple[RejectionFile, ...]:
     """Return the rejections that apply in a session.
 
     An executor has no override, so a rejection ends if its user and key leave the roster.
     For those that the executor has recorded, its own roster decides.
     """
-    if not state.who.is_executor:
+    if not (state.who.is_executor and rejections):
         return rejections
-    is_asked = rejections and _is_current(state.who)
-    delivered = _delivered(journal) if journal and is_asked else set()
+    delivered = _delivered(journal)
     return tuple(
         file
         for file in rejections
@@ -107,7 +101,7 @@ def request_for(
 ) -> requests.AnyRequest:
     """Return an operation's request, with the evidence that an executor needs."""
     request = operation.request(approval)
-    if not (execution.who.is_executor and isinstance(execution, Ceremony) and execution.sheet):
+    if not (execution.who.is_executor and isinstance(execution, Ceremony)):
         return request
     if not (isinstance(request, requests.Sign) and isinstance(operation, SignPayload)):
         return request
@@ -118,9 +112,7 @@ def request_for(
     return replace(request, evidence=evidence)
 
 
-def deliver_rejections(
-    ask: CanAsk, ceremony: Ceremony, journal: Journal | None = None
-) -> Sentence:
+def deliver_rejections(ask: CanAsk, ceremony: Ceremony, journal: Journal) -> Sentence:
     """Let an executor record a ceremony's rejections, and return why the token ends.
 
     The token is sent without approvals, so nothing can be signed.
@@ -133,20 +125,14 @@ def deliver_rejections(
     try:
         ask(request_for(ceremony, operation, ceremony.original))
     except HsmRefusedError as error:
-        is_current = _is_current(ceremony.who)
-        if error.code not in ENDS_TOKEN:
-            why = why if error.code == "E5" else error.detail
-        elif is_current or len(ceremony.verified_rejections) <= MAX_REJECTIONS:
-            if journal and error.code == "E4" and not is_current:
-                _mark_delivered(journal, ceremony.verified_rejections, error.sentence)
+        if error.code in ENDS_TOKEN:
             return token_end(error)[1]
-        else:
-            why = say("It accepts only the first 16 rejections of an operation.")
+        why = why if error.code == "E5" else error.detail
     except HsmOutcomeUnknownError as error:
         why = say("The connection ended before the executor had confirmed the rejection.")
         raise HsmSessionLostError(SESSION_OVER, why, NEW_SESSION) from error
     # A rejection that the executor has recorded no longer verifies once its key is replaced.
-    if journal and _delivered(journal) >= {*map(rejection_id, ceremony.verified_rejections)}:
+    if _delivered(journal) >= {*map(rejection_id, ceremony.verified_rejections)}:
         why = say("The operation was rejected by {names}.").put(names=rejected_by([ceremony]))
         message = say("{why} {hint} If their key has been replaced, use a direct connection.")
     return message.put(why=why, hint=NO_OVERRIDE)
@@ -154,15 +140,6 @@ def deliver_rejections(
 
 def _delivered(journal: Journal) -> set[str]:
     return {it.id for it in index_of(journal).standing_rejections if it.is_delivered}
-
-
-def _mark_delivered(journal: Journal, files: Iterable[RejectionFile], refusal: str) -> None:
-    """Record the rejections that version 0.3.0 has confirmed, by naming their users."""
-    names = re.findall(r"\w+", refusal.lower())
-    for file in files:
-        if (name := file.rejection.username).lower() in names:
-            facts = {"rejection": rejection_id(file), "username": name}
-            journal.record(Act.REJECTION_SYNCED, stands=True, **facts)
 
 
 _REFUSED = say("The executor refused the token: {why} {hint}")
@@ -174,9 +151,8 @@ def without_known_rejections(why: Sentence, ceremony: Ceremony) -> Sentence:
     if values.get("check") != "E4":
         return why
     names = values.get("names")
-    if not isinstance(names, tuple):  # An older executor sends only text.
-        named = re.search(r"was rejected by ([^.]+)\.", str(why))
-        names = tuple(re.findall(r"\w+", named[1])) if named else ()
+    if not isinstance(names, tuple):
+        return why
     known = {file.rejection.username.lower() for file in ceremony.verified_rejections}
     is_known = bool(names) and known.issuperset(str(name).lower() for name in names)
     return NO_OVERRIDE if is_known else why

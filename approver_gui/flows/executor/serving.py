@@ -39,7 +39,6 @@ from approver_gui.hsm import requests
 from approver_gui.hsm.answers import KeyPage, UserRef
 from approver_gui.hsm.executor_protocol import ExecutorFailure, ExecutorRequest, FailureKind
 from approver_gui.hsm.port import HsmSession
-from approver_gui.hsm.refusals import Refusal
 from approver_gui.hsm.types import Role
 from approver_gui.journal import Act, Fact, error_facts
 from approver_gui.text import Sentence, say
@@ -60,15 +59,8 @@ class ServingPorts:
     uninterrupted: Callable[[], AbstractContextManager[None]] = nullcontext
 
 
-@dataclass(slots=True)
-class _Peer:
-    """What is known about the coordinator's program."""
-
-    is_greeted: bool = False
-    is_current: bool = False  # whether it asked for the features, which 0.3.0 does not
-
-    def encode(self, failure: ExecutorFailure) -> bytes:
-        return protocol.encode(failure if self.is_current else replace(failure, message=None))
+class _OutdatedCoordinatorError(ExecutorRefusalError):
+    """The coordinator runs version 0.3.0, which does not ask for the ``features``."""
 
 
 def serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts) -> None:
@@ -77,9 +69,8 @@ def serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts) -> None
     An error that ends the session is sent to the coordinator, and then raised.
     """
     coordinator = coordinator.lower()  # as the names in a roster are
-    peer = _Peer()
     try:
-        _serve(folder, coordinator, ports, peer)
+        _serve(folder, coordinator, ports)
     except ApproverError as error:
         facts = _facts_of(error)
         event = Act.EXECUTION_REFUSED if "check" in facts else Act.SESSION_LOST
@@ -89,14 +80,13 @@ def serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts) -> None
         kind = FailureKind.UNKNOWN if is_unknown else FailureKind.LOST
         why = Sentence("{detail} {hint}").put(detail=error.detail, hint=error.hint)
         failure = ExecutorFailure.of(kind, _code_of(error), why)
-        ports.send(peer.encode(failure))
-        # Before the greeting, the peer's version is unknown. Version 0.3.0 reads one line.
-        if not peer.is_greeted:
-            ports.send(protocol.encode(failure))
+        if isinstance(error, _OutdatedCoordinatorError):
+            failure = replace(failure, message=None)  # It could not show the text otherwise.
+        ports.send(protocol.encode(failure))
         raise
 
 
-def _serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts, peer: _Peer) -> None:
+def _serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts) -> None:
     if "SSH_ORIGINAL_COMMAND" in ports.environ:
         raise ExecutorRefusalError("E1", say("The executor runs no commands."))
     config = folder.config()
@@ -122,11 +112,15 @@ def _serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts, peer: 
         ports.send(
             protocol.encode(protocol.Greeting(protocol.FORMAT, who.username, is_embedded))
         )
-        peer.is_greeted = True
+        has_asked_features = False
         signer = None  # A slow cluster must not delay the greeting.
         while untrusted := ports.read_line(protocol.MAX_LINE_BYTES + 1):
             request = _parse(untrusted)
-            peer.is_current |= request.ask == "features"
+            has_asked_features |= request.ask == "features"
+            if request.ask in ("timeouts", "token", "sign") and not has_asked_features:
+                why = say("The coordinator's version is too old for this executor.")
+                hint = say("Update Approver GUI on the coordinator's computer.")
+                raise _OutdatedCoordinatorError("E1", why, hint)
             signer = signer or ExecutorSigner(
                 folder,
                 hsm.ask,
@@ -138,7 +132,7 @@ def _serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts, peer: 
                 cluster_id=identity_of(connection, ()).cluster_id,
             )
             with ports.uninterrupted():
-                response = _respond(request, signer, hsm.ask, peer)
+                response = _respond(request, signer, hsm.ask)
             ports.send(response)
     folder.journal.record(Act.SESSION_CLOSED, coordinator=coordinator)
 
@@ -177,9 +171,7 @@ def _parse(untrusted: bytes) -> ExecutorRequest:
         raise ExecutorRefusalError("E1", why) from error
 
 
-def _respond(
-    request: ExecutorRequest, signer: ExecutorSigner, ask: CanAsk, peer: _Peer
-) -> bytes:
+def _respond(request: ExecutorRequest, signer: ExecutorSigner, ask: CanAsk) -> bytes:
     """Return the line with a request's answer, or record and return its refusal."""
     signer.subject = {}
     try:
@@ -188,10 +180,7 @@ def _respond(
         if request.ask not in protocol.QUERIES:  # Clusters may lack some lists.
             signer.record(Act.EXECUTION_REFUSED, **_facts_of(error))
         why = error.why if isinstance(error, ExecutorRefusalError) else error.detail
-        return peer.encode(ExecutorFailure.of(FailureKind.REFUSED, _code_of(error), why))
-    if isinstance(answer, protocol.UnrecordedSignature) and not peer.is_current:
-        hint = say("The signature was withheld, because your version cannot show this warning.")
-        raise HsmOutcomeUnknownError(say("Cannot record the signature"), answer.warning, hint)
+        return protocol.encode(ExecutorFailure.of(FailureKind.REFUSED, _code_of(error), why))
     return protocol.encode_answer(request.ask, answer)
 
 
@@ -216,18 +205,10 @@ def _answer(request: ExecutorRequest, signer: ExecutorSigner, ask: CanAsk) -> ob
             return signer.rejections().receive(request)
         case "rejections", _ if request.scope:
             return signer.rejections().files(RejectionScope.from_text(request.scope))
+        case name, _ if name in protocol.QUERIES:
+            return ask(protocol.QUERIES[name])
         case _:
-            return _query(request.ask, ask)
-
-
-def _query(name: str, ask: CanAsk) -> object:
-    if name not in protocol.QUERIES:
-        raise ExecutorRefusalError("E1", say("The executor does not offer this request."))
-    if name != "timeouts":
-        return ask(protocol.QUERIES[name])
-    # Version 0.3.0 asks for them. Passing the request on could end the HSM session.
-    why = say("The cluster does not report its timeouts.")
-    raise protocol.executor_refusal(Refusal.BAD_COMMAND, why)
+            raise ExecutorRefusalError("E1", say("The executor does not offer this request."))
 
 
 def _code_of(error: ApproverError) -> str:

@@ -168,15 +168,6 @@ def plan(described: Description, *, is_real: bool = True) -> TearDownPlan:
     return TearDownPlan(described.cluster_id, _existing_hsms(described), is_real)
 
 
-@dataclass(frozen=True, slots=True)
-class TearDownResult:
-    """The progress made in deleting a cluster."""
-
-    deleted: tuple[str, ...]  # the HSMs whose deletion was requested in this run
-    is_gone: bool  # False if the user cancelled the wait
-    last: Description | None = None  # the last description, or None if the cluster is deleted
-
-
 class TearDown:
     """The deletion of one cluster and its HSMs.
 
@@ -197,16 +188,16 @@ class TearDown:
             wait_for_state, plane, pause=pause, tell=tell, limits=limits, hopeless=()
         )
 
-    def go(self, shown: TearDownPlan, typed: str) -> TearDownResult:
+    def go(self, shown: TearDownPlan, typed: str) -> bool:
+        """Delete the cluster, and return whether it is gone before the wait is cancelled."""
         cluster_id = shown.cluster_id
         message = say("This would delete {cluster}; nothing was deleted.")
         require_id(cluster_id, typed, message)
         planned = {hsm.hsm_id for hsm in shown.hsms}
-        deleted: list[str] = []
         while True:
             now = self._wait(cluster_id, _is_settled)
             if now is None or not _is_settled(now):
-                return TearDownResult(tuple(deleted), is_gone=now is None, last=now)
+                return now is None
             left = _existing_hsms(now)
             if not left or now.state == AwsClusterState.DELETING:
                 break
@@ -216,13 +207,11 @@ class TearDown:
             with log_task(record, Task.HSM_DELETION, cluster=cluster_id, hsm=hsm_id):
                 self._plane.delete_hsm(cluster_id, hsm_id)
             record(Act.HSM_DELETED, cluster=cluster_id, hsm=hsm_id)
-            deleted.append(hsm_id)
         if now.state != AwsClusterState.DELETING:
             with log_task(self._journal.record, Task.CLUSTER_DELETION, cluster=cluster_id):
                 self._plane.delete_cluster(cluster_id)
             self._journal.record(Act.CLUSTER_DELETED, cluster=cluster_id)
-        last = self._wait(cluster_id, _is_gone)
-        return TearDownResult(tuple(deleted), is_gone=last is None, last=last)
+        return self._wait(cluster_id, _is_gone) is None
 
     def _wait(
         self, cluster_id: str, reached: Callable[[Description], bool]
@@ -400,7 +389,7 @@ class ClusterActs(ClusterInfo):
         typed: str,
         pause: Callable[[float], bool],
         tell: Callable[[Description, float], None],
-    ) -> TearDownResult:
+    ) -> bool:
         work = TearDown(control_plane_of(self), self.means.journal, pause, tell)
         try:
             with cluster_lock(self):

@@ -526,14 +526,13 @@ class CostEstimate:
 
     per_month: Decimal  # for a rehearsal, what a real cluster would cost
     hsms: int
-    price: Price
     is_real: bool
 
 
 def estimate(draft: PlanDraft, price: Price) -> CostEstimate:
     hsms = max(draft.hsms, draft.existing_hsms)
     amount = (hsms * HOURS_PER_MONTH * price.per_hsm_hour).quantize(Decimal(1), ROUND_HALF_UP)
-    return CostEstimate(amount, hsms, price, not draft.is_rehearsal)
+    return CostEstimate(amount, hsms, not draft.is_rehearsal)
 
 
 class NeedKind(Enum):

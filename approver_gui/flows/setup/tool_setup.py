@@ -9,10 +9,9 @@ raised above the number of admins who can approve.
 Source: AWS CloudHSM User Guide, "Activate the cluster", "Quorum authentication for admins".
 """
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable
 from dataclasses import asdict, dataclass, replace
 from datetime import datetime
-from enum import Enum
 
 from approver_gui.errors import HsmRefusedError, RefusedError
 from approver_gui.flows.approving.setup_test_file import setup_test
@@ -84,7 +83,6 @@ class MadeKey:
     private: Key
     public: Key | None  # None unless the owner's key list shows exactly one
     words: Sentence
-    was_there: bool = False  # True if the key already existed
     cautions: tuple[Sentence, ...] = ()
     extractable: tuple[str, ...] = ()  # among the owner's keys; see the function extractable()
 
@@ -197,28 +195,13 @@ def rehearsal_payload(cluster_id: str, moment: datetime) -> tuple[str, bytes]:
 # --- Actions ---
 
 
-class ToolState(Enum):
-    """The set-up state of a cluster, as reported by cloudhsm-cli."""
-
-    NOT_INITIALISED = "not initialised"
-    ISSUER_MISSING = "issuing certificate missing"
-    OTHER_ISSUER = "another issuing certificate"
-    NOT_ACTIVATED = "not activated"
-    ACTIVE = "active"
-
-
-_STATE_BY_REFUSAL: Mapping[str, ToolState] = {
-    Refusal.NOT_INITIALISED: ToolState.NOT_INITIALISED,
-    Refusal.ISSUER_MISSING: ToolState.ISSUER_MISSING,
-    Refusal.OTHER_ISSUER: ToolState.OTHER_ISSUER,
-}
+_NOT_USABLE_YET = (Refusal.NOT_INITIALISED, Refusal.ISSUER_MISSING, Refusal.OTHER_ISSUER)
 
 
 @dataclass(frozen=True, slots=True)
 class ToolInfo:
     """The information that a cluster provides without a login."""
 
-    stand: ToolState
     survey: ClusterState | None = None  # users, quorum values and HSMs
     trouble: HsmRefusedError | None = None  # why cloudhsm-cli cannot use the cluster yet
 
@@ -228,7 +211,6 @@ class ToolResult:
     """The result of an action that was performed or was already done."""
 
     words: Sentence
-    was_there: bool = False
     cautions: tuple[Sentence, ...] = ()
     next_words: Sentence | None = None  # the step that must follow to complete the action
 
@@ -263,19 +245,17 @@ class ToolSetup:
             try:
                 hsm.ask(ListUsers())
             except HsmRefusedError as error:
-                if error.code not in _STATE_BY_REFUSAL:
+                if error.code not in _NOT_USABLE_YET:
                     raise
-                return ToolInfo(_STATE_BY_REFUSAL[error.code], trouble=error)
-            state = cluster_state.ask_cluster_state(hsm.ask, None, self._clock())
-        is_unactivated = any(user.role == UNACTIVATED for user in state.users)
-        return ToolInfo(ToolState.NOT_ACTIVATED if is_unactivated else ToolState.ACTIVE, state)
+                return ToolInfo(trouble=error)
+            return ToolInfo(cluster_state.ask_cluster_state(hsm.ask, None, self._clock()))
 
     def activate(self, password: Secret) -> ToolResult:
         require_new_password(password)
         with self._sessions.opened() as hsm:
             if all(user.role != UNACTIVATED for user in hsm.ask(ListUsers())):
                 message = say("The cluster is already activated. No password was changed.")
-                return ToolResult(message, was_there=True)
+                return ToolResult(message)
             with journalled(self._journal, Task.ACTIVATION):
                 hsm.ask(Activate(Secret(password.reveal())))
         return ToolResult(
@@ -300,7 +280,7 @@ class ToolSetup:
             require_repaired_by_creation(existing)
             if existing and existing.is_consistent:
                 message = say("{user} ({role}) already exists. The password was not changed.")
-                return ToolResult(message.put(**values), was_there=True)
+                return ToolResult(message.put(**values))
             with last_attempt_warning(self._journal, admin.username, admin.role):
                 log_in(hsm, admin, self._journal)
             _require_no_approvals(dict(hsm.ask(ListQuorumValues())), Service.USER)
@@ -341,7 +321,7 @@ class ToolSetup:
             )
             if user == quorum == value:
                 message = say("The admin quorum is already {value}. Nothing was changed.")
-                return ToolResult(message.put(value=value), was_there=True)
+                return ToolResult(message.put(value=value))
             roster = self._keep.load()
             cautions = quorum_cautions(state, roster, self._sent(), value)
             message = say("The value for the quorum service is already {value}.")
@@ -354,7 +334,7 @@ class ToolSetup:
                 message = say("The value for the quorum service is now {value}.")
         summary = message.put(value=value)
         after = _NEXT.put(value=value)
-        return ToolResult(summary, quorum == value, cautions, after)
+        return ToolResult(summary, cautions, after)
 
     def begin_user_value(self, admin: Login, value: int) -> registration.UserQuorumChange:
         """Request the token to set the quorum value of the ``user`` service.
@@ -425,8 +405,7 @@ class ToolSetup:
                 private, public, owned = pair.private, pair.public, (*owned, pair.private)
         self._note_keys(owner, owned)
         message = message.put(label=wish.label, key=private.reference)
-        how = existing is not None, key_cautions(wish, users), extractable(owned)
-        return MadeKey(private, public, message, *how)
+        return MadeKey(private, public, message, key_cautions(wish, users), extractable(owned))
 
     def find_key(self, owner: Login, label: str) -> MadeKey | None:
         with self._sessions.logged_in(owner) as hsm:
@@ -437,7 +416,7 @@ class ToolSetup:
             return None
         message = say("The key {label} ({key}) exists.")
         message = message.put(label=label, key=pair[0].reference)
-        return MadeKey(*pair, message, was_there=True, extractable=extractable(owned))
+        return MadeKey(*pair, message, extractable=extractable(owned))
 
     def _note_keys(self, login: Login, keys: tuple[Key, ...]) -> None:
         """Record all private keys of a user, so that later changes can be checked."""

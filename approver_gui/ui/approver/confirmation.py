@@ -65,7 +65,6 @@ class ConfirmedToken(QWidget):
 
     def __init__(self, opened: TokenOpened, *, is_alone: bool) -> None:
         super().__init__()
-        self.opened = opened
         review = _review_of(opened)
         self.review_again = button(tr("Review again"), role="link")
         self.reject = button(tr("Reject..."), role="link")

@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QWidget
 from approver_gui.cluster.port import CertificateRole, Description
 from approver_gui.errors import ApproverError
 from approver_gui.flows.setup import cost
-from approver_gui.flows.setup.cluster import TearDownPlan, TearDownResult
+from approver_gui.flows.setup.cluster import TearDownPlan
 from approver_gui.flows.setup.config import MAX_REASON_CHARACTERS
 from approver_gui.flows.setup.flow import FILE_NAMES, ROOT_FILE_NAMES, Root, SetupFlow
 from approver_gui.settings import LONGEST_REMINDER_H, Settings
@@ -205,9 +205,9 @@ class TearDownDialog(TaskDialog):
         )
         self.told.emit(text)
 
-    def _done(self, result: TearDownResult) -> None:
+    def _done(self, is_gone: bool) -> None:
         self.stop.hide()
-        if result.is_gone:
+        if is_gone:
             self.succeed()
             return
         self.go_on()
