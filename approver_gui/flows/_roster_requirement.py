@@ -8,13 +8,11 @@ computer's records show that the team has one.
 import json
 import os
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from contextlib import suppress
 from hashlib import sha256
 from pathlib import Path, PurePath
 
 from approver_gui.errors import (
     ApproverError,
-    JournalError,
     RefusedError,
 )
 from approver_gui.flows._input_files import (
@@ -46,18 +44,10 @@ class RosterRequiredError(RefusedError):
 
 
 def require_no_policy(
-    files: Sequence[InputFile],
-    token: ServiceToken,
-    has_policy: Callable[[], bool],
-    *,
-    can_ask: bool,
+    files: Sequence[InputFile], token: ServiceToken, has_policy: Callable[[], bool]
 ) -> None:
-    """Raise RosterRequiredError if the files or this computer's records suggest a policy.
-
-    A rejection suggests one unless the caller ``can_ask`` for a reason to save despite it.
-    """
-    without_rejections = [file for file in files if file.kind is not InputKind.REJECTION]
-    reason = _reason_for_roster(without_rejections if can_ask else files, token, has_policy)
+    """Raise RosterRequiredError if the files or this computer's records suggest a policy."""
+    reason = _reason_for_roster(files, token, has_policy)
     if reason is None:
         return
     hint = say(
@@ -65,12 +55,6 @@ def require_no_policy(
         " files. For example, save {example} as keys.json in the folder of the public"
         " keys, and specify that file."
     ).put(example=KEY_LIST_EXAMPLE)
-    with suppress(JournalError):  # The window would fail too.
-        if not (can_ask or _reason_for_roster(without_rejections, token, has_policy)):
-            hint = say(
-                "{hint} Or choose File > Combine signatures in the approver's window, which"
-                " asks for a reason instead."
-            ).put(hint=hint)
     detail = say("{why} Only the roster shows which approvals your team requires.")
     raise RosterRequiredError(say("A roster is required"), detail.put(why=reason), hint)
 
@@ -87,7 +71,6 @@ def _reason_for_roster(
     """Name the evidence that the team has a roster. Returns None if there is none."""
     reasons = {
         InputKind.SHEET: say("{file} is an operation sheet."),
-        InputKind.REJECTION: say("{file} is a rejection."),
         InputKind.ROSTER: say("{file} is a roster."),
     }
     for file in files:

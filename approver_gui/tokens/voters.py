@@ -78,8 +78,8 @@ class Policy:
     one_vote_a_person: bool = False  # a person with several HSM users counts once
     # an approval counts only if its user also approved the operation sheet
     requires_sheet: bool = False
-    # After a verified rejection, the operation is executed only with an override reason, even
-    # by a script. Written only if set, so that earlier policies keep their bytes and digests.
+    # A rejection always needs a reason, but versions up to 0.11.4 let scripts omit it without
+    # this rule, and so does Q7. Written only if set, so that policies keep their digests.
     rejection_blocks: Annotated[bool, Omitted(False)] = False
 
     def __post_init__(self) -> None:

@@ -18,6 +18,14 @@ from approver_gui.flows.folder_timeout import (
 _UNSAFE_IN_NAME = re.compile(r"[^A-Za-z0-9_]")
 
 
+def reply_stem(token_path: Path, username: str, kind: str) -> str:
+    """Return ``<token>.<user>.<kind>``, by which a coordinator knows a reply's operation."""
+    stem = token_path.stem.removesuffix(".request")
+    if username:
+        stem += "." + _UNSAFE_IN_NAME.sub("_", username)
+    return f"{stem}.{kind}"
+
+
 def unused_reply_path(
     token_path: Path, username: str, kind: str, ending: str = ".json", *, may_wait: bool = True
 ) -> Path:
@@ -26,10 +34,7 @@ def unused_reply_path(
     If the folder does not respond, the name has no number. A window's thread must pass
     ``may_wait=False``.
     """
-    stem = token_path.stem.removesuffix(".request")
-    if username:
-        stem += "." + _UNSAFE_IN_NAME.sub("_", username)
-    stem += f".{kind}"
+    stem = reply_stem(token_path, username, kind)
 
     def first_unused() -> Path:
         paths = (token_path.with_name(name) for name in numbered(stem, ending))

@@ -68,6 +68,7 @@ class TokenExchange:
         self._silence: SilentFolderError | None = None
         self._watched: dict[Path, WatchedFolder] = {}
         self._names: dict[str, set[str]] = {}  # of the files read, by destination ID
+        self._reader = FinalReader(None)  # for the scans
         self._returned: dict[str, bytes] = {}
         self._changes = self._competing_changes()
 
@@ -120,7 +121,9 @@ class TokenExchange:
             return b""
         self._saved = saved
         self._problem = None
-        self._watched.setdefault(folder, WatchedFolder(folder))
+        if folder not in self._watched:
+            self._watched[folder] = WatchedFolder(folder)
+            self._reader = FinalReader(None, watched=map(Path.absolute, self._watched))
         files = {path: sha256(data).digest() for path, data in saved.beside}
         files[saved.path] = saved.file_digest
         own = b"".join((saved.digest, *saved.others))
@@ -146,6 +149,11 @@ class TokenExchange:
                 self._folder, self._is_removed
             ):
                 self._write()
+        if isinstance(self.pending, OpenCeremony) and not self.is_expired:
+            store = self.pending.flow.rejections
+            with watching():
+                if rejections := self._reader.look(store, [self.pending.ceremony.sheet.sheet]):
+                    self.add(rejections)
         for folder, watched in self._watched.items():
             if files := watched.look(read_all=read_all):
                 self._names.setdefault(str(folder.absolute()), set()).update(dict(files))

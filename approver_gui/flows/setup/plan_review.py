@@ -362,16 +362,13 @@ def _existing_key_problems(draft: PlanDraft) -> _Remarks:
     if facts is None or config is None:
         return
     policy = facts.roster.policy
-    adds_rule = (draft.requires_sheet and not policy.requires_sheet) or (
-        draft.rejection_blocks and not policy.rejection_blocks
-    )
+    adds_rule = draft.requires_sheet and not policy.requires_sheet
     if draft.use and adds_rule and has_rules(facts.roster):
         yield (
             say("This cluster already has an approval policy"),
             say(
-                "The set-up does not change it. Choose the same rules here for OpenSSL"
-                " approvals and, under Key settings, for rejections. Or change the policy on"
-                " the People page."
+                "The set-up does not change it. Choose the same rule here for OpenSSL"
+                " approvals, or change the policy on the People page."
             ),
         )
     for key in draft.keys:
