@@ -103,6 +103,7 @@ def back_up_with_keys(
     passphrases: Mapping[str, Secret],
     code: Secret,
     is_new_code: bool,
+    is_first: bool = False,
     remember: bool = False,
     show: Callable[[CompleteBackup], None] = lambda _backup: None,
     access: Callable[[Path, Callable[[], Any]], Any] = lambda _folder, job: job(),
@@ -141,7 +142,9 @@ def back_up_with_keys(
             undo.pop_all()
 
         new_code = code if is_new_code else None
-        write = partial(create_backup, places, journal, now, folder, new_code)
+        write = partial(
+            create_backup, places, journal, now, folder, new_code, is_first=is_first
+        )
         records = access(folder, partial(write, remember=remember, show=show_all))
     for name in journalled:
         journal.record(

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Notices about USB drives: which are connected, and when one is safe to remove."""
+"""Notices about USB drives: which are connected, and whether one has been ejected."""
 
 from collections.abc import Sequence
 from pathlib import Path
@@ -68,7 +68,10 @@ class EjectNotice(MessagePanel):
             return
         self._poll_timer.stop()
         self.release.hide()
-        message = tr("{stick} has been ejected and is safe to remove.")
+        # Linux drops a drive from the mount table before it has written other programs' files.
+        message = tr(
+            "The file has been written to {stick}. Remove the drive when ejecting has finished."
+        )
         mark = "good"
         # it may have been unplugged without ejecting
         if not (self._devices / self._drive.device).exists():

@@ -163,6 +163,7 @@ class RecordsBackupDialog(TaskDialog):
         self.code = _code_field(self, tr("Current recovery code"))
         self.renew = self.check_box(tr("Use a new recovery code"), on=not status.has_code)
         self.form.setRowVisible(self.renew, status.has_code)
+        self._is_first = not status.has_code
         text = tr(
             "Write down this recovery code and store it separately from the backups. It is not"
             " shown again."
@@ -332,7 +333,9 @@ class RecordsBackupDialog(TaskDialog):
         def write() -> CompleteBackup:
             if store is None or not passphrases:
                 new_code = self._code if is_new else None
-                create = partial(create_backup, *target, new_code, remember=remember)
+                create = partial(
+                    create_backup, *target, new_code, is_first=self._is_first, remember=remember
+                )
                 return CompleteBackup(write_with_timeout(folder, create))
             code = self._code if is_new else typed
             return back_up_with_keys(
@@ -341,6 +344,7 @@ class RecordsBackupDialog(TaskDialog):
                 passphrases=passphrases,
                 code=code,
                 is_new_code=is_new,
+                is_first=self._is_first,
                 remember=remember,
                 access=write_with_timeout,
             )
