@@ -472,7 +472,7 @@ def test_valid_csr_passes_every_check():
     assert [finding.check_id for finding in request.findings] == ["R1", "R2", "R3"]
     assert worst_verdict(request.findings) is Verdict.GOOD
     assert "Only the HSM's certificate can show" in str(request.findings[0].words)
-    assert request.bits == 2048
+    assert "2048" in str(request.findings[1].words)
     assert request.key_fingerprint == another_key().public.fingerprint()
     assert request.subject.startswith("C=US+ST=CA")
     assert request.subject.endswith("CN=HSM:1234:PARTN:5\\, for FIPS mode")

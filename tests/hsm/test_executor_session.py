@@ -63,14 +63,20 @@ def log_in(hsm, name="owner", role=Role.CRYPTO_USER):
 @pytest.mark.parametrize("name", ["owner", "OWNER", ""])
 def test_login_sends_only_the_request_for_features(tmp_path, name):
     with session(GREET, FEATURES, f'(echo "$line"; cat) > {tmp_path}/sent') as hsm:
-        assert log_in(hsm, name) == ExecutorUser("owner", "crypto-user", True, "Production")
+        assert log_in(hsm, name) == ExecutorUser("owner", "crypto-user", "Production")
     assert (tmp_path / "sent").read_bytes() == b'{"ask": "features"}\n'
 
 
-def test_executor_that_refuses_the_features_is_an_earlier_version_and_still_signs():
-    with session(GREET, READ, failure("refused", "E1"), READ, prints(SIGNED)) as hsm:
-        assert log_in(hsm) == ExecutorUser("owner", "crypto-user", is_current=False)
-        assert hsm.ask(SIGN) == Signature("0x220e", b"sig")
+@pytest.mark.parametrize("asked", [requests.LogIn("", Role.CRYPTO_USER, Secret("")), SIGN])
+def test_executor_of_version_0_3_0_is_refused_with_advice_to_update_it(tmp_path, asked):
+    script = (GREET, READ, failure("refused", "E1"), f'(echo "$line"; cat) > {tmp_path}/sent')
+    with session(*script) as hsm:
+        with pytest.raises(HsmUnreachableError, match=r"version 0\.3\.0") as caught:
+            hsm.ask(asked)
+        with pytest.raises(HsmSessionLostError):
+            hsm.ask(SIGN)
+    assert "update Approver GUI on the executor's host" in str(caught.value.hint)
+    assert (tmp_path / "sent").read_bytes() == b'{"ask": "features"}\n'
 
 
 @pytest.mark.parametrize(
@@ -86,14 +92,16 @@ def test_executor_that_refuses_the_features_is_an_earlier_version_and_still_sign
     ],
 )
 def test_requests_about_rejections_are_forwarded(tmp_path, asked, sent, answer, expected):
-    with session(GREET, f"head -n 1 > {tmp_path}/sent", prints({"answer": answer})) as hsm:
+    with session(
+        GREET, FEATURES, f"head -n 1 > {tmp_path}/sent", prints({"answer": answer})
+    ) as hsm:
         assert hsm.ask(asked) == expected
     assert json.loads((tmp_path / "sent").read_bytes()) == sent | {"scope": "0x1 ab cd"}
 
 
 def test_signature_that_was_not_recorded_has_the_executors_warning():
     warning = {"kind": "unknown", "code": "", "text": "The disk is full."}
-    with session(GREET, READ, prints(SIGNED | {"warning": warning})) as hsm:
+    with session(GREET, FEATURES, READ, prints(SIGNED | {"warning": warning})) as hsm:
         answer = hsm.ask(SIGN)
     assert (answer.signature, str(answer.warning)) == (b"sig", "The disk is full.")
 
@@ -101,9 +109,9 @@ def test_signature_that_was_not_recorded_has_the_executors_warning():
 @pytest.mark.parametrize(
     ("script", "error"),
     [
-        ([failure("lost", text="No 2."), translatable("lost")], HsmUnreachableError),
-        ([GREET, READ, translatable("lost")], HsmSessionLostError),
-        ([GREET, READ, translatable("refused")], HsmRefusedError),
+        ([translatable("lost")], HsmUnreachableError),
+        ([GREET, FEATURES, READ, translatable("lost")], HsmSessionLostError),
+        ([GREET, FEATURES, READ, translatable("refused")], HsmRefusedError),
     ],
 )
 def test_failure_can_be_translated(script, error):
@@ -114,7 +122,7 @@ def test_failure_can_be_translated(script, error):
 
 @pytest.mark.parametrize(("name", "role"), [("other", Role.CRYPTO_USER), ("owner", Role.ADMIN)])
 def test_login_as_another_user_names_the_executors_user(name, role):
-    with session(GREET, SILENT) as hsm, pytest.raises(HsmRefusedError) as caught:
+    with session(GREET, FEATURES, SILENT) as hsm, pytest.raises(HsmRefusedError) as caught:
         log_in(hsm, name, role)
     assert caught.value.code == "E1"
     assert "only as the crypto user owner" in str(caught.value)
@@ -138,7 +146,7 @@ def test_request_without_a_message_is_refused_locally(tmp_path, asked, code):
     with session(GREET, FEATURES, f"cat > {tmp_path}/sent") as hsm:
         with pytest.raises(HsmRefusedError) as caught:
             hsm.ask(asked)
-        assert log_in(hsm).is_current
+        assert log_in(hsm).username == "owner"
     assert caught.value.code == code
     assert (tmp_path / "sent").read_bytes() == b""
 
@@ -147,7 +155,7 @@ def test_request_without_a_message_is_refused_locally(tmp_path, asked, code):
 def test_sign_sends_the_evidence_but_no_key_mechanism_or_data(tmp_path):
     payload = bytes(MAX_PAYLOAD_BYTES)
     evidence = requests.SignEvidence(b"sheet", payload, (b"no",) * 17)
-    with session(GREET, f"head -n 1 > {tmp_path}/sent", prints(SIGNED)) as hsm:
+    with session(GREET, FEATURES, f"head -n 1 > {tmp_path}/sent", prints(SIGNED)) as hsm:
         assert hsm.ask(replace(SIGN, evidence=evidence)) == Signature("0x220e", b"sig")
     line = (tmp_path / "sent").read_bytes()
     assert json.loads(line).keys() == {"ask", "token", "sheet", "payload", "rejections"}
@@ -211,7 +219,14 @@ def test_missing_ssh_is_explained(tmp_path):
     ],
 )
 def test_refusal_keeps_the_session_open(code, hint):
-    script = (GREET, READ, failure("refused", code, "No\x1b[2J {way}."), READ, prints(SIGNED))
+    script = (
+        GREET,
+        FEATURES,
+        READ,
+        failure("refused", code, "No\x1b[2J {way}."),
+        READ,
+        prints(SIGNED),
+    )
     with session(*script) as hsm:
         with pytest.raises(HsmRefusedError) as caught:
             hsm.ask(SIGN)
@@ -227,7 +242,7 @@ BREAKS = ["true", SILENT, "echo nonsense", prints({"answer": 1}), failure("unkno
 
 @pytest.mark.parametrize("script", [*BREAKS, "printf '{\"answer\": '", "cat /dev/zero"])
 def test_outcome_is_unknown_if_sign_gets_no_usable_response(script):
-    with session(GREET, READ, script, limits=replace(QUICK, start_s=60)) as hsm:
+    with session(GREET, FEATURES, READ, script, limits=replace(QUICK, start_s=60)) as hsm:
         with pytest.raises(HsmOutcomeUnknownError, match="stores a receipt"):
             hsm.ask(SIGN)
         with pytest.raises(HsmSessionLostError):
@@ -237,7 +252,7 @@ def test_outcome_is_unknown_if_sign_gets_no_usable_response(script):
 @pytest.mark.parametrize("script", BREAKS)
 def test_session_is_lost_if_a_query_gets_no_usable_response(script):
     with (
-        session(GREET, READ, script, limits=replace(QUICK, start_s=60)) as hsm,
+        session(GREET, FEATURES, READ, script, limits=replace(QUICK, start_s=60)) as hsm,
         pytest.raises(HsmSessionLostError),
     ):
         hsm.ask(requests.GenerateToken(Service.KEY_USAGE, KEY))
@@ -245,7 +260,7 @@ def test_session_is_lost_if_a_query_gets_no_usable_response(script):
 
 def test_outcome_is_known_if_the_executor_reports_that_it_did_not_sign():
     with (
-        session(GREET, READ, failure("lost", text="The journal is full.")) as hsm,
+        session(GREET, FEATURES, READ, failure("lost", text="The journal is full.")) as hsm,
         pytest.raises(HsmSessionLostError, match="The journal is full"),
     ):
         hsm.ask(SIGN)
@@ -253,7 +268,10 @@ def test_outcome_is_known_if_the_executor_reports_that_it_did_not_sign():
 
 def test_outcome_is_known_if_sign_was_not_sent_completely():
     large = replace(SIGN, evidence=requests.SignEvidence(b"sheet", bytes(MAX_PAYLOAD_BYTES)))
-    with session(GREET, "head -c 10 > /dev/null") as hsm, pytest.raises(HsmSessionLostError):
+    with (
+        session(GREET, FEATURES, "head -c 10 > /dev/null") as hsm,
+        pytest.raises(HsmSessionLostError),
+    ):
         hsm.ask(large)
 
 

@@ -9,7 +9,8 @@ from typing import NoReturn
 
 from approver_gui.errors import KeyStoreError
 from approver_gui.files import read_limited, write_atomically
-from approver_gui.keys.store import KeyStore, SecretStore
+from approver_gui.keys.attempts import PassphraseAttempts
+from approver_gui.keys.store import KeyFolder, KeyStore, SecretStore
 from approver_gui.signing import rsa_key
 from approver_gui.signing.key_file import Argon2Parameters, Secret
 from approver_gui.text import say
@@ -97,6 +98,12 @@ def a_store(
     """Return a key store with fast key derivation."""
     kept = MemoryKeyring() if keyring is None else keyring
     return KeyStore(folder / "keys", lambda: kept, clock or Clock(), FAST_ARGON2)
+
+
+def wait_left(folder: Path, name: str, clock: Clock) -> timedelta:
+    """Return the delay before the next attempt on a key of ``a_store(folder)``."""
+    keys = KeyFolder(folder / "keys")
+    return PassphraseAttempts(keys.attempts_path(name), keys.lock_path, clock).wait_left()
 
 
 def secret(text: str | bytes = PASSPHRASE) -> Secret:

@@ -36,6 +36,7 @@ from tests.keys.stand_ins import (
     a_store,
     full,
     secret,
+    wait_left,
 )
 from tests.kill_points import killed_at_every_step
 from tests.systems import has_mode
@@ -102,12 +103,14 @@ def test_secrets_are_stored_only_in_private_key_files_and_the_keyring(store, key
 
 
 @pytest.mark.usefixtures("folder")
-def test_key_stays_locked_if_keyring_secret_is_missing_or_wrong(store, keyring):
+def test_key_stays_locked_if_keyring_secret_is_missing_or_wrong(
+    store, keyring, tmp_path, clock
+):
     (account,) = keyring.secrets
     kept = keyring.secrets.pop(account)
     error = refused("a box in memory has no secret", lambda: store.unlock("user1", secret()))
     assert not isinstance(error, WrongPassphraseError)
-    assert store.wait_left("user1") == timedelta()
+    assert wait_left(tmp_path, "user1", clock) == timedelta()
     keyring.secrets[account] = bytes(32)
     with pytest.raises(WrongPassphraseError, match="cannot be distinguished"):
         store.unlock("user1", secret())
@@ -131,7 +134,7 @@ def test_unlocked_key_cannot_be_copied_or_used_after_it_is_closed(store):
 
 
 @pytest.mark.usefixtures("folder")
-def test_wrong_passphrase_error_states_how_long_to_wait(store, clock):
+def test_wrong_passphrase_error_states_how_long_to_wait(store, tmp_path, clock):
     for message in (
         "no waiting time yet",
         "no waiting time yet",
@@ -144,7 +147,7 @@ def test_wrong_passphrase_error_states_how_long_to_wait(store, clock):
         assert OTHER_PASSPHRASE not in str(error)
     clock.move(seconds=2)
     store.unlock("user1", secret()).close()
-    assert store.wait_left("user1") == timedelta()
+    assert wait_left(tmp_path, "user1", clock) == timedelta()
 
 
 def test_every_operation_with_passphrase_counts_failed_attempts(
@@ -162,7 +165,7 @@ def test_every_operation_with_passphrase_counts_failed_attempts(
     for message in ("Wrong passphrase", "Too many"):
         refused(message, *actions, error=WrongPassphraseError)
         store = a_store(tmp_path, keyring, clock)  # simulates a restart
-        assert store.wait_left("user1") == timedelta(seconds=2)
+        assert wait_left(tmp_path, "user1", clock) == timedelta(seconds=2)
 
 
 @BOTH
@@ -244,7 +247,9 @@ def test_weak_new_passphrase_is_rejected_if_it_is_the_only_protection(store):
 
 
 @BOTH
-def test_is_passphrase_does_not_count_as_a_failed_unlock_attempt(store, keyring, protection):
+def test_is_passphrase_does_not_count_as_a_failed_unlock_attempt(
+    store, tmp_path, clock, keyring, protection
+):
     store.create("user1", secret(), protection)
     assert store.is_passphrase("user1", PASSPHRASE)
     keyring.is_broken = True
@@ -253,7 +258,7 @@ def test_is_passphrase_does_not_count_as_a_failed_unlock_attempt(store, keyring,
     for text in ("I did not expect this", "short", "", "x" * 5000, "\ud800" * 9):
         assert not store.is_passphrase("user1", text)
     assert not store.is_passphrase("user2", PASSPHRASE)
-    assert store.wait_left("user1") == timedelta()
+    assert wait_left(tmp_path, "user1", clock) == timedelta()
 
 
 def test_is_passphrase_recognises_short_passphrase_of_old_key(store, tmp_path):
@@ -350,7 +355,6 @@ def test_invalid_key_name_is_rejected_by_every_operation(store, name):
         lambda: store.unlock(name, secret()),
         lambda: store.card(name),
         lambda: store.delete(name),
-        lambda: store.wait_left(name),
         lambda: store.change_passphrase(name, secret(), OTHER),
     )
 

@@ -7,14 +7,14 @@ import pytest
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony.ceremony import DeadlineSource
-from approver_gui.flows.ceremony.collecting import deadline, is_dead, require_token_asked_for
+from approver_gui.flows.ceremony.collecting import deadline_of, is_dead, require_token_asked_for
 from approver_gui.flows.ceremony.operations import (
     DeleteUserOperation,
     KeyName,
     Operation,
     SignPayload,
 )
-from approver_gui.hsm.answers import LiveToken, Timeouts
+from approver_gui.hsm.answers import LiveToken
 from approver_gui.hsm.refusals import refusal
 from approver_gui.hsm.requests import ListTokens
 from approver_gui.hsm.types import Role
@@ -100,9 +100,8 @@ def test_token_not_matching_the_request_is_refused(name):
 class Lists:
     """A fake cluster that lists the given tokens, or refuses if they are None."""
 
-    def __init__(self, tokens=None, life_s=None) -> None:
+    def __init__(self, tokens=None) -> None:
         self.tokens = tokens
-        self.timeouts = None if life_s is None else Timeouts(life_s, 1)
 
     def ask(self, request):
         assert isinstance(request, ListTokens)  # only commands that cloudhsm-cli supports
@@ -120,29 +119,25 @@ def of_key(count=1, key=KEY_REFERENCE):
     return LiveToken("user1", "key-usage", None, None, None, "unknown", key, count)
 
 
-LIST, TIMEOUTS, ASSUMED = DeadlineSource
+LIST, ASSUMED = DeadlineSource.TOKEN_LIST, DeadlineSource.ASSUMED
 
 
 @pytest.mark.parametrize(
     ("lists", "seconds", "source"),
     [
-        (Lists((live(500),), 600), 500, LIST),
+        (Lists((live(500),)), 500, LIST),
         (Lists((live(10), live(590), live(599, "user2"))), 590, LIST),
         (Lists((live(590, "USER1"), live(599, service="user"))), 590, LIST),
-        (Lists((live(None),), 300), 300, TIMEOUTS),
-        (Lists((of_key(),), 300), 300, TIMEOUTS),
+        (Lists((live(None),)), 600, ASSUMED),
         (Lists((of_key(),)), 600, ASSUMED),
-        (Lists((), 300), 300, TIMEOUTS),
-        (Lists(None, 300), 300, TIMEOUTS),
+        (Lists(()), 600, ASSUMED),
         (Lists(), 600, ASSUMED),
         (Lists((live(10**15),)), 86400, LIST),
         (Lists((live(-5),)), 0, LIST),
     ],
 )
-def test_deadline_comes_from_the_token_list_or_else_the_timeouts_or_else_a_default(
-    lists, seconds, source
-):
-    result = deadline(lists.ask, SIGN, USER1, NOW, lists.timeouts)
+def test_deadline_comes_from_the_token_list_or_else_a_default(lists, seconds, source):
+    result = deadline_of(lists.ask, SIGN.service, USER1, NOW)
     assert (result.at - NOW, result.source) == (timedelta(seconds=seconds), source)
 
 

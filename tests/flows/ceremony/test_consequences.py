@@ -107,8 +107,11 @@ def text_of(*changes, state=ADMIN_VIEW, known=None, roster=None) -> str:
     ],
 )
 def test_only_the_change_that_causes_a_loss_is_a_stop(changes, key, stopped):
-    found = consequences(changes, ADMIN_VIEW, listed(**key), a_roster())
-    assert {item.step for item in found if item.verdict is Verdict.STOP} == stopped
+    def stops(count):
+        found = consequences(changes[:count], ADMIN_VIEW, listed(**key), a_roster())
+        return sum(item.verdict is Verdict.STOP for item in found)
+
+    assert {step for step in range(len(changes)) if stops(step + 1) > stops(step)} == stopped
 
 
 def test_admin_without_a_key_cannot_be_deleted_if_the_quorum_needs_one_more():

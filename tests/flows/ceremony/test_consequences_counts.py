@@ -78,11 +78,12 @@ def found_for(changes, *keys, state=None, roster=NO_ROSTER, listings=()):
 
 def row(item: Consequence) -> tuple:
     names = " ".join(item.remaining)
-    return item.step, item.subject, item.verdict, names, item.needed, str(item.words)
+    return item.subject, item.verdict, names, item.needed, str(item.words)
 
 
 def source(item: Consequence) -> tuple:
-    return item.name, item.key and item.key.reference, item.known_at, item.is_unknown
+    key = item.key
+    return item.name, key and key.reference, key and key.listed_at, item.is_unknown
 
 
 def leave(name):
@@ -109,7 +110,7 @@ def lost(able, needed, what="Use of key pay"):
     )
 
 
-def fewer(verdict, names, needed, words, idle="", *, step=0, subject=USE, owner="ann"):
+def fewer(verdict, names, needed, words, idle="", *, subject=USE, owner="ann"):
     """Return the row for a quorum that a change reduces. ``owner`` can refresh the listing."""
     words += f" Remaining: {names.replace(' ', ', ')}." if names else ""
     words += f" Without a registered key: {idle}." if idle else ""
@@ -118,7 +119,7 @@ def fewer(verdict, names, needed, words, idle="", *, step=0, subject=USE, owner=
             " This is based on the key listing of 2026-03-01. To refresh it, have"
             f" {owner} log in here."
         )
-    return step, subject, verdict, names, needed, words
+    return subject, verdict, names, needed, words
 
 
 # --- The approvers of a key ---
@@ -139,7 +140,7 @@ KEY_COUNTS = {
     "second deletion": (
         [leave("cy"), leave("bob")],
         record(),
-        [TWO_LEFT, fewer(STOP, "ann", 2, lost(1, 2), step=1)],
+        [TWO_LEFT, fewer(STOP, "ann", 2, lost(1, 2))],
     ),
     "only management is lost": (
         [leave("cy")],
@@ -195,7 +196,7 @@ KEY_COUNTS = {
     "MFA user still exists after a new password": (
         [a_password_change("max"), leave("bob")],
         record("bob max"),
-        [TWO_LEFT, fewer(DOUBT, "ann", 2, risky(1, 2), "max", step=1)],
+        [TWO_LEFT, fewer(DOUBT, "ann", 2, risky(1, 2), "max")],
     ),
     "password of another user": ([a_password_change("bob")], record(), []),
     "password of an unknown user": ([a_password_change("zoe")], record(), []),
@@ -203,7 +204,7 @@ KEY_COUNTS = {
     "registration": (
         [KeyRegistration("IDA", CRYPTO_USER)],
         record("bob ida"),
-        [(0, USE, GOOD, "ann bob ida", 2, risky(3, 2))],
+        [(USE, GOOD, "ann bob ida", 2, risky(3, 2))],
     ),
     "repeated registration": ([KeyRegistration("bob", CRYPTO_USER)], record(), []),
     "sharing is not counted on its own": ([ShareKeyWith(PAY, "dan")], record(), []),
@@ -211,14 +212,14 @@ KEY_COUNTS = {
         [ShareKeyWith(PAY, "dan"), leave("cy")],
         record(),
         [
-            (0, USE, GOOD, "ann bob cy dan", 2, enough(4, 2)),
-            fewer(DOUBT, "ann bob dan", 2, risky(3, 2), step=1),
+            (USE, GOOD, "ann bob cy dan", 2, enough(4, 2)),
+            fewer(DOUBT, "ann bob dan", 2, risky(3, 2)),
         ],
     ),
     "new user has no key yet": (
         [a_user_creation("Zoe"), ShareKeyWith(PAY, "zoe"), leave("bob")],
         record("bob"),
-        [fewer(DOUBT, "ann", 2, risky(1, 2), "zoe", step=2)],
+        [fewer(DOUBT, "ann", 2, risky(1, 2), "zoe")],
     ),
     "re-created user has no shares": (
         [leave("cy"), a_user_creation("cy"), KeyRegistration("cy", CRYPTO_USER)],
@@ -258,8 +259,8 @@ ONE_ADMIN = (
 NEW_ADMIN = a_user("new", "admin", quorum=())
 
 
-def admins(verdict, names, needed, words, step=0):
-    return fewer(verdict, names, needed, words, step=step, subject=SERVICE, owner="")
+def admins(verdict, names, needed, words):
+    return fewer(verdict, names, needed, words, subject=SERVICE, owner="")
 
 
 ADMIN_COUNTS = {
@@ -268,7 +269,7 @@ ADMIN_COUNTS = {
         WITH_M,
         [
             admins(DOUBT, "al bo", 2, risky(2, 2, FOR_USER)),
-            admins(STOP, "al", 2, lost(1, 2, FOR_USER), step=1),
+            admins(STOP, "al", 2, lost(1, 2, FOR_USER)),
         ],
     ),
     "unregistered admin cannot approve": (
@@ -286,8 +287,8 @@ ADMIN_COUNTS = {
         cluster("al bo", user=0),
         [
             admins(GOOD, "al bo", 1, enough(2, 1, FOR_USER)),
-            admins(DOUBT, "al", 1, ONE_ADMIN, step=1),
-            admins(STOP, "", 1, lost(0, 1, FOR_USER), step=2),
+            admins(DOUBT, "al", 1, ONE_ADMIN),
+            admins(STOP, "", 1, lost(0, 1, FOR_USER)),
         ],
     ),
     "higher value": (
@@ -310,7 +311,7 @@ ADMIN_COUNTS = {
         cluster("al bo", NEW_ADMIN, user=2),
         [
             admins(DOUBT, "al bo", 2, risky(2, 2, FOR_USER)),
-            (1, SERVICE, GOOD, "al bo new", 2, risky(3, 2, FOR_USER)),
+            (SERVICE, GOOD, "al bo new", 2, risky(3, 2, FOR_USER)),
         ],
     ),
     "password of an MFA admin": (
@@ -395,7 +396,7 @@ def test_change_of_a_key_is_reported_if_it_is_final_or_uncertain(change, fields,
     notes = [item for item in found_for([change], other, record(use=0, **fields)) if item.key]
     assert [(row(item), source(item)) for item in notes] == [
         (
-            (0, USE, STOP if it == FROZEN else DOUBT, "", 0, it),
+            (USE, STOP if it == FROZEN else DOUBT, "", 0, it),
             ("pay", "0x1", LISTED_AT, it == UNCERTAIN),
         )
         for it in messages
@@ -432,8 +433,8 @@ def test_deletion_says_how_well_the_keys_of_the_user_are_known(keys, listers, me
     listings = tuple(KeyListing(name, LISTED_AT) for name in listers.split())
     (note,) = found_for([leave("Dan")], *keys, listings=listings)
     is_seen = message.startswith("The keys")
-    assert row(note) == (0, USE, DOUBT, "", 0, message)
-    assert source(note) == ("", None, LISTED_AT if is_seen else None, not is_seen)
+    assert row(note) == (USE, DOUBT, "", 0, message)
+    assert source(note) == ("", None, None, not is_seen)
 
 
 # --- Without a session ---
@@ -454,9 +455,9 @@ def team(*changed: RosterUser, **rules) -> Roster:
 def test_standing_counts_every_service_and_key():
     counts = standing(WITH_M, KnownKeys((record("bob cy dan ida", manage=3),)), NO_ROSTER)
     assert [*map(row, counts)] == [
-        (0, SERVICE, DOUBT, "al bo cat", 2, risky(3, 2, FOR_USER)),
-        (0, USE, GOOD, "ann bob cy dan", 2, enough(4, 2)),
-        (0, MANAGE, DOUBT, "ann bob cy dan", 3, risky(4, 3)),
+        (SERVICE, DOUBT, "al bo cat", 2, risky(3, 2, FOR_USER)),
+        (USE, GOOD, "ann bob cy dan", 2, enough(4, 2)),
+        (MANAGE, DOUBT, "ann bob cy dan", 3, risky(4, 3)),
     ]
     assert [count.spare for count in counts] == [1, 2, 1]
 
@@ -505,48 +506,48 @@ def test_count_includes_only_users_with_the_right_role(subject, role, expected):
 # --- The policy ---
 
 
-def needs(people, step=0):
+def needs(people):
     words = (
         f"The policy requires an approval from {people}, who could not give one. Change the"
         " policy first."
     )
-    return step, POLICY, DOUBT, "", 0, words
+    return POLICY, DOUBT, "", 0, words
 
 
 def needs_for(people, names, needed):
     words = (
         f"Key pay: the policy could not be met, because it requires an approval from {people}."
     )
-    return 0, POLICY, DOUBT, names, needed, words
+    return POLICY, DOUBT, names, needed, words
 
 
-def short(names, needed, what="Key pay", step=0):
+def short(names, needed, what="Key pay"):
     words = (
         f"{what}: the roster and its policy need {needed} approvers, but only these would"
         f" count: {names.replace(' ', ', ') or '-'}."
     )
-    return step, POLICY, DOUBT, names, needed, words
+    return POLICY, DOUBT, names, needed, words
 
 
-def at_risk(names, needed, step=0):
+def at_risk(names, needed):
     words = (
         f"Changing the policy needs {needed} users, and there would be none to spare:"
         f" {names.replace(' ', ', ') or '-'}."
     )
-    return step, POLICY_CHANGE, DOUBT, names, needed, words
+    return POLICY_CHANGE, DOUBT, names, needed, words
 
 
 def blocked(people, names, needed):
     words = f"Changing the policy needs an approval from {people}, who could not give one."
-    return 0, POLICY_CHANGE, DOUBT, names, needed, words
+    return POLICY_CHANGE, DOUBT, names, needed, words
 
 
-def stuck(users, names, needed, step=0):
+def stuck(users, names, needed):
     words = (
         f"The policy could be changed only with the present or an earlier key of {users}."
         " Change the policy first, while that key can still sign."
     )
-    return step, POLICY_CHANGE, DOUBT, names, needed, words
+    return POLICY_CHANGE, DOUBT, names, needed, words
 
 
 def policy_rows(changes, *keys, **options):
@@ -662,7 +663,7 @@ POLICY_CASES = {
     "people leave one by one": (
         [leave("dan"), leave("cy"), leave("bob")],
         TWO,
-        [at_risk("ann bob", 2, step=1), stuck("bob, cy, dan", "ann", 2, step=2)],
+        [at_risk("ann bob", 2), stuck("bob, cy, dan", "ann", 2)],
     ),
     "free policy": ([leave("dan"), leave("cy"), leave("bob")], {}, []),
     "required person leaves": (
@@ -680,7 +681,7 @@ POLICY_CASES = {
         {"required_persons": CY | DAN},
         [
             *(needs("Cy"), stuck("Cy", "ann bob dan", 2)),
-            *(needs("Cy, Dan", step=1), stuck("Cy, Dan", "ann bob", 2, step=1)),
+            *(needs("Cy, Dan"), stuck("Cy, Dan", "ann bob", 2)),
         ],
     ),
     "unknown new key": ([new_key("cy")], NEEDS_CY, [stuck("Cy", "ann bob dan", 2)]),
@@ -691,7 +692,7 @@ POLICY_CASES = {
     ),
     "same key": ([new_key("cy", "cy")], NEEDS_CY, []),
     "first key": ([new_key("ida")], NEEDS_CY, []),
-    "two new keys": ([new_key("cy"), new_key("dan")], TWO, [at_risk("ann bob", 2, step=1)]),
+    "two new keys": ([new_key("cy"), new_key("dan")], TWO, [at_risk("ann bob", 2)]),
     "renewal accepts the new key": (
         [new_key("cy"), PolicyEdit(Policy(**NEEDS_CY)), new_key("dan")],
         NEEDS_CY,
@@ -700,12 +701,12 @@ POLICY_CASES = {
     "renewal names a new user": (
         [new_key("eve", "eve"), PolicyEdit(Policy(needed=5))],
         TWO,
-        [at_risk(f"{ALL} eve", 5, step=1)],
+        [at_risk(f"{ALL} eve", 5)],
     ),
     "renewal omits a deleted user": (
         [leave("dan"), PolicyEdit(Policy(needed=4))],
         TWO,
-        [at_risk(THREE, 4, step=1)],
+        [at_risk(THREE, 4)],
     ),
     "renewal repeats a problem": ([PolicyEdit(Policy(4))], {"needed": 4}, [at_risk(ALL, 4)]),
     "renewal keeps the quorum": ([PolicyEdit(Policy(4))], {"needed": 4}, [at_risk(ALL, 4)]),
@@ -713,7 +714,7 @@ POLICY_CASES = {
     "improvement": (
         [leave("dan"), leave("cy"), new_key("cy", "cy")],
         {"needed": 3},
-        [at_risk(THREE, 3), stuck("cy, dan", "ann bob", 3, step=1)],
+        [at_risk(THREE, 3), stuck("cy, dan", "ann bob", 3)],
     ),
     "terms without people": ([terms_for(Policy(2), 3)], {}, [at_risk("", 3)]),
     "terms name the owner of a key": (

@@ -105,11 +105,9 @@ def test_executed_token_is_undelivered_until_a_receipt_is_saved_in_its_folder(
     else:
         feeder.add(Act.TOKEN_HANDED_OUT, ceremony=ceremony, file=str(FOLDER / "a.json"))
     assert index.folder_of("aaaaaaaa") == FOLDER
-    assert index.record("content").token(ceremony).has_saved_receipt is False
     for folder, left in ((Path("loose"), [ceremony]), (FOLDER, []), (FOLDER, [])):
         feeder.add(Act.RECEIPT_SAVED, ceremony=ceremony, file=str(folder / "a.json"))
         assert [token.ceremony for token in index.undelivered] == left
-        assert index.record("content").token(ceremony).has_saved_receipt is True
 
 
 def reject(feeder, name="r1", **facts):

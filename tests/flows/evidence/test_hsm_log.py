@@ -230,7 +230,7 @@ def test_similar_actions_close_in_time_are_marked_ambiguous():
 
 
 def test_event_without_username_is_matched_as_ambiguous():
-    nobody = replace(LOGIN, username=None, user_type=None)
+    nobody = replace(LOGIN, username=None)
     (first, row) = rows(match_logs(log((0, nobody)), journal(0)))
     assert first.kind is MatchKind.NOT_LOGGED
     assert (row.kind, row.is_ambiguous) == (MatchKind.MATCHED, True)
@@ -338,7 +338,6 @@ def test_several_logs_merge_into_one_timeline_with_their_names(archive):
     first = archive.write("".join(an_event(n) for n in range(3)), "hsm-1.log")
     two = archive.write(a_page([an_event(n) for n in range(2)]), "hsm-2.json")
     result = archive.open(first, two)
-    assert result.sources == ("hsm-1.log", "hsm-2.json")
     assert [clock.stream for clock in result.timeline.offsets] == ["hsm-1.log", "hsm-2.json"]
     assert len(result.timeline) == 5 + 2  # two journal entries
     assert result.journal.holds
@@ -386,7 +385,7 @@ def test_embedded_cluster_log_is_read_from_its_file(archive):
         path, archive.journal.path, archive.progress.append, lambda: False
     )
     assert result is not None
-    assert result.sources == ("EMBEDDED-0001", "EMBEDDED-0002")
+    assert [it.stream for it in result.timeline.offsets] == ["EMBEDDED-0001", "EMBEDDED-0002"]
     assert result.timeline.counts[MatchKind.STARTUP] == 6
     assert result.timeline.counts[MatchKind.ONLY_THERE] == 2
     assert archive.progress[-1].total == 0

@@ -1,17 +1,15 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests that the executor never releases a signature as if it had been recorded."""
 
-import json
 from contextlib import ExitStack, closing, contextmanager
 
 import pytest
 
 from approver_gui.errors import FileAccessError, JournalError
 from approver_gui.flows.receipts import receipt_file
-from approver_gui.hsm import executor_protocol as protocol
 from approver_gui.hsm import requests
 from approver_gui.hsm.answers import Signature
-from approver_gui.hsm.executor_protocol import FailureKind, UnrecordedSignature
+from approver_gui.hsm.executor_protocol import UnrecordedSignature
 from approver_gui.journal import Act
 from tests.flows.cluster_harness import fail_after, fail_before, hsm_refusal, unknown_outcome
 from tests.flows.executor.served import APPROVERS, ServedExecutor
@@ -27,9 +25,7 @@ def host(tmp_path):
 
 @pytest.fixture
 def session(host):
-    session = host.connect()
-    session.ask("features")
-    return session
+    return host.connect()
 
 
 @contextmanager
@@ -128,14 +124,3 @@ def test_signature_is_recorded_and_has_a_warning_if_its_receipt_cannot_be_stored
     assert (host.last(Act.EXECUTION_DONE).text("receipt"), reserves(host)) == ("", [])
     assert [type(warning) for warning in session.warnings] == [FileAccessError]
     session.refusal("E3", proposal.approved())
-
-
-def test_unrecorded_signature_is_withheld_from_version_0_3_0(host):
-    session = host.connect()
-    request = session.propose().approved()
-    session.journal.fails_at = (Act.EXECUTION_DONE,)
-    failure = session.ask(request)
-    assert (failure.kind, "was withheld" in failure.text) == (FailureKind.UNKNOWN, True)
-    assert json.loads(protocol.encode(failure))["error"].keys() == {"kind", "code", "text"}
-    assert session.has_ended()
-    assert receipt_file.parse(host.receipts()[0].read_bytes()).signature

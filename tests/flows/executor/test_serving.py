@@ -21,7 +21,6 @@ from approver_gui.hsm import executor_protocol as protocol
 from approver_gui.hsm import requests
 from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.executor_protocol import FailureKind, Greeting
-from approver_gui.hsm.refusals import Refusal
 from approver_gui.hsm.types import Role
 from approver_gui.journal import Act, examine
 from tests.flows.cluster_harness import fail_before, hsm_refusal
@@ -103,11 +102,7 @@ def test_key_created_during_session_can_be_used_after_listing_all_keys(host, ses
 
 def test_list_that_the_cluster_lacks_is_refused_without_journal_entry(host):
     host.faults = {requests.ListTokens: fail_before(hsm_refusal())}
-    session = host.connect()
-    timeouts, tokens = session.ask("timeouts"), session.ask("tokens")
-    assert (timeouts.kind, timeouts.code) == (FailureKind.REFUSED, Refusal.BAD_COMMAND)
-    assert timeouts.text == "The cluster does not report its timeouts."
-    assert not host.sent(requests.ListTimeouts)
+    tokens = host.connect().ask("tokens")
     assert (tokens.kind, tokens.code) == (FailureKind.REFUSED, "full")
     assert host.acts()[-1] == Act.SESSION_OPENED
 
@@ -145,10 +140,8 @@ def test_features_are_answered_even_if_the_roster_is_damaged(host, session):
     assert session.ask("features") == protocol.ExecutorFeatures("")
 
 
-def test_refusal_is_translatable_only_for_a_coordinator_who_asked_for_features(session):
+def test_refusal_is_translatable(session):
     request = session.propose().approved("user1")
-    assert session.ask(request).message is None  # Version 0.3.0 would refuse the field.
-    session.ask("features")
     words = session.ask(request).words()
     assert words.template == (
         "Approvals that cover both the token and the sheet: {counted}. Needed: {needed}."
@@ -156,22 +149,35 @@ def test_refusal_is_translatable_only_for_a_coordinator_who_asked_for_features(s
     assert words.render(lambda _: "{counted} von {needed}") == "1 von 2"
 
 
-def test_failure_at_the_start_is_sent_for_version_0_3_0_and_then_translatable(host):
+def test_failure_at_the_start_is_one_translatable_line(host):
     session = host.connect(environ={"SSH_ORIGINAL_COMMAND": "ls"})
-    assert (session.greeting.message, session.translatable.text) == (
-        None,
-        session.greeting.text,
-    )
+    assert session.has_ended()
     german = {"The executor runs no commands.": "Nein.", "Nothing was executed.": "Nichts."}
-    words = session.translatable.words()
+    words = session.greeting.words()
     assert words.render(lambda text: german.get(text, text)) == "Nein. (E1) Nichts."
 
 
 # --- E1 ---
 
 
+@pytest.mark.parametrize("ask", ["timeouts", "token", "sign"])
+def test_e1_ends_session_of_version_0_3_0_with_advice_to_update_the_coordinator(host, ask):
+    session = host.connect(asks_features=False)
+    assert session.ask("users")
+    failure = session.ask(ask, host.key() if ask == "token" else None)
+    assert (failure.kind, failure.code) == (FailureKind.LOST, "E1")
+    assert failure.text.endswith("Update Approver GUI on the coordinator's computer.")
+    # Version 0.3.0 refuses a line with any other field, such as ``message``.
+    assert json.loads(session.last_line)["error"].keys() == {"kind", "code", "text"}
+    assert session.has_ended()
+    assert host.sent(requests.GenerateToken) == host.sent(requests.Sign) == []
+    assert host.last(Act.EXECUTION_REFUSED).text("check") == "E1"
+
+
 @pytest.mark.long
-@pytest.mark.parametrize("ask", ["share", "Sign", "", "sign", "token", "public-key"])
+@pytest.mark.parametrize(
+    "ask", ["share", "Sign", "", "timeouts", "sign", "token", "public-key"]
+)
 def test_e1_refuses_request_that_is_not_offered_and_keeps_the_session(session, ask):
     proposal = session.propose()
     assert session.refusal("E1", ask) == "The executor does not offer this request."

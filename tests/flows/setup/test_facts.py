@@ -49,7 +49,7 @@ def test_last_journal_entry_determines_initialisation_state(journal):
         journal.record("initialisation_begun", signed="aa", issuer="bb", verified=("C1 good",))
         facts = summarise_entries(of(journal))
         assert (facts.attempt, facts.why) == (InitialisationAttempt.UNKNOWN, "")
-        assert (facts.signed_fingerprint, facts.issuer_fingerprint) == ("aa", "bb")
+        assert facts.signed_fingerprint == "aa"
         assert (facts.verified, facts.initialised_at) == (("C1 good",), None)
         journal.record(event, why="No.")
         facts = summarise_entries(of(journal))
@@ -116,7 +116,7 @@ def test_rehearsal_is_done_only_when_signature_is_verified(journal):
 def test_certificate_has_issuer_and_expiry_but_csr_does_not(tmp_path):
     info = describe_certificate("a.csr", a_request())
     assert "PARTN:5" in info.subject
-    assert (info.issuer, info.serial, info.valid_until) == ("", "", None)
+    assert (info.issuer, info.valid_until) == ("", None)
     assert info.key_bits == 2048
     info = describe_certificate("ca.crt", issuer("Ours"))
     assert info.subject == info.issuer == "CN=Ours"

@@ -55,7 +55,7 @@ def test_second_hsm_waits_for_active_across_a_pause_a_restart_and_a_timeout(run)
     since = run.until(stops.WaitingStop, work=stops.AwsWork.ACTIVATION).stop.since
     run.skipped = timedelta(minutes=30)
     assert run.runner.run().stop.since == since
-    assert run.runner.pause().is_paused
+    assert run.runner.pause().stop is None
     run.restart()
     assert run.runner.run().stop.work is stops.AwsWork.ACTIVATION
     run.skipped = timedelta(minutes=76)

@@ -98,7 +98,7 @@ def test_stops_of_an_addition_name_each_person_their_position_and_the_operation(
     stop = until(team, stops.RegistrationStop)
     assert stop == stops.RegistrationStop(user_config("user4"), 1, 2, stop.token)
     assert ["user4" in str(note) for note in runner.progress.notes] == [True]
-    assert runner.pause().is_paused
+    assert runner.pause().stop is None
     assert runner.run().stop == VisitStop(user_config("user4"), 1, 2, False, True, True, 0)
 
     stop = until(team, ApprovalsStop)

@@ -303,7 +303,10 @@ def test_example_plans_in_guides_parse_in_both_languages(language):
     guide = example_of(f"setup{language}.md")
     assert guide.target.plane == AwsChoice("eu-central-1", "cluster-abc234", "ceremony")
     assert guide.wishes.admin_quorum == 2
-    assert guide.wishes.advice() == ()
+    assert len(guide.wishes.admins) >= 2 + 2  # two spare approvers
+    key = guide.wishes.key
+    assert 1 + len(key.share_with) >= max(key.manage, key.use) + 2
+    assert key.use
     rehearsal = example_of(f"cluster{language}.md")
     assert rehearsal.target.is_rehearsal
     assert rehearsal.signers == {"user1": "user1", "user2": "user2"}

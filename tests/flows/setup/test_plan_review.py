@@ -155,7 +155,7 @@ def test_following_the_advice_always_leads_to_a_valid_plan(tmp_path, role):
                 for _ in range(int(re.search(r"Add (\d+) more", str(remark.text))[1])):
                     draft = draft.with_person(f"new{len(draft.people)}", role)
             assert review(draft) == ()
-        assert draft.config().problems() == draft.config().advice() == ()
+        assert draft.config().problems() == ()
         require_possible(draft.config().key)
 
 

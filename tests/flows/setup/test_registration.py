@@ -39,7 +39,7 @@ from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.signing.key_file import Secret
 from approver_gui.signing.token_file import with_signatures
 from approver_gui.text import Sentence, say, to_pgp_words
-from approver_gui.tokens.codec import dump, parse
+from approver_gui.tokens.codec import comparison_digest, dump, parse
 from tests.builders import (
     KEY_HANDLE,
     a_file,
@@ -271,16 +271,15 @@ def test_registered_key_is_confirmed_and_its_proof_of_possession_is_stored(
     reply = begun.check(*both)  # checking sends nothing
     assert (reply.key, len(reply.words.split())) == (key_of("user1").public, 8)
     assert env.asked_for(requests.RegisterQuorumKey) == 0
-    assert (begun.is_over, begun.known_key(), env.member("user1")) == (False, None, None)
+    assert (begun.is_over, env.member("user1")) == (False, None)
 
     registered = begun.finish(*both)
 
     assert env.users()["user1"].quorum == ("token-sign",)
     member = env.member("user1")
-    assert begun.known_key() == member.key == key_of("user1").public
+    assert member.key == key_of("user1").public
     assert member.proven_at == env.clock()
-    assert registered.ident == member.ident == "crypto-user/user1"
-    assert registered.fingerprint == member.key.fingerprint()
+    assert member.ident == "crypto-user/user1"
     assert (registered.cautions, begun.is_over) == ((), True)
     assert "registration_done" in env.acts()
 
@@ -291,7 +290,7 @@ def test_registration_deadline_has_a_fallback_if_tokens_cannot_be_listed(env):
     begun = env.founding.begin_registration(login("user1"))
     assert len(set(begun.digests)) == 2
     covered = hashlib.sha256(b"".join(begun.digests)).digest()
-    assert begun.digest_words == " ".join(to_pgp_words(covered)[:8])
+    assert comparison_digest(begun.token) == covered
     assert begun.deadline.source is DeadlineSource.ASSUMED
     finish(begun)
     assert env.member("user1").proven_at == env.clock()
@@ -510,7 +509,7 @@ def sign(value, *names):
 
 def test_user_quorum_value_is_set_with_two_approvals(quorum_env, change, tmp_path):
     assert change.hand_out(tmp_path).digest == change.digest
-    assert (change.deadline.at - quorum_env.clock()).total_seconds() == 600
+    assert (change.ceremony.deadline.at - quorum_env.clock()).total_seconds() == 600
     assert not change.is_over
     sign(change, "officer1")
     assert change.tally.missing == 1
@@ -527,7 +526,8 @@ def test_user_quorum_value_is_set_with_two_approvals(quorum_env, change, tmp_pat
     assert quorum_env.values() == {"user": 2, "quorum": 2}
     assert change.is_over
     done = quorum_env.founding.set_quorum_values(login("admin"), 2)
-    assert (done.was_there, done.next_words) == (True, None)
+    assert done.next_words is None
+    assert "Nothing was changed" in str(done.words)
     with pytest.raises(RefusedError, match="already set"):
         quorum_env.founding.begin_user_value(login("admin"), 2)
 

@@ -25,7 +25,6 @@ from approver_gui.flows.cluster.cluster_state import MAX_PAGES, ClusterState
 from approver_gui.flows.setup.facts import keys_sent, proved_admins
 from approver_gui.flows.setup.tool_setup import (
     ToolSetup,
-    ToolState,
     find,
     quorum_cautions,
     rehearsal_payload,
@@ -69,17 +68,17 @@ def env(tmp_path):
 
 def test_cluster_check_distinguishes_known_states_and_raises_other_errors(env):
     look = env.founding.look()
-    assert look.stand is ToolState.NOT_ACTIVATED
+    assert look.trouble is None
     assert look.survey.user("admin", "unactivated-admin")
-    assert env.activated().founding.look().stand is ToolState.ACTIVE
-    for message, state in (
-        (error_messages.NOT_INITIALISED, ToolState.NOT_INITIALISED),
-        (error_messages.NO_ISSUER, ToolState.ISSUER_MISSING),
-        (error_messages.OTHER_ISSUER, ToolState.OTHER_ISSUER),
+    assert env.activated().founding.look().survey.user("admin", "admin")
+    for message in (
+        error_messages.NOT_INITIALISED,
+        error_messages.NO_ISSUER,
+        error_messages.OTHER_ISSUER,
     ):
         env.faults[requests.ListUsers] = fail_before(refusal(message))
         look = env.founding.look()
-        assert (look.stand, look.survey, look.trouble.sentence) == (state, None, message)
+        assert (look.survey, look.trouble.sentence) == (None, message)
     env.faults[requests.ListUsers] = fail_before(refusal("The moon is full"))
     with pytest.raises(HsmRefusedError, match="moon"):
         env.founding.look()
@@ -106,13 +105,12 @@ def test_activation_and_user_creation_are_idempotent(env):
 
     again, user = env.founding.activate(password_of("another")), create(env.founding, "USER1")
 
-    assert (again.was_there, user.was_there) == (True, True)
     assert "already activated" in str(again.words)
     assert "not changed" in str(user.words)
     assert (env.asked_for(requests.Activate), env.asked_for(requests.CreateUser)) == (1, 1)
     env.faults[requests.LogOut] = fail_before(lost_session())  # a failed logout undoes nothing
-    other = create(env.founding, "user1", Role.ADMIN)
-    assert not other.was_there  # the same name with another role is a different user
+    create(env.founding, "user1", Role.ADMIN)  # a different user, because of its role
+    assert env.asked_for(requests.CreateUser) == 2
     written = env.journal.path.read_bytes()
     assert not any(password_of(name).reveal() in written for name in ("admin", "user1"))
 
@@ -123,7 +121,7 @@ def test_inconsistent_user_is_created_again(env):
     create(env.founding, "user1")
     env.cluster.clear_faults()
     assert env.users()["user1"].coverage == "inconsistent"
-    assert not create(env.founding, "user1").was_there
+    create(env.founding, "user1")
     assert env.users()["user1"].coverage == "full"
 
 
@@ -161,7 +159,6 @@ def test_only_the_first_change_of_the_quorum_value_needs_no_approvals(env):
     again = env.founding.set_quorum_values(ADMIN, 2)
 
     assert env.values() == {"user": 1, "quorum": 2}
-    assert (done.was_there, again.was_there) == (False, True)
     for result in (done, again):
         assert "Next, set the value for the user service" in str(result.next_words)
         assert "fewer than 4 approvers is risky" in str(result.cautions[0])
@@ -215,7 +212,7 @@ def test_step_is_retried_only_if_its_request_did_not_take_effect(env, kind, even
     with pytest.raises(HsmOutcomeUnknownError):
         do(env.founding)
     assert env.acts()[-2:] == [f"{event}_begun", f"{event}_unknown"]
-    assert do(env.founding).was_there
+    do(env.founding)
     assert env.asked_for(kind) == 2
 
 
@@ -243,7 +240,8 @@ def test_key_is_generated_once_by_its_owner_and_found_afterwards(env):
     again = env.founding.make_key(login("user1"), KEY_CONFIG)
     listed = env.founding.find_key(login("user1"), KEY_CONFIG.label)
 
-    assert (generated.was_there, again.was_there) == (False, True)
+    assert "was generated" in str(generated.words)
+    assert "already exists" in str(again.words)
     pair = (generated.private, generated.public)
     assert pair == (again.private, again.public) == (listed.private, listed.public)
     assert "cannot approve yet: user3" in str(generated.cautions[0])

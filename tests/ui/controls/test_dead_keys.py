@@ -21,7 +21,7 @@ from approver_gui.ui.approver.key_dialogs import PassphraseDialog
 from approver_gui.ui.controls._dead_keys import can_compose
 from approver_gui.ui.controls.dialogs import SecretField
 from approver_gui.ui.controls.panels import MessagePanel
-from tests.keys.stand_ins import PASSPHRASE, Clock, a_store, secret
+from tests.keys.stand_ins import PASSPHRASE, Clock, a_store, secret, wait_left
 from tests.ui.base_driver import type_twice
 
 GRAVE = 0xFE50
@@ -150,8 +150,9 @@ def test_old_readings_are_not_further_attempts(tmp_path):
         for name, passphrase in wrong.items():
             with pytest.raises(WrongPassphraseError):
                 store.unlock(name, passphrase)
-        assert store.wait_left("bob") == store.wait_left("ann")
-    assert store.wait_left("bob")
+        delay = wait_left(tmp_path / "keys", "bob", clock)
+        assert delay == wait_left(tmp_path / "keys", "ann", clock)
+    assert delay
 
 
 def test_backup_and_restore_keep_the_reading_that_opened_the_key(tmp_path):

@@ -79,9 +79,7 @@ def _other_stops(stage: SetupStage) -> Iterator[Scene]:
     line = (
         "sudo -n /opt/cloudhsm/bin/configure-cli -a 192.0.2.1 --disable-key-availability-check"
     )
-    host = HostPlan(
-        text, "/opt/cloudhsm/etc/customerCA.crt", (HostStep(text, line),), (), (line,)
-    )
+    host = HostPlan(text, (HostStep(text, line),), (), (line,))
     asking = replace(facts, id_question=ID_QUESTION)
     controller.progress = replace(finished, facts=asking, stop=stops.IssuerStop())
     controller.changed.emit()
@@ -101,7 +99,7 @@ def _other_stops(stage: SetupStage) -> Iterator[Scene]:
         stops.InitialiseStop(CLUSTER, certificate, certificate, is_manual=False),
         stops.ManualStop(SetupStep.INITIALISE, text, (fetch,)),
         stops.ManualStop(SetupStep.HOST, text, (by_hand.configure_tool(line),), is_advice=True),
-        stops.HostStop(host, text, "192.0.2.1", ("192.0.2.1", "192.0.2.2"), text),
+        stops.HostStop(host, text, "192.0.2.1", text),
         stops.RaiseQuorumStop(2, CLUSTER_CONFIG.admins, (text,)),
         stops.KeyStop(CLUSTER_CONFIG.key, (text,)),
         finished.stop,

@@ -9,12 +9,12 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QDialog, QFileDialog, QMenu, QPushButton
 
 from approver_gui.errors import HsmOutcomeUnknownError
-from approver_gui.flows.approving.code_exchange import content_of, last_answer
+from approver_gui.flows.approving.code_exchange import last_answer
 from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.hsm.requests import CreateUser, RegisterQuorumKey
 from approver_gui.hsm.types import Role
-from approver_gui.text import say
+from approver_gui.text import first_words, say
 from approver_gui.tokens.codec import parse
 from approver_gui.ui.controls.codes import CodePanel
 from approver_gui.ui.controls.dialogs import SecretField
@@ -177,7 +177,7 @@ def test_key_is_registered_only_after_its_words_are_shown(visiting):
     visiting.write_reply()
     visiting.poll()
     assert visiting.stop.key_fingerprint == key_of("user2").public.fingerprint()
-    assert " ".join(visiting.view.phrase.words) == visiting.stop.key_words
+    assert " ".join(visiting.view.phrase.words) == first_words(visiting.stop.key_fingerprint)
     assert visiting.stop.key_fingerprint.hex(" ", 2) in visible_text(visiting.view)
     assert "openssl pkey" in visible_text(visiting.view)
     assert not visiting.page.progress.trouble.isVisible()
@@ -324,15 +324,15 @@ def test_admin_quorum_is_raised_once_enough_admins_approve(stage):
     assert dict(stage.facts.survey.quorum_values)["user"] == 2
 
 
-def test_token_and_approval_are_exchanged_as_qr_codes(approving):
+def test_token_and_approval_are_exchanged_as_qr_codes(approving, tmp_path):
     approving.click(button_of(approving, "Show QR code..."))
     shown = approving.dialog(QDialog)
     assert shown.findChild(CodePanel).view.codes
     shown.accept()
     token = parse(approved(approving.stop.token.saved.path.read_bytes(), "user2"))
-    approving.view.take_code(content_of(last_answer(token, None)))
-    approving.settle()
-    assert approving.stop.approved == ("user2",)
+    images = write_qr_images(tmp_path / "reply", last_answer(token, None))
+    approving.view.drop.dropped.emit(images)
+    approving.bot.waitUntil(lambda: approving.stop.approved == ("user2",))
 
 
 def test_enter_does_not_confirm_permanent_values(approving):
