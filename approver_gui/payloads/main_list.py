@@ -12,6 +12,7 @@ from approver_gui.payloads.history.payment_runs import account_of, by_payee
 from approver_gui.payloads.payments import amounts
 from approver_gui.payloads.preview import (
     MOST_NAMED,
+    Payee,
     PayloadPreview,
     Payment,
     PreviewSection,
@@ -37,6 +38,7 @@ class MainList:
         currency: The currency of all payments, or None if there are several.
         comes_first: False if the payload has something more important, such as scripts.
         is_transaction: Whether the payees are addresses, which have no names.
+        removed: The number of rows at the end that are from an earlier file, not this one.
     """
 
     def __init__(self, preview: PayloadPreview) -> None:
@@ -52,6 +54,7 @@ class MainList:
         self.currency = currencies.pop() if len(currencies) == 1 else None
         self._has_transfers = not all(payment.is_debit for payment in self.payments)
         self.comes_first = True
+        self.removed = 0
         self.is_transaction = preview.transaction is not None
         if not self.sections and not self.is_transaction:
             self._choose_table(preview)
@@ -78,6 +81,20 @@ class MainList:
         self._places = [(longest, line) for line in range(len(longest.lines))]
         self.comes_first = longest is preview.parts[0] or not shortest
 
+    def add_removed(self, accounts: Sequence[str]) -> range:
+        """Add rows for an earlier file's payments, and return their negative numbers."""
+        numbers = range(-1, -1 - len(accounts), -1)
+        lines = tuple((account,) for account in accounts)
+        section = PreviewSection(say("Removed"), columns=(say("Account"),), lines=lines)
+        for line, (number, account) in enumerate(zip(numbers, accounts, strict=True)):
+            self.payments.append(Payment(number, Payee("", account), None))
+            self._places.append((section, line))
+        self.removed += len(accounts)
+        return numbers
+
+    def is_removed(self, row: int) -> bool:
+        return row >= len(self) - self.removed
+
     def __len__(self) -> int:
         return len(self._places)
 
@@ -94,6 +111,8 @@ class MainList:
     def payee(self, row: int) -> Value:
         """Return a payment's payee, with the ultimate creditor or debtor if there is one."""
         payment = self.payments[row]
+        if self.is_removed(row):
+            return say("(removed)")
         for path, name in payment.routing:
             if path in ("UltmtCdtr/Nm", "UltmtDbtr/Nm"):
                 return say("{name}, for {ultimate}").put(name=payment.payee.name, ultimate=name)
@@ -105,12 +124,14 @@ class MainList:
         payee = self.payments[row].payee
         if self.is_transaction:
             return grouped_address(payee.account)
+        if self.is_removed(row):
+            return payee.account
         return f"{grouped_account(payee.account)} {payee.route}".strip()
 
     def amount(self, row: int, value: Decimal | None) -> Value:
         """Format an amount in a row's currency, which is omitted if all rows share it."""
         if value is None:
-            return "?"
+            return "" if self.is_removed(row) else "?"
         currency = self.payments[row].currency if self.currency is None else ""
         return Figures(f"{amounts.shown(value)} {currency}".strip())
 

@@ -32,6 +32,7 @@ from bench.backup import measure_backup
 from bench.checksum import measure_checksum
 from bench.cluster import BenchCluster, measure, measure_log
 from bench.coins import measure_coins
+from bench.corrections import measure_correction
 from bench.crl import measure_crl
 from bench.crowd import crowd
 from bench.executor import measure_executor
@@ -77,6 +78,7 @@ def main() -> int:
         "idle": measure_idle,
         "signing": _signing,
         "payments": measure_payments,
+        "correction": measure_correction,
         "checksum": measure_checksum,
         "year": measure_year,
         "journal": journals,

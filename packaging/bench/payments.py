@@ -29,18 +29,18 @@ def measure_payments(folder: Path) -> None:
     now = datetime.now(UTC).replace(microsecond=0)
     baseline = folder / "baseline.xml"
     learned = folder / "learned"
-    baseline.write_bytes(_payment_order(now.date() - timedelta(days=31)))
+    baseline.write_bytes(payment_order(now.date() - timedelta(days=31)))
     program = ["-m", "approver_gui", "--home"]
-    _cpu_seconds(
+    cpu_seconds(
         [*program, str(learned), "profile", "learn", KEY, "--yes", str(baseline)], folder
     )
-    token = write_request(folder / "request", "payments.xml", _payment_order(now.date()), now)
+    token = write_request(folder / "request", "payments.xml", payment_order(now.date()), now)
     commands = (
         [*program, str(folder / "home"), "inspect", str(token)],
         [*program, str(learned), "inspect", str(token)],
         ["-c", _PARSE_ONLY, str(token.with_name("payments.xml"))],
     )
-    runs = [[_cpu_seconds(it, folder) for it in commands] for _ in range(INSPECT_RUNS)]
+    runs = [[cpu_seconds(it, folder) for it in commands] for _ in range(INSPECT_RUNS)]
     inspect_s, compared_s, parse_s = map(min, zip(*runs, strict=True))
     say("inspect of 10,000 payments / ElementTree", f"{inspect_s / parse_s:.1f}", "<= 7")
     say("  inspect, CPU time", f"{inspect_s * 1000:.0f} ms")
@@ -58,7 +58,7 @@ def measure_payments(folder: Path) -> None:
 def measure_first_files(folder: Path, bare_token: Path) -> None:
     """Print the stall at the first payment file, and the cost of inspecting a bare token."""
     now = datetime.now(UTC).replace(microsecond=0)
-    write_request(folder / "request", "payments.xml", _payment_order(now.date(), 100), now)
+    write_request(folder / "request", "payments.xml", payment_order(now.date(), 100), now)
     (folder / "bare").mkdir()
     token = shutil.copyfile(bare_token, folder / "bare" / "token.json")
     windows = [child("first-files", folder / f"window{run}")[1] for run in range(WINDOW_RUNS)]
@@ -68,12 +68,12 @@ def measure_first_files(folder: Path, bare_token: Path) -> None:
         ["-m", "approver_gui", "--home", str(folder / "home"), "inspect", str(token)],
         ["-c", "import approver_gui.signing.__main__"],
     )
-    runs = [[_cpu_seconds(it, folder) for it in commands] for _ in range(INSPECT_RUNS)]
+    runs = [[cpu_seconds(it, folder) for it in commands] for _ in range(INSPECT_RUNS)]
     inspect_s, import_s = map(min, zip(*runs, strict=True))
     say("inspect of a bare token / import of signing", f"{inspect_s / import_s:.1f}", "<= 2.2")
 
 
-def _cpu_seconds(arguments: list[str], folder: Path) -> float:
+def cpu_seconds(arguments: list[str], folder: Path) -> float:
     """Run Python in a child process and return its CPU time in seconds.
 
     Bytecode is cached, as it is for an installed program.
@@ -87,7 +87,7 @@ def _cpu_seconds(arguments: list[str], folder: Path) -> float:
     return after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
 
 
-def _payment_order(due: date, count: int = PAYMENTS) -> bytes:
+def payment_order(due: date, count: int = PAYMENTS) -> bytes:
     """Return a file that pays the same payees on any date, for that month's invoices."""
     rows = [
         TransferRow(

@@ -22,7 +22,7 @@ def needs_baseline(attached: AttachedSheet | None) -> bool:
     if attached is None or attached.picture is None or attached.compared is None:
         return False
     has_payments = bool(attached.picture.traits.payments) and not attached.picture.transaction
-    return has_payments and attached.compared.last_amounts is None
+    return has_payments and attached.compared.last_amounts is None and not attached.correction
 
 
 def read_other_files(

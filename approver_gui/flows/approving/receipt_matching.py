@@ -29,9 +29,10 @@ from approver_gui.journal import Act, Entry, Fact, Journal
 from approver_gui.keys.store import KeyInfo
 from approver_gui.signing.checks import Finding, Verdict, doubt, good, stop, worst_verdict
 from approver_gui.text import Sentence, say, utc
-from approver_gui.tokens.content import content_facts, rejection_scope
+from approver_gui.tokens.content import content_digest, content_facts, rejection_scope
 from approver_gui.tokens.findings import LabelledValue
 from approver_gui.tokens.operation_file import encoding
+from approver_gui.tokens.request_file import LONGEST_REVIEW
 from approver_gui.tokens.statements import as_title, headline
 
 NOT_VERIFIED = say(
@@ -43,6 +44,11 @@ SIGNATURE_LIMIT = say(
     "The HSM's signature does not show which token was used. It is evidence only if the key"
     " fingerprint on the sheet really belongs to the HSM key."
 )
+
+
+_REPLACED = say("This receipt is for an attempt that was replaced")
+_REJECTED = say("This receipt is for an operation that you rejected")
+_LATER_ATTEMPT = "later attempt"  # the subject of one of the two warnings J5
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,7 +74,11 @@ class ReceiptMatch:
 
     @property
     def is_despite_rejection(self) -> bool:
-        return any(finding.check_id == "J5" for finding in self.findings)
+        return any(it.check_id == "J5" and it.subject != _LATER_ATTEMPT for it in self.findings)
+
+    @property
+    def is_despite_later_attempt(self) -> bool:
+        return any(finding.subject == _LATER_ATTEMPT for finding in self.findings)
 
     @property
     def is_signed(self) -> bool:
@@ -79,8 +89,8 @@ class ReceiptMatch:
     def headline(self) -> Sentence:
         if self.verdict is Verdict.STOP:
             return say("This receipt does not match what you approved")
-        if self.is_despite_rejection:
-            return say("This receipt is for an operation that you rejected")
+        if self.is_despite_later_attempt or self.is_despite_rejection:
+            return _REPLACED if self.is_despite_later_attempt else _REJECTED
         if not self.is_match:
             return say("This receipt does not prove how your approval was used")
         if (sheet := self.receipt.sheet.sheet).parts > 1:
@@ -182,6 +192,7 @@ def match_receipt(
     if approval:
         findings += _reuse_findings(receipt, records)
     recorded = records.about_token(digest, Act.RECEIPT_MATCHED, Act.RECEIPT_NOTED)
+    findings += _later_attempt_findings(receipt, records, recorded)
     findings += _rejection_findings(receipt, records, recorded)
     match = ReceiptMatch(path, receipt, tuple(findings), approval, sha256=file_digest)
     if match.verdict is Verdict.STOP:  # Each different file is a new stop.
@@ -246,8 +257,11 @@ def _receipt_facts(match: ReceiptMatch, records: OperationRecords) -> dict[str, 
         if match.is_signed:
             facts["result_id"] = _signature_id(match.receipt)
     # A receipt that is first noted and then matched raises the warning only once.
-    if match.is_despite_rejection and not records.about_token(digest, Act.RECEIPT_NOTED):
+    is_first = not records.about_token(digest, Act.RECEIPT_NOTED)
+    if match.is_despite_rejection and is_first:
         facts["despite_rejection"] = True
+    if match.is_despite_later_attempt and is_first:
+        facts["despite_later_attempt"] = True
     return facts
 
 
@@ -275,6 +289,44 @@ def _verified_earlier(
             message = say("The signature in this receipt was verified at {time}.")
             return good("Q4", message, time=entry.at)
     return None
+
+
+def _later_attempt_findings(
+    receipt: ReceiptFile, records: OperationRecords, recorded: Sequence[Entry]
+) -> Iterator[Finding]:
+    """Warn if a correction or a renewed token was approved before the receipt first arrived."""
+    sheet = receipt.sheet.sheet
+    content = content_digest(sheet)
+    digest = receipt.token.digest.hex()
+    own = records.about_token(digest, Act.TOKEN_SIGNED)
+    start = own[0].number if own else 0
+    issued = own[0].text("issued_at") if own else utc(sheet.made_at)  # Times sort as text.
+    part = (sheet.argument("digest"),) if sheet.is_transaction else ()
+    renewals = (
+        entry
+        for entry in records.of(content).approvals
+        if digest not in entry.texts("digests") and entry.texts("signing_digests") == part
+        if issued <= entry.text("issued_at") <= utc(sheet.made_at + LONGEST_REVIEW)
+    )
+    later = [
+        entry
+        for entry in (*records.approved_corrections(content), *renewals)
+        if start < entry.number and (not recorded or entry.number < recorded[0].number)
+    ]
+    if not later:
+        return
+    last = max(later, key=lambda entry: entry.number)
+    message = say(
+        "The receipt says that this token was used, but you approved another one for the same"
+        " operation at {when}. Both may have been executed."
+    )
+    if last.text("content") != content:
+        message = say(
+            "The receipt says that this file was signed, but you approved its correction {name}"
+            " at {when}. Both may have been signed."
+        )
+    finding = doubt("J5", message, when=last.at, name=last.text("payload_name"))
+    yield replace(finding, subject=_LATER_ATTEMPT)
 
 
 def _rejection_findings(

@@ -20,6 +20,12 @@ from approver_gui.tokens.content import json_digest
 _ROWS_PER_FACT = 4_000  # one hex digit covers four rows, and the journal limits a text's length
 _FACT = re.compile(r"(.+) ([0-9]{1,8}) ([0-9a-f]+)")
 _DIGITS = 32
+_STORED_LABELS = {
+    "Invoice approved before": "Invoice paid before",
+    "Reference approved before": "Reference paid before",
+    "Approved again early": "Paid again early",
+}
+"""The names under which the journal stores some row labels."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,7 +73,9 @@ def _identities(finding: Finding, message: Sentence) -> Iterator[tuple[str, int]
         for member in message.members:
             yield from _identities(finding, member)
     elif isinstance(message, RowFinding):
-        yield from ((f"{check} {mark.label.template}", mark.number) for mark in message.marks)
+        for mark in message.marks:
+            label = mark.label.template
+            yield f"{check} {_STORED_LABELS.get(label, label)}", mark.number
     else:
         # The messages about a token include its age.
         subject = message.template if finding.check_id[0] == "T" else _without_times(message)

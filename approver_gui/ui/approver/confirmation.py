@@ -261,6 +261,8 @@ class ConfirmationView(QWidget):
         is_alone = len(self.tokens) == 1
         count = sum(len(opened.parts) for opened in tokens)
         title = tr("Identical to the request that you reviewed at {time}")
+        if review.is_approval:
+            title = tr("Identical to the operation that you approved at {time}")
         title = title.format(time=local_time(review.at))
         text = tr("Same content, same key, same cluster.")
         if not is_alone:
@@ -270,8 +272,8 @@ class ConfirmationView(QWidget):
         self._match.show_lines([("", title)] if repeats and not self._is_low else [])
         if repeats:
             title = tr(
-                "You already approved {count} of them with another token. This computer cannot"
-                " tell whether it was used. If it was, you allow the operation a second time."
+                "You already approved {count} of them with another token, and have no receipt."
+                " Each approval could have been used, and you allow the operation again."
             )
             title = title.format(count=sum(len(t.parts) for t in tokens if t.repeat_warning))
             title = translate(repeats[0].words) if is_alone else title

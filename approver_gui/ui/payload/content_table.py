@@ -1,14 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """The table that shows a payload's main list, such as its payments.
 
-Flagged rows are listed first. Each flagged payee has one check box, which accepts the warnings
-of all their rows.
+Flagged rows are listed first, then those that a correction has changed. Each flagged payee has
+one check box, which accepts the warnings of all their rows.
 
 Only visible cells are formatted, so the table stays fast with 100,000 rows.
 """
 
 import re
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal
 from functools import partial
@@ -27,6 +27,7 @@ from PySide6.QtGui import (
 from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QMenu, QTableView
 
 from approver_gui.payloads.history.payment_history import LastAmount, LastAmounts
+from approver_gui.payloads.history.payment_rows import SAME_PAYMENT, RowChange, RowState
 from approver_gui.payloads.main_list import (
     MainList,
     RowMarks,
@@ -37,7 +38,7 @@ from approver_gui.payloads.main_list import (
 )
 from approver_gui.payloads.payments import amounts
 from approver_gui.payloads.preview import Payment, RowMark, Value
-from approver_gui.text import safe_text
+from approver_gui.text import safe_text, say
 from approver_gui.ui.controls.page_stack import font_scale, scaled
 from approver_gui.ui.controls.tables import Index, share_width
 from approver_gui.ui.controls.theme import colours, drawn, tr, translate
@@ -55,6 +56,7 @@ _ROWS_MEASURED = 40
 _FIELDS_IN_CELL = 12
 _LEAST_NAME, _LEAST_OPTIONAL, _LEAST_FINDINGS = 110, 130, 170
 """The minimum widths of the payee, an optional column and the findings, at the default size."""
+_MUTED_KINDS = ("last", "date", "status", "optional")
 _GROUP = re.compile(r"[^,]{1,4},?|,")
 """The pieces into which a word is broken if it is longer than a line."""
 _SortKey = tuple[int, Decimal, str]
@@ -69,6 +71,12 @@ class RowFlags:
     needs_tick: frozenset[int] = frozenset()
     last_amounts: LastAmounts | None = None  # None if there is no history
     stops: RowMarks = field(default_factory=dict)
+    # the differences from the file that this one corrects, in order; None if it corrects none
+    changes: Mapping[int, RowChange] | None = None
+    has_same: bool = (
+        False  # whether the other payments are known to be the same as in that file
+    )
+    is_trusted: bool = False  # whether the approver has agreed to that file, and still does
 
 
 @dataclass(frozen=True, slots=True)
@@ -170,7 +178,7 @@ class ContentModel(QAbstractTableModel):
         def last_time(row: int) -> str:
             return cell_text(entries.amount(row, before(row))) if self._last(row) else "\u2013"
 
-        is_debit = all(payment.is_debit for payment in payments)
+        is_debit = all(payment.is_debit for payment in payments if payment.number > 0)
         columns = [_ListColumn("", lambda _row: "", "tick")] if flags.needs_tick else []
         columns += (
             _ListColumn(
@@ -191,6 +199,8 @@ class ContentModel(QAbstractTableModel):
             if any(last.paid_on for last in flags.last_amounts.values()):
                 columns.append(_ListColumn(tr("Last date"), self._last_paid, "date"))
             columns.append(_ListColumn(tr("Change"), self._status, "status", difference))
+        elif flags.changes is not None:
+            columns.append(_ListColumn(tr("Change"), self._status, "status"))
         elif flags.warnings or flags.notes:
             columns.append(_ListColumn(tr("Finding"), self._status, "status"))
         if any(payment.reference for payment in payments):
@@ -310,10 +320,27 @@ class ContentModel(QAbstractTableModel):
         ]
         return [*fields, (tr("Last date"), self._last_paid(row))] if last.paid_on else fields
 
+    def _change(self, row: int) -> RowChange | None:
+        return (self.row_flags.changes or {}).get(self.number(row))
+
+    def _is_settled(self, row: int) -> bool:
+        """Return whether the approver has already agreed to a payment, in an earlier file."""
+        flags = self.row_flags
+        is_same = flags.has_same and flags.is_trusted and not self._change(row)
+        return is_same and row not in self.flagged
+
     def _status(self, row: int) -> str:
-        if marks := self.marks(row):
-            labels = ", ".join(map(translate, dict.fromkeys(mark.label for mark in marks)))
-            return f"{labels} ({total})" if (total := self._total(row)) else labels
+        labels = dict.fromkeys(mark.label for mark in self.marks(row))
+        total = self._total(row) if labels else ""
+        if change := self._change(row):
+            if change.state is RowState.ACCOUNT:  # Its own label says more.
+                labels.pop(say("Account changed"), None)
+            labels[change.label] = None
+        elif self.row_flags.has_same:
+            labels[SAME_PAYMENT] = None
+        if labels:
+            text = ", ".join(map(translate, labels))
+            return f"{text} ({total})" if total else text
         has_history = self.row_flags.last_amounts is not None
         return translate(describe_change(self._usual(row))) if has_history else ""
 
@@ -337,6 +364,13 @@ class ContentModel(QAbstractTableModel):
         self._update_rows()
 
     def _unsorted_rows(self) -> Sequence[int]:
+        rows = self._rows_in_default_order()
+        if changes := self.row_flags.changes:
+            ranks = {number: rank for rank, number in enumerate(changes)}
+            return sorted(rows, key=lambda row: ranks.get(self.number(row), len(ranks)))
+        return rows
+
+    def _rows_in_default_order(self) -> Sequence[int]:
         if self.has_file_order or not self.entries.payments:
             return range(len(self.entries))
         return largest_changes_first(self.entries.payments, self.row_flags.last_amounts or {})
@@ -406,7 +440,8 @@ class ContentModel(QAbstractTableModel):
             font.setPointSizeF(font.pointSizeF() * self._name_scale)
         if column.kind in ("account", "amount", "last"):
             font.setFeature(QFont.Tag("tnum"), 1)
-        if row in self.flagged and column.kind in ("name", "amount", "status"):
+        is_marked = row in self.flagged or self._change(row)
+        if is_marked and column.kind in ("name", "amount", "status"):
             font.setWeight(QFont.Weight.DemiBold)
         if row in self.urgent and column.kind == "account":
             font.setWeight(QFont.Weight.DemiBold)
@@ -514,7 +549,9 @@ class ContentModel(QAbstractTableModel):
                 return drawn("stop", colours().stop)
             case _Role.BackgroundRole if is_flagged:
                 return QColor(colours().doubt_back)
-            case _Role.ForegroundRole if kind in ("last", "date", "status", "optional"):
+            case _Role.ForegroundRole if is_status and not is_flagged and self._change(row):
+                return None
+            case _Role.ForegroundRole if kind in _MUTED_KINDS or self._is_settled(row):
                 return QColor(colours().doubt if is_flagged and is_status else colours().muted)
             case _Role.DecorationRole if is_status and is_flagged:
                 return drawn("urgent" if row in self.urgent else "doubt", colours().doubt)
