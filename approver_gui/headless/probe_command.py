@@ -42,19 +42,18 @@ from approver_gui.text import safe_text, say
 
 def is_requested(arguments: Namespace) -> bool:
     """Return whether ``hsm check`` should probe. Raises UsageError for mixed options."""
-    own = (arguments.connect, arguments.password_fd, arguments.serial)
     others = (arguments.tool, arguments.state, arguments.prefix, arguments.cluster_id)
-    if arguments.probe and arguments.connect and arguments.out:
-        if not (any(others) or arguments.json):
-            return True
-    elif not arguments.probe and all(value is None for value in own):
-        return False
+    if arguments.connect and any(others):
+        problem = say("--connect replaces --tool, --state, --prefix and --cluster-id.")
+    elif arguments.probe and (arguments.json or not (arguments.connect and arguments.out)):
+        problem = say("--probe requires --connect and --out, and has no --json.")
+    elif not arguments.probe and (arguments.password_fd, arguments.serial) != (None, None):
+        problem = say("--password-fd and --serial work only with --probe.")
+    else:
+        return bool(arguments.probe)
     raise UsageError(
         say("Invalid combination of options"),
-        say(
-            "--probe requires --connect and --out, and also accepts --password-fd, --serial and"
-            " --command-timeout. Only --out and --command-timeout also work without it."
-        ),
+        problem,
         say("Run the command with --help to see its options."),
     )
 

@@ -136,12 +136,20 @@ class MainList:
         return Figures(f"{amounts.shown(value)} {currency}".strip())
 
     def further_fields(self, row: int) -> Iterator[tuple[Value, Value]]:
-        """Yield a payment's fields other than its payee, account, amount and reference."""
+        """Yield a payment's fields that no other column of the table shows."""
         payment = self.payments[row]
-        shown = ("", payment.payee.name, payment.payee.account, payment.reference)
+        payee = payment.payee
+        shown = ("", payee.name, payee.account, payment.reference, payment.currency)
         for heading, value in self.fields(row):
-            if value not in shown and not isinstance(value, Figures):
+            if value not in shown and not _is_amount(value, payment.amount):
                 yield heading, value
+
+
+def _is_amount(value: Value, amount: Decimal | None) -> bool:
+    if isinstance(value, Figures):
+        return True
+    written = amounts.parse(value) if isinstance(value, str) and amount is not None else None
+    return written is not None and amount in (written.with_point, written.with_comma)
 
 
 def marks_by_payment(findings: Iterable[Sentence]) -> RowMarks:

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The rows of an export: the columns of index.csv, the check of a receipt, and README.txt."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from functools import reduce
 from hashlib import sha256
@@ -13,7 +13,6 @@ from approver_gui.flows.evidence._coverage import ExportCoverage
 from approver_gui.flows.evidence.period import ExportPeriod, PeriodRow
 from approver_gui.flows.evidence.rehearsals import rehearsals_words
 from approver_gui.flows.evidence.report import Translate
-from approver_gui.flows.exchange.operation_names import operation_id
 from approver_gui.flows.files import escape_cell, escape_formulas
 from approver_gui.flows.receipts import receipt_file
 from approver_gui.flows.receipts._earlier_rules import as_executed
@@ -26,7 +25,7 @@ from approver_gui.text import Sentence, safe_text, say
 COLUMNS = (
     *("time", "id", "cluster", "key", "file", "sha256", "total", "requester", "approvers"),
     *("rejections", "outcome", "receipt", "roster", "report"),
-    *("operation", "operation_id"),
+    *("operation", "operation_id", "reason"),
 )
 _VALUES = ("time", "total")  # A spreadsheet may calculate with these. All others are text.
 _LATER_COLUMNS = ("operation", "operation_id")  # An export by version 0.4.0 lacks these.
@@ -46,17 +45,9 @@ def plain(untrusted: str) -> str:
     return safe_text(untrusted, MAX_LINE_BYTES)
 
 
-def operation_id_of(row: PeriodRow) -> str:
-    """Return the ID that the windows show, or "" if no approvals were requested."""
-    if token := row.record.token(row.subject.id):
-        return token.operation_id
-    digests = (it.text(name) for name in ("review_request", "token") for it in row.entries)
-    return operation_id(next(filter(None, digests), ""))
-
-
-def _operation_cells(row: PeriodRow) -> dict[str, str]:
+def operation_cells(row: PeriodRow) -> dict[str, str]:
     words = row.subject.operation or row.entries[0].text("operation")
-    return {"operation": words, "operation_id": operation_id_of(row)}
+    return {"operation": words, "operation_id": row.operation_id}
 
 
 def _escaped(column: str, untrusted: str) -> str:
@@ -65,15 +56,17 @@ def _escaped(column: str, untrusted: str) -> str:
 
 def index_line(row: PeriodRow, cells: Mapping[str, str]) -> list[str]:
     """Return a row's line of index.csv, escaped for a spreadsheet."""
-    cells = {**cells, **_operation_cells(row)}
+    cells = {**cells, **operation_cells(row)}
     return [_escaped(column, cells.get(column, "")) for column in COLUMNS]
 
 
 def line_agrees(line: Mapping[str, str], row: PeriodRow, cells: Mapping[str, str]) -> bool:
     """Return whether a line of index.csv has the cells that the journal determines."""
+    # Versions up to 0.11.4 exported no reason.
+    cells = {name: cell for name, cell in cells.items() if name != "reason" or name in line}
     if not any(column in line for column in _LATER_COLUMNS):
         return all(line.get(name) == escape_formulas(plain(it)) for name, it in cells.items())
-    cells = {**cells, **_operation_cells(row)}
+    cells = {**cells, **operation_cells(row)}
     return all(line.get(name) == _escaped(name, it) for name, it in cells.items())
 
 
@@ -129,7 +122,7 @@ def instructions(
     coverage: ExportCoverage,
     notes: list[Sentence],
     translate: Translate,
-    rehearsals: Sequence[str] = (),
+    rehearsals: Mapping[str, str],
 ) -> str:
     """Return the text of the README. :func:`verify_export` reads the dates from its title."""
     title = say("Approver GUI: operations from {first} to {last} (UTC)")

@@ -4,7 +4,7 @@
 A cluster's purpose is ignored, because the user can give any cluster any purpose.
 """
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 
 from approver_gui.errors import FileAccessError
@@ -18,13 +18,13 @@ from approver_gui.text import Sentence, say
 from approver_gui.tokens import EMBEDDED_SERIAL_PREFIX
 
 
-def rehearsals_words(ids: Sequence[str]) -> Sentence:
-    """Return the note that names the rehearsals in an export."""
+def rehearsals_words(names: Mapping[str, str]) -> Sentence:
+    """Return the note about the rehearsals in an export, given their names by ID."""
     return say(
         "According to the journal, these operations were rehearsals on an embedded cluster,"
         " which is not an HSM: {ids}. They are counted and verified like the others. No"
         " recipient should accept their signing keys."
-    ).put(ids=tuple(ids))
+    ).put(ids=tuple(names.values()))
 
 
 def was_rehearsal(

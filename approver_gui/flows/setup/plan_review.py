@@ -263,7 +263,10 @@ def _admin_problems(draft: PlanDraft) -> _Remarks:
     yield from _name_problems(draft, Role.ADMIN)
     needed = draft.admin_quorum
     admins = len(set(draft.admins))
-    if not needed:
+    if draft.owner_only_requests and LEAST_M <= needed == admins:
+        text = say("The admin who requests a change cannot approve it either. {add}")
+        yield say("Too few admins"), text.put(add=_add_admins(1))
+    elif not needed:
         reason = draft.reason
         if not is_reason(reason) or len(reason) > MAX_REASON_CHARACTERS:
             text = say(
@@ -362,13 +365,15 @@ def _existing_key_problems(draft: PlanDraft) -> _Remarks:
     if facts is None or config is None:
         return
     policy = facts.roster.policy
-    adds_rule = draft.requires_sheet and not policy.requires_sheet
+    adds_rule = (draft.requires_sheet and not policy.requires_sheet) or (
+        draft.excludes_requester and not policy.excludes_requester
+    )
     if draft.use and adds_rule and has_rules(facts.roster):
         yield (
             say("This cluster already has an approval policy"),
             say(
-                "The set-up does not change it. Choose the same rule here for OpenSSL"
-                " approvals, or change the policy on the People page."
+                "The set-up does not change it. Choose the same rules here, or change the"
+                " policy on the People page."
             ),
         )
     for key in draft.keys:
@@ -442,7 +447,7 @@ def _authority_advice(draft: PlanDraft) -> _Remarks:
 def _admin_advice(draft: PlanDraft) -> _Remarks:
     needed = draft.admin_quorum
     admins = len(set(draft.admins))
-    spare = admins - needed
+    spare = admins - needed - draft.owner_only_requests
     if not needed:
         text = say("Each admin can reset every password and then approve alone.")
         if admins == 1:

@@ -170,6 +170,11 @@ def require_enough_proved(survey: ClusterState, roster: Roster, sent: Sent, valu
         )
 
 
+NEVER_ONE_AGAIN = say(
+    "A quorum value can be changed later with approvals, but it can never return to 1."
+)
+
+
 def quorum_cautions(
     survey: ClusterState, roster: Roster, sent: Sent, value: int
 ) -> tuple[Sentence, ...]:
@@ -181,10 +186,7 @@ def quorum_cautions(
             " change the mutual TLS settings."
         )
         cautions.append(message)
-    last = say(
-        "A quorum value can be changed later with approvals, but it can never return to 1."
-    )
-    return tuple(caution for caution in (*cautions, last) if caution)
+    return tuple(caution for caution in (*cautions, NEVER_ONE_AGAIN) if caution)
 
 
 def rehearsal_payload(cluster_id: str, moment: datetime) -> tuple[str, bytes]:

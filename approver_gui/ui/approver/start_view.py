@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QPushButton, QWidget
 
+from approver_gui.codes.pictures import is_installed
 from approver_gui.errors import ApproverError
 from approver_gui.ui.approver.drive_notices import StickNotice
 from approver_gui.ui.approver.inbox_view import RequestList
@@ -64,6 +65,8 @@ class StartView(QWidget):
         self.open_file = icon_button("file", tr("Open a file..."), self.files_asked.emit)
         self.combine = icon_button("people", tr("Combine signatures"), self.combine_asked.emit)
         self._actions = self.open_file, self.combine, self.read_code
+        if not is_installed():
+            self.read_code.hide()
         self.drives = StickNotice()
         self.requests = RequestList()
         self.choose = self.drives.choose
@@ -123,12 +126,14 @@ class StartView(QWidget):
             tr("Make one file for cloudhsm-cli. You need no connection."),
             tr("Combine signatures"),
         )
-        links = (
+        links = [
             icon_button(
                 "play", tr("Practise with samples"), lambda: practise(self), role="link"
             ),
-            icon_button("qr", tr("Scan QR code..."), self.scan_asked.emit, role="link"),
-        )
+        ]
+        if is_installed():
+            scan = icon_button("qr", tr("Scan QR code..."), self.scan_asked.emit, role="link")
+            links.append(scan)
         key.button.clicked.connect(self.key_asked)
         key.link.clicked.connect(self.other_key_asked)
         request.button.clicked.connect(self.files_asked)
