@@ -8,6 +8,7 @@ from functools import partial
 from pathlib import Path
 
 from approver_gui.flows.approving.sheet import sheet_path_for
+from approver_gui.flows.exchange.operation_names import source_stem
 from approver_gui.flows.files import numbered
 from approver_gui.flows.folder_timeout import (
     SilentFolderError,
@@ -20,7 +21,7 @@ _UNSAFE_IN_NAME = re.compile(r"[^A-Za-z0-9_]")
 
 def reply_stem(token_path: Path, username: str, kind: str) -> str:
     """Return ``<token>.<user>.<kind>``, by which a coordinator knows a reply's operation."""
-    stem = token_path.stem.removesuffix(".request")
+    stem = source_stem(token_path)
     if username:
         stem += "." + _UNSAFE_IN_NAME.sub("_", username)
     return f"{stem}.{kind}"

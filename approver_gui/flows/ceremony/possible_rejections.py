@@ -21,6 +21,7 @@ from pathlib import Path
 from typing import ClassVar
 
 from approver_gui.flows.ceremony.record import index_of
+from approver_gui.flows.ceremony.sheets import NAME_DIGITS
 from approver_gui.flows.exchange.operation_names import drive_folder, folder_id, recorded_path
 from approver_gui.flows.exchange.places import ReplyPlaces
 from approver_gui.flows.exchange.rejection_reader import FolderReading, UnreadEntry, UnreadKind
@@ -42,6 +43,7 @@ class RejectionSubject:
     stems: Collection[str]  # of the names of its requests and tokens
     folders: Collection[Path] = ()  # its own folders that are connected
     payload_name: str = ""
+    tokens: Collection[str] = ()  # the digests of its tokens, in hex
 
     @classmethod
     def of(
@@ -55,6 +57,7 @@ class RejectionSubject:
             {stem for op_id in ids for stem in index.stems_of(op_id)},
             {folder for op_id in ids for folder in places.own.get(op_id, ())},
             sheet.payload.name if sheet.payload else "",
+            {token.digest for token in index.record_for(scope).tokens} - {""},
         )
 
     def owns(self, entry: UnreadEntry) -> bool:
@@ -64,9 +67,11 @@ class RejectionSubject:
             return False
         if any(map(entry.path.is_relative_to, self.folders)):
             return True
-        patterns = (
+        patterns = [
             rf"(?<![\w-]){re.escape(stem)}(-token-|-part-|(?![\w-]))" for stem in self.stems
-        )
+        ]
+        # A token that was sent as a QR code has only the name that ``propose_name`` gives it.
+        patterns += (rf"-{digest[:NAME_DIGITS]}\." for digest in self.tokens)
         return entry.kind is not UnreadKind.FOLDER and any(
             re.search(it, name) for it in patterns
         )
@@ -78,9 +83,16 @@ class PossibleRejection:
 
     entry: UnreadEntry
     absent_drive: str = ""  # the name of its drive or folder, if that is not connected
+    is_path_in_use: bool = False  # whether that drive, or another one, has appeared there
 
     def words(self) -> Sentence:
         path = self.entry.path
+        if self.is_path_in_use:
+            message = say(
+                "{file} may be a rejection. It could not be read before {drive} was"
+                " disconnected, and the drive that is there now may be another one."
+            )
+            return message.put(file=path.name, drive=self.absent_drive)
         if self.absent_drive:
             message = say(
                 "{file} may be a rejection. It could not be read, and {drive} is no longer"
@@ -98,6 +110,8 @@ class PossibleRejection:
                 return folder.put(file=str(path))
 
     def advice(self) -> Sentence:
+        if self.is_path_in_use:
+            return say("Ask the approvers whether one of them rejected the operation.")
         if self.absent_drive:
             return say("Connect it again, or ask the approver to send the file again.")
         match self.entry.kind:
@@ -135,7 +149,7 @@ class _RecordedEntries:
     def add(self, entry: Entry) -> None:
         content = entry.text("content")
         name = _path_of(entry).name
-        key = content, entry.text("destination"), name
+        key = content, *_key_of(entry)
         if entry.act == Act.REJECTION_UNREAD:
             self.open[key] = entry
             return
@@ -181,13 +195,14 @@ class PossibleRejections:
         read_names = self._names_read(scope, reading)
         present: dict[tuple[str, str], PossibleRejection] = {}
         for unread in reading.unread:
-            key = _place_of(unread.path.parent, places.ids), unread.path.name
+            key = _place_of(unread.path.parent, places.ids), _inner_name(unread.path)
             known = recorded.pop(key, None)
-            is_own = known or unread.path in claimed or subject.owns(unread)
+            is_own = known or unread.path in claimed or self._belongs_to(subject, unread)
             if not is_own or (scope.content, unread.path.name, unread.digest) in settled:
                 continue
             facts = _facts(unread, key[0], places.roots) | _scope_facts(scope, known)
-            if unread.digest in scanned or self._is_read(unread, scope, read_names):
+            is_scanned = unread.kind is UnreadKind.IMAGE and unread.digest in scanned
+            if is_scanned or self._is_read(unread, scope, read_names):
                 self._journal.record(Act.UNREAD_REJECTION_ENDED, **facts, is_settled=True)
                 continue
             is_new = known is None and len(present) + len(recorded) < MAX_RECORDED
@@ -195,7 +210,9 @@ class PossibleRejections:
                 self._journal.record(Act.REJECTION_UNREAD, **facts)
             present[key] = PossibleRejection(unread)
         absent = [
-            PossibleRejection(_unread_of(entry), entry.text("drive"))
+            PossibleRejection(
+                _unread_of(entry), entry.text("drive"), _is_path_in_use(entry, reading)
+            )
             for entry in recorded.values()
             if not self._end_if_gone(entry, scope, reading, places, read_names)
         ]
@@ -205,7 +222,7 @@ class PossibleRejections:
         """Record a damaged file that the user added to an operation."""
         place = str(unread.path.parent)
         known = {*map(_key_of, self._open_in(scope))}
-        if (place, unread.path.name) not in known and len(known) < MAX_RECORDED:
+        if (place, _inner_name(unread.path)) not in known and len(known) < MAX_RECORDED:
             facts = _facts(unread, place, ()) | _scope_facts(scope, None)
             self._journal.record(Act.REJECTION_UNREAD, **facts)
 
@@ -219,6 +236,10 @@ class PossibleRejections:
         """End those of an operation that has been executed with a reason."""
         for entry in self._open_in(scope):
             self._end(entry, is_settled=True)
+
+    def _belongs_to(self, subject: RejectionSubject, unread: UnreadEntry) -> bool:
+        """A batch's operations share a folder, so another one's payload does not count."""
+        return subject.owns(unread) and not index_of(self._journal).is_payload(unread.digest)
 
     def _open_in(self, scope: RejectionScope) -> list[Entry]:
         entries = [*self._journal.summary(_RecordedEntries).open.values()]
@@ -237,8 +258,10 @@ class PossibleRejections:
     def _is_read(self, unread: UnreadEntry, scope: RejectionScope, names: list[str]) -> bool:
         """Return whether the rejection after which an entry is named has arrived elsewhere."""
         name = unread.path.name
+        if is_leftover(name, names):
+            return True
         if unread.kind is not UnreadKind.IMAGE:
-            return is_leftover(name, names)
+            return False
         standing = index_of(self._journal).record_for(scope).standing()
         return any(f".{it.username}.rejected".lower() in name.lower() for it in standing)
 
@@ -309,7 +332,17 @@ def _path_of(entry: Entry) -> Path:
 
 
 def _key_of(entry: Entry) -> tuple[str, str]:
-    return entry.text("destination"), _path_of(entry).name
+    return entry.text("destination"), _inner_name(_path_of(entry))
+
+
+def _inner_name(path: Path) -> str:
+    """Return a file's path within an operation's folder, or else its name."""
+    top = next((folder for folder in path.parents if folder_id(folder.name)), path.parent)
+    return path.relative_to(top).as_posix()
+
+
+def _is_path_in_use(entry: Entry, reading: FolderReading) -> bool:
+    return not _has_folder_id(entry) and _path_of(entry).parent in reading.listed
 
 
 def _unread_of(entry: Entry) -> UnreadEntry:

@@ -70,6 +70,11 @@ def request_name(op_id: str) -> str:
     return f"{op_id}.request.json"
 
 
+def source_stem(path: Path) -> str:
+    """Return the part of a request's or token's name with which its replies' names begin."""
+    return path.stem.removesuffix(".request")
+
+
 def token_name(op_id: str, number: int, part: int = 0) -> str:
     """Return a token's file name. ``part`` is 0 unless a transaction has several tokens."""
     return f"{op_id}-token-{number}{_part(part)}.json"
