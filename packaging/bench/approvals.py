@@ -7,14 +7,19 @@ An approval includes reading, checking, signing, journalling, writing and readin
 ``base64`` too. It then continues to 2,000 approvals, and compares the median of 11 more with
 that of 11 first approvals in new journals. It does this for tokens on their own, and again for
 tokens with a sheet and a payment file, which ``openssl`` does not check or sign.
+
+It also times the ``sign`` command with 99 tokens and with one, and compares the work that
+follows the passphrase in such a batch with ``openssl``.
 """
 
 import json
 import subprocess
+import sys
 import time
 from collections.abc import Iterator
 from dataclasses import replace
 from datetime import UTC, datetime
+from hashlib import sha256
 from itertools import count, islice
 from pathlib import Path
 from statistics import median
@@ -23,7 +28,8 @@ from bench.figures import say
 from tooling.sample_operation import signing_sheet, supplier_payment
 from tooling.sample_transaction import write_token
 
-from approver_gui.flows.approving.flow import ApproveFlow
+from approver_gui.flows.approving.batches import save_all, sign_all
+from approver_gui.flows.approving.flow import ApproveFlow, PendingSignature
 from approver_gui.journal import Journal
 from approver_gui.keys.store import KeyStore, Protection, no_keyring
 from approver_gui.settings import AppFolders
@@ -34,8 +40,12 @@ from approver_gui.tokens.operation_file import dump, new
 TOKENS = 200
 EARLIER = 2_000
 SAMPLES = 11
+BATCH = 99
 _NOW = datetime(2026, 3, 2, 9, tzinfo=UTC)
-_PASSPHRASE = Secret("bench: four unrelated words")
+_ROUNDS = 3
+_ROOT = Path(__file__).resolve().parents[2]
+_WORDS = "bench: four unrelated words"
+_PASSPHRASE = Secret(_WORDS)
 _DECISION = Decision("bench", "user2", "crypto-user", acknowledgement="bench")
 
 
@@ -69,6 +79,58 @@ def measure_approvals(
         first_s, late_s = map(median, zip(*pairs, strict=True))
         say(f"  approval after {earlier:,} others / first", f"{late_s / first_s:.2f}", "<= 3")
         say("  first approval", f"{first_s * 1000:.1f} ms")
+
+
+def measure_batch(home: Path, pem: bytes, tokens: int = BATCH) -> None:
+    """Time a batch of bare tokens as a command, and after unlocking. Reports the best round."""
+    store = KeyStore(AppFolders.under(home).keys_folder, no_keyring, lambda: _NOW)
+    store.import_pem("bench", pem, None, _PASSPHRASE, Protection.PASSPHRASE_ONLY)
+    key = home / "key.pem"
+    key.write_bytes(pem)
+    rounds = []
+    for number in range(_ROUNDS):
+        work = home / f"round{number}"
+        now = datetime.now(UTC)
+        one_s = _by_command(home, _write_batch(work / "one", 1, now))
+        many_s = _by_command(home, _write_batch(work / "many", tokens, now))
+        paths = _write_batch(work / "flow", tokens, _NOW)
+        flow = _new_flow(store, work)
+        items = [PendingSignature(flow.open(path), _DECISION, folder=work) for path in paths]
+        begun = time.perf_counter()
+        save_all(flow, sign_all(flow, items, None, keep_unlocked=True).signed, folder=work)
+        flow_s = time.perf_counter() - begun
+        rounds.append((one_s, many_s, flow_s, sum(_by_openssl(path, key) for path in paths)))
+    one_s, many_s, flow_s, openssl_s = map(min, zip(*rounds, strict=True))
+    say(f"sign with {tokens} tokens / with one", f"{many_s / one_s:.2f}", "<= 3")
+    say("  tokens/s after unlocking / manual openssl", f"{openssl_s / flow_s:.2f}", ">= 2")
+
+
+def _write_batch(folder: Path, tokens: int, now: datetime) -> list[Path]:
+    folder.mkdir(parents=True)
+    paths = [folder / f"token-{number}.json" for number in range(tokens)]
+    for path in paths:
+        write_token(path, sha256(bytes(path)).digest()[:16], now)
+    return paths
+
+
+def _by_command(home: Path, paths: list[Path]) -> float:
+    """Sign tokens with the ``sign`` command, and return the elapsed seconds."""
+    command: list[str | Path] = [
+        sys.executable,
+        "-m",
+        "approver_gui",
+        "--home",
+        str(home),
+        "sign",
+        *paths,
+    ]
+    command += ["--key", "bench", "--as", "user2", "--role", "crypto-user"]
+    command += ["--out", paths[0].with_name("out"), "--passphrase-fd", "0"]
+    begun = time.perf_counter()
+    subprocess.run(
+        command, input=_WORDS.encode(), stdout=subprocess.DEVNULL, cwd=_ROOT, check=True
+    )
+    return time.perf_counter() - begun
 
 
 def _new_flow(store: KeyStore, home: Path) -> ApproveFlow:

@@ -27,7 +27,7 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
 
-from bench.approvals import measure_approvals
+from bench.approvals import measure_approvals, measure_batch
 from bench.backup import measure_backup
 from bench.checksum import measure_checksum
 from bench.cluster import BenchCluster, measure, measure_log
@@ -141,6 +141,7 @@ def write_returning_home(home: Path) -> None:
 def _signing(home: Path) -> None:
     _signatures(home)
     measure_approvals(home, _pem())
+    measure_batch(home / "batch", _pem())
     _files()
 
 
