@@ -54,6 +54,7 @@ class ReportedWarning(NamedTuple):
 
     words: str
     payments: Sequence[int]
+    is_about_repeat: bool = False  # the one question about a file that repeats an earlier one
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,6 +84,8 @@ class FraudResult:
         if fraud.kind is FraudKind.ENCODED:  # the rows belong to a value, not to the file
             name = fraud.run.rows[fraud.number - 1].name
             return any(name in warning.words for warning in self.warnings)
+        if fraud.kind is FraudKind.PAYROLL_REPEATED:
+            return any(warning.is_about_repeat for warning in self.warnings)
         return any(fraud.number in warning.payments for warning in self.warnings)
 
 
@@ -171,10 +174,14 @@ class _SimulatedApprover:
         return write_request(folder, name, payload, self._now)
 
     def inspect(self, token: Path) -> list[ReportedWarning]:
-        checks = json.loads(self._run("inspect", "--json", token))["checks"]
+        result = json.loads(self._run("inspect", "--json", token))
         return [
-            ReportedWarning(check["words"], check.get("payments", ()))
-            for check in checks
+            ReportedWarning(
+                check["words"],
+                check.get("payments", ()),
+                bool(result["correction"]) and not check.get("payments"),
+            )
+            for check in result["checks"]
             if check["verdict"] in {"doubt", "stop"}
         ]
 
