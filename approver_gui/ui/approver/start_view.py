@@ -127,9 +127,7 @@ class StartView(QWidget):
             tr("Combine signatures"),
         )
         links = [
-            icon_button(
-                "play", tr("Practise with samples"), lambda: practise(self), role="link"
-            ),
+            icon_button("play", tr("Start practice"), lambda: practise(self), role="link"),
         ]
         if is_installed():
             scan = icon_button("qr", tr("Scan QR code..."), self.scan_asked.emit, role="link")
