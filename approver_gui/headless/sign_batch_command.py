@@ -8,7 +8,12 @@ from typing import TypeVar
 
 from approver_gui.errors import ApproverError, RefusedError, UsageError
 from approver_gui.files import make_public_folder
-from approver_gui.flows.approving.batch_checks import BatchPlan, LeftOut, plan_batch
+from approver_gui.flows.approving.batch_checks import (
+    BatchPlan,
+    LeftOut,
+    plan_batch,
+    problems_of,
+)
 from approver_gui.flows.approving.batches import save_all
 from approver_gui.flows.approving.flow import ApproveFlow, PendingSignature, TokenSigned
 from approver_gui.flows.files import require_writable, writing
@@ -134,7 +139,10 @@ def _sign_and_save(
             if isinstance(result, TokenSigned):
                 signed.append(result)
             else:
-                plan.left_out.append(LeftOut(item.opened.path, reason=result))
+                # The files before it are now in the history, which can cause a new warning.
+                problems = problems_of(flow.refresh(item.opened))
+                reason = None if problems else result
+                plan.left_out.append(LeftOut(item.opened.path, problems, reason))
                 terminal.progress("")
                 _show_left_out(terminal, plan.left_out[-1])
     finally:
