@@ -305,7 +305,8 @@ def _later_attempt_findings(
     renewals = (
         entry
         for entry in records.of(content).approvals
-        if digest not in entry.texts("digests") and entry.texts("signing_digests") == part
+        if {digest, sheet.token.hex()}.isdisjoint(entry.texts("digests"))
+        if entry.texts("signing_digests") == part
         if issued <= entry.text("issued_at") <= utc(sheet.made_at + LONGEST_REVIEW)
     )
     later = [
