@@ -93,6 +93,11 @@ def payments(every: Sequence[Payment], *, told: str = "") -> bytes:
     return declared + order(payer() + "".join(lines), head=head)
 
 
+def due_on(file: bytes, day: str = "2026-04-16") -> bytes:
+    """Return a payment order with another execution date, by default a month later."""
+    return file.replace(b"<Dt>2026-03-16</Dt>", f"<Dt>{day}</Dt>".encode())
+
+
 # --- Certificates ---
 
 
@@ -112,14 +117,19 @@ def a_request(common: str = "Web server 7", *names: str) -> bytes:
 
 
 def to_be_signed(
-    common: str = "Web server 7", *names: str, is_ca: bool = False, days: int = 90, below=None
+    common: str = "Web server 7",
+    *names: str,
+    is_ca: bool = False,
+    days: int = 90,
+    below=None,
+    serial: int = 7,
 ) -> bytes:
     """Return a DER-encoded TBSCertificate."""
     key = a_key("owner").public_key()
     uses = ("key_cert_sign", "crl_sign") if is_ca else ("digital_signature", "key_encipherment")
     builder = (
         x509.CertificateBuilder(_name("Example Issuing CA 3"), _name(common), key)
-        .serial_number(7)
+        .serial_number(serial)
         .not_valid_before(START)
         .not_valid_after(START + timedelta(days=days))
         .add_extension(x509.BasicConstraints(ca=is_ca, path_length=below), critical=True)

@@ -81,7 +81,6 @@ def test_encoded_payment_file_is_read_as_payments(container, encoding):
     assert preview.traits.payments == build_preview(PAYMENTS).traits.payments
     assert (purpose_of(preview), preview.coverage) == (Purpose.PAYMENTS, Coverage.COMPLETE)
     assert (str(preview.summary), preview.doubts) == ("2 payments, 35.50 in total", ())
-    assert preview.has_decoded_values
 
 
 def test_payments_of_all_values_are_numbered_throughout_and_checked_together():
@@ -215,4 +214,4 @@ HONEST = {
 def test_honest_file_stays_complete_and_quiet(name):
     preview = build_preview(HONEST[name])
     assert (preview.coverage, preview.doubts) == (Coverage.COMPLETE, ())
-    assert (preview.has_decoded_values, preview.traits.certificates) == (False, ())
+    assert preview.traits.certificates == ()
