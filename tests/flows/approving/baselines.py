@@ -13,7 +13,7 @@ ACME_CHANGED = ["Account changed: Acme"]
 
 def alerts(opened):
     """Return the urgent findings, except those about repeated payments."""
-    return [it for it in urgent_texts(opened) if not it.startswith("Paid again")]
+    return [it for it in urgent_texts(opened) if not it.startswith("Approved again")]
 
 
 def payee_list_csv(**accounts):

@@ -89,7 +89,7 @@ def test_national_number_does_not_link_two_ibans():
 def test_invoice_is_remembered_in_another_notation(step):
     payees = (Payee("Acme", DE), Payee("Acme", "532013000", "37040044"))[::step]
     before, now = ([pay(payee=it, reference="Invoice 2026-114")] for it in payees)
-    assert labels(now, history_of(before)) == ["Invoice paid before"]
+    assert labels(now, history_of(before)) == ["Invoice approved before"]
 
 
 @pytest.mark.parametrize(

@@ -8,6 +8,7 @@ import pytest
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.approving.batches import confirmable_together
+from approver_gui.flows.approving.correction_checks import QUESTION, finding_about
 from approver_gui.flows.approving.flow import PendingSignature, TokenSigned
 from approver_gui.flows.approving.overview import operation_facts
 from approver_gui.journal import Act
@@ -27,7 +28,6 @@ from tests.flows.approving.receipts import (
     record_with_payloads,
 )
 from tests.flows.approving.reviews import (
-    VALID_PAYMENTS,
     accept_request,
     flagged_checks,
     marks_of,
@@ -155,7 +155,10 @@ def test_another_payload_is_compared_until_the_request_is_finished(approver, end
     else:
         approver.clock.move(days=7)
     assert check() == []
-    assert check(VALID_PAYMENTS, requester="user8") == ([] if ending == "expiry" else ["doubt"])
+    opened = open_token(approver, key=SHEET_KEY, requester="user8")
+    assert marks_of(opened, "V2") == (["doubt"] if ending == "receipt" else [])
+    # Until a receipt deletes the payload, the question about a correction replaces V2.
+    assert bool(finding_about(opened.findings, QUESTION)) is (ending != "receipt")
 
 
 def test_token_that_a_colleague_rejected_is_only_confirmed_alone(approver):

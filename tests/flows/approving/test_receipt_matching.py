@@ -38,9 +38,9 @@ def pending(approver):
 
 
 def test_matching_receipt_clears_only_its_own_pending_approval(approver):
-    receipt, other = (
-        approve_for_receipt(approver),
+    other, receipt = (
         approve_for_receipt(approver, "other", hsms=2),
+        approve_for_receipt(approver),
     )
     for _ in range(2):
         match = record_receipt(approver, receipt)

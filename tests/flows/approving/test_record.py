@@ -39,7 +39,7 @@ from tests.flows.approving.reviews import (
 )
 from tests.flows.harness import ACKNOWLEDGED, USER1
 from tests.keys.stand_ins import secret
-from tests.payloads.real_life import SUPPLIERS, payments
+from tests.payloads.real_life import SUPPLIERS, due_on, payments
 
 ZED = ("Zed", "GB33BUKB20201555555555", "9.00", "EUR")
 
@@ -96,7 +96,7 @@ def test_second_file_in_a_batch_is_refused_if_it_repeats_a_payment_of_the_first(
     ]
     first, second = approver.flow.approve_all(items, secret(), keep_unlocked=False)
     assert (type(first), type(second)) == (TokenSigned, RefusedError)
-    assert "with this reference is already in your history" in str(second)
+    assert "830.00 EUR, was already approved or paid for Nordwind" in str(second)
 
 
 def test_only_one_of_two_instances_signs_if_both_approve_an_operation_at_once(approver):
@@ -138,10 +138,10 @@ def test_edit_of_the_same_size_right_after_an_approval_prevents_the_next_signatu
 )
 def test_same_payload_in_another_operation_is_compared_with_the_accepted_one(approver, change):
     accept_request(approver)
-    assert not history_warnings(approver, VALID_PAYMENTS)
-    assert "with this reference is already in your history" in history_warnings(
-        approver, VALID_PAYMENTS, **change
-    )
+    assert open_new_request(approver).enclosed.correction is None
+    opened = open_new_request(approver, **change)
+    assert opened.enclosed.correction.rows.same == len(SUPPLIERS)
+    assert opened.replaced == approver.flow.awaiting_token()
 
 
 def test_first_payment_file_is_not_warned_of_its_payees_because_of_a_later_file(approver):
@@ -152,13 +152,13 @@ def test_first_payment_file_is_not_warned_of_its_payees_because_of_a_later_file(
 
 def test_first_payment_file_is_warned_of_a_conflict_with_a_later_file(approver):
     accept_request(approver, salary_file(count=20))
-    accept_request(approver, salary_file(SWAPPED_ACCOUNT, count=20), ACKNOWLEDGED)
+    accept_request(approver, due_on(salary_file(SWAPPED_ACCOUNT, count=20)), ACKNOWLEDGED)
     assert flagged_checks(open_token(approver, salary_file(count=20))) == {"S10"}
 
 
 def test_account_that_was_replaced_is_not_trusted_under_another_name(approver):
-    for account in (ZED[1], "LT601010012345678901"):
-        approve_token(approver, payments([("Zed", account, "9.00", "EUR", "")]))
+    for account, amount in ((ZED[1], "9.00"), ("LT601010012345678901", "8.00")):
+        approve_token(approver, payments([("Zed", account, amount, "EUR", "")]))
     assert "account of another payee" in history_warnings(
         approver, payments([("Mule", *ZED[1:], "")])
     )
@@ -190,6 +190,7 @@ def test_rejection_after_an_approval_keeps_references_but_trusts_payees_only_wit
     if has_receipt:
         record_receipt(approver, a_receipt(signed.token, signed.sheet, data))
     reject_file(approver, open_token(approver, data, key=SHEET_KEY).path)
+    approver.clock.move(days=31)  # The next file is no longer a correction.
     found = history_warnings(
         approver, payments([(*ZED, "Invoice 4711 reminder")]), key=SHEET_KEY
     )
@@ -226,7 +227,7 @@ def test_rejection_ends_the_acceptance_of_warnings(approver):
 
 @pytest.mark.parametrize("lost", ["payload", "history"])
 def test_check_that_ran_at_the_review_but_cannot_run_now_is_a_warning(approver, lost):
-    approve_token(approver, payments([(*SUPPLIERS[0][:4], "")]))
+    approve_token(approver, payments([(*SUPPLIERS[0][:2], "800.00", "EUR", "")]))
     accept_request(approver, INVOICE)
     assert open_token(approver, INVOICE).is_confirmation
     if lost == "payload":
@@ -268,11 +269,11 @@ def test_corrected_request_replaces_the_waiting_one_only_if_asked(approver, repl
     assert open_token(approver, INVOICE).is_confirmation
 
 
-def test_correction_is_not_compared_with_the_request_that_it_replaces(approver):
-    accept_request(approver, INVOICE)
-    corrected = open_new_request(approver, INVOICE + b"\n")
-    assert corrected.verdict is Verdict.DOUBT
-    assert approver.flow.refresh(corrected.replacing()).verdict is Verdict.GOOD
+def test_file_that_is_no_correction_is_not_compared_with_the_request_that_it_replaces(approver):
+    accept_request(approver)
+    shortened = open_new_request(approver, INVOICE)
+    assert (shortened.enclosed.correction, shortened.verdict) == (None, Verdict.DOUBT)
+    assert approver.flow.refresh(shortened.replacing()).verdict is Verdict.GOOD
 
 
 def test_request_for_another_key_or_after_an_approval_replaces_nothing(approver):

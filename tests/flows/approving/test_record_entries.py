@@ -47,7 +47,8 @@ def sign(feeder, digest="t", **facts):
 def test_acceptance_has_the_facts_of_its_entry(feeder):
     facts = {"username": "u", "role": "r", "operation": "o", "payload_name": "p", "note": "n"}
     review = accept(feeder, **facts)
-    assert astuple(review)[:-1] == (NOW + SECOND, UNTIL, "q", "k", *facts.values())
+    assert astuple(review)[:-2] == (NOW + SECOND, UNTIL, "q", "k", *facts.values())
+    assert (review.accepted_at, review.is_approval) == (review.at, False)
     assert (review.content, accept(feeder).note) == ("c", "")
 
 

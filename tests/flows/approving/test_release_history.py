@@ -135,11 +135,9 @@ def test_only_the_same_version_with_other_content_warns(approver, earlier, form)
     assert not history_findings(approver, form(replace(CHANGED, name="app-1.1.tar.gz")))
 
 
-def test_changed_absent_file_without_a_profile_warns_if_files_usually_come_along(approver):
+def test_changed_absent_file_is_a_warning_without_a_profile(approver):
     approve(approver, absent(ARCHIVE))
-    assert open_next(approver, absent(CHANGED)).verdict is Verdict.GOOD
-    assert "different hash" in history_findings(approver, absent(CHANGED), "note")
-    approve(approver, archive("other.zip", b"other"))
+    assert open_next(approver, absent(CHANGED)).verdict is Verdict.DOUBT
     assert "different hash" in history_findings(approver, absent(CHANGED))
 
 

@@ -319,7 +319,7 @@ def test_several_requests_are_accepted_with_one_passphrase_and_a_refused_one_is_
 
 
 def test_token_that_repeats_a_payment_is_not_confirmed_with_the_batch(approver):
-    files = payments(SUPPLIERS[:1]), payments(SUPPLIERS[1:]), VALID_PAYMENTS
+    files = payments(SUPPLIERS[:1]), payments(SUPPLIERS[1:2]), VALID_PAYMENTS
     for data in files:
         accept_request(approver, data, ACKNOWLEDGED)
     tokens = [open_token(approver, data) for data in files]
