@@ -5,16 +5,20 @@ from dataclasses import replace
 
 import pytest
 from PySide6.QtCore import QRect
+from PySide6.QtWidgets import QApplication
 
+from approver_gui.flows.approving.replies import signed_rejection
 from approver_gui.signing.checks import doubt, note, stop
-from approver_gui.text import say
+from approver_gui.text import Sentence, say
 from approver_gui.tokens import policy
 from approver_gui.tokens.findings import featured
-from approver_gui.ui.controls.theme import set_text_size, tr
+from approver_gui.ui.controls.theme import set_text_size, tr, translate
 from approver_gui.ui.controls.widgets import Label
 from tests.builders import a_service_token
+from tests.flows.approving.payment_attempts import SALARIES, send_payments
 from tests.flows.approving.reviews import accept_request, open_token
 from tests.flows.harness import Harness
+from tests.keys.stand_ins import another_key
 from tests.payloads.payments.accounts import salary_rows
 from tests.payloads.real_life import payments
 from tests.tokens.policies import STRICT, a_policy_token, people, terms
@@ -105,12 +109,37 @@ def test_rejection_and_advice_are_in_view_at_double_text_size(
         set_text_size(qapp, 100)
 
 
-def test_advice_below_the_scrolling_part_names_its_warning(approver):
+def test_advice_names_its_warning_only_while_the_banner_is_out_of_view(approver):
     open_salaries(approver)
-    add_findings(approver, HARMLESS, REJECTED)
+    rejections = (replace(REJECTED, words=Sentence(f"Reason {n}")) for n in range(40))
+    add_findings(approver, HARMLESS, *rejections)
     review = approver.page.review
-    labels = (it for it in review.findChildren(Label) if not review.area.isAncestorOf(it))
-    assert str(HARMLESS.words) in [it.text() for it in labels if it.isVisible()]
+    labels = [it for it in review.findChildren(Label) if not review.area.isAncestorOf(it)]
+
+    def is_named() -> bool:
+        return str(HARMLESS.words) in [it.text() for it in labels if it.isVisible()]
+
+    approver.bot.waitUntil(is_named)
+    assert review.warning.visibleRegion().isEmpty()
+    review.area.ensureWidgetVisible(review.warning)
+    approver.bot.waitUntil(lambda: not is_named())
+    assert is_in_view(review, str(HARMLESS.words))
+
+
+def test_no_warning_is_shown_twice_if_a_colleagues_rejection_is_in_the_folder(stage):
+    stage.open_window((1024, 600)).open_files(path := send_payments(stage, SALARIES))
+    token = stage.page.state.token
+    stage.approve()
+    stage.click(stage.page.done.next)
+    rejection = signed_rejection(another_key(), token, "ben", "Wrong month", stage.clock())
+    path.with_name("request.token.ben.rejected.json").write_bytes(rejection)
+    stage.open_files(path)
+
+    findings = [it for it in stage.page.state.findings if it.mark == "doubt" or it.is_featured]
+    assert {it.check_id for it in findings} == {"T13", "V6"}
+    QApplication.processEvents()  # completes the layout
+    text = " ".join(visible_text(stage.page.review).split())
+    assert [text.count(translate(it.words)) for it in findings] == [1, 1]
 
 
 def test_words_of_each_new_key_start_a_line(approver):

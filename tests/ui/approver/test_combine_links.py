@@ -284,7 +284,7 @@ def test_image_of_a_rejection_on_the_signed_page_is_named_like_one(approver):
 
     view.next_reply.click()
 
-    assert view.code.file_stem == "rejection"
+    assert view.code.file_stem == "token.rejected"
 
 
 def decide_and_combine(custodian, token, name, *, approves=True):

@@ -35,7 +35,8 @@ from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
 
-FIRST, SECOND = payments(SUPPLIERS[:1]), payments([(*SUPPLIERS[0][:4], "Invoice 2026-119")])
+FIRST = payments(SUPPLIERS[:1])
+SECOND = payments([(*SUPPLIERS[0][:2], "790.00", "EUR", "Invoice 2026-119")])
 
 
 @pytest.fixture
@@ -169,7 +170,7 @@ def test_retry_states_its_warning_once(harness, confirm, payloads):
         harness.flow.approve(open_token(harness, data), USER1, secret(), keep_unlocked=False)
     view = confirm(*(open_token(harness, data) for data in payloads))
     text = " ".join(label.text() for label in view.findChildren(QLabel) if label.isVisible())
-    assert text.count("already approved") == text.count("a second time") == 1
+    assert text.count("already approved") == text.count("could have") == 1
 
 
 def test_unreviewed_token_cannot_be_confirmed(harness, confirm):

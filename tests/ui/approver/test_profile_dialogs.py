@@ -10,7 +10,7 @@ from approver_gui.ui.approver.profile_dialogs import BaselineDialog, KeyProfileD
 from tests.flows.approving.operation import write_payload
 from tests.keys.stand_ins import PASSPHRASE
 from tests.payloads.payments.accounts import salary_rows
-from tests.payloads.real_life import payments
+from tests.payloads.real_life import due_on, payments
 from tests.ui.approver.baseline_steps import offer_baseline, open_salaries
 from tests.ui.findings import visible_text
 from tests.ui.late_results import close_early
@@ -31,7 +31,7 @@ def test_baseline_updates_the_open_review(approver):
     assert review.warning.title == "Account changed: Person 4"
     assert review.warning.property("panel") == "urgent"
     assert review.content.table.rows.rows[0] == 3
-    assert "120.00" in review.new_payees.text()
+    assert "120.00" in review.heading_notes.text()
 
 
 def test_baseline_refuses_the_reviewed_payload_and_other_files_by_name(approver):
@@ -162,7 +162,7 @@ def test_removing_a_profile_needs_confirmation_and_keeps_the_history(approver):
         approver.click(dialog.remove)
         assert (len(asked), len(profiles.all()[0]), profiles.all()[1]) == (1, count, ())
     approver.open_files(
-        write_payload(approver.drive / "next", "next.xml", payments(salary_rows(8)))
+        write_payload(approver.drive / "next", "next.xml", due_on(payments(salary_rows(8))))
     )
     assert approver.page.state.profile is None
     assert approver.page.review.warning.title == "Account changed: Person 4"

@@ -34,6 +34,7 @@ from tests.payloads.real_life import (
     SUPPLIERS,
     Payment,
     a_revocation_list,
+    due_on,
     payments,
     to_be_signed,
 )
@@ -285,7 +286,9 @@ def test_overview_shows_the_total_and_its_difference_from_the_previous_file(appr
         open_next(approver_harness, Request(payments(salary_rows(2)), "may.xml")), ACKNOWLEDGED
     )
     summary = overview(
-        open_next(approver_harness, Request(payments(salary_rows(3)), "june.xml")).enclosed
+        open_next(
+            approver_harness, Request(due_on(payments(salary_rows(3))), "june.xml")
+        ).enclosed
     )
     assert [str(text) for text in (summary.kicker, summary.headline, summary.detail)] == [
         "Sign payment file \u00b7 june.xml",
