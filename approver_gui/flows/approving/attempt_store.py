@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """What is kept of recent payment files, so that a correction can be compared with them.
 
-``attempts/<content digest>.json`` has the ``StoredRows`` of each file that was decided on.
+``attempts/<content digest>.json`` has the ``StoredPayments`` of each file that was decided on.
 ``attempts/unapproved.jsonl`` has the history entries of the files that were rejected or
 withdrawn without an approval. It is separate from the history, so they vouch for nobody.
 
@@ -21,7 +21,7 @@ from approver_gui.flows.approving.history_log import MAX_FILE_BYTES, HistoryEntr
 from approver_gui.flows.approving.history_types import CORRECTION_PERIOD, ClusterKey
 from approver_gui.incoming import records
 from approver_gui.payloads.history.comparing import SALT_BYTES
-from approver_gui.payloads.history.payment_rows import StoredRows
+from approver_gui.payloads.history.payment_rows import StoredPayments
 from approver_gui.payloads.preview import PayloadPreview
 
 ROWS_FORMAT = "approver-gui/rows/1"
@@ -61,17 +61,17 @@ class AttemptStore:
         if (entry := self._log.entry(content)) and entry.heading.until:
             self._log.put(replace(entry, heading=replace(entry.heading, until=None)))
 
-    def rows(self, content: str) -> StoredRows | None:
+    def rows(self, content: str) -> StoredPayments | None:
         with suppress(OSError, ValueError):
             untrusted = read_limited(self._rows_path(content), MAX_FILE_BYTES)
-            stored = records.load(StoredRows, untrusted, format=ROWS_FORMAT)
+            stored = records.load(StoredPayments, untrusted, format=ROWS_FORMAT)
             return stored if stored.is_valid() else None
         return None
 
     def keep_rows(self, content: str, preview: PayloadPreview) -> None:
         """Store a file's payments, unless they are stored already. Raises OSError."""
         if not os.path.lexists(path := self._rows_path(content)):
-            stored = StoredRows.of(preview, os.urandom(SALT_BYTES))
+            stored = StoredPayments.of(preview, os.urandom(SALT_BYTES))
             make_private_folder(self._folder)
             write_atomically(path, records.dump(stored, format=ROWS_FORMAT), replace=True)
 

@@ -86,14 +86,14 @@ class RowChanges:
 
 
 @dataclass(frozen=True, slots=True)
-class StoredRows:
+class StoredPayments:
     """The payments of one file. Each row is a ``_Row``, joined with spaces."""
 
     salt: Annotated[bytes, HEX] = field(repr=False)
     rows: tuple[str, ...] = field(repr=False)
 
     @classmethod
-    def of(cls, preview: PayloadPreview, salt: bytes) -> "StoredRows":
+    def of(cls, preview: PayloadPreview, salt: bytes) -> "StoredPayments":
         rows = (_row(it, details, salt) for it, details in _details(preview, salt))
         return cls(salt, tuple(map(" ".join, rows)))
 
@@ -173,7 +173,7 @@ _PAIRINGS: Sequence[Callable[[_Row], Hashable]] = (
 """What a changed payment may share with its earlier version, the best evidence first."""
 
 
-def compare_rows(preview: PayloadPreview, stored: StoredRows) -> RowChanges:
+def compare_rows(preview: PayloadPreview, stored: StoredPayments) -> RowChanges:
     """Compare a file with the payments of an earlier one, in any order."""
     by_content = defaultdict[str, list[str]](list)
     for text in stored.rows:
