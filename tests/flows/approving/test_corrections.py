@@ -558,12 +558,14 @@ def receipt_reminders(approver):
 
 
 @SECOND_ATTEMPTS
-def test_late_receipt_warns_and_leaves_a_reminder_until_it_is_closed(approver, rows):
+@pytest.mark.parametrize("file_format", [as_csv, as_pain])
+def test_late_receipt_warns_and_leaves_a_reminder_until_closed(tmp_path, file_format, rows):
+    approver = PaymentApprover(tmp_path, file_format)
     first = approver.approve_file(SALARIES)
     approver.approve_file(rows)
     match = approver.record(first)
     assert [it.check_id for it in match.findings if it.verdict is not Verdict.GOOD] == ["J5"]
-    later = "another one" if rows is SALARIES else "its correction pay.csv"
+    later = "another one" if rows is SALARIES else "its correction pay."
     assert f"but you approved {later}" in words_of(match, "J5")
     approver.clock.move(days=40)
     assert receipt_reminders(approver) == [InboxReminder.DUPLICATE]
