@@ -10,18 +10,22 @@ cannot be read counts as not stored, which only leads to more warnings about sin
 """
 
 import os
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from contextlib import suppress
 from dataclasses import replace
-from datetime import datetime
+from datetime import date, datetime
 from pathlib import Path
 
 from approver_gui.files import make_private_folder, read_limited, write_atomically
+from approver_gui.flows.approving.corrections import CONSENTS, Attempt, Correction
 from approver_gui.flows.approving.history_log import MAX_FILE_BYTES, HistoryEntry, HistoryLog
 from approver_gui.flows.approving.history_types import CORRECTION_PERIOD, ClusterKey
+from approver_gui.flows.approving.record import OperationRecords
 from approver_gui.incoming import records
 from approver_gui.payloads.history.comparing import SALT_BYTES
-from approver_gui.payloads.history.payment_rows import StoredPayments
+from approver_gui.payloads.history.payment_runs import due_day
+from approver_gui.payloads.history.repeated_runs import RepeatFinder
+from approver_gui.payloads.payment_rows import StoredPayments, compare_rows, compare_totals
 from approver_gui.payloads.preview import PayloadPreview
 
 ROWS_FORMAT = "approver-gui/rows/1"
@@ -94,3 +98,43 @@ class AttemptStore:
             self._log.remove(contents)
         for path in paths:
             path.unlink(missing_ok=True)
+
+
+def find_correction(
+    preview: PayloadPreview,
+    content: str,
+    finder: RepeatFinder,
+    *,
+    candidates: Iterable[HistoryEntry],
+    records: OperationRecords,
+    store: AttemptStore,
+) -> Correction | None:
+    """Compare the payload of the operation ``content`` with the candidates that it repeats."""
+    attempts = []
+    for entry in candidates:
+        record = records.of(entry.heading.content)
+        is_replaced = record.corrected_by == content
+        decisions = [
+            it for it in record.decisions if not (is_replaced and "replaced_by" in it.facts)
+        ]
+        if not decisions or not (history := entry.own_payments):
+            continue
+        if shared := finder.shared_payments(history):
+            is_trusted = decisions[-1].act in CONSENTS and record.corrected_by in ("", content)
+            name = entry.heading.name
+            attempts.append(Attempt(name, record, decisions[-1], shared, is_trusted, history))
+    if not attempts:
+        return None
+
+    attempts.sort(
+        key=lambda it: (bool(it.last_consent), (it.last_consent or it.decision).number)
+    )
+    salt, payments = attempts[-1].history
+    run = (payments.runs or ())[0]
+    stored = store.rows(attempts[-1].record.content)
+    rows = compare_rows(preview, stored) if stored else compare_totals(finder.payees, salt, run)
+    due = due_day(preview.traits.payments)
+    is_new_date = due and finder.day != run.day
+    return Correction(
+        tuple(attempts), rows, date.fromordinal(due) if due and is_new_date else None
+    )

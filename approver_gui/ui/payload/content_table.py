@@ -27,7 +27,6 @@ from PySide6.QtGui import (
 from PySide6.QtWidgets import QAbstractItemView, QHeaderView, QMenu, QTableView
 
 from approver_gui.payloads.history.payment_history import LastAmount, LastAmounts
-from approver_gui.payloads.history.payment_rows import SAME_PAYMENT, RowChange, RowState
 from approver_gui.payloads.main_list import (
     MainList,
     RowMarks,
@@ -36,6 +35,7 @@ from approver_gui.payloads.main_list import (
     tick_groups,
     urgency_ranks,
 )
+from approver_gui.payloads.payment_rows import SAME_PAYMENT, RowChange, RowState
 from approver_gui.payloads.payments import amounts
 from approver_gui.payloads.preview import Payment, RowMark, Value
 from approver_gui.text import safe_text, say

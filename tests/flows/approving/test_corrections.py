@@ -13,7 +13,7 @@ from approver_gui.flows.approving.inbox import InboxNote, close_row
 from approver_gui.flows.approving.inbox_reader import InboxReader
 from approver_gui.flows.approving.record import InboxReminder, records_of
 from approver_gui.journal import Act
-from approver_gui.payloads.history.payment_rows import RowChanges, RowState
+from approver_gui.payloads.payment_rows import RowChanges, RowState
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import utc
 from approver_gui.tokens.content import content_digest
