@@ -128,10 +128,7 @@ def test_latest_policy_follows_successors_and_resets(env, memory, entries, expec
     last = None
     if expected is not None:
         _act, number, facts = entries[expected]
-        cluster = SheetCluster("", facts.get("cluster", ""), facts.get("hsms", ()))
-        last = SeenPolicy(
-            cluster, number, f"digest{expected}", NOW, facts.get("terms_sha256", "")
-        )
+        last = SeenPolicy(number, f"digest{expected}", NOW, facts.get("terms_sha256", ""))
     assert memory.last(PAYMENTS) == last
 
 
