@@ -32,7 +32,7 @@ class Team(IdentityHarness):
         self.ident = self.reach("AB").face.ident
         self.trust("user1", "user2", "user3")
         policies = PolicyChanging(self.meeting.keeper, self.meeting.journal, self.clock)
-        policies.create(WantedPolicy(Policy(rejection_blocks=True), "user1"))
+        policies.create_first(WantedPolicy(Policy(rejection_blocks=True), "user1"))
         self.first_sheet = self.request().sheet.sheet
 
     def reach(self, serials: str, name="user1", way=WAY, *, are_new=False):

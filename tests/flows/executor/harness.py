@@ -131,7 +131,7 @@ class ExecutorHost:
             for user in users
         )
         keeper.save(Roster(members), {member.ident for member in members})
-        PolicyChanging(keeper, journal, now).create(WantedPolicy(policy, OWNER))
+        PolicyChanging(keeper, journal, now).create_first(WantedPolicy(policy, OWNER))
         return keeper.path
 
     def init_arguments(self, roster: Path | None = None) -> list[object]:

@@ -78,7 +78,9 @@ class ChangeHarness:
         means, roster = self.flow.means, self.roster
         members = tuple(replace(it, person=it.username.title()) for it in roster.members)
         means.keeper.save(replace(roster, members=members))
-        PolicyChanging(means.keeper, means.journal, means.clock).create(WantedPolicy(policy))
+        PolicyChanging(means.keeper, means.journal, means.clock).create_first(
+            WantedPolicy(policy)
+        )
 
     def open(self, change: PeopleChange, shown=()) -> PeopleRunner:
         ports, connection = self.setup.site.context().ports, self.setup.plan.target.connection
