@@ -28,7 +28,7 @@ from tests.team.people_ledger import Keyring, Move, Signer, role_of
 from tests.team.people_team import MOST_STOPS
 from tests.team.persons_ledger import PersonsLedger, Terms
 
-_FIXED_RULES = "--sheet", "required", "--rejection", "blocks"
+_FIXED_RULES = "--sheet", "required"
 
 
 class PersonsInvariant(Enum):

@@ -100,8 +100,7 @@ def test_set_up_reports_a_rejection_that_is_not_in_its_folder(tmp_path, front_en
 def test_rejection_blocks_although_the_coordinators_roster_lacks_its_signer(
     tmp_path, team_type, front_end
 ):
-    blocks = team_type is Team
-    with closing(team_type(tmp_path, rejection_blocks=blocks, shares_mount=False)) as team:
+    with closing(team_type(tmp_path, rejection_blocks=False, shares_mount=False)) as team:
         job = team.new_job("north", RENT, has_request=False)
         team.reject_unknown_to(job, front_end)
 
@@ -111,7 +110,7 @@ def test_rejection_blocks_although_the_coordinators_roster_lacks_its_signer(
 @pytest.mark.long
 @pytest.mark.parametrize("fate", [Fate.LATE, Fate.MISNAMED])
 def test_late_rejection_is_shown_and_misnamed_one_blocks(tmp_path, fate):
-    with closing(Team(tmp_path, rejection_blocks=True, shares_mount=False)) as team:
+    with closing(Team(tmp_path, rejection_blocks=False, shares_mount=False)) as team:
         job = team.new_job("north", RENT, has_request=True)
         team.send_request(job, FrontEnd.COMMAND, [team.shared])
         team.issue_token(job, FrontEnd.COMMAND, [team.shared])
