@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from approver_gui.errors import ApproverError, FileAccessError
+from approver_gui.errors import FileAccessError
 from approver_gui.flows._combining import Combiner
 from approver_gui.flows._input_files import (
     InputFile,
@@ -96,6 +96,10 @@ def combine(*files, original=ORIGINAL, team=None, has_policy=False, now=NOW, **q
     path = stored(team.name, team.data).path if team else None
     combiner = Combiner(None, lambda: has_policy)
     return combiner.combine(original, files, path, now, **{"need": 2, **quorum})
+
+
+def a_journal():
+    return Journal(Path("journal.jsonl"), lambda: NOW)
 
 
 def findings(combination):
@@ -221,7 +225,6 @@ def test_login_token_is_refused():
     ("file", "why"),
     [
         (lambda: given("a/s", operation_file.dump(SHEET)), "s is an operation sheet."),
-        (lambda: given("a/r", REJECTION_TYPE.encode()), "r is a rejection."),
         (lambda: roster("ann"), "team.json is a roster."),
         (lambda: bare("ann"), "This computer has recorded an approval policy."),
         (
@@ -387,7 +390,9 @@ def test_old_token_is_a_warning_and_a_contradictory_one_is_a_stop():
 )
 def test_save_adds_only_as_many_unverified_signatures_as_are_missing(keys, options, names):
     path = Path("out.json")
-    combine(*map(key, keys), *map(bare, ("ann", "ben", "cat"))).save(path, **options)
+    combine(*map(key, keys), *map(bare, ("ann", "ben", "cat"))).save(
+        path, a_journal(), "", **options
+    )
     written = [
         (it["username"], it["role"]) for it in json.loads(path.read_bytes())["signatures"]
     ]
@@ -396,7 +401,9 @@ def test_save_adds_only_as_many_unverified_signatures_as_are_missing(keys, optio
 
 def test_save_refuses_an_incomplete_file():
     result = combine(key("ann"), bare("ann"), bare("ben"))
-    assert refusal_texts(result.save, Path("out.json"), with_unverified=False) == (
+    assert refusal_texts(
+        result.save, Path("out.json"), a_journal(), "", with_unverified=False
+    ) == (
         "The signatures cannot be combined",
         "Approvals are missing, or a file does not belong to this token.",
         "Nothing was written. Check the list of files.",
@@ -642,11 +649,14 @@ def test_signature_file_gets_a_note_only_if_it_may_name_another_user(name, has_n
     assert ("M32" in checks) is has_note
 
 
-@pytest.mark.parametrize("has_policy", [False, True])
-def test_roster_advice_names_the_window_only_if_it_needs_no_roster(has_policy):
+def test_rejected_token_is_saved_without_a_roster_but_only_with_a_recorded_reason():
     rejection = given("no.json", a_rejection(BARE_TOKEN.digest).data)
+    result = combine(key("ann"), key("ben"), bare("ann"), bare("ben"), rejection)
+    path, journal = Path("out.json"), a_journal()
 
-    with pytest.raises(ApproverError, match="is a rejection") as caught:
-        combine(rejection, has_policy=has_policy)
+    refusal = refusal_texts(result.save, path, journal, " ", with_unverified=False)
+    assert (refusal[0], path.exists()) == ("An approver rejected this operation", False)
 
-    assert ("Combine signatures" in str(caught.value.hint)) != has_policy
+    result.save(path, journal, " I \n asked ", with_unverified=False)
+    (entry,) = journal.find(Act.REJECTION_OVERRIDDEN)
+    assert (entry.text("override_reason"), path.exists()) == ("I asked", True)

@@ -13,13 +13,13 @@ import pytest
 from approver_gui.journal import Act, Journal
 from approver_gui.keys.roster import Roster, RosterUser, dump
 from approver_gui.tokens.codec import parse
-from approver_gui.tokens.rejection import REJECTION_TYPE
 from approver_gui.tokens.voters import Policy
 from tests.builders import a_file, a_service_token, a_signature, an_approval
 from tests.flows.approving.operation import write_token
 from tests.headless.codes import DONE, REFUSED, TOO_FEW, USAGE
 from tests.headless.console import Console, piped
 from tests.hsm.approvers import key_of
+from tests.keys.stand_ins import PASSPHRASE
 from tests.tokens.bare_tokens import BARE_TOKEN, raw_signature, signature_entry
 
 NAMES = ("ann", "ben", "cat")
@@ -264,7 +264,6 @@ def _record_policy(console):
 
 SIGNS_OF_POLICY = {
     "damaged sheet next to the token": lambda _console: put("token.sheet.json", b"{") and (),
-    "rejection": lambda _console: [put("no.json", REJECTION_TYPE.encode())],
     "roster among the files": lambda _console: ["keys.json"],
     "stored roster": _store_policy,
     "journal": _record_policy,
@@ -279,6 +278,36 @@ def test_roster_is_required_if_team_may_have_a_policy(custodian, sign):
 
     assert (ended.code, ended.json["error"]["title"]) == (REFUSED, "A roster is required")
     assert not Path("out.json").exists()
+
+
+@pytest.mark.parametrize("has_file", [True, False])
+def test_rejection_needs_a_reason_but_no_roster_even_if_only_the_journal_has_it(
+    custodian, has_file
+):
+    rejecter = Console(Path("other home").absolute()) if has_file else custodian
+    rejecter.make_key()
+    options = ("--key", "mine", "--as", "cat", "--reason", "Forged", "--out", "no.json")
+    assert rejecter.run("reject", "token.json", *options, typed=[PASSPHRASE]).code == DONE
+    if not has_file:
+        Path("no.json").unlink()
+    files = ("ann.sig.bin", "ben.sig.bin", "ann.pub", "ben.pub", *["no.json"] * has_file)
+
+    for ended in (
+        merge(custodian, *files),
+        custodian.run("tally", "token.json", *files, "--need", 2, "--json"),
+    ):
+        assert (ended.code, "Forged" in ended.json["rejections"][0]) == (REFUSED, True)
+    assert not Path("out.json").exists()
+    assert merge(custodian, *files, "--override-reason", "cat misread it").code == DONE
+    assert written() == expected("ann", "ben")
+
+
+@pytest.mark.parametrize("change", ["quoted", "replaced"])
+def test_public_key_with_no_break_spaces_is_read(custodian, change):
+    text = Path("ben.pub").read_text()
+    quoted = "".join(f">\u00a0{line}" for line in text.splitlines(keepends=True))
+    put("ben.pub", (quoted if change == "quoted" else text.replace(" ", "\u00a0")).encode())
+    assert merge(custodian, "ann.sig.bin", "ben.sig.bin", "ann.pub", "ben.pub").code == DONE
 
 
 def test_roster_is_required_only_for_this_tokens_sheet(custodian, tmp_path):

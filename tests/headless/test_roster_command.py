@@ -3,6 +3,7 @@
 
 import hashlib
 import json
+from dataclasses import replace
 
 import pytest
 
@@ -60,17 +61,21 @@ def test_first_policy_needs_no_approvals_and_is_shown(strict):
     assert report["policy"]["requires_sheet"] is True
 
 
-def test_rejection_blocks_is_written_only_if_set_and_disabling_it_loosens(strict):
+def test_rejection_blocks_is_written_only_if_set(strict):
     assert "rejection_blocks" not in strict.policy("show", "--json").json["policy"]
-    ended = strict.policy("adopt", *strict.asked_and_signed("--rejection", "blocks"))
+
+
+def test_rejection_blocks_is_kept_by_a_change_and_disabling_it_loosens(coordinator):
+    coordinator.keep(replace(a_roster(), policy=Policy(rejection_blocks=True)))
+    ended = coordinator.policy("adopt", *coordinator.asked_and_signed("--sheet", "required"))
     assert (ended.code, "LOOSEN" in ended.out) == (DONE, False)
-    assert strict.kept.policy == Policy(requires_sheet=True, rejection_blocks=True)
-    assert strict.policy("show", "--json").json["policy"]["rejection_blocks"] is True
+    assert coordinator.kept.policy == Policy(requires_sheet=True, rejection_blocks=True)
+    assert coordinator.policy("show", "--json").json["policy"]["rejection_blocks"] is True
     loosening = differences(
-        present_terms(strict.kept), QuorumPolicy(Policy(requires_sheet=True))
+        present_terms(coordinator.kept), QuorumPolicy(Policy(requires_sheet=True))
     )
     assert [str(change.words) for change in loosening if change.is_looser] == [
-        "a script can execute a rejected operation without giving a reason"
+        "version 0.11.4 or earlier can execute a rejected operation without a reason"
     ]
 
 

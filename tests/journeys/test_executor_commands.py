@@ -124,7 +124,7 @@ def test_rejection_reaches_the_executor_despite_override_reason(coordinator):
     assert "--override-reason is ignored" in ended.err
 
 
-def test_damaged_rejection_blocks_until_removed_although_the_policy_only_warns(coordinator):
+def test_damaged_rejection_blocks_until_removed(coordinator):
     drive = coordinator.drive = coordinator.folder / "drive"
     drive.mkdir()
     (damaged := drive / "token.user3.rejected.json").write_bytes(b"{")

@@ -206,7 +206,7 @@ def test_reset_reaches_both_coordinators_and_keeps_earlier_operations(team):
     team.hand_over(NORTH, SOUTH)
     # 4. Approvers give a reason until the numbers exceed the old ones.
     for rule, check_id, option in (
-        ("--rejection=blocks", "P3", "--overrule"),
+        ("--count=persons", "P3", "--overrule"),
         ("--need=2", "P14", "--acknowledge"),
     ):
         path = team.propose(rule)

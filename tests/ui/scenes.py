@@ -146,7 +146,7 @@ def every_payment_scene(stage: Stage, size: tuple[int, int]) -> Iterator[Scene]:
         lambda: PracticeEndDialog("", window).open(),
         stage.controller.keys.use_card,
         lambda: SealDialog(window).open(),
-        lambda: RejectionCodeDialog(bytes(range(256)) * 2, window).open(),
+        lambda: RejectionCodeDialog(bytes(range(256)) * 2, "a.rejected", window).open(),
         lambda: ReplyCodeDialog(bytes(range(256)) * 2, window).open(),
         lambda: WithdrawAcceptanceDialog(LONG_NAME, window).open(),
         lambda: OldScansDialog([stage.drive / LONG_NAME] * 30, window).open(),

@@ -7,7 +7,7 @@ from approver_gui.flows.ceremony._late_rejections import close_late_rejections, 
 from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.evidence.history import History
 from approver_gui.flows.evidence.report import ReportContext, report_html, report_of
-from approver_gui.journal import Act
+from approver_gui.journal import Act, Journal
 from approver_gui.keys.operation_approvals import signature_of
 from approver_gui.keys.roster import Roster
 from approver_gui.signing.checks import Verdict
@@ -82,9 +82,17 @@ def test_overridden_rejection_is_a_warning_only_for_that_execution(coordinator, 
     assert f"was executed in ceremony {first}" in rows[stored.id][2]
 
 
-def test_rejection_still_applies_after_an_execution_without_a_reason(coordinator, evidence):
+@pytest.mark.parametrize("evidence", ["an earlier run"], indirect=True)
+def test_rejection_still_applies_after_an_earlier_version_executed_without_a_reason(
+    coordinator, evidence
+):
     rejected_request(coordinator)
-    ceremony_id = execute_directly(coordinator)
+    ceremony_id = execute_directly(coordinator, "Checked")
+    entries = coordinator.journal.find()
+    coordinator.journal = Journal(coordinator.folder / "earlier.jsonl", coordinator.clock)
+    for entry in entries[1:]:  # The new journal writes its own first entry.
+        facts = {name: fact for name, fact in entry.facts.items() if "overrid" not in name}
+        coordinator.journal.record(entry.act, **facts)
     status, _verdict, html = evidence()[ceremony_id]
     assert (status, "still applies" in html) == ("done despite a rejection", True)
 

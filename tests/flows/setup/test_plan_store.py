@@ -196,7 +196,7 @@ def test_changes_that_the_existing_cluster_would_refuse_are_problems(harness, tm
     keyless = draft.with_facts(replace(facts, key=None))
     for title, changed in {
         "The key already exists": replace(draft, label="other"),
-        "This cluster already has an approval policy": replace(draft, rejection_blocks=True),
+        "This cluster already has an approval policy": replace(draft, excludes_requester=True),
         "Key type not available": replace(keyless, kind=KeyKind.ED25519),
         "The admin quorum is already set": guarded,
         "Cannot create users": guarded.with_person("sam", Role.ADMIN).with_admin_quorum(2),

@@ -133,17 +133,6 @@ def test_first_policy_is_saved_as_policy_number_1_without_approvals(policy_ui):
 
 
 @pytest.mark.long
-def test_policy_dialog_enables_rejection_blocks(policy_ui):
-    policy_ui.page.policy_panel.change.click()
-    dialog = policy_ui.dialog(PolicyDialog)
-    dialog.rejection.setChecked(True)
-    dialog.primary.click()
-    policy_ui.settle()
-    assert policy_ui.kept.policy == Policy(rejection_blocks=True)
-    assert "A rejection blocks execution" in visible_text(policy_ui.page.policy_panel)
-
-
-@pytest.mark.long
 def test_policy_dialog_says_whom_the_minimum_binds(policy_ui):
     policy_ui.page.policy_panel.change.click()
     assert "every key, and to the admins' approvals" in visible_text(

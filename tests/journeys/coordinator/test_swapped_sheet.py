@@ -102,7 +102,6 @@ def test_nothing_is_signed_if_sheet_is_swapped(
 def test_setup_enables_rejection_blocks_without_requiring_sheets(coordinator):
     generate_key(coordinator, rejection_blocks=True)
     assert coordinator.facts.roster.policy == Policy(rejection_blocks=True)
-    assert "A rejection blocks execution" in str(coordinator.page.controller.flow.report())
 
 
 @pytest.mark.long
