@@ -59,16 +59,6 @@ def test_import_says_that_only_a_file_without_a_passphrase_is_exposed(
     assert ("anyone who copies it" in ended.err) == (not passphrase)
 
 
-@pytest.mark.parametrize("has_sheet", [True, False])
-def test_deletion_mentions_the_history_only_if_there_is_any(
-    keyed_console, token_with_sheet, token_file, has_sheet
-):
-    sign(keyed_console, token_with_sheet if has_sheet else token_file)
-    ended = keyed_console.run("keys", "delete", "mine", "--confirm", "mine")
-    assert ended.out == "Deleted the key mine.\n"
-    assert ("load a baseline" in ended.err) == has_sheet
-
-
 def test_key_backup_is_neither_requested_again_nor_assumed_to_exist(
     keyed_console, token_file, key_list
 ):

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests that the commands act on everything that is known about an operation."""
 
+import re
 from dataclasses import replace
 from datetime import timedelta
 
@@ -11,11 +12,13 @@ from approver_gui.journal import Act
 from approver_gui.tokens import request_file
 from approver_gui.tokens.codec import parse
 from approver_gui.tokens.operation_file import parse_operation
-from tests.flows.approving.operation import SALARIES, a_sheet, key_token
+from tests.builders import a_file
+from tests.flows.approving.operation import PAYLOAD, SALARIES, a_sheet, key_token, write_payload
 from tests.flows.approving.receipts import a_receipt, write_request
 from tests.headless.codes import DONE, REFUSED
-from tests.headless.console import AS_USER1
+from tests.headless.console import AS_USER1, output_of
 from tests.keys.stand_ins import PASSPHRASE
+from tests.payloads.real_life import iban, payments
 
 
 @pytest.fixture
@@ -77,3 +80,30 @@ def test_receipt_for_another_token_is_noted_but_leaves_the_approval_pending(
     assert keyed_console.run("journal", "pending", "--json").json["pending"] == pending
     ended = sign(later, typed=())
     assert (ended.code, "V5" in ended.out) == (REFUSED, True)
+
+
+def test_changed_account_is_noticed_after_the_key_that_approved_it_is_deleted(
+    sign, keyed_console, tmp_path
+):
+    def run_to(account, number):
+        payload = payments([("Acme", iban(account), "830.00", "EUR", f"Invoice {number}")])
+        return write_payload(tmp_path / str(number), "payments.xml", payload, hsms=number)
+
+    assert sign(run_to(1, 1), "--acknowledge", "The first run").code == DONE
+    assert keyed_console.run("keys", "delete", "mine", "--confirm", "mine").code == DONE
+    keyed_console.make_key()
+    ended = sign(run_to(2, 2))
+    assert ended.code == REFUSED
+    assert re.search(r"S10 .*Acme.* account", output_of(ended))
+
+
+@pytest.mark.parametrize(("payload", "code"), [(PAYLOAD, REFUSED), (b"Other\n", DONE)])
+def test_rejection_of_an_altered_token_applies_to_the_operations_next_token(
+    sign, keyed_console, tmp_path, payload, code
+):
+    altered = write_payload(tmp_path / "1", SALARIES, PAYLOAD, hsms=1)
+    altered.write_bytes(a_file(replace(parse(altered.read_bytes()), digest=bytes(32))))
+    options = ("--key", "mine", "--as", "user1", "--reason", "Forged")
+    assert keyed_console.run("reject", altered, *options, typed=[PASSPHRASE]).code == DONE
+    ended = sign(write_payload(tmp_path / "2", SALARIES, payload, hsms=2))
+    assert (ended.code, "Forged" in ended.out) == (code, code == REFUSED)

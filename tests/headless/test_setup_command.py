@@ -719,13 +719,14 @@ def test_cluster_is_not_initialised_with_a_ca_that_the_plan_no_longer_names(
     assert site.plane.sent == [outdated.read_bytes()] != [earlier]
 
 
-def test_finished_plan_reports_a_key_type_and_a_rule_that_it_cannot_apply(tmp_path):
+def test_finished_plan_accepts_rejection_blocks_and_reports_another_key_type(tmp_path):
     site = InProcessSite(tmp_path)
     site.give_keys(*USERS)
     site.write_plan(without="rehearse = true\n", more="[rules]\nrejection_blocks = false\n")
     assert "WARNING" not in site.run().out
     site.edit_plan(("rejection_blocks = false", "rejection_blocks = true"))
-    assert "that a rejection blocks execution, but" in site.run().out
+    ended = site.run()
+    assert (ended.code, "WARNING" in ended.out) == (DONE, False)
     site.edit_plan(("use = 2\n", 'use = 2\nkind = "ec-secp256k1"\n'))
     ended = site.run()
     assert ended.code == REFUSED
@@ -766,3 +767,15 @@ def test_no_test_token_is_requested_if_the_approvers_keys_are_unknown(tmp_path):
     shutil.copytree(keys, site.places.keys_folder)
     site.write_plan()
     assert "too few of the approvers' keys" in site.run("--wait", 0).err
+
+
+def test_cautions_about_the_admin_quorum_and_the_key_are_printed(tmp_path):
+    site = InProcessSite(tmp_path, ("admin", "ann"), "admins = 2\n")
+    site.give_keys(*site.everybody)
+    site.write_plan(without="rehearse = true\n")
+    site.edit_plan(("use = 2", "use = 3"))
+    ended = site.run()
+    assert ended.code == DONE, ended.err
+    assert "Caution: User management" in ended.err
+    assert "can never return to 1" not in ended.err  # It is true of every plan.
+    assert "Caution: Key release-key" in ended.err

@@ -2,6 +2,7 @@
 """Tests for ``sign --checksum``."""
 
 from contextlib import chdir
+from hashlib import sha256
 
 import pytest
 
@@ -12,7 +13,13 @@ from tests.flows.approving.checksums import (
     RIGHT_CHECKSUM,
     WRONG_CHECKSUM,
 )
-from tests.flows.approving.operation import write_payload
+from tests.flows.approving.operation import (
+    ECDSA_ARGUMENTS,
+    a_sheet,
+    key_token,
+    write_payload,
+    write_token,
+)
 from tests.headless.codes import DONE, REFUSED
 from tests.headless.console import AS_USER1
 from tests.keys.stand_ins import PASSPHRASE
@@ -62,3 +69,12 @@ def test_nothing_is_signed_without_a_result(sign, keyed_console, value):
     assert result.code == REFUSED
     assert "Cannot compare" in result.err
     assert Act.CHECKSUM_MISMATCHED not in keyed_console.acts()
+
+
+def test_terminal_shows_a_digest_itself_and_not_its_hash(console, tmp_path):
+    digest, token = bytes.fromhex(RIGHT_CHECKSUM), key_token()
+    arguments = tuple({**dict(ECDSA_ARGUMENTS), "sent_as": "digest"}.items())
+    path = write_token(tmp_path, token, a_sheet(token, digest, arguments=arguments), digest)
+    shown = "".join(console.run("inspect", path).out.split())
+    assert f"Digesttocompare{RIGHT_CHECKSUM}" in shown
+    assert sha256(digest).hexdigest() not in shown

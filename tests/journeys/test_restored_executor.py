@@ -33,7 +33,9 @@ def test_messages_lead_to_a_working_executor_and_locked_approvers(tmp_path):
     refused = site.on_host("executor", "update", "--roster", site.roster)
     assert refused.code == REFUSED
     assert " ".join(locks) in refused.out + refused.err
-    assert site.on_host(*locks, "--roster", site.roster).code == DONE
+    refused = site.on_host(*locks, "--roster", site.roster)
+    assert (refused.code, "that AWS lists with --hsms" in refused.err) == (REFUSED, True)
+    assert site.on_host(*locks, "--roster", site.roster, "--hsms", 2).code == DONE
 
     site.follow("--register-again", "user3")
     site.write(top=LEAVING)
@@ -97,7 +99,7 @@ def test_policy_from_a_computer_that_lacks_the_id_gets_no_warning_about_it(tmp_p
     shutil.copy(locked, site.state)
     site.cluster_id = ""
     path = site.registrations / "policy-new.json"
-    rule = ("--rejection", "blocks")
+    rule = ("--count", "persons")
     site.command("roster", "policy", "change", "--out", path, "--as", "user1", *rule)
     site.answer()
     replies = path.parent.glob(f"{path.stem}.*.signed.json")

@@ -10,8 +10,9 @@ from typing import NoReturn
 from approver_gui.errors import KeyStoreError
 from approver_gui.files import read_limited, write_atomically
 from approver_gui.keys.attempts import PassphraseAttempts
+from approver_gui.keys.sealed import new_key_id
 from approver_gui.keys.store import KeyFolder, KeyStore, SecretStore
-from approver_gui.signing import rsa_key
+from approver_gui.signing import key_file, rsa_key
 from approver_gui.signing.key_file import Argon2Parameters, Secret
 from approver_gui.text import say
 
@@ -144,3 +145,12 @@ def check_box(keyring: SecretStore) -> None:
     keyring.remove("one")
     assert (keyring.get("one"), keyring.get("two")) == (None, b"\0")
     keyring.remove("two")
+
+
+def legacy_key_file(passphrase: str, guard: key_file.UnlockFactors, factor: bytes = b""):
+    """Return user1's key file as earlier versions wrote it.
+
+    The passphrase does not have to meet the current requirements.
+    """
+    header = key_file.KeyFileHeader("user1", Clock()(), a_key().public, guard, new_key_id())
+    return key_file.encrypt_key(a_key(), header, secret(passphrase), factor, FAST_ARGON2)

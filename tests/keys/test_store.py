@@ -18,7 +18,7 @@ import pytest
 
 from approver_gui.errors import KeyStoreError, WrongPassphraseError
 from approver_gui.keys.passphrase import MIN_CHARACTERS, SHORTEST_IN_USE
-from approver_gui.keys.sealed import new_key_id, new_recovery_code, parse_code
+from approver_gui.keys.sealed import new_recovery_code, parse_code
 from approver_gui.keys.store import KeyFolder, KeyList, KeyStore, Protection
 from approver_gui.signing import key_file
 from approver_gui.text import say
@@ -35,6 +35,7 @@ from tests.keys.stand_ins import (
     a_key,
     a_store,
     full,
+    legacy_key_file,
     secret,
     wait_left,
 )
@@ -44,15 +45,6 @@ from tests.systems import has_mode
 KEYRING, PASSPHRASE_ONLY = Protection.KEYRING, Protection.PASSPHRASE_ONLY
 BOTH = pytest.mark.parametrize("protection", [KEYRING, PASSPHRASE_ONLY])
 OTHER = secret(OTHER_PASSPHRASE)
-
-
-def legacy_key_file(passphrase: str, guard: key_file.UnlockFactors, factor: bytes = b""):
-    """Return user1's key file as earlier versions wrote it.
-
-    The passphrase does not have to meet the current requirements.
-    """
-    header = key_file.KeyFileHeader("user1", Clock()(), a_key().public, guard, new_key_id())
-    return key_file.encrypt_key(a_key(), header, secret(passphrase), factor, FAST_ARGON2)
 
 
 @pytest.fixture
@@ -228,16 +220,17 @@ def test_unusable_passphrase_is_rejected_for_create_import_and_change(store, typ
     store.unlock("user1", secret()).close()
 
 
-def test_weak_new_passphrase_is_rejected_if_it_is_the_only_protection(store):
+def test_weak_passphrase_is_refused_for_a_new_key_but_opens_an_existing_one(store):
     weak, code = secret("lamp orbit"), new_recovery_code()
-    store.create("user1", weak, KEYRING)
+    store.create("user1", secret(), KEYRING)
     store.create("user2", secret(), PASSPHRASE_ONLY)
     refused(
-        "without .* only protection",
+        "is weak",
+        lambda: store.create("user3", weak, KEYRING),
         lambda: store.create("user3", weak, PASSPHRASE_ONLY),
+        lambda: store.change_passphrase("user1", secret(), weak),
         lambda: store.change_passphrase("user2", secret(), weak),
     )
-    store.change_passphrase("user1", weak, secret("lamp cactus"))
     old = legacy_key_file("password", key_file.UnlockFactors.RECOVERY_CODE, parse_code(code))
     store.restore(key_file.dump(old), secret("password"), code, "user3", KEYRING)
     store.unlock("user3", secret("password")).close()
@@ -511,7 +504,7 @@ def test_concurrent_change_by_another_window_is_not_overwritten(tmp_path, keyrin
     refused("already in use", lambda: store.create("user1", secret(), KEYRING))
     other.unlock("user1", secret()).close()
     store = racing_with(lambda: other.change_passphrase("user1", secret(), OTHER))
-    third = secret("a third passphrase")
+    third = secret("walnut harbour violin")
     refused(
         "The key file has changed", lambda: store.change_passphrase("user1", secret(), third)
     )

@@ -107,7 +107,7 @@ def test_missing_renamed_and_duplicate_keys_are_named_in_the_error(folder, tmp_p
     (tmp_path / "ann.key.json").rename(tmp_path / "bob.key.json")
     missing = (
         "Key not found",
-        "There is no key named 'ann' on this computer.",
+        f"There is no key named 'ann' in {tmp_path}.",
         "Choose one of the listed keys, generate a new one, or restore a backup.",
     )
     assert_error(missing, folder.read, "ann")
@@ -352,9 +352,10 @@ def test_imported_key_is_stored_under_the_new_passphrase(store):
     assert store.unlock("ann", OTHER).card == key_info
 
 
-def test_weak_passphrase_is_refused_for_an_import_without_a_keyring(store):
-    with pytest.raises(KeyStoreError, match="only protection"):
-        store.import_pem("ann", pem_of(a_key()), None, secret("lamp orbit"), PASSPHRASE_ONLY)
+@pytest.mark.parametrize("protection", [KEYRING, PASSPHRASE_ONLY])
+def test_weak_passphrase_is_refused_for_an_import(store, protection):
+    with pytest.raises(KeyStoreError, match="is weak"):
+        store.import_pem("ann", pem_of(a_key()), None, secret("lamp orbit"), protection)
 
 
 @pytest.mark.usefixtures("with_keyring")

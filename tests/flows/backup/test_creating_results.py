@@ -112,7 +112,7 @@ def test_missing_folder_and_another_drive_have_their_own_messages(old):
 
 
 @pytest.mark.parametrize("code", [None, OTHER_CODE])
-def test_unsaved_settings_remove_the_backup_and_mention_only_a_new_code(old, code):
+def test_backup_is_kept_and_named_if_the_settings_cannot_be_saved(old, code):
     def block(_backup):
         old.places.backup_config_file.unlink()
         old.places.backup_config_file.mkdir()
@@ -121,7 +121,17 @@ def test_unsaved_settings_remove_the_backup_and_mention_only_a_new_code(old, cod
     title, detail, hint = parts_of(FileAccessError, old.back_up, code, show=block)
     assert (title == "Later backups will not use the new recovery code") is bool(code)
     assert ("backup.json" in detail, hint != "None") == (True, True)
-    assert [*old.drive.iterdir()] == [first]
+    (second,) = {*old.drive.iterdir()} - {first}
+    assert detail.startswith(f"{second} was saved")
+    assert ("only it opens with the new code" in detail) is bool(code)
+
+
+def test_first_backup_is_refused_if_another_has_saved_a_code_in_the_meantime(old):
+    first, shown = old.back_up().file, []
+    refusal = parts_of(RefusedError, old.back_up, OTHER_CODE, is_first=True, show=shown.append)
+    assert refusal[0] == "This computer already has a recovery code"
+    assert (shown, [*old.drive.iterdir()]) == ([], [first])
+    assert BackupConfig.load(old.places).key == key_of(CODE).hex()
 
 
 def test_error_is_kept_if_the_backup_has_already_disappeared(old):

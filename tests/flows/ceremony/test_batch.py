@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for batch signing. A failure of one file does not stop the others."""
 
+from functools import partial
+
 import pytest
 
 from approver_gui.errors import FileAccessError, HsmSessionLostError, RefusedError
@@ -65,13 +67,18 @@ def test_each_file_in_batch_gets_its_own_token_and_signature(harness, tmp_path):
     store.folder.mkdir()
     for execution in executions:
         store.place(execution.id).touch()
-    harness.batch = save_together(
-        harness.batch, executions, output_folder, OutputForm.BASE64, **options
+    save = partial(
+        save_together, deeds=executions, folder=output_folder, form=OutputForm.BASE64
     )
-    names = ["signed, saved as a.json.sig.b64", "signed, saved as b.json-2.sig.b64"]
+    harness.batch = save(harness.batch, **options)
+    assert "b.json.sig.b64: A file with this name already exists" in harness.statuses()[1]
+    assert [store.place(it.id).exists() for it in executions] == [False, True, False, False]
+    assert (output_folder / "b.json.sig.b64").read_bytes() == b""
+    (output_folder / "b.json.sig.b64").unlink()
+    harness.batch = save(harness.batch, **options)
+    names = ["signed, saved as a.json.sig.b64", "signed, saved as b.json.sig.b64"]
     assert [row.removesuffix(f"; {TOKEN_ONLY}") for row in harness.statuses()][:2] == names
     assert not harness.summary.unsaved
-    assert (output_folder / "b.json.sig.b64").read_bytes() == b""
     assert len(list(output_folder.glob("*.receipt.json"))) == len(BATCH_FILES)
     assert not any(
         store.place(execution.id).exists() for execution in executions

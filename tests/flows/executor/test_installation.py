@@ -196,7 +196,7 @@ def test_connection_to_an_executor_is_refused(host):
 
 
 def test_relative_tool_path_is_refused(host):
-    ended = host.init("--connect", "local: tool=cloudhsm-cli")
+    ended = host.init("--connect", "local: tool=cloudhsm-cli", "--hsms", 2)
     assert_init_refused(host, ended, "must be absolute")
 
 
