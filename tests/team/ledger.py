@@ -206,7 +206,9 @@ class Ledger:
         ]
         for label, handout in (*self._by_digest.items(), *later):
             if operation_id and label.startswith(operation_id):
-                payload = name if name in handout.job.subject.payloads else handout.payload
+                # A batch joins the folder of an earlier job that has one of its files.
+                is_payload = any(name in job.subject.payloads for job in self.jobs)
+                payload = name if is_payload else handout.payload
                 return replace(handout.operation, payload=payload)
         return None
 
