@@ -8,7 +8,7 @@ Version 50 parses algorithm parameters recursively and without a limit, so a cra
 import base64
 from contextlib import suppress
 
-from approver_gui.incoming.file_types import elements
+from approver_gui.incoming.der import elements
 from approver_gui.incoming.text import ParseError
 from approver_gui.text import say
 

@@ -22,7 +22,7 @@ from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey, generat
 from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.serialization import Encoding
 
-from approver_gui.incoming.file_types import element, elements
+from approver_gui.incoming.der import BIT_STRING, SEQUENCE, element, elements
 from approver_gui.keys.certifying import key_usage
 from approver_gui.signing.rsa_key import EXPONENT, KEY_BITS
 
@@ -32,8 +32,6 @@ _DAY = timedelta(days=1)
 _VERSION = 0xA0
 _SERIAL_OF_HARDWARE = 1
 _EXTENSIONS = 0xA3
-_SEQUENCE = 0x30
-_BIT_STRING = 0x03
 
 NewKey = Callable[[], RSAPrivateKey]
 
@@ -149,7 +147,7 @@ def _version_1(certificate: x509.Certificate, issuer: RSAPrivateKey) -> bytes:
     _tag, content = next(elements(certificate.tbs_certificate_bytes))
     parts = [part for part in elements(content) if part[0] not in (_VERSION, _EXTENSIONS)]
     plain = [element(*part) for part in parts]
-    body = element(_SEQUENCE, b"".join(plain))
-    bits = element(_BIT_STRING, b"\0" + issuer.sign(body, PKCS1v15(), SHA256()))
-    der = element(_SEQUENCE, body + plain[1] + bits)  # plain[1] is the signature algorithm
+    body = element(SEQUENCE, b"".join(plain))
+    bits = element(BIT_STRING, b"\0" + issuer.sign(body, PKCS1v15(), SHA256()))
+    der = element(SEQUENCE, body + plain[1] + bits)  # plain[1] is the signature algorithm
     return x509.load_der_x509_certificate(der).public_bytes(Encoding.PEM)

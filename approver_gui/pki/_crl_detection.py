@@ -9,7 +9,7 @@ import base64
 import re
 from contextlib import suppress
 
-from approver_gui.incoming.file_types import whole_elements
+from approver_gui.incoming.der import whole_elements
 from approver_gui.incoming.text import ParseError, decode_text, plain_bytes
 
 _LENGTH = rb"(?:[\x00-\x80]|\x81.|\x82..|\x83...|\x84....)"

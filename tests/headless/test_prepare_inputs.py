@@ -11,7 +11,7 @@ from cryptography.hazmat.primitives.serialization import Encoding
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.certificates import root_ca
-from approver_gui.incoming.file_types import SEQUENCE, element
+from approver_gui.incoming.der import SEQUENCE, element
 from approver_gui.pki.ca_folder import read_csr
 from approver_gui.pki.drafts import check_draft, extension
 from approver_gui.pki.order_file import OrderError, read_order

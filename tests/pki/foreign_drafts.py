@@ -11,7 +11,7 @@ from cryptography.hazmat.primitives.serialization import (
     load_pem_public_key,
 )
 
-from approver_gui.incoming.file_types import SEQUENCE, element
+from approver_gui.incoming.der import SEQUENCE, element
 from approver_gui.keys.pem import public_der
 from approver_gui.pki.drafts import ALGORITHMS, children
 

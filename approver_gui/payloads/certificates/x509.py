@@ -14,11 +14,10 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
+from approver_gui.incoming.der import BIT_STRING, SEQUENCE
 from approver_gui.incoming.text import ParseError, base64_bytes, decode_text
 from approver_gui.payloads.certificates import x509_extensions, x509_schema
 from approver_gui.payloads.certificates.asn1 import (
-    BIT_STRING,
-    SEQUENCE,
     Asn1Member,
     DerNode,
     DerReader,

@@ -9,17 +9,19 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from ipaddress import ip_address, ip_network
 
-from approver_gui.payloads.certificates.asn1 import (
+from approver_gui.incoming.der import (
     BIT_STRING,
     BOOLEAN,
+    INTEGER,
+    OCTET_STRING,
+    OID,
+    SEQUENCE,
+    SET,
+)
+from approver_gui.payloads.certificates.asn1 import (
     ENUMERATED,
     GENERALIZED_TIME,
     IA5_STRING,
-    INTEGER,
-    OBJECT,
-    OCTET_STRING,
-    SEQUENCE,
-    SET,
     UTC_TIME,
     Asn1Member,
     DerNode,
@@ -151,11 +153,11 @@ def _name(name: str) -> Asn1Member:
 
 
 def _algorithm(name: str) -> Asn1Member:
-    return _sequence(name, _field("algorithm", OBJECT), _any("parameters"))
+    return _sequence(name, _field("algorithm", OID), _any("parameters"))
 
 
 _GENERAL_NAME = (
-    _tagged("otherName", 0, _field("type", OBJECT), _tagged("value", 0, _any(""))),
+    _tagged("otherName", 0, _field("type", OID), _tagged("value", 0, _any(""))),
     _implicit("rfc822Name", 1, IA5_STRING),
     _implicit("dNSName", 2, IA5_STRING),
     _tagged("x400Address", 3),
@@ -163,7 +165,7 @@ _GENERAL_NAME = (
     _tagged("ediPartyName", 5),
     _implicit("uniformResourceIdentifier", 6, IA5_STRING),
     Asn1Member("iPAddress", (0x87,), collapse=_address_fields),
-    _implicit("registeredID", 8, OBJECT),
+    _implicit("registeredID", 8, OID),
 )
 _GENERAL_NAMES = tuple(map(_each, _GENERAL_NAME))
 
@@ -187,14 +189,14 @@ _SUBTREE = _sequence(
     _implicit("minimum", 0, INTEGER),
     _implicit("maximum", 1, INTEGER),
 )
-_ACCESS = _sequence("access", _field("accessMethod", OBJECT), *_GENERAL_NAME)
+_ACCESS = _sequence("access", _field("accessMethod", OID), *_GENERAL_NAME)
 _POLICY = _sequence(
     "policy",
-    _field("policyIdentifier", OBJECT),
+    _field("policyIdentifier", OID),
     _sequence("policyQualifiers", _keyed("qualifier", _any(""))),
 )
 _MAPPING = _sequence(
-    "mapping", _field("issuerDomainPolicy", OBJECT), _field("subjectDomainPolicy", OBJECT)
+    "mapping", _field("issuerDomainPolicy", OID), _field("subjectDomainPolicy", OID)
 )
 _STRICT_VALUES = {
     "basicConstraints": _sequence(
@@ -202,7 +204,7 @@ _STRICT_VALUES = {
     ),
     "subjectAltName": _sequence("", *_GENERAL_NAMES),
     "keyUsage": _field("", BIT_STRING),
-    "extKeyUsage": _sequence("", _each(_field("purpose", OBJECT))),
+    "extKeyUsage": _sequence("", _each(_field("purpose", OID))),
     "nameConstraints": _sequence(
         "",
         _tagged("permittedSubtrees", 0, _each(_SUBTREE)),
@@ -254,7 +256,7 @@ _LENIENT_VALUES = {
     ),
     "msCertificateTemplate": _sequence(
         "",
-        _field("templateID", OBJECT),
+        _field("templateID", OID),
         _field("majorVersion", INTEGER),
         _field("minorVersion", INTEGER),
     ),

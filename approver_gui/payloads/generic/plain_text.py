@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 
-from approver_gui.incoming.text import encoding_of
+from approver_gui.incoming.text import decode_leniently, encoding_of
 from approver_gui.payloads.preview import (
     ComparableFacts,
     Item,
@@ -62,7 +62,7 @@ def decode(data: bytes, *, is_whole: bool = True) -> DecodedText | None:
             return None if "\0" in text else DecodedText(text)
         if _BINARY.search(data):
             return None
-        text = data.decode("cp1252")
+        text = decode_leniently(data)
         notes = (say("The text was decoded as Windows-1252 (Western European)."),)
     if not text or "\0" in text:
         return None

@@ -12,7 +12,7 @@ from approver_gui.flows.approving.draft_summary import preview_with_names
 from approver_gui.flows.approving.overview import overview
 from approver_gui.flows.ceremony.drafts import OperationDraft, preview_draft
 from approver_gui.flows.ceremony.payload import of_data
-from approver_gui.incoming.file_types import SEQUENCE, element
+from approver_gui.incoming.der import SEQUENCE, element
 from approver_gui.keys.algorithms import Hash, Mechanism
 from approver_gui.payloads.main_list import MainList
 from approver_gui.payloads.preview import MAX_DRAWN_BYTES, Coverage, full_text

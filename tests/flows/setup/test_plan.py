@@ -30,7 +30,7 @@ from approver_gui.flows.setup.plan import (
 )
 from approver_gui.flows.setup.target import AwsChoice, ByHandChoice, EmbeddedChoice
 from approver_gui.hsm.types import Role
-from approver_gui.incoming.text import toml_text
+from approver_gui.incoming.toml import toml_text
 from approver_gui.signing.key_file import Secret
 
 # --- Reading TOML ---

@@ -17,7 +17,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.serialization import Encoding
 
-from approver_gui.incoming.file_types import element, whole_elements
+from approver_gui.incoming.der import element, whole_elements
 from approver_gui.payloads.certificates.x509 import MAX_BLOCKS
 from approver_gui.payloads.preview import CheckOutcome, Coverage, full_text
 from approver_gui.payloads.readers import build_preview
