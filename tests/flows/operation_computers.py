@@ -14,6 +14,7 @@ from approver_gui.flows.approving.receipt_matching import match_receipt, record_
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.returned_files import Delivery, ReturnedFile, add_returned
 from approver_gui.flows.ceremony.review_requests import RequestStore, ReviewRequests
+from approver_gui.flows.ceremony.session import CeremonySession
 from approver_gui.flows.exchange.watched_folder import FileKinds, WatchedFolder
 from approver_gui.hsm.types import Role
 from approver_gui.journal import Journal
@@ -142,7 +143,9 @@ class CoordinatorComputer(CoordinatorHarness):
 
     def start_instance(self) -> None:
         journal = Journal(self.journal.path, self.clock)
-        self.flow = CoordinateFlow(self._connect, journal, self.clock, self.keeper)
+        self.flow = CoordinateFlow(
+            CeremonySession(self._connect, journal, self.clock, self.keeper)
+        )
         reviews = ReviewRequests(RequestStore(self.home / "open-requests"), journal, self.clock)
         reviews.start_up()
         self.flow.open_session()

@@ -139,7 +139,9 @@ class RosterChanges:
             raise self._keeper.changed_meanwhile()
         if review.source is None:
             proposed = review.proposed
-            require_new_keys(review.old, proposed.new, proposed.to_be_named, flow.journal)
+            require_new_keys(
+                review.old, proposed.new, proposed.to_be_named, flow.session.journal
+            )
             self._keeper.save(review.proposed.new, named)
         else:
             self._keeper.take(review.proposed, named, review.source)
@@ -164,9 +166,9 @@ class RosterChanges:
         roster = self._keeper.load()
         if self._keeper.cluster is None and roster.policy == Policy():
             return self._keep(replace(roster, policy=policy), flow)
-        changing = PolicyChanging(self._keeper, flow.journal, flow.clock)
+        changing = PolicyChanging(self._keeper, flow.session.journal, flow.session.clock)
         changing.refresh_users(flow)
-        changing.put_into_force(changing.draft(policy_request(policy, flow.state)))
+        changing.put_into_force(changing.draft(policy_request(policy, flow.session.state)))
         return self._counted(flow)
 
     def put_into_force(
@@ -196,7 +198,7 @@ class RosterChanges:
         return self._counted(flow)
 
     def _counted(self, flow: CoordinateFlow) -> Roster:
-        if isinstance(flow.state, LoggedIn):
+        if isinstance(flow.session.state, LoggedIn):
             flow.reload_roster()
         return self._keeper.load()
 

@@ -89,7 +89,9 @@ class ClusterLesson(FirstLesson):
         Raises an error if the cluster signs, or refuses for a reason other than the quorum.
         """
         try:
-            self.session.flow.ask(self.session.operation_for(LESSON_FILE).request(approval))
+            self.session.flow.session.ask(
+                self.session.operation_for(LESSON_FILE).request(approval)
+            )
         except HsmRefusedError as error:
             if error.code not in _QUORUM_REFUSALS:
                 raise

@@ -19,14 +19,14 @@ _LIFE = timedelta(minutes=10)  # the cluster does not report a challenge's lifet
 class MfaLogin:
     """A session that is waiting for a user's signed challenge."""
 
-    def __init__(self, session: CoordinateFlow, user: UserConfig, challenge: bytes) -> None:
-        self.session = session
+    def __init__(self, coordinator: CoordinateFlow, user: UserConfig, challenge: bytes) -> None:
+        self.coordinator = coordinator
         self.user = user
         self._challenge = challenge
         self.token = parse(challenge)
         self.signed = b""
         self.digest = b"".join(digests(self.token))
-        self.ends_at = session.clock() + _LIFE
+        self.ends_at = coordinator.session.clock() + _LIFE
 
     @property
     def missing(self) -> int:
@@ -34,7 +34,7 @@ class MfaLogin:
 
     def hand_out(self, folder: Path) -> HandedOutToken:
         name = f"login-{self.user.username}"
-        journal = self.session.journal
+        journal = self.coordinator.session.journal
         return write_token_files(self._challenge, folder, journal, name, about=name)
 
     def take(self, files: Iterable[tuple[str, bytes]]) -> None:
@@ -52,7 +52,7 @@ class MfaLogin:
         return now < self.ends_at
 
     def cancel(self) -> None:
-        self.session.close()
+        self.coordinator.session.close()
 
     def abort(self) -> None:
-        self.session.abort()
+        self.coordinator.session.abort()

@@ -29,6 +29,7 @@ from approver_gui.flows.ceremony.operations import (
     require_possible_kind,
     require_users,
 )
+from approver_gui.flows.ceremony.session import CeremonySession
 from approver_gui.flows.ceremony.signatures import SignatureStore
 from approver_gui.flows.cluster import cluster_state
 from approver_gui.flows.cluster._login_attempts import last_attempt_warning
@@ -362,7 +363,7 @@ class ToolSetup:
     def ceremonies(self) -> CoordinateFlow:
         """Return a new ceremony flow for the same cluster, without sending anything."""
         means = self._connect, self._journal, self._clock, self._keep, self._recognition
-        return CoordinateFlow(*means, made=self._store)
+        return CoordinateFlow(CeremonySession(*means, made=self._store))
 
     def _sent(self) -> Sent:
         return keys_sent(self._journal.about(role=Role.ADMIN.value))

@@ -22,6 +22,7 @@ from approver_gui.flows.ceremony.operations import (
     ShareKeyWith,
     UnshareKeyFrom,
 )
+from approver_gui.flows.ceremony.session import CeremonySession
 from approver_gui.flows.cluster.cluster_connection import Embedded
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.flows.cluster.known_keys import KnownKeys
@@ -188,7 +189,7 @@ def log_in(coordinator, tmp_path):
         recognition = ClusterRecognition(AppFolders(*[tmp_path] * 3), coordinator.clock)
         recognition.approach(Embedded(tmp_path / "c.cluster"))
         means = recognition.journal, coordinator.clock, coordinator.keeper, recognition
-        flow = coordinator.flow = CoordinateFlow(coordinator._connect, *means)
+        flow = coordinator.flow = CoordinateFlow(CeremonySession(coordinator._connect, *means))
         flow.open_session()
         flow.log_in(name, Role.ADMIN if name in ADMINS else CRYPTO_USER, password_of(name))
         return flow

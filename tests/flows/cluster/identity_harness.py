@@ -4,6 +4,7 @@
 from dataclasses import replace
 
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.session import CeremonySession
 from approver_gui.flows.cluster.cluster_connection import Local
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.hsm.requests import DescribeHsms
@@ -33,7 +34,13 @@ class IdentityHarness(CoordinatorHarness):
     def new_flow(self) -> CoordinateFlow:
         self.meeting = ClusterRecognition(self.places, self.clock)
         return CoordinateFlow(
-            self._connect, self.meeting.journal, self.clock, self.meeting.keeper, self.meeting
+            CeremonySession(
+                self._connect,
+                self.meeting.journal,
+                self.clock,
+                self.meeting.keeper,
+                self.meeting,
+            )
         )
 
     def go_to(self, way: Local, letter: str):

@@ -13,6 +13,7 @@ from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony._late_rejections import close_late_rejections, late_rejections
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.request_store import RequestStore
+from approver_gui.flows.ceremony.session import CeremonySession
 from approver_gui.flows.ceremony.signatures import SignatureStore
 from approver_gui.flows.cluster.cluster_connection import Local
 from approver_gui.flows.cluster.cluster_identity import KnownClusters
@@ -299,7 +300,7 @@ def test_first_meeting_with_a_given_roster_mentions_the_missing_rejections_once(
         recognition.approach(Local())
         given = GivenRoster(home.places.roster_file, "crypto-user")
         means = home._connect, recognition.journal, home.clock, given, recognition
-        home.flow = CoordinateFlow(*means, on_notice=notices.append)
+        home.flow = CoordinateFlow(CeremonySession(*means, on_notice=notices.append))
         home.log_in()
         home.flow.close()
     assert ["no earlier rejections" in str(notice) for notice in notices] == [True]

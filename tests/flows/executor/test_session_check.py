@@ -8,6 +8,7 @@ from contextlib import closing
 import pytest
 
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.session import CeremonySession
 from approver_gui.hsm.executor_protocol import read_request
 from approver_gui.hsm.executor_session import ExecutorSession
 from approver_gui.hsm.types import Role
@@ -25,7 +26,7 @@ def test_check_session_asks_for_one_key(make_executor, tmp_path):
     sent, journal = tmp_path / "sent", Journal(tmp_path / "journal.jsonl", now)
     command = ("sh", "-c", f'tee "$0" | {serve}', str(sent))
     flow = CoordinateFlow(
-        lambda: ExecutorSession(command), journal, now, MemoryKeeper(Roster())
+        CeremonySession(lambda: ExecutorSession(command), journal, now, MemoryKeeper(Roster()))
     )
     with closing(flow):
         flow.open_session()

@@ -14,6 +14,7 @@ from typing import TypeVar
 
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
 from approver_gui.flows.ceremony.operations import KeyName, Operation, ShareKeyWith, SignPayload
+from approver_gui.flows.ceremony.session import CeremonySession
 from approver_gui.flows.cluster.cluster_connection import Embedded, tool
 from approver_gui.hsm.cloudhsm_cli import CloudhsmCli
 from approver_gui.hsm.embedded.cluster import Cluster
@@ -109,7 +110,9 @@ class ApprovedHsm:
 def coordinate(order: Order) -> None:
     """Run a complete ceremony, from opening the session to logging out."""
     keeper = MemoryKeeper(a_roster())
-    flow = CoordinateFlow(lambda: ApprovedHsm(order), FatalJournal(order), now, keeper)
+    flow = CoordinateFlow(
+        CeremonySession(lambda: ApprovedHsm(order), FatalJournal(order), now, keeper)
+    )
     flow.open_session()
     state = flow.log_in("user1", Role.CRYPTO_USER, password("user1"))
     (key,) = (

@@ -35,7 +35,7 @@ class HsmGoneDialog(TaskDialog):
     def act(self) -> None:
         reason = self.reason.text()
         self._context.do(
-            lambda flow: flow.missed_hsms.record_gone(reason), self.succeed, self.fail
+            lambda flow: flow.session.missed_hsms.record_gone(reason), self.succeed, self.fail
         )
 
 
@@ -51,7 +51,7 @@ class MissedHsmsPanel(MessagePanel):
         gone.clicked.connect(self._ask)
 
     def reload(self) -> None:
-        missed = self._context.flow.missed_hsms
+        missed = self._context.flow.session.missed_hsms
         self._worker.run(missed.warnings, self._show, self._context.trouble.emit)
 
     def _show(self, warnings: tuple[Sentence, ...]) -> None:

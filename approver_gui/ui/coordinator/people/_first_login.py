@@ -76,8 +76,8 @@ class FirstLogin(QObject):
 
     def ask(self) -> None:
         def is_open_question(flow: CoordinateFlow) -> bool:
-            state = flow.state
-            return isinstance(state, LoggedIn) and may_be_first_use(flow.journal, state)
+            state = flow.session.state
+            return isinstance(state, LoggedIn) and may_be_first_use(flow.session.journal, state)
 
         def failed(error: ApproverError) -> None:
             self._context.trouble.emit(error)
@@ -101,12 +101,16 @@ class FirstLogin(QObject):
     def _log_out(self) -> None:
         """Log out, unless the session has ended. If that fails, the window asks again."""
         self._is_asking = False
-        self._context.do(lambda flow: isinstance(flow.state, LoggedIn) and flow.log_out())
+        self._context.do(
+            lambda flow: isinstance(flow.session.state, LoggedIn) and flow.session.log_out()
+        )
 
     def _answer(self, dialog: FirstLoginDialog, *, used_before: bool) -> None:
         def record(flow: CoordinateFlow) -> None:
-            flow.hold(
-                record_answer(flow.journal, flow.require_login(), used_before=used_before)
+            flow.session.hold(
+                record_answer(
+                    flow.session.journal, flow.session.require_login(), used_before=used_before
+                )
             )
 
         def done(_none: None) -> None:

@@ -70,7 +70,7 @@ class RosterRepairDialog(TaskDialog):
                 self._changing.hand_out(token, path)
                 return False
             self._changing.put_into_force(token)  # There are no rules, so no one need approve.
-            if isinstance(flow.state, LoggedIn):
+            if isinstance(flow.session.state, LoggedIn):
                 flow.reload_roster()
             return True
 

@@ -51,14 +51,14 @@ class NoRosterDialog(TaskDialog):
         context.state_changed.connect(self._on_state)
 
     def act(self) -> None:
-        self._context.do(lambda flow: flow.waive_roster(), failed=self.fail)
+        self._context.do(lambda flow: flow.session.waive_roster(), failed=self.fail)
 
     def reject(self) -> None:
         """Close the dialog and log out. If that fails, the window asks again."""
         super().reject()
         if self.is_asking and not self.isVisible():
             self.is_asking = False
-            self._context.do(lambda flow: flow.log_out())
+            self._context.do(lambda flow: flow.session.log_out())
 
     def _import(self) -> None:
         def show(review: RosterReview) -> None:
@@ -68,7 +68,7 @@ class NoRosterDialog(TaskDialog):
         if path := ask_file(self, tr("Roster to import")):
             review = self._page().people.review_file
             self._context.do(
-                lambda flow: review(flow.state, path),
+                lambda flow: review(flow.session.state, path),
                 if_open(self, show),
                 if_open(self, self.fail),
             )

@@ -69,7 +69,7 @@ class IdQuestionPanel(Surface):
     def _confirm_same(self) -> None:
         if question := self._question:
             if _has_session(self._controller.context, question.former_id):
-                self._controller.context.do(lambda flow: flow.close())
+                self._controller.context.do(lambda flow: flow.session.close())
             former_id = question.former_id
             self._controller.answer(lambda runner: runner.confirm_same_cluster(former_id))
 
@@ -145,7 +145,7 @@ def _confirm(controller: SetupController, change: PlanIdChange, dialog: TaskDial
     def confirmed(_result: None) -> None:
         dialog.succeed()
         if _has_session(context, change.former_id):
-            context.do(lambda flow: flow.close())
+            context.do(lambda flow: flow.session.close())
         controller.open(change.runner.plan, run=False, runner=change.runner)
         controller.id_changed.emit(change.former_id, change.runner.plan)
 
