@@ -4,10 +4,10 @@
 It does not use the journal, the known clusters or their rosters.
 """
 
-from argparse import Namespace
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
+from pathlib import Path
 
 from approver_gui import settings
 from approver_gui.errors import ApproverError, HsmRefusedError, RefusedError, UsageError
@@ -25,6 +25,7 @@ from approver_gui.flows.rehearsal.rehearsal_cluster import ADMIN, Connect
 from approver_gui.flows.setup.cost import price_of
 from approver_gui.flows.setup.login import Login, Sessions
 from approver_gui.headless.exit_codes import ExitCode, error_fields
+from approver_gui.headless.hsm_command import HsmCheckOptions
 from approver_gui.headless.passphrases import ask_secret
 from approver_gui.headless.signals import SignalHandler, StoppedError
 from approver_gui.headless.terminal import Terminal
@@ -40,17 +41,29 @@ from approver_gui.signing import rsa_key
 from approver_gui.text import safe_text, say
 
 
-def is_requested(arguments: Namespace) -> bool:
-    """Return whether ``hsm check`` should probe. Raises UsageError for mixed options."""
-    others = (arguments.tool, arguments.state, arguments.prefix, arguments.cluster_id)
-    if arguments.connect and any(others):
+@dataclass(frozen=True, slots=True)
+class ProbeOptions:
+    """The options of ``hsm check`` that a probe uses, once they are checked."""
+
+    connect: str
+    out: Path
+    password_fd: int | None
+    serial: str | None
+
+
+def requested_probe(options: HsmCheckOptions) -> ProbeOptions | None:
+    """Return the probe's options, or None without --probe. Raises UsageError for mixed ones."""
+    others = (options.tool, options.state, options.prefix, options.cluster_id)
+    if options.connect and any(others):
         problem = say("--connect replaces --tool, --state, --prefix and --cluster-id.")
-    elif arguments.probe and (arguments.json or not (arguments.connect and arguments.out)):
+    elif options.probe and options.connect and options.out and not options.json:
+        return ProbeOptions(options.connect, options.out, options.password_fd, options.serial)
+    elif options.probe:
         problem = say("--probe requires --connect and --out, and has no --json.")
-    elif not arguments.probe and (arguments.password_fd, arguments.serial) != (None, None):
+    elif (options.password_fd, options.serial) != (None, None):
         problem = say("--password-fd and --serial work only with --probe.")
     else:
-        return bool(arguments.probe)
+        return None
     raise UsageError(
         say("Invalid combination of options"),
         problem,
@@ -63,7 +76,7 @@ class ProbeCommand:
     """One run of the command. ``connect`` replaces the cloudhsm-cli driver."""
 
     terminal: Terminal
-    arguments: Namespace
+    options: ProbeOptions
     connection: DirectConnection
     places: settings.AppFolders
     clock: Callable[[], datetime]
@@ -97,7 +110,7 @@ class ProbeCommand:
                     say("Use that connection. This one may lead to a copy of the cluster."),
                 )
             prompt = f"Password for {ADMIN}"
-            password = ask_secret(self.terminal, prompt, self.arguments.password_fd)
+            password = ask_secret(self.terminal, prompt, self.options.password_fd)
             admin = Login(ADMIN, Role.ADMIN, password)
             hsms = _describe_hsms(sessions, admin)
             serials = sorted(hsm.serial_number for hsm in hsms)
@@ -112,7 +125,7 @@ class ProbeCommand:
                 with stops.whole():
                     return self._finish(self._clean_up(earlier, admin), hsms)
             require_two_hsms(hsms)
-            require_writable(self.arguments.out)
+            require_writable(self.options.out)
             self._confirm(serials, "The probe creates and deletes four users and a key pair.")
             probe_users = ProbeUsers.create(folder, way, serials, self.new_key)
             return self._probe(probe_users, admin, hsms, stops)
@@ -139,10 +152,10 @@ class ProbeCommand:
                 remaining=remaining,
                 transcripts=self._transcripts,
             )
-            write_private_file(self.arguments.out, result)
+            write_private_file(self.options.out, result)
         for assumption, verdict in probe.verdicts.items():
             self.terminal.show(f"{verdict:<9}{assumption}")
-        self.terminal.show(f"Saved the result to {safe_text(str(self.arguments.out))}.")
+        self.terminal.show(f"Saved the result to {safe_text(str(self.options.out))}.")
         code = self._finish(remaining, hsms)
         if probe.is_interrupted:
             return ExitCode.INTERRUPTED
@@ -151,7 +164,7 @@ class ProbeCommand:
     def _confirm(self, serials: Sequence[str], plan: str) -> None:
         listed = ", ".join(map(safe_text, serials))
         self.terminal.remark(f"{plan}\nThe serial numbers of the cluster's HSMs: {listed}")
-        typed = self.arguments.serial
+        typed = self.options.serial
         if typed is None:
             typed = self.terminal.ask("If the cluster is disposable, type one of them: ")
         if typed.strip() not in serials:

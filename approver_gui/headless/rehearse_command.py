@@ -6,14 +6,15 @@ The rehearsal uses its own temporary folder.
 
 import shutil
 import tempfile
-from argparse import Namespace
 from collections.abc import Callable, Sequence
+from dataclasses import dataclass
 from pathlib import Path
 
 from approver_gui.errors import UsageError
 from approver_gui.files import make_private_folder
 from approver_gui.flows.files import writing
 from approver_gui.flows.rehearsal.rehearsal_cluster import PASSWORDS, RehearsalStep
+from approver_gui.headless.command_line import CommandLine
 from approver_gui.headless.exit_codes import ExitCode
 from approver_gui.headless.terminal import Terminal
 from approver_gui.hsm.embedded import WHAT_IT_IS
@@ -32,26 +33,38 @@ each step.
 """
 
 
-def run(terminal: Terminal, arguments: Namespace, perform: Perform) -> ExitCode:
+@dataclass(frozen=True, slots=True)
+class RehearseOptions:
+    """The options of ``rehearse``."""
+
+    out: Path | None
+    keep: bool
+    algorithm: str
+    card: bool
+    executor: bool
+
+
+def run(terminal: Terminal, command_line: CommandLine, perform: Perform) -> ExitCode:
     """Run the rehearsal and print each step as it finishes.
 
     Returns DONE only if every step passed.
     """
-    out = None if arguments.out is None else _empty_folder(arguments.out)
+    options = command_line.options(RehearseOptions)
+    out = None if options.out is None else _empty_folder(options.out)
     terminal.show(WHAT_IT_IS)
     work = Path(tempfile.mkdtemp(prefix="approver-rehearsal-"))
     try:
         steps = perform(work, out, lambda step: _show(terminal, step))
     except KeyboardInterrupt:
-        if arguments.keep:
+        if options.keep:
             terminal.remark(f"Kept the unfinished rehearsal's folder: {_safe_path(work)}")
         raise
     finally:
-        if not arguments.keep:
+        if not options.keep:
             shutil.rmtree(work, ignore_errors=True)
     if out:
         terminal.show(f"Screenshots, token files, report and transcript: {_safe_path(out)}")
-    if arguments.keep:
+    if options.keep:
         terminal.show(f"Kept the cluster and all participants' folders: {_safe_path(work)}")
         if (work / PASSWORDS).exists():
             terminal.show(f"The participants' passwords: {_safe_path(work / PASSWORDS)}")

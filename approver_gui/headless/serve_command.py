@@ -3,22 +3,30 @@
 
 import sys
 from collections.abc import Callable, Mapping
+from dataclasses import dataclass
 from datetime import datetime
 
 from approver_gui.errors import FileAccessError
+from approver_gui.flows.ceremony.operations import require_name
 from approver_gui.flows.cluster.cluster_connection import Connection
 from approver_gui.flows.executor.folder import ExecutorFolder
 from approver_gui.flows.executor.serving import ServingPorts, serve
+from approver_gui.headless.command_line import CommandLine
 from approver_gui.headless.exit_codes import ExitCode
 from approver_gui.headless.signals import SignalHandler
 from approver_gui.headless.terminal import Terminal
 from approver_gui.hsm.port import HsmSession
 
 
+@dataclass(frozen=True, slots=True)
+class _ServeOptions:
+    coordinator: str
+
+
 def run(
     terminal: Terminal,
+    command_line: CommandLine,
     folder: ExecutorFolder,
-    coordinator: str,
     *,
     open_hsm: Callable[[Connection], HsmSession],
     clock: Callable[[], datetime],
@@ -26,6 +34,8 @@ def run(
     stops: SignalHandler,
 ) -> ExitCode:
     """Answer the requests on standard input until it ends."""
+    coordinator = command_line.options(_ServeOptions).coordinator
+    require_name(coordinator)
 
     def read_line(max_bytes: int) -> bytes:
         stops.go_on()

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """The ``sign`` command for several files, which unlocks the key only once."""
 
-from argparse import Namespace
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import TypeVar
@@ -20,6 +19,7 @@ from approver_gui.flows.files import require_writable, writing
 from approver_gui.headless.exit_codes import ExitCode
 from approver_gui.headless.rows import show_findings, wrapped
 from approver_gui.headless.sign_command import (
+    SignOptions,
     ask_key_secret,
     check_key_folder,
     show_signer_notes,
@@ -32,42 +32,20 @@ from approver_gui.signing.checks import Verdict
 from approver_gui.text import safe_text, say, utc
 
 T = TypeVar("T")
-_FOR_ONE_FILE = {
-    **dict.fromkeys(("acknowledge", "overrule", "note"), ""),
-    **dict.fromkeys(("expect", "checksum", "payload", "signature_out")),
-    "replace": False,
-}
-"""The options that concern one file, with their defaults."""
-
-
-def refuse_options_for_one_file(arguments: Namespace) -> None:
-    for name, default in _FOR_ONE_FILE.items():
-        if getattr(arguments, name) != default:
-            raise UsageError(
-                say("This option is for one file"),
-                say("{option} cannot be used with several files.").put(
-                    option="--" + name.replace("_", "-")
-                ),
-                say("Sign the file that needs it on its own."),
-            )
 
 
 def run(
-    terminal: Terminal,
-    flow: ApproveFlow,
-    *,
-    store: KeyStore,
-    paths: Sequence[Path],
-    decision: Decision,
-    folder: Path,
-    descriptor: int | None,
+    terminal: Terminal, options: SignOptions, flow: ApproveFlow, store: KeyStore
 ) -> ExitCode:
-    """Sign the files that pass every check, and save their replies in ``folder``.
+    """Sign the files that pass every check, and save their replies in the folder ``--out``.
 
     Raises RefusedError at the end if a file was left out.
     """
+    _refuse_options_for_one_file(options)
+    decision = options.decision
+    folder = options.out
     require_consent(Verdict.GOOD, decision)  # the user name and role
-    plan = plan_batch(flow, _counted(terminal, "Checking", paths), decision)
+    plan = plan_batch(flow, _counted(terminal, "Checking", options.files), decision)
     _show_plan(terminal, plan, decision)
     if plan.ready or plan.signed_before:
         with writing(folder):
@@ -80,7 +58,7 @@ def run(
         terminal.show(f"Signed earlier: {safe_text(str(path))}")
     terminal.flush()
     if plan.ready:
-        passphrase = ask_key_secret(terminal, store, decision.key_name, descriptor)
+        passphrase = ask_key_secret(terminal, store, decision.key_name, options.passphrase_fd)
         try:
             flow.unlock(decision.key_name, passphrase)
         finally:
@@ -96,6 +74,25 @@ def run(
             say("Run sign for each of them on its own, and read what it shows."),
         )
     return ExitCode.DONE
+
+
+def _refuse_options_for_one_file(options: SignOptions) -> None:
+    for option, is_given in (
+        ("--acknowledge", options.acknowledge),
+        ("--overrule", options.overrule),
+        ("--note", options.note),
+        ("--expect", options.expect),
+        ("--checksum", options.checksum is not None),
+        ("--payload", options.payload),
+        ("--signature-out", options.signature_out),
+        ("--replace", options.replace),
+    ):
+        if is_given:
+            raise UsageError(
+                say("This option is for one file"),
+                say("{option} cannot be used with several files.").put(option=option),
+                say("Sign the file that needs it on its own."),
+            )
 
 
 def _counted(terminal: Terminal, step: str, items: Sequence[T]) -> Iterator[T]:

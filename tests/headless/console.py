@@ -6,7 +6,6 @@ import json
 import os
 import subprocess
 import sys
-from argparse import Namespace
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -16,7 +15,7 @@ from typing import Any, TextIO
 from approver_gui.app import main
 from approver_gui.dependencies import Ports
 from approver_gui.errors import UsageError
-from approver_gui.headless.command_line import parse_arguments
+from approver_gui.headless.command_line import CommandLine, parse_arguments
 from approver_gui.headless.terminal import Prompt, Terminal
 from approver_gui.keys.store import SecretStore
 from approver_gui.settings import AppFolders
@@ -101,7 +100,7 @@ def fail_on_prompt(_question):
 
 
 def run_directly(
-    run: Callable[[Terminal, Namespace], int], *argv: object, typed: Prompt = fail_on_prompt
+    run: Callable[[Terminal, CommandLine], int], *argv: object, typed: Prompt = fail_on_prompt
 ) -> CommandResult:
     """Call a command's function directly, bypassing ``main``."""
     out, err = io.StringIO(), io.StringIO()

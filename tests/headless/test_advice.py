@@ -156,7 +156,7 @@ def test_usage_error_names_the_fd_option_instead_of_the_secret(capsys, line, opt
 def test_reason_may_start_like_a_secret_option(capsys):
     reject = ["reject", "token.json", *SIGNER]
     reason = "--password=x was in the mail"
-    assert parse_arguments([*reject, "--reason", reason]).reason == reason
+    assert parse_arguments([*reject, "--reason", reason])._values["reason"] == reason
     with pytest.raises(SystemExit):
         parse_arguments([*reject, "--json", "--passphrase=Heron and more"])
     assert "Heron" not in capsys.readouterr().err

@@ -24,7 +24,8 @@ from approver_gui.errors import (
 from approver_gui.flows.cluster.cluster_connection import Embedded, parse, tool
 from approver_gui.flows.probe.users import unfinished_probes
 from approver_gui.headless.command_line import parse_arguments
-from approver_gui.headless.probe_command import ProbeCommand
+from approver_gui.headless.hsm_command import HsmCheckOptions
+from approver_gui.headless.probe_command import ProbeCommand, requested_probe
 from approver_gui.headless.signals import SignalHandler
 from approver_gui.headless.terminal import Terminal
 from approver_gui.hsm import requests
@@ -77,7 +78,8 @@ class Site:
         terminal = Terminal(self.output, self.output, lambda _: serial, lambda _: secret)
         how = parse(way), self.places, lambda: self.now, TimeLimits(), self._session
         new_key = lambda: key_of(f"user{next(numbers)}")  # noqa: E731
-        command = ProbeCommand(terminal, parse_arguments(argv), *how, new_key)
+        options = requested_probe(parse_arguments(argv).options(HsmCheckOptions))
+        command = ProbeCommand(terminal, options, *how, new_key)
         return command.run(stops or SignalHandler())
 
     def _session(self):
