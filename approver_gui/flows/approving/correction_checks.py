@@ -10,13 +10,14 @@ from approver_gui.flows.approving.sheet import AttachedSheet
 from approver_gui.journal import Act
 from approver_gui.payloads.preview import Payment, Value, about_rows, cut, urgent
 from approver_gui.signing.checks import Finding, Verdict
-from approver_gui.text import Sentence, say
+from approver_gui.text import Sentence, say, utc
 from approver_gui.tokens.findings import featured
 
 if TYPE_CHECKING:
     from approver_gui.flows.approving.corrections import Attempt, Correction
 
 SUMMARY, QUESTION, SIGNED = "correction summary", "correction question", "correction signed"
+_OLDER = "correction older"
 """How the subjects of the findings start. The journal stores those of the warnings."""
 WHOM_TO_ASK = say(
     "Ask someone who sees the bank account or the HSM's audit log, not the sender."
@@ -49,6 +50,21 @@ def check_correction(attached: AttachedSheet | None, now: datetime) -> Iterator[
     elif approvals:
         message = _question(correction, payments, now)
         yield Finding("S10", Verdict.DOUBT, message, subject=f"{QUESTION} {counts}")
+    elif newer := _accepted_newer(correction, attached.file.sheet.made_at):
+        message = say(
+            "This request is older than {name}, which you accepted. It may be the outdated"
+            " version, and signing it withdraws that acceptance."
+        )
+        yield Finding("S10", Verdict.DOUBT, message.put(name=newer.name), subject=_OLDER)
+
+
+def _accepted_newer(correction: "Correction", made_at: datetime) -> "Attempt | None":
+    """Return an attempt that was requested after ``made_at`` and is still accepted."""
+    for attempt in correction.attempts:
+        requested = attempt.decision.text("requested_at")  # Such times sort like their text.
+        if attempt.is_trusted and requested > utc(made_at):
+            return attempt
+    return None
 
 
 def _summary(correction: "Correction") -> Sentence:

@@ -31,8 +31,8 @@ from approver_gui.ui.approver.token_facts import (
     show_comparison,
 )
 from approver_gui.ui.controls.blocks import GAP, CaptionedValue, ComparisonPhrase, Rule, Surface
+from approver_gui.ui.controls.check_boxes import CheckBox
 from approver_gui.ui.controls.dialogs import SecretField
-from approver_gui.ui.controls.fields import CheckBox
 from approver_gui.ui.controls.layouts import (
     FlowLayout,
     TurningRow,

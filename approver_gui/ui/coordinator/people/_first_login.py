@@ -10,8 +10,8 @@ from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony._first_login import may_be_first_use, record_answer
 from approver_gui.flows.ceremony.ceremony import LoggedIn
 from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.ui.controls.check_boxes import RadioButton
 from approver_gui.ui.controls.dialogs import TaskDialog
-from approver_gui.ui.controls.fields import RadioButton
 from approver_gui.ui.controls.layouts import vbox
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.theme import tr
