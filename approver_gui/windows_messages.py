@@ -91,13 +91,6 @@ ON_WINDOWS: Mapping[str, Sentence] = {
         " their secret remains in Credential Manager. {why}"
     ),
     "A portable folder has no keyring": say("A portable folder cannot use Credential Manager"),
-    (
-        "The passphrase is weak, and without a keyring it is the key's only protection. Anyone"
-        " with the key file can try to guess it."
-    ): say(
-        "The passphrase is weak, and without Credential Manager it is the key's only"
-        " protection. Anyone with the key file can try to guess it."
-    ),
     # --- Secrets on the command line ---
     "Open a pipe or file on that descriptor, with one secret per line.": say(
         "Use descriptor 0 and supply the secrets as lines of a file: --passphrase-fd 0 < FILE."

@@ -17,14 +17,13 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from enum import IntEnum
-from importlib.util import find_spec
 from math import isqrt
 from pathlib import Path
 from threading import Lock, Timer
 from typing import BinaryIO, cast
 
 from approver_gui.errors import FileAccessError, NotInstalledError
-from approver_gui.system import IS_WINDOWS, pip_command
+from approver_gui.system import IS_WINDOWS, pip_command, supports_qr_codes
 from approver_gui.text import say, verbatim
 
 MARGIN = 4  # the quiet zone, in modules, that scanners need to find a QR code
@@ -50,12 +49,8 @@ _START_READER = (
 )
 
 
-def is_installed() -> bool:
-    return find_spec("zxingcpp") is not None
-
-
 def require_reader() -> None:
-    if not is_installed():
+    if not supports_qr_codes():
         raise NotInstalledError(
             say("QR codes need an additional package"),
             say("The zxing-cpp package is not installed."),

@@ -130,7 +130,7 @@ def test_arrow_key_moves_the_caret_in_the_help(desktop, reader, qtbot):
     desktop.open_window()
     reader.focus(reader.find(BUTTON))
     desktop.press("F1")
-    reader.focus(reader.find(LABEL, "^Approver's checklist"))
+    reader.focus(reader.find(LABEL, "^Review a request"))
     reader.start_recording()
     desktop.press("Down", "Down")
 

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from approver_gui.errors import JournalError
 from approver_gui.flows.approving.flow import ApproveFlow, TokenOpened, TokenSigned
-from approver_gui.journal import Entry, Fact, Journal, examine
+from approver_gui.journal import Entry, Journal, examine
 from approver_gui.keys.store import KeyStore, Protection, UnlockedKey
 from approver_gui.signing import rsa_key
 from approver_gui.signing.approval import Decision
@@ -73,10 +73,10 @@ class WatchedStore(KeyStore):
 class FailingJournal(Journal):
     fails_at: tuple[str, ...] = ()
 
-    def record(self, act: str, **facts: Fact) -> Entry:
-        if act in self.fails_at:
+    def record_all(self, events, prepare=None) -> Entry:
+        if any(name in self.fails_at for name, _facts in events):
             raise JournalError(say("The journal is full"), say("It is."), say("Stop."))
-        return super().record(act, **facts)
+        return super().record_all(events, prepare)
 
 
 KEYS = {"user1": a_key, "user2": another_key}

@@ -135,7 +135,7 @@ class CoordinatorComputer(CoordinatorHarness):
 
     def restart(self) -> None:
         for instance in self.instances:
-            instance.flow.close()
+            instance.flow.session.close()
         self.instances = []
         shutil.rmtree(self.inbox)  # so that only the coordinator's own records remain
         self.inbox.mkdir()
@@ -148,8 +148,8 @@ class CoordinatorComputer(CoordinatorHarness):
         )
         reviews = ReviewRequests(RequestStore(self.home / "open-requests"), journal, self.clock)
         reviews.start_up()
-        self.flow.open_session()
-        self.flow.log_in("user1", Role.CRYPTO_USER, password_of("user1"))
+        self.flow.session.open_session()
+        self.flow.session.log_in("user1", Role.CRYPTO_USER, password_of("user1"))
         watched = WatchedFolder(self.inbox, FileKinds.TOKENS)
         self.instances.append(CoordinatorInstance(self.flow, reviews, watched))
 

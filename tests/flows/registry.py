@@ -20,7 +20,9 @@ class Registry(CoordinatorHarness):
         )
 
     def report(self, ident: str) -> Report:
-        (match,) = (ceremony for ceremony in self.flow.state.ceremonies if ceremony.id == ident)
+        (match,) = (
+            ceremony for ceremony in self.flow.session.state.ceremonies if ceremony.id == ident
+        )
         return report_of_ceremony(match, self.setting())
 
     def signed(self) -> Ceremony:

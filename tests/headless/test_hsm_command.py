@@ -9,6 +9,7 @@ from typing import cast
 
 import pytest
 
+from approver_gui import dependencies
 from approver_gui.errors import (
     ApproverError,
     HsmRefusedError,
@@ -18,6 +19,7 @@ from approver_gui.errors import (
 )
 from approver_gui.headless import hsm_command
 from approver_gui.headless.hsm_command import CheckStep, check
+from approver_gui.headless.signals import SignalHandler
 from approver_gui.hsm.answers import HsmInfo, User
 from approver_gui.hsm.embedded import WHAT_IT_IS
 from approver_gui.hsm.requests import DescribeHsms, ListQuorumValues, ListUsers
@@ -26,6 +28,7 @@ from approver_gui.text import say
 from tests.headless.codes import CLUSTER, DONE, FILE, USAGE
 from tests.headless.console import ROOT, run_directly
 from tests.hsm.embedded.owned import owned_cluster
+from tests.keys.stand_ins import Clock
 
 ONE_HSM = HsmInfo("Marvell", "LS2", "5.0", "2 [FIPS mode]")
 ANSWERS: dict[type[object], object] = {
@@ -199,7 +202,15 @@ SHORT_LIMITS = TimeLimits(5.0, command_s=0.5, prompt_s=0.5, echo_s=0.5, goodbye_
 
 
 def checked(*args, limits=SHORT_LIMITS):
-    return run_directly(partial(hsm_command.run, limits=limits), "hsm", "check", *args)
+    run = partial(
+        hsm_command.run,
+        limits=limits,
+        clock=Clock(),
+        stops=SignalHandler(),
+        parse_connection=dependencies.connection,
+        open_hsm=dependencies.open_hsm,
+    )
+    return run_directly(run, "hsm", "check", *args)
 
 
 def test_unexpected_response_fails_only_its_own_step(tmp_path):

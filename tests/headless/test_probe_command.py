@@ -252,7 +252,7 @@ def test_second_probe_is_refused_while_one_is_running(site):
         "--probe --out x",
         "--probe --connect local: --out x --tool y",
         "--probe --connect local: --out x --json",
-        "--connect local:",
+        "--connect local: --tool y",
         "--password-fd 0",
     ],
 )

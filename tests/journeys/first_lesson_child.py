@@ -37,9 +37,11 @@ def follow_lesson(learner: Learner, folder: Path) -> None:
     learner.wait(lambda: [it.model().rowCount() for it in learner.visible(QTableView)] == [4])
 
     flow, results = learner.guide.lesson.session.flow, []
-    (ceremony,) = flow.state.ceremonies
+    (ceremony,) = flow.session.state.ceremonies
     learner.guide.guide.submit(
-        lambda: flow.export_public_key(ceremony.operation.key), results.append, results.append
+        lambda: flow.export_public_key(ceremony.operation.key),
+        results.append,
+        results.append,
     )
     learner.wait(lambda: results)
     (folder / "key.pem").write_bytes(results[0])

@@ -99,7 +99,7 @@ def test_window_ends_its_session_with_the_former_id(stage, site):
     panel = ask_in_window(stage, site, "AB")
     stage.context.connection = stage.page.controller.plan.target.connection
     stage.harness.connect = lambda: site.context().ports.open_hsm(stage.context.connection)
-    stage.context.do(lambda flow: flow.open_session())
+    stage.context.do(lambda flow: flow.session.open_session())
     stage.settle()
     assert stage.context.state.face.cluster_id == OLD_ID
     stage.click(panel.same)

@@ -166,7 +166,7 @@ def test_people_tab_waits_for_a_new_hsm(setup_journey, simulated_aws):
     flow = setup_journey.coordinator.context.flow  # runs the window's single operations
     user.click("Pause")
     user.read("The change is paused")
-    flow.log_in("admin", Role.ADMIN, Secret(setup_journey.password("admin")))
+    flow.session.log_in("admin", Role.ADMIN, Secret(setup_journey.password("admin")))
     with pytest.raises(RefusedError, match="would miss this change"):
         flow.run(DeleteUserOperation("robin", Role.CRYPTO_USER))
     user.click("Continue the change")

@@ -143,7 +143,7 @@ def test_cluster_tab_shows_the_doubt_until_the_hsm_is_recorded_as_gone(qtbot, tm
     with closing(PeopleStage(qtbot, tmp_path)) as stage:
         window = stage.open_people().window()
         change = SentUserChange(UserChangeKind.NEW_KEY, "user3", "crypto-user", 2, 3)
-        stage.context.flow.missed_hsms.record_shortfall(change)
+        stage.context.flow.session.missed_hsms.record_shortfall(change)
         window.controller.turn_to(CLUSTER)
         panel = window.findChild(MissedHsmsPanel)
         qtbot.waitUntil(panel.isVisible)
@@ -260,7 +260,7 @@ def test_setup_withdraws_the_doubt_if_it_is_interrupted_before_sending(tmp_path)
     with pytest.raises(KeyboardInterrupt):
         create_in_setup(site)
     assert b'"act":"hsm_missed"' in site.places.journal_file.read_bytes()
-    assert flow.missed_hsms.warnings() == ()
+    assert flow.session.missed_hsms.warnings() == ()
 
 
 def test_refused_change_leaves_no_doubt(tmp_path):
@@ -339,12 +339,14 @@ def test_aws_is_queried_only_for_a_doubt_that_the_user_list_could_end(tmp_path):
     counts = [2, 3]
 
     def confirm():
-        flow.missed_hsms.confirm_at_aws(flow.look().survey, lambda _cluster: counts.pop())
-        return len(flow.missed_hsms.warnings())
+        flow.session.missed_hsms.confirm_at_aws(
+            flow.look().survey, lambda _cluster: counts.pop()
+        )
+        return len(flow.session.missed_hsms.warnings())
 
     assert (confirm(), counts) == (0, [2, 3])
     change = SentUserChange(UserChangeKind.DELETION, "temp", "crypto-user", 1, 2)
-    flow.missed_hsms.record_shortfall(change)
+    flow.session.missed_hsms.record_shortfall(change)
     assert [confirm(), confirm(), confirm()] == [1, 0, 0]
 
 

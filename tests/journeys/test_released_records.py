@@ -243,5 +243,5 @@ def test_unverified_rejection_is_in_report_and_verification(team, coordinator, n
     assert rejection in " ".join(coordinator.run("report", FEBRUARY).out.split())
     warnings = new.run("report", "--verify", team / "export", "--json").json["warnings"]
     (warning,) = (it for it in warnings if rejection in it)
-    assert warning.startswith(FEBRUARY)
+    assert f"({FEBRUARY})" in warning.partition(":")[0]
     assert OVERRIDE_REASON in warning

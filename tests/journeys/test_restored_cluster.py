@@ -524,11 +524,11 @@ def test_reviewed_deletion_keeps_the_reason_that_was_given_with_its_request(tmp_
     site.restore("user1", "user2")
     site.finish(*SAME)
     flow = open_setup(open_plan(site.plan).target, site.context().ports).at_tool.ceremonies()
-    reviews = ReviewRequests(RequestStore(tmp_path / "requests"), flow.journal, now)
+    reviews = ReviewRequests(RequestStore(tmp_path / "requests"), flow.session.journal, now)
     deletion = DeleteUserOperation("user4", Role.CRYPTO_USER)
     with closing(flow):
-        flow.open_session()
-        flow.log_in("admin", Role.ADMIN, Secret(PASSWORD))
+        flow.session.open_session()
+        flow.session.log_in("admin", Role.ADMIN, Secret(PASSWORD))
         (plain,) = reviews.create(flow, [deletion], "Leaves")
         with pytest.raises(RefusedError, match="Cannot check this deletion"):
             reviews.issue(flow, plain)

@@ -427,7 +427,7 @@ class PeopleTeam:
     def _session(self, computer: str, user: str) -> CoordinateFlow:
         """Return a window's session, which stays open until its computer restarts."""
         flow = self._sessions.get((computer, user))
-        if flow is None or not isinstance(flow.state, LoggedIn):
+        if flow is None or not isinstance(flow.session.state, LoggedIn):
             flow = self._sessions[computer, user] = self.computers[computer].log_in(user)
         return flow
 

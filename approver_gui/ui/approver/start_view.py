@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QPushButton, QWidget
 
-from approver_gui.codes.pictures import is_installed
 from approver_gui.errors import ApproverError
+from approver_gui.system import supports_qr_codes
 from approver_gui.ui.approver.drive_notices import StickNotice
 from approver_gui.ui.approver.inbox_view import RequestList
 from approver_gui.ui.approver.request_finder import RequestFinder
@@ -65,7 +65,7 @@ class StartView(QWidget):
         self.open_file = icon_button("file", tr("Open a file..."), self.files_asked.emit)
         self.combine = icon_button("people", tr("Combine signatures"), self.combine_asked.emit)
         self._actions = self.open_file, self.combine, self.read_code
-        if not is_installed():
+        if not supports_qr_codes():
             self.read_code.hide()
         self.drives = StickNotice()
         self.requests = RequestList()
@@ -129,7 +129,7 @@ class StartView(QWidget):
         links = [
             icon_button("play", tr("Start practice"), lambda: practise(self), role="link"),
         ]
-        if is_installed():
+        if supports_qr_codes():
             scan = icon_button("qr", tr("Scan QR code..."), self.scan_asked.emit, role="link")
             links.append(scan)
         key.button.clicked.connect(self.key_asked)

@@ -39,7 +39,7 @@ class BatchHarness:
 
     @property
     def summary(self):
-        state = self.flow.state
+        state = self.flow.session.state
         return overview(self.batch, (*state.ceremonies, *state.runs))
 
     def _take(self, step):

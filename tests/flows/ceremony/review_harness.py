@@ -81,7 +81,7 @@ class ReviewHarness(CoordinatorHarness):
         for name, flow in approvers.items():
             self.add_replies(stored, *sign(name, flow.open(path), "I read the warnings"))
         assert self.status(stored).is_ready
-        self.flow.close()
+        self.flow.session.close()
         self.pass_time(24 * 60 * 60)
         self.flow = self.new_flow()
         self.log_in(who.username)

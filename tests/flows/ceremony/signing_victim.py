@@ -26,7 +26,7 @@ def places(folder: Path) -> tuple[Path, Path, Path]:
 def sign(folder, acknowledge):
     journal, signatures, out = places(folder)
     DESK.journal.path = journal
-    DESK.flow.made = SignatureStore(signatures)
+    DESK.flow.session.made = SignatureStore(signatures)
 
     def answer(hsm, request):
         given = hsm.ask(request)
@@ -38,4 +38,4 @@ def sign(folder, acknowledge):
     acknowledge(TOLD)
     save(stage.receipt.forms, OutputForm.RAW, out, DESK.journal, IDENT)
     acknowledge(SAVED)
-    DESK.flow.made.saved(IDENT)
+    DESK.flow.session.made.saved(IDENT)

@@ -62,7 +62,7 @@ def test_each_file_in_batch_gets_its_own_token_and_signature(harness, tmp_path):
     assert signed == [name.encode() for name in BATCH_FILES]
     output_folder = write_batch_files(tmp_path / "there")
     (output_folder / "b.json.sig.b64").touch()
-    executions, store = harness.flow.state.ceremonies, SignatureStore(tmp_path / "made")
+    executions, store = harness.flow.session.state.ceremonies, SignatureStore(tmp_path / "made")
     options = {"journal": harness.coordinator.journal, "made": store}
     store.folder.mkdir()
     for execution in executions:
@@ -120,7 +120,7 @@ def test_lost_session_halts_batch_and_nothing_is_signed_twice(harness):
     harness.ask()
     harness.approve("user2", "user3")
     harness.coordinator.faults[Sign] = fail_before(unknown_outcome())
-    assert harness.execute() is harness.flow.state.why
+    assert harness.execute() is harness.flow.session.state.why
     assert harness.coordinator.asked_for(Sign) == 1
     assert harness.summary.undone == (1, 2, 3)
     harness.coordinator.faults.clear()
@@ -154,7 +154,7 @@ def test_batch_tokens_are_exported_to_one_folder_that_inherits_its_permissions(
     harness.ask()
     drive = write_batch_files(tmp_path / "stick")
     drive.chmod(0o777)
-    executions, journal = harness.flow.state.ceremonies, harness.coordinator.journal
+    executions, journal = harness.flow.session.state.ceremonies, harness.coordinator.journal
     handed_out = send_batch(harness.batch, executions, drive, journal)
     (folder,) = drive.iterdir()
     assert folder.stat().st_mode & 0o777 == 0o777

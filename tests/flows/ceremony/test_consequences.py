@@ -190,15 +190,17 @@ def log_in(coordinator, tmp_path):
         recognition.approach(Embedded(tmp_path / "c.cluster"))
         means = recognition.journal, coordinator.clock, coordinator.keeper, recognition
         flow = coordinator.flow = CoordinateFlow(CeremonySession(coordinator._connect, *means))
-        flow.open_session()
-        flow.log_in(name, Role.ADMIN if name in ADMINS else CRYPTO_USER, password_of(name))
+        flow.session.open_session()
+        flow.session.log_in(
+            name, Role.ADMIN if name in ADMINS else CRYPTO_USER, password_of(name)
+        )
         return flow
 
     return new_flow
 
 
 def test_admin_cannot_delete_the_last_approver_unless_the_keys_are_abandoned(log_in):
-    log_in("user1").close()
+    log_in("user1").session.close()
     flow = log_in("admin")
     flow.run(USER3)
     flow.run(a_user_creation("user3"))  # The new user has no shares.
@@ -206,7 +208,9 @@ def test_admin_cannot_delete_the_last_approver_unless_the_keys_are_abandoned(log
         flow.run(USER2, abandon=["seal-key"])
     assert stop.value.labels == ("release-key",)
     assert not flow.run(USER2, abandon=LABELS).survey.user("user2", CRYPTO_USER)
-    assert {*flow.journal.find(Act.EXECUTION_BEGUN)[-1].texts("abandoned_keys")} == {*LABELS}
+    assert {*flow.session.journal.find(Act.EXECUTION_BEGUN)[-1].texts("abandoned_keys")} == {
+        *LABELS
+    }
 
 
 def test_waiting_deletion_is_refused_after_another_admin_was_deleted(coordinator, log_in):
@@ -215,7 +219,7 @@ def test_waiting_deletion_is_refused_after_another_admin_was_deleted(coordinator
     waiting = coordinator.ready(a_user_deletion("officer1"))
     second = log_in("officer1")
     second.execute(coordinator.ready(a_user_deletion("officer2")).id)
-    second.close()
+    second.session.close()
     with pytest.raises(RefusedError, match="lock out all admins"):
         first.execute(waiting.id)
     assert coordinator.asked_for(requests.DeleteUser) == 1
@@ -243,7 +247,7 @@ def test_waiting_deletion_is_refused_after_an_unshare(coordinator, log_in, is_an
 
 
 def test_abandoned_key_stays_abandoned_until_execution(coordinator, log_in):
-    log_in("user1").close()
+    log_in("user1").session.close()
     log_in("admin").run(USER3)
     coordinator.raise_m()
     flow = log_in("admin")
@@ -256,10 +260,10 @@ def test_missing_or_damaged_record_is_rebuilt_from_the_journal(log_in):
     flow = log_in("admin")
     facts = {"key": "0x0a", "label": "k", "owner": "user1", "use": 2, "manage": 2}
     done = act_of(Task.KEY_MAKING, TaskOutcome.DONE)
-    flow.journal.record(done, share_with=("user2", "user3"), **facts)
-    flow.journal.record(done, **{**facts, "key": "0xb", "cluster": "another"})
+    flow.session.journal.record(done, share_with=("user2", "user3"), **facts)
+    flow.session.journal.record(done, **{**facts, "key": "0xb", "cluster": "another"})
     flow.run(USER3)
     flow.run(a_user_creation("user3"))
-    store = flow.meeting.known_keys
+    store = flow.session.meeting.known_keys
     store.path.write_text("{")
     assert [(key.name, key.users) for key in store.load().keys] == [("k", {"user1", "user2"})]

@@ -118,7 +118,7 @@ def test_warning_stays_open_if_the_approver_approves_a_later_token(coordinator, 
 
 
 def log_in_again(coordinator, name="user1"):
-    coordinator.flow.close()
+    coordinator.flow.session.close()
     coordinator.flow = coordinator.new_flow()
     coordinator.log_in(name)
 

@@ -19,6 +19,7 @@ from approver_gui.flows.ceremony._loose_signatures import (
     without_guesses,
 )
 from approver_gui.flows.ceremony.returned_files import Delivery, ReturnedFile, add_returned
+from approver_gui.flows.exchange.parsed_files import ParsedFile
 from approver_gui.flows.exchange.watched_folder import FileKinds, WatchedFolder
 from approver_gui.keys.roster import Roster, RosterUser
 from tests.builders import a_signature
@@ -59,11 +60,14 @@ def test_signature_is_matched_with_the_token_that_its_signer_meant(live):
         (a_signature(), []),
     ]
     for data, expected in cases:
-        assert ceremonies_signed(data, live, roster) == expected
-        assert covers_token_file(data, second, roster) is (data == whole_file)
-        assert has_known_key(data, first.token, roster) is (data != a_signature())
-    assert ceremonies_signed(signed(first), [], roster) == []
-    assert not covers_token_file(entries(whole_file, whole_file), second, roster)
+        file = ParsedFile("a", data)
+        assert ceremonies_signed(file, live, roster) == expected
+        assert covers_token_file(file, second, roster) is (data == whole_file)
+        assert has_known_key(file, first.token, roster) is (data != a_signature())
+    assert ceremonies_signed(ParsedFile("a", signed(first)), [], roster) == []
+    assert not covers_token_file(
+        ParsedFile("a", entries(whole_file, whole_file)), second, roster
+    )
 
 
 @pytest.mark.parametrize(
@@ -76,7 +80,10 @@ def test_signature_is_matched_with_the_token_that_its_signer_meant(live):
     ],
 )
 def test_name_in_an_entry_takes_precedence_over_the_file_name(name, entry_name, expected):
-    assert names_user((name, entries(a_signature(), name=entry_name)), a_roster()) is expected
+    assert (
+        names_user(ParsedFile(name, entries(a_signature(), name=entry_name)), a_roster())
+        is expected
+    )
 
 
 @pytest.mark.parametrize(
@@ -98,18 +105,27 @@ def test_name_in_an_entry_takes_precedence_over_the_file_name(name, entry_name, 
 def test_unusable_file_is_an_approval_unless_it_is_a_digest_or_payload(
     live, name, data, expected
 ):
-    assert is_meant_as_approval((name, data), live, a_roster()) is expected
+    assert is_meant_as_approval(ParsedFile(name, data), live, a_roster()) is expected
 
 
 def test_signature_with_a_line_ending_is_meant_as_an_approval(live):
-    assert is_meant_as_approval(("a.dat", signed(live[0]) + b"\r\n"), live, a_roster())
+    assert is_meant_as_approval(
+        ParsedFile("a.dat", signed(live[0]) + b"\r\n"), live, a_roster()
+    )
 
 
 def test_entries_are_split_between_ceremonies_and_unknown_ones_are_kept(live):
     (first, second), unknown = live, a_signature()
-    other = "notes.txt", b"Hello"
-    files = [other, ("two", entries(signed(first), signed(second))), ("user3.sig", unknown)]
-    files += [("one", signed(second)), ("mixed", entries(signed(second), unknown))]
+    other = ParsedFile("notes.txt", b"Hello")
+    files = [
+        other,
+        ParsedFile("two", entries(signed(first), signed(second))),
+        ParsedFile("user3.sig", unknown),
+    ]
+    files += [
+        ParsedFile("one", signed(second)),
+        ParsedFile("mixed", entries(signed(second), unknown)),
+    ]
     others, tokens = split_loose(files, first, live, a_roster())
     assert others == [other]
     assert [
@@ -123,7 +139,7 @@ def test_entries_are_split_between_ceremonies_and_unknown_ones_are_kept(live):
 
 
 def test_recent_signature_is_reassigned_if_its_key_is_new_or_it_is_not_counted(live):
-    recent, roster, file = RecentSignatures(), a_roster(), ("a.dat", signed(live[0]))
+    recent, roster, file = RecentSignatures(), a_roster(), ParsedFile("a.dat", signed(live[0]))
     recent.keep(file)
     recent.keep(file)
     counted = [live[0].with_files(split_loose([file], live[0], live, roster)[1])]
@@ -131,15 +147,19 @@ def test_recent_signature_is_reassigned_if_its_key_is_new_or_it_is_not_counted(l
     assert recent.reassigned(live, roster, roster) == expected
     assert recent.reassigned(counted, roster, roster) == {}
     for number in range(499):
-        recent.keep((str(number), b""))
+        recent.keep(ParsedFile(str(number), b""))
     assert recent.reassigned(counted, Roster(), roster) == expected
-    recent.keep(("one too many", b""))
+    recent.keep(ParsedFile("one too many", b""))
     assert recent.reassigned(counted, Roster(), roster) == {}
 
 
 def test_only_files_with_the_guessed_name_and_signatures_are_removed(live):
     first = live[0]
-    files = [("a", signed(first)), ("b", signed(first)), ("a", signed(first, "user3"))]
+    files = [
+        ParsedFile("a", signed(first)),
+        ParsedFile("b", signed(first)),
+        ParsedFile("a", signed(first, "user3")),
+    ]
     handed_in = (*split_loose(files, first, live, a_roster())[1], ("a", None))
     ceremony = replace(first, files=handed_in)
     assert without_guesses(ceremony, []) is ceremony
@@ -149,7 +169,7 @@ def test_only_files_with_the_guessed_name_and_signatures_are_removed(live):
 
 def test_roster_name_that_ends_in_a_usual_word_is_recognised(live):
     roster = Roster((RosterUser("john_key"),))
-    file = ("John_Key.sig", a_signature())
+    file = ParsedFile("John_Key.sig", a_signature())
     assert names_user(file, roster)
     assert is_meant_as_approval(file, live, roster)
     ((_name, token),) = split_loose([file], live[0], live, roster)[1]

@@ -268,7 +268,7 @@ def test_approved_signature_verifies_with_independent_implementation(
 ):
     coordinator.make_key("new-key", kind)
     coordinator.log_in()
-    coordinator.flow.made = SignatureStore(tmp_path / "made")
+    coordinator.flow.session.made = SignatureStore(tmp_path / "made")
     payload = of_data("release.img", data, mechanism, kind.fitting)
     ceremony = coordinator.ready(coordinator.a_signing(payload, "new-key"))
     done = coordinator.flow.execute(ceremony.id).ceremony(ceremony.id)
@@ -277,7 +277,7 @@ def test_approved_signature_verifies_with_independent_implementation(
     verify_independently((kind, mechanism, data), ceremony.public_pem, signature, tmp_path)
     (sent,) = (request for request in coordinator.asked if isinstance(request, Sign))
     assert len(sent.payload) < 100
-    (kept,) = coordinator.flow.made.waiting()
+    (kept,) = coordinator.flow.session.made.waiting()
     assert kept.forms() == signature
     receipt = receipt_of(done)
     for content, marks in ((data, "good good"), (data[:-1] + b"?", "stop")):

@@ -53,7 +53,7 @@ class SentToken(ReviewHarness):
         return [it.entry.path.name for it in self.check(**options).possible]
 
     def restart(self) -> None:
-        self.flow.close()
+        self.flow.session.close()
         self.flow = self.new_flow()
         self.log_in()
         self.ceremony = self.approved(self.operation)

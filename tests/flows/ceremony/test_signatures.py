@@ -25,23 +25,23 @@ from tests.kill_points import killed_at_every_step
 
 @pytest.fixture
 def signer(custodian):
-    custodian.flow.made = SignatureStore(custodian.journal.path.with_name("signatures"))
+    custodian.flow.session.made = SignatureStore(custodian.journal.path.with_name("signatures"))
     return custodian
 
 
 def test_signature_stays_pending_until_marked_as_saved(signer):
     run = signer.flow.run(signer.a_signing(label="free-key")).runs[-1]
-    (kept,) = signer.flow.made.waiting()
+    (kept,) = signer.flow.session.made.waiting()
     assert kept.forms() == run.stage.receipt.forms
     assert (kept.ceremony, kept.file) == (run.id, "payment-0042.json")
-    signer.flow.made.saved(run.id)
-    assert signer.flow.made.waiting() == ()
-    assert (signer.flow.made.folder / "saved" / f"{run.id}.json").exists()
+    signer.flow.session.made.saved(run.id)
+    assert signer.flow.session.made.waiting() == ()
+    assert (signer.flow.session.made.folder / "saved" / f"{run.id}.json").exists()
 
 
 def test_error_includes_signature_if_it_cannot_be_stored(signer):
     ceremony = signer.ready()
-    signer.flow.made.folder.write_text("in the way")
+    signer.flow.session.made.folder.write_text("in the way")
     with pytest.raises(FileAccessError, match="was created but not saved") as caught:
         signer.flow.execute(ceremony.id)
     assert signer.stage_of(ceremony).receipt.forms.base64 in str(caught.value.detail)
@@ -49,15 +49,17 @@ def test_error_includes_signature_if_it_cannot_be_stored(signer):
 
 def test_signature_store_skips_unrecognised_files(signer):
     signer.execute(signer.ready())
-    (signer.flow.made.folder / "0.json").write_bytes(b'{"format": "approver-gui/made/2"}')
-    (signer.flow.made.folder / "1.json").write_bytes(b"\xff")
-    assert len(signer.flow.made.waiting()) == 1
+    (signer.flow.session.made.folder / "0.json").write_bytes(
+        b'{"format": "approver-gui/made/2"}'
+    )
+    (signer.flow.session.made.folder / "1.json").write_bytes(b"\xff")
+    assert len(signer.flow.session.made.waiting()) == 1
 
 
 def test_modified_stored_signature_is_not_offered(signer):
     signer.execute(signer.ready())
-    (kept,) = signer.flow.made.waiting()
-    path = signer.flow.made.place(kept.ceremony)
+    (kept,) = signer.flow.session.made.waiting()
+    path = signer.flow.session.made.place(kept.ceremony)
     whole, digest = path.read_text(), kept.digest.hex()
     for old, new in (
         (digest, "00" * 32),
@@ -65,7 +67,7 @@ def test_modified_stored_signature_is_not_offered(signer):
         ('"hash": "sha256"', '"hash": "md4"'),
     ):
         path.write_text(whole.replace(old, new))
-        assert signer.flow.made.waiting()[0].forms() is None, new
+        assert signer.flow.session.made.waiting()[0].forms() is None, new
 
 
 @pytest.mark.long

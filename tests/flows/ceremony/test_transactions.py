@@ -53,14 +53,14 @@ class TransactionHarness(BatchHarness):
         self.out.mkdir()
 
     def save(self):
-        ceremonies, journal = self.flow.state.ceremonies, self.coordinator.journal
+        ceremonies, journal = self.flow.session.state.ceremonies, self.coordinator.journal
         self.batch = save_transaction(
             self.batch, ceremonies, self.out, journal=journal, made=None
         )
         return sorted(path.name for path in self.out.iterdir())
 
     def void_reasons(self):
-        stages = (ceremony.stage for ceremony in self.flow.state.ceremonies)
+        stages = (ceremony.stage for ceremony in self.flow.session.state.ceremonies)
         return [stage.reason if isinstance(stage, TokenUnusable) else None for stage in stages]
 
 
@@ -175,7 +175,9 @@ def test_file_that_changes_after_the_request_does_not_change_the_result(harness)
     harness.path.write_bytes(b"something else")
     harness.approve("user2", "user3")
     harness.execute()
-    signed = finished_transaction(harness.batch.items[0].wish, harness.flow.state.ceremonies)
+    signed = finished_transaction(
+        harness.batch.items[0].wish, harness.flow.session.state.ceremonies
+    )
     assert signed is not None
     assert wallet.PAYEE_SCRIPT in signed.data
 

@@ -44,7 +44,7 @@ class IdentityHarness(CoordinatorHarness):
         )
 
     def go_to(self, way: Local, letter: str):
-        self.flow.close()
+        self.flow.session.close()
         self.meeting.approach(way)
         self.faults[DescribeHsms] = as_cluster(letter)
         return self.log_in()

@@ -37,7 +37,7 @@ class Team(IdentityHarness):
 
     def reach(self, serials: str, name="user1", way=WAY, *, are_new=False):
         """Restart, and log in. The cluster lists one HSM for each letter."""
-        self.flow.close()
+        self.flow.session.close()
         self.flow = self.new_flow()
         self.meeting.approach(way)
         if are_new:
@@ -95,7 +95,7 @@ def test_admin_is_stopped_on_a_cluster_that_shares_a_serial_number_but_not_the_u
     team.drop_user("user3")
     with pytest.raises(OtherClusterError, match=r"unknown HSMs: X.*missing: user3; new: none"):
         team.reach("AX", "admin")
-    assert isinstance(team.flow.state, SignedOut)
+    assert isinstance(team.flow.session.state, SignedOut)
     assert team.stored_hsms == [["A", "B"]]
 
 
@@ -184,7 +184,7 @@ def test_copy_on_another_connection_is_a_cluster_of_its_own_until_the_user_says_
 
 
 def test_record_of_an_earlier_version_is_compared_with_its_roster(team):
-    team.flow.close()
+    team.flow.session.close()
     path = team.places.clusters_file
     stored = json.loads(path.read_text())
     del stored["clusters"][0]["users"]

@@ -31,7 +31,7 @@ def year_home(tmp_path_factory):
     )
     home.flow.reload_roster()
     ids.append(home.sign(300, "user1", "user2"))
-    home.flow.close()
+    home.flow.session.close()
     return home.folder, ids
 
 

@@ -241,7 +241,7 @@ def test_roster_from_the_command_line_is_kept_for_its_execution(tmp_path):
         dump(replace(roster, members=roster.members[-3:]))
     )
     archive = home.places.rosters_folder / "earlier"
-    home.flow.keep = GivenRoster(given, "crypto-user", archive=archive)
+    home.flow.session.keep = GivenRoster(given, "crypto-user", archive=archive)
     home.flow.reload_roster()
     ceremony_id = home.sign(1, "user2", "user3")
     assert RosterHistory(home.places).of_ceremony(ceremony_id).data == given.read_bytes()
@@ -250,10 +250,12 @@ def test_roster_from_the_command_line_is_kept_for_its_execution(tmp_path):
 def test_unrecorded_roster_is_found_among_the_kept_ones(tmp_path, auditor, export_folder):
     home = StoringCoordinator(tmp_path / "home", has_roster=False)
     (given := tmp_path / "given.json").write_bytes(dump(a_roster()))
-    home.flow.keep = GivenRoster(given, "crypto-user")  # Like 0.3.0, it records no digest.
+    home.flow.session.keep = GivenRoster(
+        given, "crypto-user"
+    )  # Like 0.3.0, it records no digest.
     home.flow.reload_roster()
     home.sign(1, "user1", "user3")
-    home.flow.keep = GivenRoster(
+    home.flow.session.keep = GivenRoster(
         given, "crypto-user", archive=home.places.rosters_folder / "earlier"
     )
     home.flow.reload_roster()
@@ -294,7 +296,7 @@ def test_restore_explains_its_open_requests_and_its_gap(tmp_path, export_folder,
 
 def test_first_meeting_with_a_given_roster_mentions_the_missing_rejections_once(tmp_path):
     home, notices = StoringCoordinator(tmp_path / "home"), []
-    home.flow.close()
+    home.flow.session.close()
     for _ in range(2):
         recognition = ClusterRecognition(AppFolders.under(tmp_path / "new"), home.clock)
         recognition.approach(Local())
@@ -302,7 +304,7 @@ def test_first_meeting_with_a_given_roster_mentions_the_missing_rejections_once(
         means = home._connect, recognition.journal, home.clock, given, recognition
         home.flow = CoordinateFlow(CeremonySession(*means, on_notice=notices.append))
         home.log_in()
-        home.flow.close()
+        home.flow.session.close()
     assert ["no earlier rejections" in str(notice) for notice in notices] == [True]
 
 
@@ -354,7 +356,7 @@ def test_export_names_only_the_rehearsals_and_still_verifies_them(
     clusters.update(home.journal.cluster_id, lambda it: replace(it, cluster_id=embedded_id))
     home.journal.cluster_id = embedded_id
     rehearsed = home.sign(200, "user1", "user2")
-    home.flow.close()
+    home.flow.session.close()
 
     exported = Console(home.folder).run(
         "report", *YEAR_OPTIONS, "--out", export_folder, "--json"

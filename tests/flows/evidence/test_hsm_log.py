@@ -442,7 +442,7 @@ def test_audit_log_of_a_signing_shows_the_token_and_approvals_but_no_signature(
     ceremony = logged_coordinator.perform(logged_coordinator.request)
     logged_coordinator.perform(lambda: logged_coordinator.approve(ceremony, "user2", "user3"))
     logged_coordinator.perform(lambda: logged_coordinator.flow.execute(ceremony.id))
-    logged_coordinator.perform(logged_coordinator.flow.log_out)
+    logged_coordinator.perform(logged_coordinator.flow.session.log_out)
     assert shown(logged_coordinator.timeline()) == [
         ("MATCHED", "CN_LOGIN", "logged_in"),
         ("MATCHED", "CN_GET_TOKEN", "token_issued"),
@@ -458,7 +458,7 @@ def test_quorum_events_with_other_names_are_not_reported_as_discrepancies(logged
     harness.perform(harness.log_in)
     ceremony = harness.perform(harness.ready)
     harness.perform(lambda: harness.flow.execute(ceremony.id))
-    harness.perform(harness.flow.log_out)
+    harness.perform(harness.flow.session.log_out)
     timeline = harness.timeline()
     kinds = [kind for kind, _opcode, _act in shown(timeline)]
     assert kinds == ["MATCHED", *["NOT_MATCHED"] * 3, "MATCHED"]

@@ -29,8 +29,8 @@ def test_check_session_asks_for_one_key(make_executor, tmp_path):
         CeremonySession(lambda: ExecutorSession(command), journal, now, MemoryKeeper(Roster()))
     )
     with closing(flow):
-        flow.open_session()
-        keys = flow.log_in("", Role.CRYPTO_USER, None).survey.keys
+        flow.session.open_session()
+        keys = flow.session.log_in("", Role.CRYPTO_USER, None).survey.keys
         flow.check_session()
     request = read_request(sent.read_bytes().splitlines(keepends=True)[-1])
     assert (request.ask, request.key) == ("keys", keys[0].reference)

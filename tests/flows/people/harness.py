@@ -83,5 +83,5 @@ class RosterEnv(CoordinatorEnv):
         return self.write_file(key_of(name).public.pem(), f"{name}.pem")
 
     def member(self, ident: str) -> RosterUser:
-        roster = shown(self.flow.state, self.keeper.load())
+        roster = shown(self.flow.session.state, self.keeper.load())
         return next(member for member in roster.members if member.ident == ident)

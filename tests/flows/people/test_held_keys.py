@@ -41,8 +41,10 @@ def test_every_way_of_adding_a_key_by_hand_refuses_another_users_key(env):
         env.people.review_key(env.member(USER2), pem)
     plain_list = env.write_file(json.dumps({"user2": pem.name}).encode())
     with pytest.raises(RefusedError, match=f"belongs to {USER3_ID}"):
-        env.people.review_file(env.flow.state, plain_list)
-    keys = review_keys([KeyFile("a.pem", KEY, USER2)], env.flow.state, a_roster(), env.journal)
+        env.people.review_file(env.flow.session.state, plain_list)
+    keys = review_keys(
+        [KeyFile("a.pem", KEY, USER2)], env.flow.session.state, a_roster(), env.journal
+    )
     assert f"belongs to {USER3_ID}" in str(keys.held[0])
     assert keys.obstacle
     with pytest.raises(RefusedError, match=f"belongs to {USER3_ID}"):
@@ -51,7 +53,7 @@ def test_every_way_of_adding_a_key_by_hand_refuses_another_users_key(env):
 
 def test_importing_a_roster_warns_only_about_a_key_that_was_held_before(env):
     def warnings(roster):
-        review = env.people.review_file(env.flow.state, env.write_file(dump(roster)))
+        review = env.people.review_file(env.flow.session.state, env.write_file(dump(roster)))
         return [str(it) for it in review.warnings if "belongs to" in str(it)]
 
     env.keep(a_roster().proved({USER3_ID}, env.clock()))

@@ -84,7 +84,7 @@ def test_imported_key_list_takes_roles_from_cluster(coordinator):
     path = coordinator.write_file(
         json.dumps({"user2": "user2.pem", "user88": "user88.pem"}).encode(), "p"
     )
-    review = coordinator.people.review_file(coordinator.flow.state, path)
+    review = coordinator.people.review_file(coordinator.flow.session.state, path)
     assert review.proposed.to_be_named == {"crypto-user/user2", "/user88"}
     coordinator.people.accept(review, review.proposed.to_be_named, coordinator.flow)
     assert coordinator.member("crypto-user/user2").key == key_of("user2").public
@@ -117,7 +117,7 @@ def test_cluster_user_missing_from_the_roster_is_listed_with_a_warning(coordinat
     assert shown(SignedOut(), coordinator.keeper.load()).members == members
     coordinator.desk.log_in()
     assert coordinator.member(USER3_ID).is_registered
-    (warning,) = warnings(coordinator.flow.state, coordinator.desk.state.roster)
+    (warning,) = warnings(coordinator.flow.session.state, coordinator.desk.state.roster)
     assert "registered key for user3 that is not in the roster" in str(warning)
     coordinator.people.name_person(coordinator.member(USER3_ID), "Ann", coordinator.flow)
     named = RosterUser("user3", "crypto-user", "Ann")
@@ -159,7 +159,7 @@ def test_admin_quorum_close_to_lockout_produces_warning(coordinator):
     coordinator.desk.log_in()
     messages = [
         str(warning)
-        for warning in warnings(coordinator.flow.state, coordinator.desk.state.roster)
+        for warning in warnings(coordinator.flow.session.state, coordinator.desk.state.roster)
     ]
     lost = "Losing two more approvers would lock you out"
     assert [message.partition(lost)[0] for message in messages] == [
@@ -196,7 +196,7 @@ def test_review_warns_if_a_required_approver_would_lose_their_key(coordinator):
     coordinator.path.write_bytes(dump(roster))
     coordinator.desk.log_in()
     path = coordinator.write_file(roster.with_key(USER3_ID, None))
-    for state in (coordinator.flow.state, SignedOut()):
+    for state in (coordinator.flow.session.state, SignedOut()):
         assert "Person user3" in str(coordinator.people.review_file(state, path).warnings[0])
 
 
@@ -217,7 +217,7 @@ def test_policy_request_has_the_user_and_quorum_of_the_session(coordinator):
     policy = Policy(requires_sheet=True)
     assert policy_request(policy, SignedOut(), "Why") == WantedPolicy(policy, "", "Why", 0)
     coordinator.desk.log_in()
-    state = coordinator.flow.state
+    state = coordinator.flow.session.state
     assert policy_request(policy, state, "Why") == WantedPolicy(policy, "user1", "Why", 2)
     state = replace(state, survey=replace(state.survey, quorum_values=(("user", 3),)))
     assert policy_request(policy, state) == WantedPolicy(policy, "user1", "", 3)
@@ -245,6 +245,6 @@ def test_adoption_lists_the_clusters_users_and_its_roster_can_be_exported(coordi
     roster = people.put_into_force(
         changing, changing.draft(wanted, [absent.ident]), coordinator.flow
     )
-    assert roster.policy == coordinator.flow.state.roster.policy == wanted.policy
+    assert roster.policy == coordinator.flow.session.state.roster.policy == wanted.policy
     people.export(path := coordinator.folder / "exported.json")
     assert path.read_bytes() == dump(roster)

@@ -216,14 +216,15 @@ def test_sheets_are_required_only_by_a_first_policy(tmp_path):
         "The policy, the people and their keys are the same as the current ones.",
         "No action is needed.",
     )
+    wanted = WantedPolicy(SHEET_POLICY, "user1", "", 3)
     for _ in range(2):
-        env.changing.require_sheets("user1", 3)
+        env.changing.create_first(wanted)
     (step,) = env.keeper.load().steps
     assert (step.change.after.policy, step.change.after.to_change) == (SHEET_POLICY, 3)
     assert (step.change.requester, step.change.reason) == ("user1", "")
     env.change(Policy(), *NAMES)
-    assert refusal(env.changing.require_sheets, "user1", 3) == (
+    assert refusal(env.changing.create_first, wanted) == (
         "This cluster already has an approval policy",
-        "The policy does not require signed sheets, and the set-up does not change it.",
+        "The policy lacks a rule of the plan, and the set-up does not change it.",
         "Change the policy on the People page, or with roster policy change.",
     )

@@ -203,11 +203,11 @@ class Run:
         runner = self.runner
         match stop:
             case stops.PassphraseStop():
-                runner.give_passphrase(Secret(PASSPHRASE))
+                runner.cluster.give_passphrase(Secret(PASSPHRASE))
             case stops.BackupStop(needs_passphrase=is_needed):
-                runner.back_up(self.backups, Secret(PASSPHRASE) if is_needed else None)
+                runner.cluster.back_up(self.backups, Secret(PASSPHRASE) if is_needed else None)
             case stops.RecoveryCodeStop(code=code):
-                runner.confirm_backup(code.reveal().decode()[-5:])
+                runner.cluster.confirm_backup(code.reveal().decode()[-5:])
             case stops.PasswordStop(user):
                 runner.give_password(password_of(user.username))
             case stops.VisitStop(user, needs_password=is_needed):
@@ -220,11 +220,11 @@ class Run:
                 self.sign(stop, *(user.username for user in approvers[:2]))
                 runner.poll()
             case stops.UnknownRootStop(certificate=certificate):
-                runner.confirm_root(certificate.fingerprint.hex())
+                runner.cluster.confirm_root(certificate.fingerprint.hex())
             case stops.InitialiseStop(cluster_id):
-                runner.initialise(cluster_id)
+                runner.cluster.initialise(cluster_id)
             case stops.HostStop():
-                runner.prepare_host()
+                runner.cluster.prepare_host()
             case stops.RaiseQuorumStop():
                 runner.raise_quorum()
             case stops.KeyStop():

@@ -119,4 +119,4 @@ def test_refused_add_cluster_is_an_error_if_the_cluster_does_not_respond(run):
     with_configure_cli(run, f'rm "{certificate}"; exit 1', has_address=False)
     run.until(stops.HostStop)
     with pytest.raises(HsmRefusedError, match="was not configured"):
-        run.runner.prepare_host()
+        run.runner.cluster.prepare_host()

@@ -67,7 +67,7 @@ def test_challenge_is_announced_expires_and_is_sent_once_if_another_key_signed_i
     team = MfaTeam(tmp_path)
     enable_mfa(team.session("user1"), "user1")
     runner, announced = team.open(USER3_LEAVES), []
-    runner.options = RunOptions(announce=announced.append)
+    runner.state.options = RunOptions(announce=announced.append)
     stop = team.until(lambda stop: isinstance(stop, stops.ApprovalsStop)).stop
     assert replace(stop, operation=None) == stops.ApprovalsStop(
         SetupStep.USERS, (user_config("user1"),), (), stops.SimpleTally(1, 1), stop.token
@@ -117,7 +117,7 @@ def test_departed_owners_key_is_an_open_step_until_it_is_replaced(tmp_path):
     )
     change = replace(change, lost=lost_key_of("user1"))
     runner = team.open(change)
-    runner.options = RunOptions(is_scripted=True)
+    runner.state.options = RunOptions(is_scripted=True)
     stop = team.until(lambda stop: isinstance(stop, stops.VisitStop)).stop
     assert stop == stops.VisitStop(
         user_config("user1"), 1, 1, True, True, True, 0, is_password_reset=True

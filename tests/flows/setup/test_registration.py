@@ -598,7 +598,7 @@ def coordinator(tmp_path):
 def begin_signature(coordinator, tmp_path, label="release-key", kind=KeyKind.P256):
     coordinator.log_in("user1")
     key = coordinator.key(label)
-    coordinator.flow.close()
+    coordinator.flow.session.close()
     file = tmp_path / "rehearsal.txt"
     file.write_bytes(_TEXT)
     coordinator.journal.record("rehearsal_written", sha256=sha256(_TEXT).hexdigest())

@@ -113,8 +113,8 @@ def coordinate(order: Order) -> None:
     flow = CoordinateFlow(
         CeremonySession(lambda: ApprovedHsm(order), FatalJournal(order), now, keeper)
     )
-    flow.open_session()
-    state = flow.log_in("user1", Role.CRYPTO_USER, password("user1"))
+    flow.session.open_session()
+    state = flow.session.log_in("user1", Role.CRYPTO_USER, password("user1"))
     (key,) = (
         KeyName(key_info.reference, key_info.label)
         for key_info in state.survey.keys
@@ -128,7 +128,7 @@ def coordinate(order: Order) -> None:
         file = (f"{name}.signed.json", approved(ceremony.original, name))
         flow.add(ceremony.id, [file])
     flow.execute(ceremony.id)
-    flow.log_out()
+    flow.session.log_out()
 
 
 def prepare(folder: Path) -> None:

@@ -34,7 +34,7 @@ def test_first_login_and_ceremony_with_openssl_signatures(qtbot, tmp_path):
     with closing(ManualTeam(tmp_path)) as team, closing(stage):
         stage.clock.now = datetime.now(UTC)
         stage.open_window(Embedded(team.cluster))
-        stage.do(lambda flow: flow.log_in("cus", Role.CRYPTO_USER, Secret(PASSWORD)))
+        stage.do(lambda flow: flow.session.log_in("cus", Role.CRYPTO_USER, Secret(PASSWORD)))
         user = WindowUser(stage, Effort(), by_keyboard=False)
         user.click("No, this is the first time")
         user.click("Continue")

@@ -124,8 +124,8 @@ class RunningOperation:
 
     def _begin(self, operation: operations.Operation, abandoned: Collection[str]) -> None:
         flow = self._flow
-        if (preview := preview_of(operation, flow.state)).refusal:
-            preview = preview_of(operation, flow.survey())
+        if (preview := preview_of(operation, flow.session.state)).refusal:
+            preview = preview_of(operation, flow.session.survey())
         if preview.refusal and not abandoned:
             raise preview.refusal
         print(preview.sentence, *preview.cautions, sep="\n", file=self._screen)
@@ -150,7 +150,7 @@ class RunningOperation:
 
     def interrupt(self) -> None:
         if self.code != ExitCode.DONE:
-            self._flow.close()  # which also ends the token
+            self._flow.session.close()  # which also ends the token
 
 
 # --- Add, Remove and Replace ---

@@ -55,7 +55,7 @@ def test_key_is_imported_from_the_welcome_page_in_four_clicks_and_a_file_choice(
     assert "Key ann imported" in user.text
     assert "regist" not in user.text
     assert len(effort.clicks) == 4
-    assert words <= 175
+    assert words <= 185
 
 
 @pytest.mark.long

@@ -17,13 +17,13 @@ def test_state_is_emitted_before_result_or_error_of_each_step(coordinator_ui):
     events: list[object] = []
     coordinator_ui.context.state_changed.connect(lambda state: events.append(type(state)))
     coordinator_ui.context.do(
-        lambda flow: flow.open_session(), lambda _state: events.append("done")
+        lambda flow: flow.session.open_session(), lambda _state: events.append("done")
     )
     coordinator_ui.settle()
     assert events == [Connected, "done"]
     coordinator_ui.lose_at(ListUsers)
     coordinator_ui.context.do(
-        lambda flow: flow.survey(), None, lambda error: events.append(type(error))
+        lambda flow: flow.session.survey(), None, lambda error: events.append(type(error))
     )
     coordinator_ui.settle()
     assert events[2:] == [SignedOut, HsmSessionLostError]
@@ -31,7 +31,7 @@ def test_state_is_emitted_before_result_or_error_of_each_step(coordinator_ui):
     with coordinator_ui.bot.waitSignal(
         coordinator_ui.context.trouble
     ) as blocker:  # no error callback was given
-        coordinator_ui.context.do(lambda flow: flow.open_session())
+        coordinator_ui.context.do(lambda flow: flow.session.open_session())
     assert isinstance(blocker.args[0], JournalError)
 
 
@@ -40,7 +40,7 @@ def test_waiting_signal_is_emitted_even_if_request_fails(coordinator_ui):
     coordinator_ui.lose_at(ListUsers)
     events: list[bool] = []
     coordinator_ui.context.waiting_changed.connect(events.append)
-    coordinator_ui.do(lambda flow: flow.survey(), None, lambda _error: None)
+    coordinator_ui.do(lambda flow: flow.session.survey(), None, lambda _error: None)
     coordinator_ui.bot.waitUntil(lambda: len(events) >= 4)
     assert events[:2] == [True, False]
     assert events[-1] is False

@@ -146,7 +146,7 @@ def test_page_signals_navigate_to_other_pages(logged_in_ui):
     controller.ceremony.report_asked.emit(ceremony.id)
     logged_in_ui.settle()
     assert tabs.currentIndex() == EVIDENCE
-    logged_in_ui.do(lambda flow: flow.close())
+    logged_in_ui.do(lambda flow: flow.session.close())
     controller.new_operation()
     assert controller.connecting.isVisible()
 
@@ -251,7 +251,7 @@ def test_unhandled_errors_are_shown_and_window_keeps_running(opened):
     opened.clear_crashes()
     opened.journal.fails_at = ("session_asked",)
     opened.context.connection = opened.a_connection()
-    opened.context.do(lambda flow: flow.open_session())
+    opened.context.do(lambda flow: flow.session.open_session())
     box = opened.dialog(QMessageBox)
     assert box.text() == "The journal is full"
     box.close()

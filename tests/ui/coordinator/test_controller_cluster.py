@@ -57,7 +57,7 @@ def test_chosen_cluster_name_and_colour_appear_on_pages_and_dialogs(stage):
 
 def test_different_cluster_is_accepted_only_after_confirmation(stage):
     stage.open_window(WAY)
-    stage.do(lambda flow: flow.close())
+    stage.do(lambda flow: flow.session.close())
     stage.harness.faults[DescribeHsms] = as_cluster("B")
     page = stage.controller.connecting
     page.connect_to(WAY)
@@ -71,7 +71,7 @@ def test_different_cluster_is_accepted_only_after_confirmation(stage):
 
 def test_same_cluster_with_new_hsms_keeps_its_record(stage):
     first = stage.open_window().log_in().face
-    stage.do(lambda flow: flow.close())
+    stage.do(lambda flow: flow.session.close())
     stage.harness.faults[DescribeHsms] = as_cluster("B")
     page = stage.controller.connecting
     page.connect_to(WAY)
@@ -106,7 +106,7 @@ def test_known_clusters_can_be_chosen_by_name(stage):
     stage.open_window(WAY)  # connects immediately
     assert stage.controller.connecting.login.isVisible()
     assert not stage.controller.connecting.known.isVisible()
-    stage.do(lambda flow: flow.close())
+    stage.do(lambda flow: flow.session.close())
     known = stage.controller.connecting.known
     assert known.isVisible()
     stage.controller.connecting.way.show_connection(Local(cluster_id="cluster-other"))
@@ -121,7 +121,9 @@ def test_changed_public_key_is_trusted_only_after_confirmation(stage):
     )
     stage.settle()
     page = stage.controller.operation
-    other = public_key(stage.context.flow.ask, stage.a_signing("free-key"), stage.state.survey)
+    other = public_key(
+        stage.context.flow.session.ask, stage.a_signing("free-key"), stage.state.survey
+    )
     stage.harness.faults[ExportPublicKey] = alter_response(lambda _pem: other)
     stage.controller.new_operation()
     page.sign.key.setCurrentIndex(0)

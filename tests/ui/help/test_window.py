@@ -12,7 +12,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QPushButton
 
 from approver_gui import ui
-from approver_gui.flows.manual import GUIDES_WITH_CHECKLIST, Manual
+from approver_gui.flows.manual import Manual
 from approver_gui.ui.approver.review import WarningBanner
 from approver_gui.ui.controls.tables import FindingsTable
 from approver_gui.ui.controls.theme import LIGHT
@@ -205,17 +205,15 @@ def test_picture_outside_the_resources_is_replaced_by_its_description(tmp_path):
 
 @pytest.mark.long
 @LANGUAGES
-@pytest.mark.parametrize("guide", GUIDES_WITH_CHECKLIST)
+@pytest.mark.parametrize("topic", ["approver#approve-the-token", "openssl"])
 @pytest.mark.parametrize("paper", [QPageSize.PageSizeId.A4, QPageSize.PageSizeId.Letter])
-def test_checklist_prints_on_one_page(language, guide, paper):
+def test_short_section_prints_on_one_page(language, topic, paper):
     manual = Manual(language)
-    (checklist,) = (
-        it for it in manual.guides[guide].sections if "checklist" in it.title.lower()
-    )
+    short_section = manual.section(manual.locate(topic))
     long_section = manual.section(manual.locate("S10"))
     pages = [
         len(re.findall(rb"/Type /Page\b", section_as_pdf(section, QPageSize(paper))))
-        for section in (checklist, long_section)
+        for section in (short_section, long_section)
     ]
     assert pages[0] == 1 < pages[1]
 
@@ -248,7 +246,7 @@ def test_every_topic_names_a_widget_class_and_a_section(language):
 @pytest.mark.long
 def test_f1_opens_the_section_for_the_current_page_in_one_window(approver):
     approver.open()
-    for page, topic in ((0, "approver#sign-a-token"), (2, "journal#search-the-journal")):
+    for page, topic in ((0, "approver#review-a-request"), (2, "journal#search-the-journal")):
         approver.turn_to(page)
         QTest.keySequence(_activated(approver.window), "F1")
         [window] = approver.dialogs(HelpWindow)
@@ -268,7 +266,7 @@ def test_f1_in_a_modal_dialog_opens_help_that_is_not_blocked(approver):
 def test_f1_in_a_dialog_without_a_topic_uses_the_page_behind_it(approver):
     approver.open()
     QTest.keySequence(_activated(approver.ask_to_reject()), "F1")
-    assert _shows(approver.dialog(HelpWindow), "approver#sign-a-token")
+    assert _shows(approver.dialog(HelpWindow), "approver#review-a-request")
 
 
 @pytest.mark.long
@@ -296,8 +294,8 @@ def test_finding_in_the_banner_opens_its_check(approver):
 
 def test_topic_of_a_review_depends_on_its_sheet(approver, tmp_path):
     approver.open()
-    assert current_topic(approver.window) == "approver#sign-a-token"
+    assert current_topic(approver.window) == "openssl#sign-a-token"
     approver.reject()
     (folder := tmp_path / "operation").mkdir()
     approver.open_files(write_token(folder))
-    assert current_topic(approver.window) == "approver#what-a-sheet-adds"
+    assert current_topic(approver.window) == "approver#review-a-request"

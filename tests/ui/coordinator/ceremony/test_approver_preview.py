@@ -71,7 +71,7 @@ def test_review_is_the_main_button_if_the_keys_last_operation_had_one(coordinato
     operation = coordinator_ui.a_signing()
     reviews = coordinator_ui.context.reviews
     coordinator_ui.do(lambda flow: reviews.create(flow, [operation]))
-    coordinator_ui.do(lambda flow: flow.close())
+    coordinator_ui.do(lambda flow: flow.session.close())
     coordinator_ui.open_window().log_in()
     assert main_buttons(1) == ["Request token"]
     assert main_buttons(0) == ["Send for review"]
@@ -154,7 +154,7 @@ def test_request_is_stored_without_a_token_and_shown_after_the_next_login(logged
     assert (stored.sheet.valid_until - stored.sheet.made_at).days == 14
     assert not logged_in_ui.state.ceremonies
     assert controller.ceremony.request_view.isVisible()
-    logged_in_ui.do(lambda flow: flow.close())
+    logged_in_ui.do(lambda flow: flow.session.close())
     logged_in_ui.log_in()
     assert controller.ceremony.request_view.isVisible()
     controller.new_operation()
@@ -166,6 +166,6 @@ def test_new_window_shows_stored_requests_after_login(coordinator_ui):
     coordinator_ui.log_in()
     operation, reviews = coordinator_ui.a_signing(), coordinator_ui.context.reviews
     coordinator_ui.do(lambda flow: reviews.create(flow, [operation]))
-    coordinator_ui.do(lambda flow: flow.close())
+    coordinator_ui.do(lambda flow: flow.session.close())
     coordinator_ui.open_window().log_in()
     assert coordinator_ui.controller.ceremony.request_view.isVisible()

@@ -86,7 +86,7 @@ def test_each_step_of_an_honest_ceremony_is_short_and_has_one_main_button(stage)
     stage.press(page.view.act)
     assert_calm(page, "Save to stick")
     stage.press(page.outcome.save_button)
-    assert_calm(page, "New operation...")
+    assert_calm(page, "New operation...", most_words=70)  # with the OpenSSL command
     assert page.outcome.for_recipients.isVisible()
 
 

@@ -311,7 +311,7 @@ def test_buttons_are_disabled_while_waiting_for_cluster(at):
     assert view.bar.waiting.isVisible()
     view.act.clicked.emit()  # a second click, from any source
     assert at.stage.reached.wait(60)
-    at.stage.context.flow.abort()
+    at.stage.context.flow.session.abort()
     at.settle()
     assert at.stage.harness.asked_for(Sign) == 0
     assert at.ending.name == "void"

@@ -193,11 +193,11 @@ def test_crypto_user_changes_own_password_without_approvals(operation_ui, coordi
 def test_forms_show_why_the_cluster_did_not_list_the_keys(operation_ui, coordinator_ui):
     page = operation_ui.page
     coordinator_ui.harness.faults[ListKeys] = fail_before(hsm_refusal())
-    coordinator_ui.context.do(lambda flow: flow.survey())
+    coordinator_ui.context.do(lambda flow: flow.session.survey())
     coordinator_ui.settle()
     assert page.missing.text() == "The cluster did not list its keys: There is no room"
     coordinator_ui.harness.faults.clear()
-    coordinator_ui.context.do(lambda flow: flow.survey())
+    coordinator_ui.context.do(lambda flow: flow.session.survey())
     coordinator_ui.settle()
     assert page.missing.text() == "Choose the file to sign."
 
@@ -241,7 +241,7 @@ def test_new_key_is_protected_from_deletion_by_default(operation_ui, coordinator
 
 def test_admin_must_type_the_label_of_each_key_that_a_deletion_loses(recognising_ui):
     recognising_ui.log_in("user2")
-    recognising_ui.context.do(lambda flow: flow.close())
+    recognising_ui.context.do(lambda flow: flow.session.close())
     recognising_ui.settle()
     driver = OperationPageDriver(recognising_ui, "admin")
     page, form = driver.page, driver.page.delete_user

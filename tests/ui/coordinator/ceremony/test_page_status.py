@@ -205,7 +205,7 @@ def test_request_keeps_a_damaged_reply_until_that_file_is_read(coordinator_ui):
 @pytest.mark.parametrize("end", ["expiry", "deletion", "logout"])
 def test_cancelled_token_blocks_a_new_one_while_it_is_valid(coordinator_ui, end):
     window = CoordinatorEnv(coordinator_ui)
-    window.do(lambda flow: flow.log_out())
+    window.do(lambda flow: flow.session.log_out())
     window.stage.harness.raise_m()
     window.stage.log_in("admin")
     ceremony = window.begin(DeleteUserOperation("user3", Role.CRYPTO_USER))
@@ -217,7 +217,7 @@ def test_cancelled_token_blocks_a_new_one_while_it_is_valid(coordinator_ui, end)
     elif end == "deletion":
         window.do(lambda flow: flow.delete_tokens())
     else:
-        window.do(lambda flow: flow.log_out())
+        window.do(lambda flow: flow.session.log_out())
         window.stage.log_in("admin")
     assert not window.page.outcome.problems.isVisible()
     assert current_status(window).next_action is NextAction.NEW_TOKEN
@@ -273,7 +273,7 @@ def test_review_says_that_its_cancelled_token_stays_valid(coordinator_ui):
     (stored,) = show_request(window)
     window.add(acceptance_file(stored, "user1"), acceptance_file(stored, "user2"))
     window.press(window.page.request_view.act)
-    window.do(lambda flow: flow.forget(flow.require_login().live()[0].id))
+    window.do(lambda flow: flow.forget(flow.session.require_login().live()[0].id))
     window.press(window.page.outcome.view_review)
     assert "stays valid" in visible_text(window.page.request_view.problems)
     expire_token(window)

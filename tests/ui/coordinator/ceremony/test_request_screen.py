@@ -110,7 +110,7 @@ def test_reply_in_a_qr_code_is_counted(window):
 def test_request_is_listed_after_a_restart_until_it_is_withdrawn(window):
     (stored,) = show_request(window)
     window.add(acceptance_file(stored, "user2"))
-    window.do(lambda flow: flow.log_out())
+    window.do(lambda flow: flow.session.log_out())
     assert window.page.board.requests == ()
     restarted = CoordinatorEnv(window.stage)
     restarted.settle()
@@ -127,7 +127,7 @@ def test_request_reports_a_token_that_a_restart_voided(window, logs_out):
     assert not view.problems.isVisible()
     window.press(view.act)
     if logs_out:
-        window.do(lambda flow: flow.log_out())
+        window.do(lambda flow: flow.session.log_out())
     restarted = CoordinatorEnv(window.stage.restart())
     restarted.settle()
     view = restarted.page.request_view
@@ -156,7 +156,7 @@ def test_approver_counts_as_ready_only_after_accepting_every_file_of_a_batch(win
 
 def test_new_password_is_asked_for_when_the_token_is_requested(window):
     stage = window.stage
-    window.do(lambda flow: flow.log_out())
+    window.do(lambda flow: flow.session.log_out())
     stage.harness.raise_m()
     stage.log_in("admin")
     show_request(window, CreateUserOperation("erin", Role.CRYPTO_USER, Secret("placeholder")))

@@ -15,6 +15,7 @@ from approver_gui.codes.parcel import SignedAnswer
 from approver_gui.coins.transactions import finish_transaction, key_addresses
 from approver_gui.flows.approving.code_exchange import CodeContent
 from approver_gui.flows.ceremony.operations import KeyKind
+from approver_gui.flows.ceremony.payload import looks_like_transaction
 from approver_gui.flows.certificates.root_ca import CaFolder
 from approver_gui.flows.cluster.cluster_state import KeyName
 from approver_gui.hsm.requests import GenerateToken, Sign
@@ -31,7 +32,6 @@ from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import (
 )
 from approver_gui.ui.coordinator.ceremony.operation_forms import KeyChoice
 from approver_gui.ui.coordinator.ceremony.receipt_code_dialog import ReceiptCodeDialog
-from approver_gui.ui.coordinator.ceremony.signing_form import looks_like_transaction
 from approver_gui.ui.coordinator.ceremony.transaction_form import ConfirmStopDialog
 from approver_gui.ui.coordinator.ceremony.transaction_view import HandOutTransactionDialog
 from approver_gui.ui.coordinator.certificates.certificate_dialogs import CreateRootDialog
@@ -397,7 +397,7 @@ def test_result_can_be_saved_after_logging_in_again(window):
     window.approve("user2", "user3")
     window.press(window.view.act)
     expected = expected_result(window, bitcoin_payment(window.point, 3))
-    window.stage.do(lambda flow: flow.log_out())
+    window.stage.do(lambda flow: flow.session.log_out())
     window.stage.log_in()
     assert save(window, "x.psbt").read_bytes() == expected
 

@@ -242,7 +242,7 @@ def test_cluster_without_users_shows_activation_advice(coordinator_ui, page):
     connected(coordinator_ui, page)
     assert "not activated" in page.headline.text()
     assert "cluster console --state" in page.words.text().replace("\u200b", "")
-    coordinator_ui.do(lambda flow: flow.close())
+    coordinator_ui.do(lambda flow: flow.session.close())
     page.connect_to(Local())
     coordinator_ui.settle()
     assert "Continue the set-up" in page.words.text().replace("\u200b", "")

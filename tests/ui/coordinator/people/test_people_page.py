@@ -156,7 +156,7 @@ def test_roster_warnings_are_shown_and_limited_in_number(coordinator_ui, page):
         for name in ("a", "b")
     )
     keep(coordinator_ui, Roster(tuple(pairs)))
-    coordinator_ui.do(lambda flow: flow.close())
+    coordinator_ui.do(lambda flow: flow.session.close())
     page.read()
     coordinator_ui.settle()
     assert visible_text(page.warnings).splitlines()[-1] == "And 2 more."
@@ -175,7 +175,7 @@ def test_external_roster_change_is_loaded_when_page_is_shown(coordinator_ui, pag
     forget(coordinator_ui, "user3")
     page.show()
     coordinator_ui.settle()
-    coordinator_ui.do(lambda flow: flow.survey())
+    coordinator_ui.do(lambda flow: flow.session.survey())
     assert rows(page.rows)[-1][0] == "key not in roster"
 
 

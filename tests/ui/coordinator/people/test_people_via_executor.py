@@ -75,7 +75,7 @@ def test_change_is_refused_if_the_cluster_was_only_reached_through_an_executor(s
 def test_change_uses_the_remembered_direct_connection_and_shows_the_hosts_commands(stage):
     direct = parse(stage.host.connect)
     stage.open_window(direct)
-    stage.do(lambda flow: flow.close())
+    stage.do(lambda flow: flow.session.close())
     page = add_person(stage)
     stage.connections.clear()
     form = stage.dialog(PeopleChangeDialog)
@@ -97,7 +97,7 @@ def test_change_uses_the_remembered_direct_connection_and_shows_the_hosts_comman
 
 def test_removal_starts_with_a_listing_through_the_executor(stage):
     stage.open_window(parse(stage.host.connect))
-    stage.do(lambda flow: flow.close())
+    stage.do(lambda flow: flow.session.close())
     page = add_person(stage)
     stage.dialog(PeopleChangeDialog).reject()
     store = stage.context.meeting.known_keys

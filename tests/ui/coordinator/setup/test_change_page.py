@@ -41,7 +41,9 @@ def run_until(stage: PeopleStage, kind: type) -> None:
 
 
 def test_admin_sees_the_stored_keys_with_their_date(stage):
-    stage.context.do(lambda flow: flow.log_in("admin", Role.ADMIN, password_of("admin")))
+    stage.context.do(
+        lambda flow: flow.session.log_in("admin", Role.ADMIN, password_of("admin"))
+    )
     stage.settle()
 
     shown = {row[1]: row for row in rows(stage.page.quorums.rows)}
@@ -173,10 +175,12 @@ def test_unfinished_change_blocks_others_until_it_is_abandoned(stage):
 
 
 def test_removal_finishes_after_the_admin_signs_an_mfa_challenge(stage):
-    stage.context.do(lambda flow: flow.log_in("admin", Role.ADMIN, password_of("admin")))
+    stage.context.do(
+        lambda flow: flow.session.log_in("admin", Role.ADMIN, password_of("admin"))
+    )
     stage.context.do(lambda flow: enable_mfa(flow, "admin"))
     stage.settle()
-    stage.context.do(lambda flow: flow.open_session())
+    stage.context.do(lambda flow: flow.session.open_session())
     stage.settle()
     form = stage.people_form(PeopleAction.REMOVE, USERS[2])
     assert "admin uses MFA" in visible_text(form)

@@ -213,7 +213,7 @@ def test_deleting_embedded_cluster_says_so_disconnects_and_does_not_recreate_it(
     stage.harness.placed()
     stage.resume()
     stage.context.connection = stage.harness.target.connection
-    stage.context.do(lambda flow: flow.open_session())
+    stage.context.do(lambda flow: flow.session.open_session())
     stage.settle()
     assert not isinstance(stage.context.state, SignedOut)
     stage.click(stage.page.progress.delete)
@@ -256,8 +256,8 @@ def test_finish_connects_window_to_cluster(stage):
 def test_user_lists_of_setup_and_session_stay_in_sync(visiting):
     context, controller = visiting.context, visiting.page.window().controller
     context.connection = visiting.harness.target.connection
-    context.do(lambda flow: flow.open_session())
-    context.do(lambda flow: flow.log_in("admin", Role.ADMIN, password_of("admin")))
+    context.do(lambda flow: flow.session.open_session())
+    context.do(lambda flow: flow.session.log_in("admin", Role.ADMIN, password_of("admin")))
     visiting.settle()
     name = visiting.stop.user.username
     visiting.enter_password()

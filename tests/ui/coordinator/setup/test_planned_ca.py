@@ -82,7 +82,7 @@ def test_new_ca_is_proposed_instead_of_a_rehearsals(stage, is_kept):
         stage.press("Sign the CSR with ours")
     else:
         stage.press("Create a new CA")
-        stage.page.controller.answer(lambda runner: runner.give_passphrase(secret()))
+        stage.page.controller.answer(lambda runner: runner.cluster.give_passphrase(secret()))
         stage.settle()
     skip_backup(stage)
     name = "ours" if is_kept else "issuing-2"
