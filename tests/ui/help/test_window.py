@@ -246,7 +246,7 @@ def test_every_topic_names_a_widget_class_and_a_section(language):
 @pytest.mark.long
 def test_f1_opens_the_section_for_the_current_page_in_one_window(approver):
     approver.open()
-    for page, topic in ((0, "approver#review-a-request"), (2, "journal#search-the-journal")):
+    for page, topic in ((0, "openssl#sign-a-token"), (2, "journal#search-the-journal")):
         approver.turn_to(page)
         QTest.keySequence(_activated(approver.window), "F1")
         [window] = approver.dialogs(HelpWindow)
@@ -266,7 +266,7 @@ def test_f1_in_a_modal_dialog_opens_help_that_is_not_blocked(approver):
 def test_f1_in_a_dialog_without_a_topic_uses_the_page_behind_it(approver):
     approver.open()
     QTest.keySequence(_activated(approver.ask_to_reject()), "F1")
-    assert _shows(approver.dialog(HelpWindow), "approver#review-a-request")
+    assert _shows(approver.dialog(HelpWindow), "openssl#sign-a-token")
 
 
 @pytest.mark.long
