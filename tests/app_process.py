@@ -5,9 +5,9 @@ import json
 import subprocess
 import sys
 
-from approver_gui.headless._allowed_modules import is_allowed
-from approver_gui.headless.exit_codes import ExitCode
-from tests.headless.console import ROOT, bare_environment
+from approver_gui.cli.allowed_modules import is_allowed
+from approver_gui.cli.exit_codes import ExitCode
+from tests.cli.console import ROOT, bare_environment
 
 # Runs the application, polls a file and closes the windows once it contains a given text.
 # A timer polls, because a Qt call in another thread can crash PySide (see CONTRIBUTING.md).

@@ -8,7 +8,7 @@ from functools import cache
 import pytest
 
 from approver_gui.count_messages import SINGULAR, SURPLUS
-from approver_gui.flows.approving.warning_identity import KnownWarnings
+from approver_gui.flows.approving.checks.warning_identity import KnownWarnings
 from approver_gui.signing.checks import Finding, Verdict
 from approver_gui.text import Sentence, grouped, say
 from approver_gui.ui.controls.theme import install_translations, tr, translate
@@ -132,13 +132,13 @@ def test_every_variant_belongs_to_a_message_and_has_its_placeholders():
     [(0, "0 bytes"), (1, "1 byte"), (grouped(1), "1 byte"), (11, "11 bytes")],
 )
 def test_only_a_count_of_one_selects_the_singular(count, shown):
-    assert str(say("{count} bytes").put(count=count)) == shown
+    assert str(say("{count} bytes").format(count=count)) == shown
 
 
 def test_each_of_two_counts_selects_its_own_singular():
     message = say("{name} has {size} bytes, but the sheet names a payload of {count} bytes.")
     for size, count in ((1, 1), (1, 2), (2, 1), (2, 2)):
-        shown = str(message.put(name="1").put(size=size, count=count))
+        shown = str(message.format(name="1").format(size=size, count=count))
         assert re.findall(r"\d bytes?", shown) == [
             "1 byte" if number == 1 else "2 bytes" for number in (size, count)
         ]
@@ -157,7 +157,7 @@ def test_variants_are_translated(qapp):
     try:
         assert tr("{count} rows").format(count=1) == "1 Zeile"
         assert tr("{count} rows").format(count=2) == "2 Zeilen"
-        assert translate(say("{count} files").put(count=1)) == "1 Datei"
+        assert translate(say("{count} files").format(count=1)) == "1 Datei"
     finally:
         install_translations(qapp, "en")
 
@@ -165,7 +165,7 @@ def test_variants_are_translated(qapp):
 def test_warning_accepted_in_the_plural_is_still_recognised():
     template = "{name} has {size} bytes, but the sheet names a payload of {count} bytes."
     earlier, now = (
-        Finding("S4", Verdict.DOUBT, message.put(name="a", size=1, count=2))
+        Finding("S4", Verdict.DOUBT, message.format(name="a", size=1, count=2))
         for message in (Sentence(template), say(template))
     )
     assert str(earlier.words) != str(now.words)

@@ -18,7 +18,7 @@ ERROR_CLASSES = [
 
 @pytest.mark.parametrize("kind", ERROR_CLASSES)
 def test_error_message_joins_title_detail_and_hint(kind):
-    detail = say("The file {path} is empty.").put(path="a\u202eb")
+    detail = say("The file {path} is empty.").format(path="a\u202eb")
     error = kind(say("Nothing there"), detail, say("Ask for it again."))
     assert str(error) == "Nothing there: The file a\\u{202e}b is empty. Ask for it again."
     assert (error.title, error.detail, error.hint) == error.args
@@ -30,5 +30,5 @@ def test_wrong_passphrase_error_is_a_key_store_error():
 
 
 def test_error_can_be_pickled():
-    error = KeyStoreError(say("A"), say("{b}.").put(b=1), say("C."))
+    error = KeyStoreError(say("A"), say("{b}.").format(b=1), say("C."))
     assert str(pickle.loads(pickle.dumps(error))) == str(error)

@@ -9,8 +9,8 @@ from itertools import takewhile
 
 import pytest
 
+from approver_gui.cli.command_table import FAULTS
 from approver_gui.flows.setup.plan import parse_plan
-from approver_gui.headless.command_table import FAULTS
 from approver_gui.hsm.embedded import WHAT_IT_IS
 from approver_gui.keys.algorithms import KeyKind, Mechanism
 from approver_gui.translations import german
@@ -159,7 +159,11 @@ def test_example_plan_in_setup_guide_is_valid(page, tmp_path):
         r"    version = 1\n(?:    .*\n|\n)*", (HELP_FOLDER / page).read_text("utf-8")
     )
     plan = parse_plan(example[0].encode(), tmp_path / "setup.toml")
-    assert (len(plan.wishes.users), plan.wishes.admin_quorum, plan.hsms) == (8, 2, 2)
+    assert (len(plan.cluster_config.users), plan.cluster_config.admin_quorum, plan.hsms) == (
+        8,
+        2,
+        2,
+    )
 
 
 # --- Labels quoted in *italics* must match the program exactly ---

@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from approver_gui.airgap import Airgap
-from approver_gui.flows.approving.flow import ApproveFlow
-from approver_gui.journal import Act
+from approver_gui.flows.approving.flow import ApproverFlow
+from approver_gui.journal import JournalEvent
 from tests.flows.harness import Harness
 
 ROOT = Path(__file__).parents[1]
@@ -81,11 +81,13 @@ def test_only_unix_sockets_can_be_opened_after_network_is_disabled():
 )
 def test_journal_records_network_state_with_signature(tmp_path, airgap, noted):
     approver = Harness(tmp_path)
-    approver.flow = ApproveFlow(
+    approver.flow = ApproverFlow(
         approver.store, approver.journal, approver.clock, lambda: airgap.journal_facts
     )
     approver.sign()
-    (entry,) = (record for record in approver.entries() if record.act == Act.TOKEN_SIGNED)
+    (entry,) = (
+        record for record in approver.entries() if record.event == JournalEvent.TOKEN_SIGNED
+    )
     assert entry.facts["network"] == noted
     interfaces = {(): "none detected", None: "not known"}.get(airgap.up)
     assert entry.facts["connected_interfaces"] == (interfaces or ", ".join(airgap.up))

@@ -31,13 +31,13 @@ def test_totals_use_the_separators_of_the_language():
 
 
 def test_counts_in_messages_use_the_separators_of_the_language():
-    message = say("{size} bytes").put(size=grouped(16_777_216))
+    message = say("{size} bytes").format(size=grouped(16_777_216))
     assert str(message) == "16,777,216 bytes"
     assert message.render(in_german) == "16.777.216 Bytes"
 
 
 def test_text_quoted_from_a_file_keeps_its_separators():
-    assert say("{size} bytes").put(size="1,500").render(in_german) == "1,500 Bytes"
+    assert say("{size} bytes").format(size="1,500").render(in_german) == "1,500 Bytes"
     assert unescaped_text("1,500.00", in_german) == "1,500.00"
 
 
@@ -49,8 +49,10 @@ def test_payment_summary_shows_a_german_total():
 
 def test_current_and_earlier_totals_have_the_same_format():
     earlier = keep(
-        build_preview(payment_file("1500.00")).traits, 1, b"a" * 32, bytes(SALT_BYTES)
+        build_preview(payment_file("1500.00")).comparable_facts, 1, b"a" * 32, bytes(SALT_BYTES)
     )
-    changes = differences(build_preview(payment_file("2500.00")).traits, 1, b"b" * 32, earlier)
+    changes = differences(
+        build_preview(payment_file("2500.00")).comparable_facts, 1, b"b" * 32, earlier
+    )
     shown = [[unescaped_text(x, in_german) for x in (c.now, c.before)] for c in changes]
     assert ["2.500,00 EUR", "1.500,00 EUR"] in shown

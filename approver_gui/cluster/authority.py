@@ -33,11 +33,11 @@ from approver_gui.cluster.chains import (
 from approver_gui.cluster.x509 import CertificateRequest, Signed, name_text
 from approver_gui.errors import ApproverError, CertificateError, KeyStoreError, RefusedError
 from approver_gui.files import read_limited, sync_folder, write_atomically
+from approver_gui.keys.cards.inserted import Card
+from approver_gui.keys.cards.smart_cards import SmartCardKey
 from approver_gui.keys.certifying import for_authority, for_request, request_for, self_signed
-from approver_gui.keys.inserted_cards import Card
 from approver_gui.keys.pem import parse_pem
 from approver_gui.keys.sealed import AUTHORITY, check_name, parse
-from approver_gui.keys.smart_cards import SmartCardKey
 from approver_gui.keys.store import (
     Backup,
     KeyInfo,
@@ -84,7 +84,7 @@ class Subject:
         ):
             if len(text) > most:
                 message = say("It has {found} characters, but at most {most} are allowed.")
-                raise _invalid_subject(part, message.put(found=len(text), most=most))
+                raise _invalid_subject(part, message.format(found=len(text), most=most))
             # Some editors paste unusual whitespace characters.
             has_odd_blank = any(char.isspace() and char != " " for char in text)
             if text != text.strip() or has_odd_blank or not is_one_line(text):
@@ -107,7 +107,7 @@ class Subject:
 def _invalid_subject(part: Sentence, why: Sentence) -> RefusedError:
     return RefusedError(
         say("Invalid CA name"),
-        say("Invalid {part}: {why}").put(part=part, why=why),
+        say("Invalid {part}: {why}").format(part=part, why=why),
         say("Correct the field and try again."),
     )
 
@@ -135,7 +135,7 @@ class CaInfo:
 class AuthorityInventory:
     """The contents of the CA folder: usable CAs, unfinished CAs and unusable files."""
 
-    cards: tuple[CaInfo, ...]
+    ca_infos: tuple[CaInfo, ...]
     unfinished: tuple[KeyInfo, ...]  # keys without a certificate, to be completed or deleted
     troubles: tuple[UnusableKeyFile, ...]
     waiting: tuple[str, ...] = ()  # unfinished CAs waiting for a parent CA's certificate
@@ -188,7 +188,7 @@ def _taken(name: str) -> KeyStoreError:
     message = say("A certificate named '{name}' already exists. It was not changed.")
     return KeyStoreError(
         say("The name is already in use"),
-        message.put(name=name),
+        message.format(name=name),
         say("Choose another name."),
     )
 
@@ -219,7 +219,7 @@ class AuthorityRequests:
 
     def ask(self, name: str, passphrase: Secret, subject: Subject) -> bytes:
         """Create a PEM CSR for an existing key that has neither a certificate nor a CSR."""
-        self._store.card(name)
+        self._store.key_info(name)
         self._certificates.require_free(name)
         self.require_none(name)
         with self._store.unlock(name, passphrase) as key:
@@ -236,7 +236,7 @@ class AuthorityRequests:
                 say(
                     "'{name}' is still waiting for the certificate that it requested from"
                     " another CA."
-                ).put(name=name),
+                ).format(name=name),
                 say("Import the certificate when you receive it, or delete the CA."),
             )
 
@@ -245,7 +245,7 @@ class AuthorityRequests:
 
     def _asked(self, key: UnlockedKey, subject: Subject) -> bytes:
         pem = request_for(key, subject.attributes())
-        self._shelf.put_in(key.card.name, pem)
+        self._shelf.put_in(key.key_info.name, pem)
         return pem
 
 
@@ -257,7 +257,7 @@ def require_ca_request(request: CertificateRequest) -> None:
         )
         raise RefusedError(
             say("This is a cluster CSR"),
-            message.put(subject=name_text(request.subject)),
+            message.format(subject=name_text(request.subject)),
             say("Sign it as a cluster CSR, or provide the CSR of the subordinate CA."),
         )
 
@@ -285,7 +285,7 @@ def require_clock(now: datetime, earliest: datetime | None) -> None:
         )
         raise RefusedError(
             say("This computer's clock is wrong"),
-            message.put(now=now, earliest=earliest),
+            message.format(now=now, earliest=earliest),
             say(
                 'Set the clock, for example with sudo date -s "2027-01-31 14:05", and try'
                 " again."
@@ -299,7 +299,7 @@ def lifetime(years: int) -> timedelta:
     message = say("The validity must be from 1 to {most} years, but you entered {years}.")
     raise RefusedError(
         say("Invalid validity period"),
-        message.put(most=MOST_YEARS, years=years),
+        message.format(most=MOST_YEARS, years=years),
         say("Choose a different number of years. The usual value is 10."),
     )
 
@@ -370,7 +370,7 @@ class AuthoritySigner:
                 "The CSR has the same subject as a CA in the issuing chain: {subject}."
             )
             raise issuing.not_signed(
-                message.put(subject=name_text(request.subject)),
+                message.format(subject=name_text(request.subject)),
                 say("Create the subordinate CA again with a different name."),
             )
         pem = self._signed(card, passphrase, request, years, for_authority)
@@ -417,7 +417,7 @@ def _require_no_stop(findings: Iterable[Finding]) -> None:
     for stop in with_verdict(findings, Verdict.STOP):
         raise RefusedError(
             say("The certificate was discarded"),
-            say("The certificate was signed, but it failed the checks: {why}").put(
+            say("The certificate was signed, but it failed the checks: {why}").format(
                 why=stop.words
             ),
             say("Check the CSR and the issuing certificate. Do not pass on any files."),
@@ -456,7 +456,7 @@ class CaStore:
         cards = list[CaInfo]()
         unfinished = list[KeyInfo]()
         troubles = list(keys.troubles)
-        for key in keys.cards:
+        for key in keys.key_infos:
             try:
                 pem = self._shelf.read(key.name)
                 if pem is None:
@@ -468,16 +468,18 @@ class CaStore:
         waiting = tuple(key.name for key in unfinished if self.requests.find(key.name))
         return AuthorityInventory(tuple(cards), tuple(unfinished), tuple(troubles), waiting)
 
-    def cards(self) -> tuple[CaInfo, ...]:
-        return self.inventory().cards
+    def ca_infos(self) -> tuple[CaInfo, ...]:
+        return self.inventory().ca_infos
 
-    def card(self, name: str) -> CaInfo:
-        key = self._store.card(name)
+    def ca_info(self, name: str) -> CaInfo:
+        key = self._store.key_info(name)
         pem = self._shelf.read(name)
         if pem is None:
             raise KeyStoreError(
                 say("The CA has no certificate yet"),
-                say("The key '{name}' exists, but its certificate is missing.").put(name=name),
+                say("The key '{name}' exists, but its certificate is missing.").format(
+                    name=name
+                ),
                 say("Complete the CA, or delete it."),
             )
         return self._ca_info(key, pem)
@@ -512,7 +514,7 @@ class CaStore:
         """Create a self-signed certificate for a key that has no certificate or CSR yet."""
         life = lifetime(years)
         require_clock(self._clock(), self._earliest)
-        self._store.card(name)
+        self._store.key_info(name)
         self._shelf.require_free(name)
         self.requests.require_none(name)
         with self._store.unlock(name, passphrase) as key:
@@ -540,7 +542,7 @@ class CaStore:
         The key is removed again if the block raises ApproverError.
         """
         self._shelf.require_free(kept.name)
-        if any(key.name == kept.name for key in self._store.cards()):
+        if any(key.name == kept.name for key in self._store.key_infos()):
             raise name_taken_error(kept.name)
         self._store.on_cards.put_in(kept)
         try:
@@ -576,20 +578,20 @@ class CaStore:
     def attach(self, name: str, certificate_pem: bytes) -> CaInfo:
         """Store the certificate for a matching key that does not have one yet."""
         pem = reading.clean_chain(certificate_pem, _ISSUER)
-        _require_issuer(pem, self._store.card(name).public.spki)
+        _require_issuer(pem, self._store.key_info(name).public.spki)
         self._shelf.put_in(name, pem)
         self.requests.take_out(name)
-        return self.card(name)
+        return self.ca_info(name)
 
     def sign_csr(
         self, name: str, passphrase: Secret, csr_pem: bytes, years: int | None = None
     ) -> bytes:
-        return self._signer.sign_csr(self.card(name), passphrase, csr_pem, years)
+        return self._signer.sign_csr(self.ca_info(name), passphrase, csr_pem, years)
 
     def certify(
         self, name: str, passphrase: Secret, csr_pem: bytes, years: int | None = None
     ) -> bytes:
-        return self._signer.certify(self.card(name), passphrase, csr_pem, years)
+        return self._signer.certify(self.ca_info(name), passphrase, csr_pem, years)
 
     def judge_origin(
         self, csr_pem: bytes, papers: ClusterCertificates, trust: TrustedRoots
@@ -600,7 +602,7 @@ class CaStore:
         return self._store.change_passphrase(name, old, new)
 
     def backup(self, name: str, passphrase: Secret) -> Backup:
-        self.card(name)
+        self.ca_info(name)
         return self._store.backup(name, passphrase)
 
     def restore(
@@ -622,7 +624,7 @@ class CaStore:
 
     def delete(self, name: str) -> Sentence | None:
         """Delete a CA permanently, certificate first. See ``KeyStore.delete``."""
-        self._store.card(name)
+        self._store.key_info(name)
         self._shelf.take_out(name)
         self.requests.take_out(name)
         return self._store.delete(name)
@@ -630,8 +632,8 @@ class CaStore:
     def _self_sign(self, key: UnlockedKey, subject: Subject, life: timedelta) -> CaInfo:
         begin = truncate_to_seconds(self._clock()) - CLOCKS_DIFFER
         pem = self_signed(key, subject.attributes(), begin, begin + life)
-        self._shelf.put_in(key.card.name, pem)
-        return self.card(key.card.name)
+        self._shelf.put_in(key.key_info.name, pem)
+        return self.ca_info(key.key_info.name)
 
     def _ca_info(self, key: KeyInfo, pem: bytes) -> CaInfo:
         chain = reading.read_chain(pem, key.name + CERTIFICATE_SUFFIX)

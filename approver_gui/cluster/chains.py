@@ -36,10 +36,10 @@ from approver_gui.cluster.certificates import (
     KNOWN_ROOTS,
     ROOT_FILE_NAMES,
     ClusterCertificates,
-    Root,
+    RootOwner,
     TrustedRoots,
 )
-from approver_gui.cluster.issuing import MOST_CHARACTERS, faulty, or_good
+from approver_gui.cluster.issuing import MOST_CHARACTERS, faulty, findings_or_passed
 from approver_gui.cluster.port import BEFORE, CertificateRole
 from approver_gui.cluster.x509 import Certificate, CertificateRequest, Signed, name_text
 from approver_gui.errors import RefusedError
@@ -58,10 +58,10 @@ from approver_gui.tokens.findings import with_verdict
 
 # --- Each file has the right content: C1 to C3 ---
 
-Place = CertificateRole | Root
+Place = CertificateRole | RootOwner
 HARDWARE = {
-    Root.AWS: CertificateRole.AWS_HARDWARE,
-    Root.MANUFACTURER: CertificateRole.MANUFACTURER_HARDWARE,
+    RootOwner.AWS: CertificateRole.AWS_HARDWARE,
+    RootOwner.MANUFACTURER: CertificateRole.MANUFACTURER_HARDWARE,
 }
 """The hardware certificate issued under each root."""
 NAMES: dict[Place, Sentence] = {
@@ -70,12 +70,16 @@ NAMES: dict[Place, Sentence] = {
     CertificateRole.AWS_HARDWARE: say("AWS's hardware certificate"),
     CertificateRole.MANUFACTURER_HARDWARE: say("The manufacturer's hardware certificate"),
     CertificateRole.CLUSTER: say("The cluster's certificate"),
-    Root.AWS: say("AWS's root certificate"),
-    Root.MANUFACTURER: say("The manufacturer's root certificate"),
+    RootOwner.AWS: say("AWS's root certificate"),
+    RootOwner.MANUFACTURER: say("The manufacturer's root certificate"),
 }
 """The display name of each certificate, capitalised to start a sentence."""
-_NEEDED: tuple[Place, ...] = (*BEFORE, *Root)
-_GONE_LATER = (CertificateRole.CSR, CertificateRole.MANUFACTURER_HARDWARE, Root.MANUFACTURER)
+_NEEDED: tuple[Place, ...] = (*BEFORE, *RootOwner)
+_GONE_LATER = (
+    CertificateRole.CSR,
+    CertificateRole.MANUFACTURER_HARDWARE,
+    RootOwner.MANUFACTURER,
+)
 """The files that AWS may omit after initialisation, and the corresponding root."""
 
 
@@ -89,13 +93,13 @@ class CertificateSet:
     request: CertificateRequest | None
     certificates: dict[Place, Certificate]
     # between each root and its hardware certificate, lowest first
-    intermediates: Mapping[Root, tuple[Certificate, ...]] = field(default_factory=dict)
+    intermediates: Mapping[RootOwner, tuple[Certificate, ...]] = field(default_factory=dict)
 
-    def named_intermediates(self, root: Root) -> list[tuple[Sentence, Certificate]]:
+    def named_intermediates(self, root: RootOwner) -> list[tuple[Sentence, Certificate]]:
         """Return a chain's intermediates with their display names, nearest the leaf first."""
         template = say("The intermediate certificate {name}")
         return [
-            (template.put(name=issuer.common_name or name_text(issuer.subject)), issuer)
+            (template.format(name=issuer.common_name or name_text(issuer.subject)), issuer)
             for issuer in self.intermediates.get(root, ())
         ]
 
@@ -139,10 +143,12 @@ def sort(papers: ClusterCertificates) -> tuple[CertificateSet, tuple[Finding, ..
             place: cert for place, cert in certificates.items() if place not in rejected
         }
     misplaced = [stop("C2", reason, paper=NAMES[place]) for place, reason in wrong.items()]
-    intermediates = {root: _intermediates(papers, certificates, root) for root in Root}
+    intermediates = {root: _intermediates(papers, certificates, root) for root in RootOwner}
     findings = (
         *_missing(read, papers.near),
-        *or_good("C2", say("Each file contains the expected kind of certificate."), misplaced),
+        *findings_or_passed(
+            "C2", say("Each file contains the expected kind of certificate."), misplaced
+        ),
         *_check_independent(read, intermediates),
     )
     own = request if isinstance(request, CertificateRequest) else None
@@ -150,7 +156,7 @@ def sort(papers: ClusterCertificates) -> tuple[CertificateSet, tuple[Finding, ..
 
 
 def _intermediates(
-    files: ClusterCertificates, certificates: Mapping[Place, Certificate], root: Root
+    files: ClusterCertificates, certificates: Mapping[Place, Certificate], root: RootOwner
 ) -> tuple[Certificate, ...]:
     """Return the certificates in a hardware certificate's file that lead up to the root."""
     role = HARDWARE[root]
@@ -179,31 +185,33 @@ def _missing(
             missing.append(stop("C1", message, paper=NAMES[place], **names))
         else:
             missing.append(stop("C1", say("{paper} is missing."), paper=NAMES[place]))
-    return or_good("C1", say("Both certificate chains and the CSR are complete."), missing)
+    return findings_or_passed(
+        "C1", say("Both certificate chains and the CSR are complete."), missing
+    )
 
 
 def _name(place: Place) -> str:
-    return ROOT_FILE_NAMES[place] if isinstance(place, Root) else f"ID_{FILE_NAMES[place]}"
+    return ROOT_FILE_NAMES[place] if isinstance(place, RootOwner) else f"ID_{FILE_NAMES[place]}"
 
 
 def _roots(certificates: dict[Place, Certificate]) -> Iterator[tuple[Place, Sentence]]:
-    for root in Root:
+    for root in RootOwner:
         if not (cert := certificates.get(root)):
             continue
         known = {pin.root for pin in KNOWN_ROOTS if pin.key_sha256 == cert.key.fingerprint}
         if known and root not in known:
             message = say("{paper}: the file contains the other root certificate, {name}.")
-            yield root, message.put(name=name_text(cert.subject))
+            yield root, message.format(name=name_text(cert.subject))
         elif not cert.names_itself:
             message = say(
                 "{paper}: the file contains a certificate issued by {issuer}, not a root"
                 " certificate."
             )
-            yield root, message.put(issuer=name_text(cert.issuer))
+            yield root, message.format(issuer=name_text(cert.issuer))
 
 
 def _hardware(certificates: dict[Place, Certificate]) -> Iterator[tuple[Place, Sentence]]:
-    roots = {root: certificates[root].subject for root in Root if root in certificates}
+    roots = {root: certificates[root].subject for root in RootOwner if root in certificates}
     hardware = {
         certificates[part].subject for part in HARDWARE.values() if part in certificates
     }
@@ -217,16 +225,16 @@ def _hardware(certificates: dict[Place, Certificate]) -> Iterator[tuple[Place, S
             message = say(
                 "{paper}: the file contains the other hardware certificate, issued by {issuer}."
             )
-            yield part, message.put(issuer=name_text(cert.issuer))
+            yield part, message.format(issuer=name_text(cert.issuer))
         elif partition(cert) or (cert.issuer in hardware and cert.issuer not in roots.values()):
             message = say("{paper}: the file contains an HSM's certificate, {name}.")
-            yield part, message.put(name=cert.common_name)
+            yield part, message.format(name=cert.common_name)
 
 
 def _hsm(certificates: dict[Place, Certificate]) -> Iterator[tuple[Place, Sentence]]:
     if not (cert := certificates.get(CertificateRole.HSM)):
         return
-    roots = [certificates[root].subject for root in Root if root in certificates]
+    roots = [certificates[root].subject for root in RootOwner if root in certificates]
     hardware = [certificates[part] for part in HARDWARE.values() if part in certificates]
     if cert.names_itself:
         yield CertificateRole.HSM, say("{paper}: the file contains a root certificate.")
@@ -237,7 +245,7 @@ def _hsm(certificates: dict[Place, Certificate]) -> Iterator[tuple[Place, Senten
             "{paper} was issued directly by a root certificate, {issuer}, instead of by a"
             " hardware certificate."
         )
-        yield CertificateRole.HSM, message.put(issuer=name_text(cert.issuer))
+        yield CertificateRole.HSM, message.format(issuer=name_text(cert.issuer))
     elif any(cert.key.is_held_with(above.key) for above in hardware):
         yield (
             CertificateRole.HSM,
@@ -247,10 +255,10 @@ def _hsm(certificates: dict[Place, Certificate]) -> Iterator[tuple[Place, Senten
 
 def _check_independent(
     read: dict[Place, Certificate | CertificateRequest],
-    intermediates: Mapping[Root, tuple[Certificate, ...]],
+    intermediates: Mapping[RootOwner, tuple[Certificate, ...]],
 ) -> tuple[Finding, ...]:
     pairs: tuple[tuple[Iterable[Place], Sentence], ...] = (
-        (Root, say("Both root certificates have the same key")),
+        (RootOwner, say("Both root certificates have the same key")),
         (HARDWARE.values(), say("The two hardware certificates are identical")),
     )
     duplicates = []
@@ -259,10 +267,12 @@ def _check_independent(
         left, other = (read.get(place) for place in places)
         if left and other:
             shown = True
-            if left.der == other.der or (places is Root and left.key.is_held_with(other.key)):
+            if left.der == other.der or (
+                places is RootOwner and left.key.is_held_with(other.key)
+            ):
                 message = say("{what}, so the two chains are not independent proofs.")
                 duplicates.append(stop("C3", message, what=what))
-    for root, other_root in permutations(Root):
+    for root, other_root in permutations(RootOwner):
         other_issuers = (*intermediates[other_root], read.get(other_root))
         pairs_of_issuers = product(intermediates[root], filter(None, other_issuers))
         if any(first.key.is_held_with(second.key) for first, second in pairs_of_issuers):
@@ -271,7 +281,7 @@ def _check_independent(
     fine = say(
         "The two chains are independent: they have no root or other certificate in common."
     )
-    return or_good("C3", fine, duplicates) if shown else ()
+    return findings_or_passed("C3", fine, duplicates) if shown else ()
 
 
 # --- All certificates belong to one HSM: C12, C13, C15, C16 ---
@@ -279,7 +289,7 @@ def _check_independent(
 
 def check_hardware(read: CertificateSet) -> Iterator[Finding]:
     """Check that the AWS and manufacturer certificates are for the same hardware (C12)."""
-    aws, manufacturer = (read.certificates.get(HARDWARE[root]) for root in Root)
+    aws, manufacturer = (read.certificates.get(HARDWARE[root]) for root in RootOwner)
     if aws is None or manufacturer is None:
         return
     if aws.subject != manufacturer.subject:
@@ -310,7 +320,7 @@ def check_partition(read: CertificateSet) -> Iterator[Finding]:
         if (finding := _name_mismatch(place, item, hsm))
     ]
     message = say("The certificates all name the same HSM and partition: {name}.")
-    yield from or_good("C13", message.put(name=hsm.common_name), faults)
+    yield from findings_or_passed("C13", message.format(name=hsm.common_name), faults)
 
 
 def _name_mismatch(place: Place, cert: Signed, hsm: Signed) -> Finding | None:
@@ -358,12 +368,15 @@ def _same_key(check_id: str, label: Sentence, cert: Signed, hsm: Signed) -> Find
 
 # --- One chain and its root: C4 to C7 ---
 
-_CHAINS = {Root.AWS: say("AWS's chain"), Root.MANUFACTURER: say("The manufacturer's chain")}
+_CHAINS = {
+    RootOwner.AWS: say("AWS's chain"),
+    RootOwner.MANUFACTURER: say("The manufacturer's chain"),
+}
 _Link = tuple[Sentence, Certificate, Certificate]
 """A certificate's display name, the certificate and its issuer."""
 
 
-def chain(papers: CertificateSet, trust: TrustedRoots, root: Root) -> Iterator[Finding]:
+def chain(papers: CertificateSet, trust: TrustedRoots, root: RootOwner) -> Iterator[Finding]:
     signed: list[_Link] = []
     if top := papers.certificates.get(root):
         yield check_root(root, top, trust)
@@ -409,18 +422,18 @@ def _unfit_intermediates(
         elif issuer.unknown_critical:
             message = say(
                 "{paper} has a critical extension that Approver GUI does not support: {oid}."
-            ).put(oid=issuer.unknown_critical[0])
+            ).format(oid=issuer.unknown_critical[0])
         elif issuer.path_length is not None and depth > issuer.path_length:
             message = say(
                 "{paper} allows {most} subordinate CAs (its path length limit), but there are"
                 " {count}."
-            ).put(most=issuer.path_length, count=depth)
+            ).format(most=issuer.path_length, count=depth)
         else:
             continue
         yield stop("C6", message, paper=name)
 
 
-def check_root(root: Root, top: Certificate, trust: TrustedRoots) -> Finding:
+def check_root(root: RootOwner, top: Certificate, trust: TrustedRoots) -> Finding:
     """Check that a root is built in, reissued with a built-in key, or confirmed (C4, C5)."""
     name = top.common_name or name_text(top.subject)
     values: dict[str, object] = {"paper": NAMES[root], "name": name}
@@ -461,7 +474,7 @@ def _plain(name: str) -> str:
     return "".join(character for character in folded if character.isalnum())
 
 
-def _signatures(root: Root, signed: list[_Link], expected: int) -> Iterator[Finding]:
+def _signatures(root: RootOwner, signed: list[_Link], expected: int) -> Iterator[Finding]:
     verified = 0
     for name, below, above in signed:
         if not below.algorithm.is_strong:
@@ -493,13 +506,13 @@ def check_certificates(
     """Run checks C1 to C16 on a cluster's certificates and return the findings."""
     read, placed = sort(papers)
     named = [(NAMES[place], cert) for place, cert in read.certificates.items()]
-    named += (pair for root in Root for pair in read.named_intermediates(root))
+    named += (pair for root in RootOwner for pair in read.named_intermediates(root))
     signed: list[tuple[Sentence, Signed]] = [*named]
     if read.request:
         signed.insert(0, (NAMES[CertificateRole.CSR], read.request))
     return (
         *placed,
-        *joined.from_iterable(chain(read, trust, root) for root in Root),
+        *joined.from_iterable(chain(read, trust, root) for root in RootOwner),
         *_dates(named, now),
         *_strength(signed),
         *check_hardware(read),
@@ -559,7 +572,7 @@ def _dates(named: list[tuple[Sentence, Certificate]], now: datetime) -> Iterator
         return
     message = say("{paper} expired on {ends}.")
     ended = faulty("C8", message, named, lambda cert: cert.ends < now, doubt)
-    yield from or_good("C8", say("No certificate has expired."), ended)
+    yield from findings_or_passed("C8", say("No certificate has expired."), ended)
     message = say("{paper} is not valid until {begins}. This computer's clock may be wrong.")
     early = faulty("C9", message, named, lambda paper: paper.begins - now >= SLOW_CLOCK_LIMIT)
     message = issuing.BEGINS_SHORTLY
@@ -568,7 +581,7 @@ def _dates(named: list[tuple[Sentence, Certificate]], now: datetime) -> Iterator
     )
     message = say("{paper} was never valid: its validity period ends before it starts.")
     never = faulty("C9", message, named, lambda cert: cert.ends < cert.begins)
-    yield from or_good(
+    yield from findings_or_passed(
         "C9",
         say("The validity period of every certificate has started."),
         [*early, *never, *shortly],
@@ -580,12 +593,12 @@ def _strength(signed: Sequence[tuple[Sentence, Signed]]) -> Iterator[Finding]:
         return
     message = say("{paper} has a weak or unknown key: {key}. The minimum is RSA-2048.")
     weak = faulty("C10", message, signed, lambda cert: not cert.key.is_strong)
-    yield from or_good("C10", say("Every key is strong enough."), weak)
+    yield from findings_or_passed("C10", say("Every key is strong enough."), weak)
     message = say(
         "{paper} is signed with a weak or unknown algorithm: {digest}. The minimum is SHA-256."
     )
     weak = faulty("C11", message, signed, lambda cert: not cert.algorithm.is_strong)
-    yield from or_good("C11", say("Every hash is strong enough."), weak)
+    yield from findings_or_passed("C11", say("Every hash is strong enough."), weak)
 
 
 def _request(request: CertificateRequest | None, check_id: str) -> Iterator[Finding]:
@@ -624,7 +637,7 @@ def _fits(signed: bytes, issuer: bytes, certificates: int) -> Iterator[Finding]:
         message = say("{paper} has {count} characters, but a cluster accepts at most {most}.")
         faults.append(stop("C28", message, paper=issuing.SIGNED, count=size, most=most))
     faults += issuing.check_size(issuer, certificates)
-    yield from or_good(
+    yield from findings_or_passed(
         "C28",
         say("The signed and issuing certificates are within the cluster's size limit."),
         faults,
@@ -707,7 +720,7 @@ def require_compared(typed: str, key_fingerprint: bytes) -> None:
         )
         raise RefusedError(
             say("The CSR has a different key"),
-            message.put(place=place.put(number=matched + 1)),
+            message.format(place=place.format(number=matched + 1)),
             say(
                 "Check the key's fingerprint again on the computer that verified the"
                 " cluster. If it still differs, the CSR was replaced in transit. Do not sign"
@@ -718,7 +731,7 @@ def require_compared(typed: str, key_fingerprint: bytes) -> None:
         message = say("At least {words} words or {digits} hex digits are required.")
         raise RefusedError(
             say("Too little of the key's fingerprint was entered"),
-            message.put(words=LEAST_WORDS, digits=LEAST_WORDS * _DIGITS_A_BYTE),
+            message.format(words=LEAST_WORDS, digits=LEAST_WORDS * _DIGITS_A_BYTE),
             say(
                 "Type more of the key's fingerprint, as shown on the computer that verified"
                 " the cluster."

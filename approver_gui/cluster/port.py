@@ -57,7 +57,7 @@ class AwsClusterState(StrEnum):
     DEGRADED = "DEGRADED"
 
 
-class PlaneRefusal(StrEnum):
+class ControlPlaneRefusal(StrEnum):
     """The reason for a control plane refusal, used as ``HsmRefusedError.code``."""
 
     ACCESS_DENIED = "access-denied"
@@ -69,7 +69,7 @@ class PlaneRefusal(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class HsmOfCluster:
+class HsmDescription:
     """One HSM, as the control plane lists it; zone and address may be empty."""
 
     hsm_id: str
@@ -79,7 +79,7 @@ class HsmOfCluster:
 
 
 @dataclass(frozen=True, slots=True)
-class Description:
+class ClusterDescription:
     """A cluster, as the control plane describes it."""
 
     cluster_id: str  # such as cluster-abc234
@@ -87,7 +87,7 @@ class Description:
     state_message: str = ""
     hsm_type: str = ""
     created_at: datetime | None = None
-    hsms: tuple[HsmOfCluster, ...] = ()
+    hsms: tuple[HsmDescription, ...] = ()
     certificates: Mapping[CertificateRole, bytes] = field(default_factory=dict)  # PEM
     zones: tuple[str, ...] = ()  # the zones in which it has subnets
     security_group: str = ""  # its ID, such as sg-0abc1234
@@ -120,11 +120,11 @@ class NewCluster:
     def problem(self) -> Sentence | None:
         if self.hsm_type not in MODES:
             message = say("Unknown HSM type {kind}. The available types are {kinds}.")
-            return message.put(kind=self.hsm_type, kinds=", ".join(MODES))
+            return message.format(kind=self.hsm_type, kinds=", ".join(MODES))
         if self.mode not in MODES[self.hsm_type]:
             message = say("{kind} does not support the mode {mode}. It supports {modes}.")
             modes = ", ".join(MODES[self.hsm_type])
-            return message.put(kind=self.hsm_type, mode=self.mode, modes=modes)
+            return message.format(kind=self.hsm_type, mode=self.mode, modes=modes)
         return None
 
     def problem_at_aws(self) -> Sentence | None:
@@ -138,7 +138,7 @@ class NewCluster:
                 " ones keep running. New clusters use {kinds}."
             )
             kinds = ", ".join(name for name in MODES if name not in NO_LONGER_CREATED)
-            return message.put(kind=self.hsm_type, kinds=kinds)
+            return message.format(kind=self.hsm_type, kinds=kinds)
         return self.problem()
 
 
@@ -151,15 +151,15 @@ class ControlPlane(Protocol):
     state before retrying.
     """
 
-    def clusters(self) -> tuple[Description, ...]:
+    def clusters(self) -> tuple[ClusterDescription, ...]:
         """Return every cluster that is not deleted."""
 
-    def describe(self, cluster_id: str) -> Description: ...
+    def describe(self, cluster_id: str) -> ClusterDescription: ...
 
-    def create(self, wish: NewCluster) -> Description:
+    def create(self, wish: NewCluster) -> ClusterDescription:
         """Create a cluster without any HSMs."""
 
-    def create_hsm(self, cluster_id: str, zone: str) -> HsmOfCluster:
+    def create_hsm(self, cluster_id: str, zone: str) -> HsmDescription:
         """Add an HSM to a cluster. AWS starts charging for it immediately."""
 
     def initialise(self, cluster_id: str, signed: bytes, anchor: bytes) -> None:

@@ -91,7 +91,7 @@ def review_psbt(
     review = builder.build(
         say("Bitcoin transaction (PSBT)"),
         input_digests(psbt.transaction, ours),
-        detail.put(fee=BTC.format(fee), change=BTC.format(change), rate=_format_rate(rate)),
+        detail.format(fee=BTC.format(fee), change=BTC.format(change), rate=_format_rate(rate)),
         fee=fee,
         change=change,
     )
@@ -100,7 +100,7 @@ def review_psbt(
 
 def _format_rate(rate: FeeRate) -> Sentence:
     message = say("at most {rate} sat/vB") if rate.is_upper_bound else Sentence("{rate} sat/vB")
-    return message.put(rate=Figures(f"{rate.sat_per_vbyte:,f}"))
+    return message.format(rate=Figures(f"{rate.sat_per_vbyte:,f}"))
 
 
 def _read_rpc_fields(builder: ReviewBuilder, fields: RpcFields, fee: int) -> None:
@@ -160,12 +160,12 @@ def _read_outputs(
         else:
             builder.transfers.append(Transfer(address, satoshis, BTC, others))
     if lost:
-        builder.headline = say("Send {amount} to outputs without an address").put(
+        builder.headline = say("Send {amount} to outputs without an address").format(
             amount=BTC.format(lost)
         )
     elif not builder.transfers:
         message = say("Move {amount} within the same wallet")
-        builder.headline = message.put(amount=BTC.format(change))
+        builder.headline = message.format(amount=BTC.format(change))
     for title, heading, rows in (
         (say("Outputs without an address"), say("Script"), other_rows),
         (say("Back to the same wallet"), say("Address"), change_rows),
@@ -220,7 +220,7 @@ def _check_network(network: BitcoinNetwork) -> Iterator[Finding]:
 def _signers(spend: Spend) -> Sentence:
     if spend.multisig:
         needed, keys = spend.multisig
-        return say("{needed} of {count} keys").put(needed=needed, count=len(keys))
+        return say("{needed} of {count} keys").format(needed=needed, count=len(keys))
     return say("only this key") if spend.is_ours else say("other keys")
 
 
@@ -230,7 +230,7 @@ def _sources(
     for spend in {spend.spent.script: spend for spend in ours}.values():
         address = grouped_address(script_address(spend.spent.script, network) or "")
         source = Sentence("{address} ({signers})")
-        yield say("From"), source.put(address=address, signers=_signers(spend))
+        yield say("From"), source.format(address=address, signers=_signers(spend))
 
 
 # --- Tables ---
@@ -279,12 +279,12 @@ def _other_sections(psbt: Psbt) -> Iterator[PreviewSection]:
     if transaction.lock_time >= FIRST_TIME:
         lock_time = moment(transaction.lock_time)
     elif transaction.lock_time:
-        lock_time = say("block {number}").put(number=grouped(transaction.lock_time))
+        lock_time = say("block {number}").format(number=grouped(transaction.lock_time))
     if transaction.lock_time and all(
         item.sequence == FINAL_SEQUENCE for item in transaction.inputs
     ):
         message = say("{lock_time} (not enforced, because every input's sequence is final)")
-        lock_time = message.put(lock_time=lock_time)
+        lock_time = message.format(lock_time=lock_time)
     rows: tuple[tuple[Value, Value], ...] = (
         (say("Lock time"), lock_time),
         (say("Transaction version"), str(transaction.version)),

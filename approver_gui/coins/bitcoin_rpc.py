@@ -10,8 +10,8 @@ import json
 from typing import NamedTuple
 
 from approver_gui.coins.refusals import TransactionError, malformed
-from approver_gui.incoming.json_text import strict_json
-from approver_gui.incoming.text import ParseError
+from approver_gui.parsing.json_text import strict_json
+from approver_gui.parsing.text import ParseError
 from approver_gui.signing.checks import stop
 from approver_gui.text import say
 

@@ -24,7 +24,7 @@ from approver_gui.coins.psbt import (
     Psbt,
     TxOutput,
     compact_size,
-    little,
+    little_endian,
     read_field,
     read_number,
     sized,
@@ -151,13 +151,13 @@ def input_digests(
 ) -> tuple[bytes, ...]:
     """Return the SIGHASH_ALL digest of each of these inputs."""
     inputs = transaction.inputs
-    version = little(transaction.version)
+    version = little_endian(transaction.version)
     outputs = b"".join(output.encode() for output in transaction.outputs)
-    end = little(transaction.lock_time) + little(SIGHASH_ALL)
+    end = little_endian(transaction.lock_time) + little_endian(SIGHASH_ALL)
     segwit_start = (
         version
         + double_sha256(b"".join(item.outpoint for item in inputs))
-        + double_sha256(b"".join(little(item.sequence) for item in inputs))
+        + double_sha256(b"".join(little_endian(item.sequence) for item in inputs))
     )
     segwit_end = double_sha256(outputs) + end
     legacy_end = compact_size(len(transaction.outputs)) + outputs + end
@@ -165,14 +165,14 @@ def input_digests(
     def signed_data(spend: Spend) -> bytes:
         if spend.is_segwit:
             item = inputs[spend.index]
-            amount = little(spend.spent.satoshis, 8)
-            sequence = little(item.sequence)
+            amount = little_endian(spend.spent.satoshis, 8)
+            sequence = little_endian(item.sequence)
             own = item.outpoint + sized(spend.script_code) + amount + sequence
             return segwit_start + own + segwit_end
         encoded = (
             item.outpoint
             + sized(spend.script_code if index == spend.index else b"")
-            + little(item.sequence)
+            + little_endian(item.sequence)
             for index, item in enumerate(inputs)
         )
         return version + compact_size(len(inputs)) + b"".join(encoded) + legacy_end

@@ -42,7 +42,7 @@ def review_transaction(
         CallReader(builder, chain).call(transaction.to, transaction.value, transaction.data)
     else:
         amount = chain.coin.format(transaction.value)
-        builder.headline = say("Create a contract and pay it {amount}").put(amount=amount)
+        builder.headline = say("Create a contract and pay it {amount}").format(amount=amount)
         message = say("The transaction creates a contract. Its code is not decoded.")
         builder.findings.append(doubt("X10", message))
     for delegation in transaction.delegations:
@@ -73,7 +73,9 @@ def review_transaction(
     )
     builder.sections += _transaction_sections(transaction, chain)
     detail = say("Fee at most {fee}. Nonce {nonce} on {chain}.")
-    detail = detail.put(fee=chain.coin.format(fee), nonce=transaction.nonce, chain=chain.label)
+    detail = detail.format(
+        fee=chain.coin.format(fee), nonce=transaction.nonce, chain=chain.label
+    )
     return builder.build(say("Ethereum transaction"), [transaction.digest], detail, fee=fee)
 
 
@@ -99,13 +101,13 @@ def review_typed_data(
     else:
         builder.findings.append(_check_unknown_message(data))
         headline = say("Sign a message of the unknown type {name}")
-        builder.headline = headline.put(name=data.primary_type)
+        builder.headline = headline.format(name=data.primary_type)
         addresses = (item for item in data.values.values() if item.type == "address")
         builder.named += map(str, addresses)
     builder.findings += (_check_chain(chain, network), *_check_spelling(data))
     builder.facts.append((say("Signing key"), grouped_address(signer)))
     builder.sections += _typed_sections(data)
-    detail = detail.put(chain=chain.label, nonce=data.number("message.nonce"))
+    detail = detail.format(chain=chain.label, nonce=data.number("message.nonce"))
     return builder.build(kind, [data.digest], detail)
 
 

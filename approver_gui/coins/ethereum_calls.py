@@ -201,7 +201,7 @@ class CallReader:
             headline = say("Call {function} at {contract} and pay it {amount}")
         amount = self._chain.coin.format(value)
         contract = grouped_address(to)
-        self._builder.headline = headline.put(contract=contract, amount=amount, **values)
+        self._builder.headline = headline.format(contract=contract, amount=amount, **values)
 
     def allow(self, contract: str, spender: str, units: int) -> None:
         """Add an allowance to the review. It lets ``spender`` take tokens at any later time."""
@@ -221,7 +221,7 @@ class CallReader:
                 " without any approval."
             )
             self._add(stop("X11", message, spender=spender, token=token.symbol))
-        self._builder.headline = headline.put(
+        self._builder.headline = headline.format(
             spender=grouped_address(spender), amount=token.format(units), token=token.symbol
         )
         rows = ((say("Spender"), spender), (say("Amount"), token.format(units)))
@@ -246,7 +246,7 @@ class CallReader:
         )
         self._add(doubt("X11", message, contract=contract, spender=spender))
         headline = say("Approve {spender} at an unknown contract")
-        self._builder.headline = headline.put(spender=grouped_address(spender))
+        self._builder.headline = headline.format(spender=grouped_address(spender))
         self._show(say("Arguments"), {"contract": contract, "spender": spender, "number": 0})
 
     def call_safe_itself(self, data: bytes) -> None:

@@ -25,7 +25,9 @@ class Asset:
         return Decimal(f"{whole}.{fraction:0{self.decimals}}".rstrip("0").rstrip("."))
 
     def format(self, units: int) -> Sentence:
-        return self.template.put(amount=Figures(f"{self.value(units):,f}"), symbol=self.symbol)
+        return self.template.format(
+            amount=Figures(f"{self.value(units):,f}"), symbol=self.symbol
+        )
 
 
 BTC = Asset("BTC", 8)
@@ -196,9 +198,9 @@ class EthereumNetwork:
             return _CHAINS[self.chain_id]
         if named := self._named:
             label = say("{name} (chain {number}, named by you)")
-            label = label.put(name=named[1], number=self.chain_id)
+            label = label.format(name=named[1], number=self.chain_id)
             return _ChainFacts(label, Asset(named[2], ETH.decimals, _NAMED_AMOUNT), {})
-        return _ChainFacts(say("chain {number}").put(number=self.chain_id), _NATIVE_COIN, {})
+        return _ChainFacts(say("chain {number}").format(number=self.chain_id), _NATIVE_COIN, {})
 
     @property
     def _tokens(self) -> dict[str, Asset]:

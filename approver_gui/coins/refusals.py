@@ -15,7 +15,7 @@ class TransactionError(RefusedError):
         detail = Sentence("{problem} ({check})")
         super().__init__(
             say("Cannot sign this transaction"),
-            detail.put(problem=finding.words, check=finding.check_id),
+            detail.format(problem=finding.words, check=finding.check_id),
             hint,
         )
         self.finding = finding

@@ -106,10 +106,10 @@ class ReviewBuilder:
         facts = (
             *self.facts,
             (say("Network"), self.network.label),
-            (say("Your approval allows"), allowed.put(count=len(digests))),
+            (say("Your approval allows"), allowed.format(count=len(digests))),
         )
         label = say("Signature {number}")
-        rows = tuple((label.put(number=n), d.hex()) for n, d in enumerate(digests, 1))
+        rows = tuple((label.format(number=n), d.hex()) for n, d in enumerate(digests, 1))
         preview = PayloadPreview(
             kind,
             self.summary(),
@@ -119,7 +119,7 @@ class ReviewBuilder:
                 *self.sections,
                 PreviewSection(say("Digests"), rows),
             ),
-            traits=ComparableFacts(TransactionFacts.KIND, self._totals_as_facts()),
+            comparable_facts=ComparableFacts(TransactionFacts.KIND, self._totals_as_facts()),
             coverage=Coverage.COMPLETE,
             looks_like_payments=True,
             transaction=TransactionFacts(self.network.name, detail, facts, addresses),
@@ -148,7 +148,7 @@ class ReviewBuilder:
         )
         for use in addresses:
             if (other := seen.setdefault(use.ends, use.address)) != use.address:
-                words = message.put(address=use.address, other=other)
+                words = message.format(address=use.address, other=other)
                 yield stop("X13", about_rows(words, say("Look-alike address"), use.payments))
 
     def _totals(self) -> dict[Asset, int]:
@@ -166,7 +166,7 @@ class ReviewBuilder:
         """Return the sum paid in each asset, or the number of assets if there are many."""
         totals = self._totals()
         if len(totals) > _MOST_ASSETS:
-            return say("{count} different assets").put(count=len(totals))
+            return say("{count} different assets").format(count=len(totals))
         return tuple(asset.format(units) for asset, units in totals.items())
 
     def summary(self) -> Sentence:
@@ -176,9 +176,9 @@ class ReviewBuilder:
         total = self.total()
         if len(self.transfers) == 1:
             address = grouped_address(self.transfers[0].address)
-            return say("Pay {amount} to {address}").put(amount=total, address=address)
+            return say("Pay {amount} to {address}").format(amount=total, address=address)
         message = say("Pay {amount} in {count} payments")
-        return message.put(amount=total, count=grouped(len(self.transfers)))
+        return message.format(amount=total, count=grouped(len(self.transfers)))
 
     def _transfer_table(self) -> Iterator[PreviewSection]:
         transfers = self.transfers
@@ -214,6 +214,6 @@ def _capped(findings: Sequence[Finding]) -> tuple[Finding, ...]:
     for group in kinds.values():
         shown += group[:MOST_NAMED]
         if hidden := [finding.words for finding in group[MOST_NAMED:]]:
-            words = standing_for(more.put(count=len(hidden)), hidden)
+            words = standing_for(more.format(count=len(hidden)), hidden)
             shown.append(replace(group[0], words=words))
     return tuple(shown)

@@ -62,7 +62,7 @@ def parse_batch(untrusted: bytes) -> tuple[SafeCall, ...]:
         start = data_start + int.from_bytes(head[_VALUE_END:])
         if start > end or head[0] not in (_CALL, _DELEGATECALL):
             message = say("Call {number} is incomplete or invalid.")
-            raise _malformed(message.put(number=len(calls) + 1))
+            raise _malformed(message.format(number=len(calls) + 1))
         to = checksum_address(head[1:_TO_END])
         value = int.from_bytes(head[_TO_END:_VALUE_END])
         calls.append(SafeCall(head[0], to, value, untrusted[data_start:start]))
@@ -116,7 +116,7 @@ class SafeCallReader:
             )
             builder.findings.append(stop("X12", message, contract=call.to))
             headline = say("Delegatecall: give {contract} full control of the Safe")
-            builder.headline = headline.put(contract=grouped_address(call.to))
+            builder.headline = headline.format(contract=grouped_address(call.to))
         elif call.to == self._safe and call.data:
             CallReader(builder, self._chain).call_safe_itself(call.data)
         else:
@@ -130,14 +130,16 @@ class SafeCallReader:
             parts.append(part := ReviewBuilder(self._chain))
             self._read_single(part, replace(call, to=self._safe) if to_itself else call)
         label = say("Call {number}")
-        rows = tuple((label.put(number=n), part.summary()) for n, part in enumerate(parts, 1))
+        rows = tuple(
+            (label.format(number=n), part.summary()) for n, part in enumerate(parts, 1)
+        )
         builder.sections.append(PreviewSection(say("Calls in the batch"), rows))
         title = say("Call {number}: {title}")
         for number, part in enumerate(parts, 1):
             builder.transfers += part.transfers
             builder.named += part.named
             builder.sections += (
-                replace(section, title=title.put(number=number, title=section.title))
+                replace(section, title=title.format(number=number, title=section.title))
                 for section in part.sections
             )
         builder.sections.append(_raw_calls(calls))
@@ -160,9 +162,9 @@ class SafeCallReader:
             return self._builder.summary()
         count = grouped(len(calls))
         if not self._builder.transfers:
-            return say("Run a batch of {count} calls").put(count=count)
+            return say("Run a batch of {count} calls").format(count=count)
         headline = say("Run a batch of {count} calls, with payments of {amount}")
-        return headline.put(count=count, amount=self._builder.total())
+        return headline.format(count=count, amount=self._builder.total())
 
 
 def _raw_calls(calls: Sequence[SafeCall]) -> PreviewSection:

@@ -100,7 +100,7 @@ def _read_page(items: list[object], network: EthereumNetwork) -> SafeExport | No
             "The file lists {count} Safe transactions, of which {pending} are pending. It must"
             " contain exactly one pending transaction."
         )
-        raise _refusal(message.put(count=len(transactions), pending=len(pending)))
+        raise _refusal(message.format(count=len(transactions), pending=len(pending)))
     export = _read_transaction((pending or transactions)[0], network)
     if len(items) == 1:
         return export
@@ -117,7 +117,7 @@ def _read_transaction(untrusted: Mapping[str, object], network: EthereumNetwork)
     fields |= {name: value for name, value in _IF_NULL.items() if fields.get(name) is None}
     if missing := [name for name in _REQUIRED if fields.get(name) is None]:
         message = say("The Safe transaction lacks these fields: {names}.")
-        raise _refusal(message.put(names=", ".join(missing)))
+        raise _refusal(message.format(names=", ".join(missing)))
     stated = str(fields[_HASH]).lower()
     # If the hash is for another chain, or for none (Safes before 1.3.0), X9 reports that.
     for chain_id in dict.fromkeys((network.chain_id, *BUILT_IN_CHAIN_IDS, None)):

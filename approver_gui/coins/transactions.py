@@ -33,7 +33,7 @@ from approver_gui.coins.review import TransactionReview
 from approver_gui.coins.safe_exports import SafeExport, read_safe_export, refuse_safe_table
 from approver_gui.coins.secp256k1 import normalise, parse_public_key
 from approver_gui.coins.typed_data import TypedData, hash_typed_data, parse_document
-from approver_gui.incoming.text import CURLY_QUOTES, ODD_BLANKS, ParseError, decode_text
+from approver_gui.parsing.text import CURLY_QUOTES, ODD_BLANKS, ParseError, decode_text
 from approver_gui.payloads.preview import PayloadPreview
 from approver_gui.payloads.readers import build_preview, with_text_check
 from approver_gui.signing.checks import stop

@@ -13,8 +13,8 @@ from functools import partial
 from approver_gui.coins.ethereum_transaction import ADDRESS_BYTES, WORD_BYTES, checksum_address
 from approver_gui.coins.hashes import keccak256
 from approver_gui.coins.refusals import TransactionError, malformed
-from approver_gui.incoming.json_text import strict_json
-from approver_gui.incoming.text import ParseError
+from approver_gui.parsing.json_text import strict_json
+from approver_gui.parsing.text import ParseError
 from approver_gui.text import grouped, say
 
 DOMAIN = "EIP712Domain"

@@ -38,7 +38,7 @@ from approver_gui.hsm.screen import (
     ends_in_prompt,
     without_prompt,
 )
-from approver_gui.hsm.tool_host import TimeLimits, WokenError
+from approver_gui.hsm.tool_host import TimeLimits, WaitCancelledError
 from approver_gui.hsm.transcript import Transcript, render_plain
 from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, say
@@ -59,7 +59,7 @@ class ToolTerminal(Protocol):
     """A pseudo-terminal with cloudhsm-cli attached.
 
     ``read`` and ``write`` raise BrokenSessionError if they time out or cloudhsm-cli has exited.
-    All methods except ``shows_typing`` raise WokenError if the session is aborted.
+    All methods except ``shows_typing`` raise WaitCancelledError if the session is aborted.
     """
 
     def has_more(self, within_s: float = 0.0) -> bool:
@@ -99,7 +99,7 @@ class TerminalSession:
         self.line = ""  # the current request's command line, for display
         self.waiting: str | None = None  # the command that is waiting for a signed file
         # the reason why the session must end even though the last response was complete
-        self.doom: Sentence | None = None
+        self.end_reason: Sentence | None = None
         self._typed = ""
         self._tail = ""
 
@@ -208,14 +208,14 @@ class TerminalSession:
         try:
             while isinstance(self._screen.heard, Answered) and not self._screen.heard.at_prompt:
                 self._feed(self._terminal.read(until_s))
-        except WokenError:
+        except WaitCancelledError:
             # this command has its response, but the session cannot continue
-            self.doom = ABORTED
+            self.end_reason = ABORTED
         except (BrokenSessionError, UnexpectedAnswerError) as error:
             message = say(
                 'The connection to cloudhsm-cli was lost after its response to "{line}". {why}'
             )
-            self.doom = message.put(line=self.line, why=fault_of(error).why)
+            self.end_reason = message.format(line=self.line, why=fault_of(error).why)
 
     def _type_secret(self, asked: Asked, secret: Secret, until_s: float) -> bool:
         """Wait until the terminal's echo is off, then type a secret.
@@ -299,7 +299,7 @@ class TerminalSession:
     def _drain_output(self) -> None:
         """Add the rest of an unparsable response to the transcript, if it arrives soon."""
         heard = 0
-        with suppress(BrokenSessionError, WokenError):
+        with suppress(BrokenSessionError, WaitCancelledError):
             while heard < _MAX_REST_BYTES and not ends_in_prompt(render_plain(self._tail)):
                 if not self._terminal.has_more(self._limits.quiet_s):
                     return

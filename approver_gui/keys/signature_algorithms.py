@@ -44,9 +44,9 @@ DIGEST_INFO = {
 }
 """The DigestInfo prefix for each hash function. Its last byte is the digest length."""
 _LATTICES: dict[str, type[LatticePrivate]] = {
-    KeyKind.ML_DSA_44.told: mldsa.MLDSA44PrivateKey,
-    KeyKind.ML_DSA_65.told: mldsa.MLDSA65PrivateKey,
-    KeyKind.ML_DSA_87.told: mldsa.MLDSA87PrivateKey,
+    KeyKind.ML_DSA_44.attribute_value: mldsa.MLDSA44PrivateKey,
+    KeyKind.ML_DSA_65.attribute_value: mldsa.MLDSA65PrivateKey,
+    KeyKind.ML_DSA_87.attribute_value: mldsa.MLDSA87PrivateKey,
 }
 
 
@@ -170,8 +170,10 @@ def _ed25519ph() -> ModuleType:
     except ImportError as error:
         raise KeyStoreError(
             say("Ed25519ph requires an additional package"),
-            say("The package {name} is not installed.").put(name=error.name or "pycryptodome"),
-            say("Install it: {command}").put(command=verbatim(pip_command("pycryptodome"))),
+            say("The package {name} is not installed.").format(
+                name=error.name or "pycryptodome"
+            ),
+            say("Install it: {command}").format(command=verbatim(pip_command("pycryptodome"))),
         ) from error
     return ed25519ph
 

@@ -70,4 +70,4 @@ def raw_extent(preview: PayloadPreview) -> Sentence:
     message = say("The whole file ({size} bytes).")
     if len(preview.raw) < preview.size:
         message = say("Only the first {count} of the file's {size} bytes are available here.")
-    return message.put(count=grouped(len(preview.raw)), size=grouped(preview.size))
+    return message.format(count=grouped(len(preview.raw)), size=grouped(preview.size))

@@ -115,9 +115,11 @@ class MainList:
             return say("(removed)")
         for path, name in payment.routing:
             if path in ("UltmtCdtr/Nm", "UltmtDbtr/Nm"):
-                return say("{name}, for {ultimate}").put(name=payment.payee.name, ultimate=name)
+                return say("{name}, for {ultimate}").format(
+                    name=payment.payee.name, ultimate=name
+                )
         if payment.is_debit and self._has_transfers:
-            return say("{name} (direct debit)").put(name=payment.payee.name)
+            return say("{name} (direct debit)").format(name=payment.payee.name)
         return payment.payee.name
 
     def account(self, row: int) -> str:
@@ -235,4 +237,4 @@ def describe_change(last: LastAmount | None) -> Sentence:
     sign = "+" if difference > 0 else "\u2212"
     text = Figures(sign + amounts.shown(difference.copy_abs()))
     template = Sentence("{amount}") if last.payments == 1 else say("{amount} in total")
-    return template.put(amount=text)
+    return template.format(amount=text)

@@ -141,9 +141,11 @@ def outline(format_name: str, kind: Sentence, root: FieldRecord) -> PayloadPrevi
     items = (Item(_INDEX.sub("[]", path), value, path) for path, value in fields)
     preview = PayloadPreview(
         kind,
-        template.put(format=format_name, count=len(fields)),
+        template.format(format=format_name, count=len(fields)),
         (PreviewSection(say("Content"), fields),),
-        traits=ComparableFacts(format_name.lower(), (), compared(items), has_field_names=True),
+        comparable_facts=ComparableFacts(
+            format_name.lower(), (), compared(items), has_field_names=True
+        ),
     )
     return complete(preview, root)
 

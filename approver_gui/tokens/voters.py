@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from enum import Enum
 from typing import Annotated
 
-from approver_gui.incoming.records import Between, Form, Most, Omitted, Text
+from approver_gui.parsing.records import Between, Form, MaxItems, Omitted, Text
 from approver_gui.signing.checks import ADMIN_SERVICES, KEY_SERVICES, known_service
 from approver_gui.signing.token_file import MAX_USERS
 from approver_gui.text import Sentence
@@ -71,8 +71,8 @@ class Policy:
     """
 
     needed: Annotated[int, Between(1, MAX_USERS)] | None = None  # the quorum value M, if known
-    required_roles: Annotated[frozenset[Role], Most(MAX_USERS)] = frozenset()
-    required_persons: Annotated[frozenset[Person], Most(MAX_USERS)] = frozenset()
+    required_roles: Annotated[frozenset[Role], MaxItems(MAX_USERS)] = frozenset()
+    required_persons: Annotated[frozenset[Person], MaxItems(MAX_USERS)] = frozenset()
     # the person who requested the token cannot approve it
     excludes_requester: bool = False
     one_vote_a_person: bool = False  # a person with several HSM users counts once
@@ -115,3 +115,15 @@ class SigningMistake:
 
 Diagnose = Callable[[Approver, bytes, bytes], SigningMistake | None]
 """A function from the expected signer, digest and signature to the likely mistake, or None."""
+
+
+# The name that decides whether two approvers are the same person.
+
+
+def same_person_name(voter: Approver) -> str | None:
+    """Return an approver's person or, failing that, the name that awaits approval.
+
+    Use it only for rules that exclude an approval. A name that awaits approval must never
+    satisfy a requirement.
+    """
+    return voter.person or voter.unapproved_person

@@ -29,7 +29,8 @@ from tooling.sample_operation import signing_sheet, supplier_payment
 from tooling.sample_transaction import write_token
 
 from approver_gui.flows.approving.batches import save_all, sign_all
-from approver_gui.flows.approving.flow import ApproveFlow, PendingSignature
+from approver_gui.flows.approving.flow import ApproverFlow
+from approver_gui.flows.approving.states import PendingSignature
 from approver_gui.journal import Journal
 from approver_gui.keys.store import KeyStore, Protection, no_keyring
 from approver_gui.settings import AppFolders
@@ -133,14 +134,14 @@ def _by_command(home: Path, paths: list[Path]) -> float:
     return time.perf_counter() - begun
 
 
-def _new_flow(store: KeyStore, home: Path) -> ApproveFlow:
+def _new_flow(store: KeyStore, home: Path) -> ApproverFlow:
     journal = Journal(AppFolders.under(home).journal_file, lambda: _NOW)
-    flow = ApproveFlow(store, journal, lambda: _NOW)
+    flow = ApproverFlow(store, journal, lambda: _NOW)
     flow.unlock("bench", _PASSPHRASE)
     return flow
 
 
-def _approve(flow: ApproveFlow, path: Path) -> float:
+def _approve(flow: ApproverFlow, path: Path) -> float:
     """Open, sign and save a token, and return the elapsed seconds."""
     begun = time.perf_counter()
     flow.save(flow.sign(flow.open(path), _DECISION), path.with_name("signed.json"))

@@ -13,7 +13,7 @@ from bench.figures import child, say
 from bench.payment_files import iban, write_request
 from bench.payments import INSPECT_RUNS, WINDOW_RUNS, cpu_seconds, payment_order
 
-from approver_gui.flows.approving.flow import ApproveFlow
+from approver_gui.flows.approving.flow import ApproverFlow
 from approver_gui.journal import Journal
 from approver_gui.keys.store import KeyStore, Protection, no_keyring
 from approver_gui.settings import AppFolders
@@ -33,14 +33,14 @@ def measure_correction(folder: Path) -> None:
     home = folder / "approved"
     store = KeyStore(folder / "keys", no_keyring, lambda: now)
     store.create("bench", _PASSPHRASE, Protection.PASSPHRASE_ONLY)
-    flow = ApproveFlow(
+    flow = ApproverFlow(
         store, Journal(AppFolders.under(home).journal_file, lambda: now), lambda: now
     )
     opened = flow.open(write_request(folder / "first", "payments.xml", first, now))
     decision = Decision("bench", "user2", "crypto-user", "Checked")
     flow.approve(opened, decision, _PASSPHRASE, keep_unlocked=False)
     token = write_request(folder / "request", "payments.xml", second, now)
-    attached = flow.open(token).enclosed
+    attached = flow.open(token).attached_sheet
     if attached is None or attached.correction is None:
         raise SystemExit("The second file is not recognised as a correction.")
 

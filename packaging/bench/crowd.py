@@ -19,7 +19,7 @@ from approver_gui.hsm.embedded.access import place
 from approver_gui.hsm.embedded.state import Account, ClusterData, StoredKey
 from approver_gui.hsm.embedded.store import Store
 from approver_gui.hsm.types import Role
-from approver_gui.journal import Act, Fact
+from approver_gui.journal import Fact, JournalEvent
 from approver_gui.journal.entry import NO_SEAL, line_of, with_hash
 from approver_gui.settings import AppFolders
 
@@ -118,7 +118,7 @@ def long_journal(path: Path) -> None:
     """Write a journal with 1,000,000 entries that covers 40,000 ceremonies."""
     at = datetime(2020, 1, 1, tzinfo=UTC)
     ceremony_id = ""
-    entry = with_hash(1, at, Act.JOURNAL_BEGUN, {}, NO_SEAL)
+    entry = with_hash(1, at, JournalEvent.JOURNAL_BEGUN, {}, NO_SEAL)
     with path.open("wb") as file:
         file.write(line_of(entry))
         while entry.number < ENTRIES:
@@ -126,7 +126,7 @@ def long_journal(path: Path) -> None:
                 at += timedelta(seconds=180)
                 entry_facts = {"ceremony": ceremony_id} if facts is _CEREMONY_FACTS else facts
                 entry = with_hash(entry.number + 1, at, event, entry_facts, entry.seal)
-                if event == Act.OPERATION_FIXED:
+                if event == JournalEvent.OPERATION_FIXED:
                     ceremony_id = entry.seal[:ID_DIGITS]
                 file.write(line_of(entry))
 
@@ -140,10 +140,10 @@ _OPERATION_FACTS: Mapping[str, Fact] = {
 }
 _LOGIN_FACTS: Mapping[str, Fact] = {"username": "user1"}
 _DAY = (
-    (Act.OPERATION_FIXED, _OPERATION_FACTS),
-    (Act.TOKEN_ASKED, _CEREMONY_FACTS),
-    (Act.TOKEN_ISSUED, _CEREMONY_FACTS),
-    (Act.EXECUTION_BEGUN, _CEREMONY_FACTS),
-    (Act.EXECUTION_DONE, _CEREMONY_FACTS),
-    *((Act.LOGIN_TRIED, _LOGIN_FACTS), (Act.LOGGED_IN, _LOGIN_FACTS)) * 10,
+    (JournalEvent.OPERATION_FIXED, _OPERATION_FACTS),
+    (JournalEvent.TOKEN_ASKED, _CEREMONY_FACTS),
+    (JournalEvent.TOKEN_ISSUED, _CEREMONY_FACTS),
+    (JournalEvent.EXECUTION_BEGUN, _CEREMONY_FACTS),
+    (JournalEvent.EXECUTION_DONE, _CEREMONY_FACTS),
+    *((JournalEvent.LOGIN_TRIED, _LOGIN_FACTS), (JournalEvent.LOGGED_IN, _LOGIN_FACTS)) * 10,
 )

@@ -36,8 +36,8 @@ from bench.figures import say
 from bench.payment_files import KEY, as_payee_list, write_request
 
 from approver_gui.app import main
-from approver_gui.dependencies import Ports
-from approver_gui.headless.terminal import Terminal
+from approver_gui.cli.terminal import Terminal
+from approver_gui.dependencies import Dependencies
 from approver_gui.keys.store import no_keyring
 from approver_gui.signing.key_file import Argon2Parameters
 
@@ -194,7 +194,7 @@ class _SimulatedApprover:
         out = io.StringIO()
         err = io.StringIO()
         terminal = Terminal(out, err, lambda _question: "", lambda _question: _PASSPHRASE)
-        ports = Ports(terminal, {}, lambda: self._now, no_keyring, _CHEAP_KEY, self._now)
+        ports = Dependencies(terminal, {}, lambda: self._now, no_keyring, _CHEAP_KEY, self._now)
         argv = ["--home", str(self._folder / "home"), *map(str, arguments)]
         if code := main(argv, ports):
             output = out.getvalue() + err.getvalue()

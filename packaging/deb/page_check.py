@@ -26,8 +26,8 @@ from PySide6.QtCore import (
 from PySide6.QtWidgets import QApplication, QLabel, QMessageBox
 
 from approver_gui import dependencies, launcher
-from approver_gui.flows.ceremony.ceremony import LoggedIn
-from approver_gui.flows.setup.plan_draft import Where
+from approver_gui.flows.ceremony.model import LoggedIn
+from approver_gui.flows.setup.planning.draft import ClusterLocation
 from approver_gui.settings import AppFolders
 from approver_gui.ui.approver.window import ApproverController
 from approver_gui.ui.controls.panels import MessageBar, MessagePanel, Panel
@@ -68,7 +68,7 @@ def main(arguments: Sequence[str]) -> int:
         pages = _pages(window, login, options.token)
         QTimer.singleShot(0, lambda: QApplication.exit(_check(window, pages, inspect)))
 
-    ports = dependencies.real_ports()
+    ports = dependencies.real_dependencies()
     if options.window == "coordinator":
         return launcher.open_coordinator(options.connect, folders, ports, None, schedule)
     return launcher.open_approver([], folders, ports, None, schedule)
@@ -136,7 +136,7 @@ def _pages(window: BaseWindow, login: tuple[str, str] | None, token: Path | None
             setup = controller.setup
             yield f"{title} / Progress", partial(setup.stack.setCurrentWidget, setup.progress)
             yield f"{title} / Plan", partial(setup.stack.setCurrentWidget, setup.plan)
-            for where in Where:
+            for where in ClusterLocation:
                 draft = replace(setup.plan.draft, where=where)
                 yield f"{title} / Plan / {where.name}", partial(setup.plan.show_draft, draft)
     yield "Guide", partial(controller.open_help, controller.guide)

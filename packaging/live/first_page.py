@@ -190,7 +190,7 @@ class FirstPage(QWidget):
     def _retranslate(self) -> None:
         app = QApplication.instance()
         if isinstance(app, QApplication):
-            install_translations(app, str(self.language.thing()))
+            install_translations(app, str(self.language.current_value()))
         self.title.show_text(tr("Before you approve"))
         self.intro.show_text(
             tr(
@@ -220,15 +220,17 @@ class FirstPage(QWidget):
         self._refresh_drive_list()
 
     def _on_language(self) -> None:
-        keyboard, zone = _LANGUAGE_DEFAULTS[str(self.language.thing())]
-        before = {"de": "en", "en": "de"}[str(self.language.thing())]
-        if (self.keyboard.thing(), self.zone.thing()) == _LANGUAGE_DEFAULTS[before]:
+        keyboard, zone = _LANGUAGE_DEFAULTS[str(self.language.current_value())]
+        before = {"de": "en", "en": "de"}[str(self.language.current_value())]
+        if (self.keyboard.current_value(), self.zone.current_value()) == _LANGUAGE_DEFAULTS[
+            before
+        ]:
             self.keyboard.choose(keyboard)
             self.zone.choose(zone)
         self._retranslate()
 
     def _on_keyboard(self) -> None:
-        if chosen := self.keyboard.thing():
+        if chosen := self.keyboard.current_value():
             self._choose_keyboard(str(chosen))
 
     # --- Drives ---
@@ -244,7 +246,7 @@ class FirstPage(QWidget):
         user has to choose.
         """
         drives = self._list_drives()
-        selected = self.keys.thing()
+        selected = self.keys.current_value()
         inserted = [name for name in drives if name not in self._drives]
         if selected not in drives and (drives != self._drives or not drives):
             with_keys = (name for name in inserted if self._has_keys(name))
@@ -267,7 +269,7 @@ class FirstPage(QWidget):
 
     def _on_keys_changed(self) -> None:
         self._render_keys()
-        drive = str(self.keys.thing() or "")
+        drive = str(self.keys.current_value() or "")
         if drive == self._preferences_drive:
             return
         self._preferences_drive = drive
@@ -277,7 +279,7 @@ class FirstPage(QWidget):
             self.zone.choose(preferences.zone)
 
     def _render_keys(self) -> None:
-        selected = self.keys.thing()
+        selected = self.keys.current_value()
         note = ""
         if selected is None:
             note = tr("A USB drive is inserted. If it is for your keys, choose it above.")
@@ -300,7 +302,7 @@ class FirstPage(QWidget):
             self._on_keys_changed()
 
     def _zone(self) -> ZoneInfo:
-        return ZoneInfo(str(self.zone.thing() or "UTC"))
+        return ZoneInfo(str(self.zone.current_value() or "UTC"))
 
     def _show_time(self) -> None:
         wall = self._now().astimezone(self._zone())
@@ -323,7 +325,7 @@ class FirstPage(QWidget):
 
     def _start(self) -> None:
         self._update_drives()  # a drive may have been inserted since the last tick
-        if self.keys.thing() is None:
+        if self.keys.current_value() is None:
             self.keys.setFocus()
             self.keys.showPopup()
         else:
@@ -335,12 +337,12 @@ class FirstPage(QWidget):
     def _end(self, action: str) -> None:
         choices = Choices(
             act=action,
-            language=str(self.language.thing()),
-            keyboard=str(self.keyboard.thing() or "us"),
-            zone=str(self.zone.thing() or "UTC"),
-            letters=int(str(self.letters.thing())),
+            language=str(self.language.current_value()),
+            keyboard=str(self.keyboard.current_value() or "us"),
+            zone=str(self.zone.current_value() or "UTC"),
+            letters=int(str(self.letters.current_value())),
             clock=self._time_to_set(),
-            stick=str(self.keys.thing() or ""),
+            stick=str(self.keys.current_value() or ""),
             keeps_journal=self.journal.isChecked(),
         )
         self._clock.stop()

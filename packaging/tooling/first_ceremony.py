@@ -40,7 +40,7 @@ def set_up_cluster(ground: RehearsalCluster, keys: dict[str, UnlockedKey]) -> No
 
 def _signer(key: UnlockedKey) -> rehearsal_cluster.Signed:
     return lambda file: (
-        key.card.public.pem(),
+        key.key_info.public.pem(),
         rehearsal_cluster.signed_by(key.sign, file),
     )
 

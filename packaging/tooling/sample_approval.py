@@ -13,14 +13,14 @@ from pathlib import Path
 from PySide6.QtWidgets import QApplication
 
 from approver_gui.airgap import Airgap
-from approver_gui.flows.approving.flow import TokenSaved
-from approver_gui.flows.approving.judging import TokenOpened
+from approver_gui.flows.approving.checks.judging import TokenOpened
+from approver_gui.flows.approving.states import TokenSaved
 from approver_gui.journal import Journal
 from approver_gui.keys.store import KeyStore, no_keyring
 from approver_gui.settings import AppFolders, load
-from approver_gui.ui.approver.approve_dialogs import ApproveDialog
 from approver_gui.ui.approver.context import ApproverContext
-from approver_gui.ui.approver.key_dialogs import NewKeyDialog, NewKeyStepsDialog
+from approver_gui.ui.approver.keys.dialogs import NewKeyDialog, NewKeyStepsDialog
+from approver_gui.ui.approver.review.dialogs import ApproveDialog
 from approver_gui.ui.approver.window import ApproverController, MainWindow
 from approver_gui.ui.rehearsal.window_driver import WindowDriver
 from approver_gui.ui.shell.app import open_window

@@ -40,7 +40,7 @@ from tooling.sample_operation import add_token, supplier_payment, write_operatio
 
 from approver_gui import dependencies
 from approver_gui.airgap import Airgap
-from approver_gui.flows.approving.judging import TokenOpened
+from approver_gui.flows.approving.checks.judging import TokenOpened
 from approver_gui.flows.practice.cluster_session import ClusterPracticeSession
 from approver_gui.flows.practice.samples import SAMPLES, SampleFile
 from approver_gui.flows.practice.session import REQUESTER, PracticeStage, simulated_token
@@ -53,9 +53,9 @@ from approver_gui.signing.approval import Decision
 from approver_gui.tokens.codec import digests, parse
 from approver_gui.tokens.voters import CRYPTO_USER
 from approver_gui.translations import resources
-from approver_gui.ui.approver.approve_dialogs import ApproveDialog
 from approver_gui.ui.approver.context import ApproverContext
-from approver_gui.ui.approver.key_dialogs import NewKeyDialog, NewKeyStepsDialog
+from approver_gui.ui.approver.keys.dialogs import NewKeyDialog, NewKeyStepsDialog
+from approver_gui.ui.approver.review.dialogs import ApproveDialog
 from approver_gui.ui.approver.window import ApproverController, MainWindow
 from approver_gui.ui.controls.theme import (
     install_translations,
@@ -267,7 +267,7 @@ def show_plan(camera: Camera, folder: Path, settings: Settings) -> None:
     """Plan a rehearsal with two admins and three crypto users, and run it to its first stop."""
     home = folder / "planner"
     ports = dependencies.setup_ports(
-        AppFolders.under(home), replace(dependencies.real_ports(), open_box=no_keyring)
+        AppFolders.under(home), replace(dependencies.real_dependencies(), open_box=no_keyring)
     )
     coordinator = CoordinatorDriver(
         camera.driver, home, open_hsm=ports.open_hsm, clock=_now, setup_ports=lambda: ports

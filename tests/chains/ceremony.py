@@ -8,7 +8,7 @@ from pathlib import Path
 from approver_gui.flows.receipts import receipt_file
 from approver_gui.keys.algorithms import KeyKind
 from tests.chains.bitcoin_wallet import ORDER
-from tests.headless.codes import DONE
+from tests.cli.codes import DONE
 from tests.journeys.guide_reader import REQUESTER, GuideReader
 from tests.keys.stand_ins import PASSPHRASE
 

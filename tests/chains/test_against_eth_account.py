@@ -11,7 +11,7 @@ from eth_keys.datatypes import PrivateKey
 from eth_utils import from_wei
 
 from approver_gui.coins.transactions import finish_transaction, key_addresses, read_transaction
-from approver_gui.incoming.json_text import is_shallow
+from approver_gui.parsing.json_text import is_shallow
 from tests.chains import ethereum_wallet as wallet
 from tests.chains.bitcoin_wallet import ORDER
 from tests.chains.ethereum_wallet import (

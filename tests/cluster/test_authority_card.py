@@ -5,10 +5,10 @@ import pytest
 
 from approver_gui.cluster.authority import CaStore, Subject
 from approver_gui.errors import KeyStoreError, WrongPassphraseError
+from approver_gui.keys.cards.client import SmartCardClient
+from approver_gui.keys.cards.smart_cards import SmartCardKey
 from approver_gui.keys.certifying import rejection_reason
 from approver_gui.keys.sealed import AUTHORITY
-from approver_gui.keys.smart_card_client import SmartCardClient
-from approver_gui.keys.smart_cards import SmartCardKey
 from approver_gui.keys.store import KeyStore, Protection
 from approver_gui.signing.key_file import Secret
 from tests.cluster.authority_harness import AuthorityHarness, a_request
@@ -45,7 +45,7 @@ def test_smart_card_ca_creates_its_certificate_and_signs_csr(kept, store, tmp_pa
     assert authorities.inventory().unfinished == ()
 
     ca_info = authorities.use_card(kept, Secret(PIN), Subject("Our CA"))
-    assert authorities.cards() == (ca_info,)
+    assert authorities.ca_infos() == (ca_info,)
     signed = authorities.sign_csr("ours", Secret(PIN), a_request())
     assert rejection_reason(a_request(), signed, ca_info.certificate, Clock()()) is None
 

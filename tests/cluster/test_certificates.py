@@ -21,7 +21,7 @@ from approver_gui.cluster.certificates import (
     FILE_NAMES,
     MAX_FILE_BYTES,
     ClusterCertificates,
-    Root,
+    RootOwner,
     TrustedRoots,
     certificate_files,
     describe,
@@ -246,7 +246,7 @@ def test_renamed_certificate_files_are_recognised(tmp_path):
 def test_certificate_files_with_upper_case_extensions_are_read_and_verified():
     loaded = read_folder(CASES / "papers-upper-case")
 
-    own = {root: fingerprint(loaded.root(root)) for root in Root}
+    own = {root: fingerprint(loaded.root(root)) for root in RootOwner}
     now = describe(loaded.hsm).begins + timedelta(days=1)
     assert worst_verdict(check_certificates(loaded, TrustedRoots(own), now)) is not Verdict.STOP
 

@@ -13,7 +13,7 @@ from approver_gui.cluster import reading
 from approver_gui.cluster.certificates import (
     KNOWN_ROOTS,
     ClusterCertificates,
-    Root,
+    RootOwner,
     TrustedRoots,
     fingerprint,
 )
@@ -72,7 +72,7 @@ def words(findings, check_id):
 def test_unknown_root_causes_a_stop_that_asks_for_an_independent_fingerprint_check():
     good = hsm_certificates()
     findings = check_certificates(
-        good, TrustedRoots({Root.AWS: fingerprint(good.aws_root)}), NOW
+        good, TrustedRoots({RootOwner.AWS: fingerprint(good.aws_root)}), NOW
     )
     digits = fingerprint(good.manufacturer_root).hex()
 
@@ -85,7 +85,9 @@ def test_unknown_root_causes_a_stop_that_asks_for_an_independent_fingerprint_che
 def test_trusted_fingerprint_applies_only_to_its_own_root():
     good = hsm_certificates()
     trust = trust_in(good)
-    crossed = TrustedRoots({Root.AWS: trust.own[Root.MANUFACTURER], Root.MANUFACTURER: b""})
+    crossed = TrustedRoots(
+        {RootOwner.AWS: trust.own[RootOwner.MANUFACTURER], RootOwner.MANUFACTURER: b""}
+    )
 
     findings = check_certificates(good, crossed, NOW)
     assert [finding.check_id for finding in findings if finding.verdict is Verdict.STOP] == [
@@ -241,7 +243,9 @@ def test_deceptive_certificate_sets_get_a_stop_verdict(spoiled, expected):
 
 def test_root_trusted_for_the_aws_chain_is_not_trusted_for_the_manufacturer_chain():
     single_root, _expected = deceiving()["one root for both chains"]
-    assert stops(single_root, TrustedRoots({Root.AWS: fingerprint(single_root.aws_root)})) == {
+    assert stops(
+        single_root, TrustedRoots({RootOwner.AWS: fingerprint(single_root.aws_root)})
+    ) == {
         "C3",
         "C4",
     }
@@ -428,7 +432,7 @@ BEFORE, AFTER = datetime(2025, 11, 16, tzinfo=UTC), datetime(2026, 1, 1, tzinfo=
 
 
 def trust():
-    return TrustedRoots({Root.AWS: fingerprint(real_certificates().aws_root)})
+    return TrustedRoots({RootOwner.AWS: fingerprint(real_certificates().aws_root)})
 
 
 def test_real_hsm1_chain_verifies_with_warning_for_expired_root():

@@ -23,10 +23,10 @@ from approver_gui.cluster.control_plane import MAX_PAGES, AwsControlPlane
 from approver_gui.cluster.port import (
     AwsClusterState,
     CertificateRole,
-    Description,
-    HsmOfCluster,
+    ClusterDescription,
+    ControlPlaneRefusal,
+    HsmDescription,
     NewCluster,
-    PlaneRefusal,
 )
 from approver_gui.errors import (
     ApproverError,
@@ -81,7 +81,7 @@ def test_cluster_is_created_described_and_deleted_moto(moto_url):
     plane.delete_cluster(created.cluster_id)
     assert created not in plane.clusters()
     refusal = refusal_of(lambda: plane.delete_cluster(created.cluster_id))
-    assert refusal.code == PlaneRefusal.NOT_FOUND
+    assert refusal.code == ControlPlaneRefusal.NOT_FOUND
 
 
 # Value types of the port
@@ -95,8 +95,10 @@ def test_cluster_counts_as_initialised_if_its_state_or_its_certificate_shows_it(
     }
     signed = {CertificateRole.CLUSTER: b"PEM"}
     for state in (*AwsClusterState, "NEWFANGLED"):
-        assert Description("cluster-a", state).is_initialised is (state in initialised_states)
-        assert Description("cluster-a", state, certificates=signed).is_initialised
+        assert ClusterDescription("cluster-a", state).is_initialised is (
+            state in initialised_states
+        )
+        assert ClusterDescription("cluster-a", state, certificates=signed).is_initialised
 
 
 @pytest.mark.parametrize(
@@ -158,7 +160,7 @@ def test_each_cluster_change_sends_exactly_the_expected_aws_request(aws, plane, 
     aws.will(answer(response))
     result = CHANGES[act](plane)
     assert [(request.action, request.asked) for request in aws.sent] == [(act, asked)]
-    assert act != "CreateHsm" or result == HsmOfCluster(HSM, "CREATE_IN_PROGRESS")
+    assert act != "CreateHsm" or result == HsmDescription(HSM, "CREATE_IN_PROGRESS")
 
 
 # Responses
@@ -169,7 +171,7 @@ def test_cluster_description_has_all_fields_except_the_password(aws, plane):
     description = plane.describe(CLUSTER)
     assert description.state == "UNINITIALIZED"
     assert description.created_at == datetime(2026, 10, 26, 7, 33, 20, 500_000, UTC)
-    assert description.hsms == (HsmOfCluster(HSM, "ACTIVE", "eu-central-1a", "10.0.1.7"),)
+    assert description.hsms == (HsmDescription(HSM, "ACTIVE", "eu-central-1a", "10.0.1.7"),)
     assert description.certificates == {
         CertificateRole.CSR: b"-----BEGIN CERTIFICATE REQUEST-----\nMII\n"
     }
@@ -179,7 +181,7 @@ def test_cluster_description_has_all_fields_except_the_password(aws, plane):
 
 
 def test_description_accepts_missing_optional_fields_but_not_wrong_types():
-    assert cluster_of({"ClusterId": CLUSTER, "State": "NEWFANGLED"}) == Description(
+    assert cluster_of({"ClusterId": CLUSTER, "State": "NEWFANGLED"}) == ClusterDescription(
         CLUSTER, "NEWFANGLED"
     )
     with pytest.raises(ValueError, match="str"):
@@ -213,7 +215,7 @@ def test_endless_cluster_list_stops_at_page_limit(aws, plane):
 
 def test_describe_reports_not_found_if_response_is_for_another_cluster(aws, plane):
     aws.will(answer({"Clusters": [a_cluster("cluster-other")]}))
-    assert refusal_of(lambda: plane.describe(CLUSTER)).code == PlaneRefusal.NOT_FOUND
+    assert refusal_of(lambda: plane.describe(CLUSTER)).code == ControlPlaneRefusal.NOT_FOUND
 
 
 @pytest.mark.parametrize(
@@ -241,16 +243,24 @@ def test_response_with_oversized_or_missing_fields_is_rejected(aws, plane, other
 @pytest.mark.parametrize(
     ("act", "code", "meant"),
     [
-        ("DescribeClusters", "CloudHsmAccessDeniedException", PlaneRefusal.ACCESS_DENIED),
-        ("CreateCluster", "AccessDeniedException", PlaneRefusal.ACCESS_DENIED),
-        ("CreateHsm", "UnrecognizedClientException", PlaneRefusal.ACCESS_DENIED),
-        ("InitializeCluster", "CloudHsmInvalidRequestException", PlaneRefusal.WRONG_STATE),
-        ("DeleteHsm", "CloudHsmResourceNotFoundException", PlaneRefusal.NOT_FOUND),
-        ("DeleteCluster", "CloudHsmResourceLimitExceededException", PlaneRefusal.LIMIT),
-        ("DeleteHsm", "ThrottlingException", PlaneRefusal.THROTTLED),
-        ("DescribeClusters", "CloudHsmServiceException", PlaneRefusal.SERVICE),
-        ("DeleteHsm", "SomethingNewException", PlaneRefusal.SERVICE),
-        ("DeleteHsm", "CloudHsmInternalFailureException", PlaneRefusal.SERVICE),
+        (
+            "DescribeClusters",
+            "CloudHsmAccessDeniedException",
+            ControlPlaneRefusal.ACCESS_DENIED,
+        ),
+        ("CreateCluster", "AccessDeniedException", ControlPlaneRefusal.ACCESS_DENIED),
+        ("CreateHsm", "UnrecognizedClientException", ControlPlaneRefusal.ACCESS_DENIED),
+        (
+            "InitializeCluster",
+            "CloudHsmInvalidRequestException",
+            ControlPlaneRefusal.WRONG_STATE,
+        ),
+        ("DeleteHsm", "CloudHsmResourceNotFoundException", ControlPlaneRefusal.NOT_FOUND),
+        ("DeleteCluster", "CloudHsmResourceLimitExceededException", ControlPlaneRefusal.LIMIT),
+        ("DeleteHsm", "ThrottlingException", ControlPlaneRefusal.THROTTLED),
+        ("DescribeClusters", "CloudHsmServiceException", ControlPlaneRefusal.SERVICE),
+        ("DeleteHsm", "SomethingNewException", ControlPlaneRefusal.SERVICE),
+        ("DeleteHsm", "CloudHsmInternalFailureException", ControlPlaneRefusal.SERVICE),
     ],
 )
 def test_aws_error_maps_to_refusal_code_with_escaped_message(
@@ -275,7 +285,7 @@ def test_throttled_read_is_retried_a_limited_number_of_times(aws, plane):
     assert len(aws.sent) == 2
     aws.sent.clear()
     aws.will(denial("ThrottlingException", "Rate exceeded"))
-    assert refusal_of(plane.clusters).code == PlaneRefusal.THROTTLED
+    assert refusal_of(plane.clusters).code == ControlPlaneRefusal.THROTTLED
     assert len(aws.sent) == 3
 
 
@@ -298,7 +308,7 @@ def test_control_plane_interface_and_flows_do_not_import_boto3():
         "import approver_gui.cluster.port, approver_gui.cluster.aws_answers\n"
         "found = pkgutil.walk_packages(flows.__path__, 'approver_gui.flows.')\n"
         "names = [one.name for one in found]\n"
-        "assert 'approver_gui.flows.setup.cluster' in names\n"
+        "assert 'approver_gui.flows.setup.cluster_actions' in names\n"
         "for name in names: importlib.import_module(name)\n"
         "print(json.dumps(sorted(sys.modules)))"
     )

@@ -7,7 +7,7 @@ import pytest
 
 from approver_gui.cluster.certificates import (
     KNOWN_ROOTS,
-    Root,
+    RootOwner,
     TrustedRoots,
     describe,
     read_folder,
@@ -54,7 +54,7 @@ def test_reissued_root_needs_the_pinned_key_and_a_valid_self_signature(subject, 
     expired = with_fake_aws_root(ends=AFTER_ROOT_EXPIRY - DAY)
     info = describe(expired.aws_root)
     pin = replace(KNOWN_ROOTS[0], sha256=info.fingerprint, key_sha256=info.key_fingerprint)
-    trust = TrustedRoots(trust_in(expired.with_root(Root.AWS, None)).own, (pin,))
+    trust = TrustedRoots(trust_in(expired.with_root(RootOwner.AWS, None)).own, (pin,))
     reissued = with_fake_aws_root(key=key(subject), signer=key(signer))
 
     assert failed_checks(check_certificates(expired, trust, AFTER_ROOT_EXPIRY)) == {
@@ -67,7 +67,7 @@ def test_reissued_root_needs_the_pinned_key_and_a_valid_self_signature(subject, 
 @pytest.mark.parametrize("has_hsm1_root", [False, True])
 def test_hsm2m_root_is_found_among_other_roots(tmp_path, has_hsm1_root):
     other = real_certificates().manufacturer_root if has_hsm1_root else None
-    write_certificates(tmp_path, hsm_certificates().with_root(Root.MANUFACTURER, other))
+    write_certificates(tmp_path, hsm_certificates().with_root(RootOwner.MANUFACTURER, other))
     (tmp_path / HSM2M_ROOT_NAME).write_bytes(hsm_certificates().manufacturer_root)
     (tmp_path / HSM2M_ROOT_NAME.replace("rsa", "ecc")).write_bytes(hsm_certificates().aws_root)
     assert read_folder(tmp_path).manufacturer_root == hsm_certificates().manufacturer_root

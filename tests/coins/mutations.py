@@ -7,7 +7,7 @@ from dataclasses import replace
 from approver_gui.coins.bitcoin_scripts import key_scripts, p2sh, p2wsh
 from approver_gui.coins.ethereum import PERMIT
 from approver_gui.coins.ethereum_transaction import decode_rlp, key_address
-from approver_gui.coins.psbt import compact_size, little, parse_psbt, sized
+from approver_gui.coins.psbt import compact_size, little_endian, parse_psbt, sized
 from tests.coins.wallet import (
     COIN,
     COSIGNER,
@@ -28,11 +28,11 @@ from tests.coins.wallet import (
 
 OWN, SHARED = key_scripts(KEY.point), multisig(2, KEY.point, COSIGNER.point)
 ACCOUNT = key_address(KEY.point)
-_LABELS = {b"\6" + KEY.point: bytes(8), b"\3": little(1), b"\xf0": b"note"}
+_LABELS = {b"\6" + KEY.point: bytes(8), b"\3": little_endian(1), b"\xf0": b"note"}
 _OUTPUTS = [(COIN // 2, PAYEE_SCRIPT), (COIN // 2 - 900, OWN.p2wpkh), (0, b"\x6a\2hi")]
 _INPUTS = {
     "witness utxo": [
-        (COIN, OWN.p2wpkh, {b"\0": None, b"\1": little(COIN, 8) + sized(OWN.p2wpkh)})
+        (COIN, OWN.p2wpkh, {b"\0": None, b"\1": little_endian(COIN, 8) + sized(OWN.p2wpkh)})
     ],
     "single key": [(COIN // 2, OWN.p2pkh, _LABELS), (COIN // 2, OWN.p2sh_p2wpkh)],
     "multisig": [(COIN, p2wsh(SHARED), {b"\5": SHARED}), (100, PAYEE_SCRIPT)],
@@ -105,8 +105,13 @@ def mutate_psbt(data, dice):
     script = dice.choice(_SCRIPTS)
     key = bytes([dice.choice((*range(25), 0xFB, 0xFC, dice.randrange(256)))])
     key += dice.choice((b"", b"", b"", b"\1", KEY.point))
-    values = [little(number % 2**32), little(number, 8), compact_size(number), script]
-    values.append(little(number, 8) + sized(script))
+    values = [
+        little_endian(number % 2**32),
+        little_endian(number, 8),
+        compact_size(number),
+        script,
+    ]
+    values.append(little_endian(number, 8) + sized(script))
     match dice.randrange(6):
         case 0 if fields:
             del fields[dice.choice(list(fields))]

@@ -8,7 +8,7 @@ import pytest
 from approver_gui.coins.bitcoin_scripts import key_scripts, p2sh, p2wsh, script_address
 from approver_gui.coins.bitcoin_signing import add_signatures, verify_inputs
 from approver_gui.coins.networks import parse_network
-from approver_gui.coins.psbt import compact_size, little, parse_psbt, sized
+from approver_gui.coins.psbt import compact_size, little_endian, parse_psbt, sized
 from approver_gui.coins.secp256k1 import LowSignature
 from approver_gui.payloads.preview import Coverage
 from tests.coins.reviews import (
@@ -63,7 +63,7 @@ def address(script):
 
 
 def witness_utxo(satoshis, script):
-    return {b"\1": little(satoshis, 8) + sized(script)}
+    return {b"\1": little_endian(satoshis, 8) + sized(script)}
 
 
 def double_hash(data):
@@ -134,13 +134,13 @@ def test_digest_covers_the_data_that_the_input_type_requires(form):
     script, fields = FORMS[form]
     data = psbt([(5000, OTHER.p2wpkh), (COIN, script, fields)], PAYMENT)
     first, second = (item.outpoint for item in parse_psbt(data).transaction.inputs)
-    sequence, outputs = b"\xfd\xff\xff\xff", little(COIN - 1000, 8) + sized(PAYEE_SCRIPT)
+    sequence, outputs = b"\xfd\xff\xff\xff", little_endian(COIN - 1000, 8) + sized(PAYEE_SCRIPT)
     code = sized(fields.get(b"\5", OWN.p2pkh))
     if form == "p2pkh":
         body = b"\2" + first + b"\0" + sequence + second + code + sequence + b"\1" + outputs
     else:
         body = double_hash(first + second) + double_hash(sequence * 2)
-        body += second + code + little(COIN, 8) + sequence + double_hash(outputs)
+        body += second + code + little_endian(COIN, 8) + sequence + double_hash(outputs)
     assert read(data, BITCOIN).digests == (
         double_hash(b"\2\0\0\0" + body + b"\0\0\0\0\1\0\0\0"),
     )
@@ -182,7 +182,7 @@ def test_several_payments_are_summed_and_listed_in_order():
 
 @pytest.mark.long
 def test_5000_outputs_are_all_listed():
-    scripts = [p2wsh(little(number)) for number in range(5000)]
+    scripts = [p2wsh(little_endian(number)) for number in range(5000)]
     result = review([OURS], [(19_990, script) for script in scripts])
     assert (headline(result), alarms(result)) == ("Pay 0.9995 BTC in 5,000 payments", [])
     assert result.preview.parts[0].lines[-1][0] == address(scripts[-1])
@@ -281,7 +281,7 @@ def test_unproven_amount_is_refused(script, fields, problem):
 
 
 def test_input_that_spends_a_nonexistent_output_is_refused():
-    data = psbt([(*OURS, {b"\x0f": little(1)})], PAYMENT, version=2)
+    data = psbt([(*OURS, {b"\x0f": little_endian(1)})], PAYMENT, version=2)
     assert refusal(data, BITCOIN).startswith("X3 The previous transaction given for input 1")
 
 
@@ -293,7 +293,7 @@ def test_impossible_amounts_are_refused(spent, paid):
 
 
 def test_previous_transaction_may_have_witnesses():
-    plain = raw_transaction([little(1, 32) + little(0)], [OURS])
+    plain = raw_transaction([little_endian(1, 32) + little_endian(0)], [OURS])
     witnesses = compact_size(2) + sized(bytes(71)) + sized(KEY.point)
     full = plain[:4] + b"\0\1" + plain[4:-4] + witnesses + plain[-4:]
     assert review([(*OURS, {b"\0": full})], PAYMENT).digests == review([OURS], PAYMENT).digests
@@ -304,11 +304,13 @@ def test_previous_transaction_may_have_witnesses():
 
 @pytest.mark.parametrize("sighash", [0, 2, 3, 0x41, 0x81, 0x82, 0x83, 0x101])
 def test_sighash_other_than_all_is_refused(sighash):
-    assert refused([OURS, (*OURS, {b"\3": little(sighash)})]).startswith("X4 Input 2 requests")
+    assert refused([OURS, (*OURS, {b"\3": little_endian(sighash)})]).startswith(
+        "X4 Input 2 requests"
+    )
 
 
 def test_explicit_sighash_all_is_accepted():
-    stated = review([(*OURS, {b"\3": little(1)})], PAYMENT)
+    stated = review([(*OURS, {b"\3": little_endian(1)})], PAYMENT)
     assert (stated.digests, alarms(stated)) == (review([OURS], PAYMENT).digests, [])
 
 

@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.coins.bitcoin_scripts import key_scripts
-from approver_gui.coins.psbt import MAGIC, compact_size, little, parse_psbt, sized
+from approver_gui.coins.psbt import MAGIC, compact_size, little_endian, parse_psbt, sized
 from approver_gui.coins.transactions import MAX_PSBT_FILE_BYTES
 from tests.coins.reviews import BITCOIN, alarms, read, refusal, shown
 from tests.coins.wallet import COIN, KEY, PAYEE_SCRIPT, bitcoin_payment, psbt, raw_transaction
@@ -42,17 +42,17 @@ MALFORMED = {
     "contains the field f0 twice": MAGIC + b"\1\xf0\0" * 2 + V0[5:],
     "not written in its shortest form": MAGIC + b"\xfd\1\0" + V0[6:],
     "is incomplete": MAGIC + b"\xff" * 9,
-    "version 1 is not supported": with_global(V0, {b"\xfb": little(1)}),
+    "version 1 is not supported": with_global(V0, {b"\xfb": little_endian(1)}),
     "lacks the field UNSIGNED_TX": with_global(V0, {b"\0": None}),
     "lacks the field TX_VERSION": with_global(V2, {b"\2": None}),
     "lacks the field PREVIOUS_TXID": with_inputs({b"\x0e": None}, version=2),
     "UNSIGNED_TX is not allowed in a PSBT of version 2": with_global(V2, {b"\0": UNSIGNED}),
-    "FALLBACK_LOCKTIME is not allowed": with_global(V0, {FALLBACK: little(5)}),
-    "SEQUENCE is not allowed": with_inputs({SEQUENCE: little(5)}),
-    "AMOUNT is not allowed": V0[:-1] + sized(b"\3") + sized(little(1, 8)) + b"\0",
-    "SIGHASH_TYPE has an invalid key": with_inputs({b"\3\0": little(2)}),
+    "FALLBACK_LOCKTIME is not allowed": with_global(V0, {FALLBACK: little_endian(5)}),
+    "SEQUENCE is not allowed": with_inputs({SEQUENCE: little_endian(5)}),
+    "AMOUNT is not allowed": V0[:-1] + sized(b"\3") + sized(little_endian(1, 8)) + b"\0",
+    "SIGHASH_TYPE has an invalid key": with_inputs({b"\3\0": little_endian(2)}),
     "PARTIAL_SIG has an invalid key": with_inputs({b"\2" + bytes(32): b"x"}),
-    "fields has extra bytes": with_inputs({b"\3": little(1, 5)}),
+    "fields has extra bytes": with_inputs({b"\3": little_endian(1, 5)}),
     "fields is incomplete": with_global(V2, {b"\6": b""}),
     "contains signatures": with_global(V0, {b"\0": UNSIGNED[:41] + b"\1\x51" + UNSIGNED[42:]}),
     "has no outputs": psbt([(COIN, OWN)], []),
@@ -111,11 +111,11 @@ def test_huge_counts_are_refused_before_anything_is_allocated():
     huge = compact_size(2**64 - 1)
     assert refusal(with_global(V2, {b"\4": huge}), BITCOIN).startswith("X5")
     assert refusal(with_global(V2, {b"\5": huge}), BITCOIN).startswith("X2")
-    assert "too many entries" in refusal(with_inputs({b"\0": little(2) + huge}), BITCOIN)
+    assert "too many entries" in refusal(with_inputs({b"\0": little_endian(2) + huge}), BITCOIN)
 
 
 def test_more_than_50000_fields_are_refused():
-    data = with_inputs({b"\xf0" + little(number): b"" for number in range(50_000)})
+    data = with_inputs({b"\xf0" + little_endian(number): b"" for number in range(50_000)})
     assert refusal(data, BITCOIN).endswith("too many entries (limit: 50,000).")
 
 
@@ -123,9 +123,9 @@ def test_more_than_50000_fields_are_refused():
 
 
 def locked(fallback, *inputs):
-    fields = ({key: little(value) for key, value in locks.items()} for locks in inputs)
+    fields = ({key: little_endian(value) for key, value in locks.items()} for locks in inputs)
     data = with_inputs(*fields, version=2)
-    return data if fallback is None else with_global(data, {FALLBACK: little(fallback)})
+    return data if fallback is None else with_global(data, {FALLBACK: little_endian(fallback)})
 
 
 @pytest.mark.parametrize(
@@ -145,7 +145,7 @@ def test_lock_time_is_shown_and_signed(fallback, inputs, lock_time, text):
     result = read(locked(fallback, *inputs), BITCOIN)
     assert f"Lock time | {text}\n" in shown(result.preview)
     old = with_inputs(*[{}] * len(inputs))
-    unsigned = parse_psbt(old).global_fields[b"\0"][:-4] + little(lock_time)
+    unsigned = parse_psbt(old).global_fields[b"\0"][:-4] + little_endian(lock_time)
     assert result.digests == read(with_global(old, {b"\0": unsigned}), BITCOIN).digests
 
 

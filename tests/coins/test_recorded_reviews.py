@@ -10,7 +10,7 @@ from approver_gui.coins.bitcoin_scripts import key_scripts, p2sh, p2wsh
 from approver_gui.coins.ethereum import PERMIT
 from approver_gui.coins.ethereum_calls import UNLIMITED, function_name
 from approver_gui.coins.ethereum_transaction import decode_rlp, encode_rlp
-from approver_gui.coins.psbt import little, sized
+from approver_gui.coins.psbt import little_endian, sized
 from approver_gui.coins.secp256k1 import normalise, parse_public_key, public_key_of
 from approver_gui.coins.transactions import (
     finish_transaction,
@@ -51,7 +51,7 @@ SHARED = multisig(2, KEY.point, COSIGNER.point)
 SHARED_INPUT, OWN_INPUT = (COIN, p2wsh(SHARED), {b"\5": SHARED}), (COIN, OWN)
 OWN_ADDRESS = key_addresses(KEY.point, ETHEREUM)["account"]
 CONTRACT = "0x" + "c3" * 20
-UTXO = little(COIN, 8) + sized(OWN)
+UTXO = little_endian(COIN, 8) + sized(OWN)
 
 
 def whole(data, network=ETHEREUM):
@@ -84,8 +84,10 @@ def fee_of(fee, paid=COIN):
 
 def locked(lock_time, sequence):
     data = psbt([OWN_INPUT], [(COIN - 1000, PAYEE_SCRIPT)])
-    data = data.replace(little(0xFFFFFFFD), little(sequence), 1)
-    data = data.replace(PAYEE_SCRIPT + little(0), PAYEE_SCRIPT + little(lock_time))
+    data = data.replace(little_endian(0xFFFFFFFD), little_endian(sequence), 1)
+    data = data.replace(
+        PAYEE_SCRIPT + little_endian(0), PAYEE_SCRIPT + little_endian(lock_time)
+    )
     parts = read(data, BITCOIN).preview.parts
     return [part.rows[0] for part in parts if str(part.title) == "Transaction"]
 
@@ -189,7 +191,7 @@ BITCOIN_CASES = {
     "wrong previous transaction": spend(
         (COIN, OWN, {b"\0": raw_transaction([bytes(36)], [OWN_INPUT])})
     ),
-    "SIGHASH_NONE": spend((COIN, OWN, {b"\3": little(2)})),
+    "SIGHASH_NONE": spend((COIN, OWN, {b"\3": little_endian(2)})),
     "finalised": spend((COIN, OWN, {b"\x08": b"\0"})),
     **{
         f"text {text!r}": partial(findings, text, BITCOIN)

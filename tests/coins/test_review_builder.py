@@ -76,7 +76,7 @@ def test_review_has_everything_that_the_reader_collected():
     assert (preview.kind, preview.coverage) == (KIND, Coverage.COMPLETE)
     assert preview.looks_like_payments is True
     assert str(preview.summary) == "Pay 1,500.25 BTC, 1 ETH in 4 payments"
-    assert preview.traits == ComparableFacts(
+    assert preview.comparable_facts == ComparableFacts(
         "transaction", (("payments", "4"), ("sum:BTC", "1,500.25"), ("sum:ETH", "1"))
     )
     titles = [str(part.title) for part in preview.parts]
@@ -160,7 +160,7 @@ def test_look_alike_address_is_a_stop_that_marks_its_payment(familiar, imitated)
 
 
 def test_findings_after_the_fifth_of_a_kind_are_counted():
-    many = [Finding("X7", Verdict.DOUBT, Sentence("Input {n}").put(n=n)) for n in range(7)]
+    many = [Finding("X7", Verdict.DOUBT, Sentence("Input {n}").format(n=n)) for n in range(7)]
     others = [
         replace(many[0], check_id="X8"),
         replace(many[0], verdict=Verdict.STOP),

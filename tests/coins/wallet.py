@@ -10,7 +10,7 @@ from cryptography.hazmat.primitives.asymmetric import ec, utils
 from approver_gui.coins.bitcoin_scripts import key_scripts, p2wsh
 from approver_gui.coins.ethereum import SAFE_TRANSACTION
 from approver_gui.coins.ethereum_transaction import encode_rlp
-from approver_gui.coins.psbt import MAGIC, compact_size, little, sized
+from approver_gui.coins.psbt import MAGIC, compact_size, little_endian, sized
 
 COIN, ETHER = 10**8, 10**18
 USDC = "0xA0b86991c6218b36c1d19D4a2e9Eb0cE3606eB48"
@@ -56,10 +56,10 @@ def multisig(needed, *points):
 
 def raw_transaction(outpoints, outputs, lock_time=0):
     """Encode a transaction without scripts. Each output is (satoshis, script)."""
-    inputs = b"".join(point + b"\0" + little(0xFFFFFFFD) for point in outpoints)
-    paid = b"".join(little(satoshis, 8) + sized(script) for satoshis, script in outputs)
+    inputs = b"".join(point + b"\0" + little_endian(0xFFFFFFFD) for point in outpoints)
+    paid = b"".join(little_endian(satoshis, 8) + sized(script) for satoshis, script in outputs)
     body = compact_size(len(outpoints)) + inputs + compact_size(len(outputs)) + paid
-    return little(2) + body + little(lock_time)
+    return little_endian(2) + body + little_endian(lock_time)
 
 
 def psbt(inputs, outputs, *, version=0):
@@ -70,18 +70,24 @@ def psbt(inputs, outputs, *, version=0):
     """
     outpoints, maps = [], []
     for number, (satoshis, script, *more) in enumerate(inputs):
-        previous = raw_transaction([little(number + 1, 32) + little(0)], [(satoshis, script)])
+        previous = raw_transaction(
+            [little_endian(number + 1, 32) + little_endian(0)], [(satoshis, script)]
+        )
         txid = hashlib.sha256(hashlib.sha256(previous).digest()).digest()
-        outpoints.append(txid + little(0))
+        outpoints.append(txid + little_endian(0))
         own = (
-            {b"\x0e": txid, b"\x0f": little(0), b"\x10": little(0xFFFFFFFD)} if version else {}
+            {b"\x0e": txid, b"\x0f": little_endian(0), b"\x10": little_endian(0xFFFFFFFD)}
+            if version
+            else {}
         )
         maps.append({b"\0": previous, **own, **(more[0] if more else {})})
     top = {b"\0": raw_transaction(outpoints, outputs)}
     if version:
         counts = {b"\4": compact_size(len(inputs)), b"\5": compact_size(len(outputs))}
-        top = {b"\2": little(2), **counts, b"\xfb": little(version)}
-    maps += ({b"\3": little(n, 8), b"\4": script} if version else {} for n, script in outputs)
+        top = {b"\2": little_endian(2), **counts, b"\xfb": little_endian(version)}
+    maps += (
+        {b"\3": little_endian(n, 8), b"\4": script} if version else {} for n, script in outputs
+    )
     return MAGIC + b"".join(
         b"".join(
             sized(key) + sized(value) for key, value in fields.items() if value is not None

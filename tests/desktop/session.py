@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 
-from tests.headless.console import bare_environment
+from tests.cli.console import bare_environment
 
 TIMEOUT_S = 60
 _PROGRAM = (sys.executable, "-m", "approver_gui")

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests.builders import a_file, a_login_token, a_registration_token, a_service_token
-from tests.headless.console import bare_environment
+from tests.cli.console import bare_environment
 
 TOKEN = "application/vnd.approver-gui.token+json"
 JSON = "application/json"

@@ -7,7 +7,8 @@ from functools import cache
 from pathlib import Path
 
 from approver_gui.errors import JournalError
-from approver_gui.flows.approving.flow import ApproveFlow, TokenOpened, TokenSigned
+from approver_gui.flows.approving.flow import ApproverFlow, TokenOpened
+from approver_gui.flows.approving.states import TokenSigned
 from approver_gui.journal import Entry, Journal, examine
 from approver_gui.keys.store import KeyStore, Protection, UnlockedKey
 from approver_gui.signing import rsa_key
@@ -59,7 +60,7 @@ class WatchedStore(KeyStore):
         self.keys: list[WatchedKey] = []
 
     def unlock(self, name: str, passphrase: Secret) -> UnlockedKey:
-        key_info = super().unlock(name, passphrase).card
+        key_info = super().unlock(name, passphrase).key_info
         key = WatchedKey(another_key() if self.is_faulty else a_key())
         self.keys.append(key)
         self.handed.append(UnlockedKey(key_info, key))
@@ -110,7 +111,7 @@ class Journalled:
         return examination.entries
 
     def acts(self) -> list[str]:
-        return [entry.act for entry in self.entries()][1:]
+        return [entry.event for entry in self.entries()][1:]
 
 
 class Harness(Journalled):
@@ -126,11 +127,11 @@ class Harness(Journalled):
         install_keys(self.keys_folder, self.keyring, "user1")
         self.store = WatchedStore(self.keys_folder, self.keyring, self.clock)
         self.journal = FailingJournal(folder / "journal.jsonl", self.clock)
-        self.flow = ApproveFlow(self.store, self.journal, self.clock)
+        self.flow = ApproverFlow(self.store, self.journal, self.clock)
 
-    def restart(self) -> ApproveFlow:
+    def restart(self) -> ApproverFlow:
         store = WatchedStore(self.keys_folder, self.keyring, self.clock)
-        return ApproveFlow(store, Journal(self.journal.path, self.clock), self.clock)
+        return ApproverFlow(store, Journal(self.journal.path, self.clock), self.clock)
 
     def write_file(self, token: Token | None = None, name: str = "request.json") -> Path:
         path = self.drive / name

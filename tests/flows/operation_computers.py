@@ -9,11 +9,12 @@ from pathlib import Path
 from tempfile import TemporaryDirectory, mkdtemp
 
 from approver_gui.flows.approving.code_exchange import content_of, keep_received, pack_files
-from approver_gui.flows.approving.flow import ApproveFlow, TokenSigned
-from approver_gui.flows.approving.receipt_matching import match_receipt, record_match
-from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.approving.flow import ApproverFlow
+from approver_gui.flows.approving.inbox.receipt_matching import match_receipt, record_match
+from approver_gui.flows.approving.states import TokenSigned
+from approver_gui.flows.ceremony.coordinator import CoordinatorFlow
 from approver_gui.flows.ceremony.returned_files import Delivery, ReturnedFile, add_returned
-from approver_gui.flows.ceremony.review_requests import RequestStore, ReviewRequests
+from approver_gui.flows.ceremony.reviews.requests import RequestStore, ReviewRequests
 from approver_gui.flows.ceremony.session import CeremonySession
 from approver_gui.flows.exchange.watched_folder import FileKinds, WatchedFolder
 from approver_gui.hsm.types import Role
@@ -45,12 +46,12 @@ class PreloadedKeyStore(KeyStore):
     """A key store that skips decrypting and validating a key, which would dominate a run."""
 
     def unlock(self, name, passphrase):
-        return UnlockedKey(self.card(name), key_of(name))
+        return UnlockedKey(self.key_info(name), key_of(name))
 
 
 @dataclass(frozen=True)
 class ApproverInstance:
-    flow: ApproveFlow
+    flow: ApproverFlow
     journal: Journal
 
 
@@ -72,7 +73,7 @@ class ApproverComputer:
 
     def start_instance(self) -> None:
         journal = Journal(self._places.journal_file, self._clock)
-        flow = ApproveFlow(
+        flow = ApproverFlow(
             self._store, journal, self._clock, received=self._places.received_folder
         )
         flow.sweep()
@@ -89,14 +90,14 @@ class ApproverComputer:
         content = content_of(pack_files(files))
         return keep_received(content, self._places.received_folder, self._clock())[0]
 
-    def save(self, flow: ApproveFlow, signed: TokenSigned) -> Files:
+    def save(self, flow: ApproverFlow, signed: TokenSigned) -> Files:
         folder = Path(mkdtemp(dir=self._drives))
         flow.save(signed, flow.propose_path(signed.opened, self.name, folder))
         return {path.name: path.read_bytes() for path in folder.iterdir()}
 
     def open_receipt(self, instance: ApproverInstance, data: bytes):
         path = self.from_drive({"done.receipt.json": data})
-        match = match_receipt(path, instance.journal, self._store.cards())
+        match = match_receipt(path, instance.journal, self._store.key_infos())
         return record_match(match, instance.journal, self._places.received_folder)
 
     def delete_copies(self, data: bytes) -> Files:
@@ -113,7 +114,7 @@ def copies_of(data: bytes, folder: Path) -> list[Path]:
 
 @dataclass(frozen=True)
 class CoordinatorInstance:
-    flow: CoordinateFlow
+    flow: CoordinatorFlow
     reviews: ReviewRequests
     watched: WatchedFolder
 
@@ -143,7 +144,7 @@ class CoordinatorComputer(CoordinatorHarness):
 
     def start_instance(self) -> None:
         journal = Journal(self.journal.path, self.clock)
-        self.flow = CoordinateFlow(
+        self.flow = CoordinatorFlow(
             CeremonySession(self._connect, journal, self.clock, self.keeper)
         )
         reviews = ReviewRequests(RequestStore(self.home / "open-requests"), journal, self.clock)

@@ -9,7 +9,7 @@ import pytest
 from approver_gui import settings
 from approver_gui.errors import ApproverError
 from approver_gui.flows.files import changing
-from approver_gui.journal import Act, Journal
+from approver_gui.journal import Journal, JournalEvent
 from approver_gui.keys.store import KeyStore, Protection, no_keyring
 from tests.builders import NOW
 from tests.keys.stand_ins import secret
@@ -36,7 +36,9 @@ def change(folder):
 
 
 WRITERS = {
-    "journal": lambda folder: Journal(folder / "j", lambda: NOW).record(Act.TOKEN_REJECTED),
+    "journal": lambda folder: Journal(folder / "j", lambda: NOW).record(
+        JournalEvent.TOKEN_REJECTED
+    ),
     "settings": lambda folder: settings.save(folder / "s", settings.Settings()),
     "keys": lambda folder: KeyStore(folder, no_keyring, lambda: NOW).create(
         "ann", secret(), Protection.PASSPHRASE_ONLY

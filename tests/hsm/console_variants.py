@@ -12,7 +12,7 @@ from pathlib import Path
 
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.console import PROMPT, Console, LineTerminal
-from approver_gui.keys.cluster_keys import ClusterKeys
+from approver_gui.keys.simulated_keys import ClusterKeys
 from tests.keys.stand_ins import FAST_ARGON2
 
 NEWEST = "newest"

@@ -11,13 +11,13 @@ from approver_gui.errors import (
 from approver_gui.hsm import connection_errors
 from approver_gui.hsm.connection_errors import BrokenSessionError
 from approver_gui.hsm.requests import GenerateToken, ListUsers, LogOut, Request
-from approver_gui.hsm.tool_host import WokenError
+from approver_gui.hsm.tool_host import WaitCancelledError
 from approver_gui.hsm.types import Service
 from approver_gui.text import say
 from tests.hsm.requests_of_all_kinds import LINES
 
 WHY = BrokenSessionError(say("cloudhsm-cli has exited."))
-ODD = BrokenSessionError(say("The tool said {word}.").put(word="\x1b[2J"), is_puzzling=True)
+ODD = BrokenSessionError(say("The tool said {word}.").format(word="\x1b[2J"), is_puzzling=True)
 OF_A_SESSION = (GenerateToken, LogOut)
 CHANGES = [
     request for request, _ in LINES if request.changes and not isinstance(request, OF_A_SESSION)
@@ -72,7 +72,7 @@ def test_change_request_without_its_own_recovery_hint_gets_the_generic_hint():
     ("error", "is_puzzling", "why"),
     [
         (WHY, False, "cloudhsm-cli has exited."),
-        (WokenError(), False, "The session was aborted on this computer."),
+        (WaitCancelledError(), False, "The session was aborted on this computer."),
         (UnexpectedAnswerError(say("Odd"), say("The facts."), say("Act.")), True, "The facts."),
         (OSError(28, "No space left"), False, "[Errno 28] No space left."),
     ],

@@ -6,6 +6,7 @@ from datetime import UTC, datetime
 
 import pytest
 
+from approver_gui.cli.cluster.hsm_command import check
 from approver_gui.errors import (
     ApproverError,
     HsmOutcomeUnknownError,
@@ -13,7 +14,6 @@ from approver_gui.errors import (
     HsmUnreachableError,
 )
 from approver_gui.flows.cluster.cluster_state import ask_cluster_state
-from approver_gui.headless.hsm_command import check
 from approver_gui.hsm import requests as r
 from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.types import Role

@@ -11,7 +11,7 @@ from approver_gui.errors import UnexpectedAnswerError
 from approver_gui.hsm.commands import CommandInput, Question, TransferFile
 from approver_gui.hsm.connection_errors import BrokenSessionError
 from approver_gui.hsm.terminal_session import RequestStage, TerminalSession
-from approver_gui.hsm.tool_host import TimeLimits, WokenError
+from approver_gui.hsm.tool_host import TimeLimits, WaitCancelledError
 from approver_gui.hsm.transcript import Transcript
 from approver_gui.signing.key_file import Secret
 from approver_gui.text import say
@@ -90,7 +90,7 @@ def test_exchange_answers_password_prompt_only_when_echo_is_off(parts, echoes, t
     session, answered = exchange(terminal)
     assert (answered.error_code, answered.data) == (0, "done")
     assert terminal.typed == typed
-    assert (session.stage, session.doom) == (RequestStage.ACKNOWLEDGED, None)
+    assert (session.stage, session.end_reason) == (RequestStage.ACKNOWLEDGED, None)
 
 
 CUT = b'login\r\n{"error_code": 0, "data": "a\r\n' + PROMPT
@@ -165,7 +165,7 @@ def test_response_is_kept_but_session_ends_if_no_prompt_follows():
     class Aborted(ScriptedTerminal):
         def read(self, until_s: float) -> bytes:
             if not self._parts:
-                raise WokenError
+                raise WaitCancelledError
             return super().read(until_s)
 
     output = b"login\r\n" + ANSWER
@@ -178,7 +178,7 @@ def test_response_is_kept_but_session_ends_if_no_prompt_follows():
     ):
         session, answered = exchange(terminal)
         assert answered is not None
-        assert why in str(session.doom)
+        assert why in str(session.end_reason)
 
 
 def test_say_goodbye_types_quit_and_reads_until_cli_exits():
@@ -298,7 +298,7 @@ class Replayed:
             typed = CommandInput(line, secrets=SECRETS, paths=FILES)
             heard = talk.exchange(typed, lambda _slot: "file")
             assert {"error_code": heard.error_code, "data": heard.data} == answer
-        assert talk.doom is None
+        assert talk.end_reason is None
         assert tool.typed.decode().split("\r") == [*self.typed, ""]
 
 

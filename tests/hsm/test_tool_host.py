@@ -20,7 +20,7 @@ from approver_gui.hsm.tool_host import (
     InterruptibleWait,
     LocalToolHost,
     TemporaryFolder,
-    WokenError,
+    WaitCancelledError,
     child_environment,
     remove_leftovers,
 )
@@ -217,7 +217,7 @@ def test_wake_up_call_interrupts_the_current_wait_and_all_later_ones(pipe, way):
     caller.start()
     try:
         for end, events in ((pipe[0], select.POLLIN), (pipe[1], select.POLLOUT)):
-            with pytest.raises(WokenError):
+            with pytest.raises(WaitCancelledError):
                 wake.wait(end, in_s(LATE_S), events)
             assert wake.is_called
     finally:
@@ -237,5 +237,5 @@ def test_close_releases_descriptors_and_rejects_later_waits(pipe):
     wake.close()
     wake.call()
     assert descriptors() == before
-    with pytest.raises(WokenError):
+    with pytest.raises(WaitCancelledError):
         wake.wait(pipe[0], in_s(0))

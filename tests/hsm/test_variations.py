@@ -10,8 +10,8 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.ceremony.checks import needed
-from approver_gui.flows.ceremony.operations import KeyName, ShareKeyWith
+from approver_gui.flows.ceremony.operations.checks import approvals_needed
+from approver_gui.flows.ceremony.operations.kinds import KeyName, ShareKeyWith
 from approver_gui.flows.cluster.cluster_state import ClusterState
 from approver_gui.hsm import answer_parser, requests
 from approver_gui.hsm.answers import FULL, HOLDER_FIELDS, INCONSISTENT, QUORUM_FIELDS, UserRef
@@ -54,7 +54,9 @@ def test_operation_is_refused_if_the_quorum_value_of_the_key_is_inconsistent():
     operation = ShareKeyWith(KeyName(key.reference, key.label), "user2")
 
     with pytest.raises(RefusedError, match="The key is inconsistent"):
-        needed(operation, ClusterState(NOW, keys=(key,)), UserRef("user1", "crypto-user"))
+        approvals_needed(
+            operation, ClusterState(NOW, keys=(key,)), UserRef("user1", "crypto-user")
+        )
 
 
 def test_embedded_cluster_lists_inconsistent_attributes():

@@ -38,7 +38,7 @@ def a_long_journal(path: Path, name: Callable[[int], str]) -> list[Entry]:
 
 
 def acts(path: Path) -> list[str]:
-    return [entry.act for entry in examine(path).entries]
+    return [entry.event for entry in examine(path).entries]
 
 
 def words_of_breaks(path: Path) -> list[str]:

@@ -55,7 +55,7 @@ def test_facts_round_trip_through_a_new_journal(journal):
     }
     entry = journal.record("file_opened", **facts)
     result = examine(journal.path)
-    assert [stored.act for stored in result.entries] == ["journal_begun", "file_opened"]
+    assert [stored.event for stored in result.entries] == ["journal_begun", "file_opened"]
     assert result.entries[1] == entry
     assert (entry.number, entry.at, dict(entry.facts)) == (2, NOW, facts)
     assert entry.previous == result.entries[0].seal

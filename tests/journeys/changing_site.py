@@ -5,8 +5,8 @@ from dataclasses import replace
 
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.hsm.requests import DescribeHsms
+from tests.cli.setup_site import InProcessSite, now
 from tests.flows.cluster_harness import alter_response
-from tests.headless.setup_site import InProcessSite, now
 from tests.hsm.approvers import public_pem, signed
 
 OLD_ID, NEW_ID, LATER_ID = "cluster-k4xq7mzt2ab", "cluster-fj2v5sgl7eu", "cluster-w3nd6hrc5yp"

@@ -6,16 +6,16 @@ from contextlib import closing
 from pathlib import Path
 
 from approver_gui.app import main
-from approver_gui.dependencies import Ports
-from approver_gui.headless.terminal import Terminal
-from approver_gui.journal import Act
+from approver_gui.cli.terminal import Terminal
+from approver_gui.dependencies import Dependencies
+from approver_gui.journal import JournalEvent
 from approver_gui.keys.algorithms import KeyKind
-from approver_gui.keys.operation_approvals import signature_over
+from approver_gui.keys.signers import signature_over
 from approver_gui.tokens import rejection
 from approver_gui.tokens.operation_file import parse_operation
+from tests.cli.codes import DONE
+from tests.cli.console import CommandResult, fail_on_prompt
 from tests.flows.executor.harness import LABEL, OWNER, ExecutorHost, now
-from tests.headless.codes import DONE
-from tests.headless.console import CommandResult, fail_on_prompt
 from tests.hsm.approvers import approved, approved_sheet, key_of
 from tests.keys.stand_ins import FAST_ARGON2, raise_no_keyring
 
@@ -53,7 +53,7 @@ class ExecutorClient:
 
     def run(self, *argv, meanwhile=lambda: None, when_blocked=lambda: None) -> CommandResult:
         out, err = io.StringIO(), WatchedStream(meanwhile, when_blocked)
-        ports = Ports(
+        ports = Dependencies(
             Terminal(out, err, fail_on_prompt, fail_on_prompt),
             {},
             now,
@@ -117,9 +117,9 @@ def initialised_host(folder, kind=KeyKind.P256):
 
 
 def execution_count(host):
-    return len(host.journal.find(Act.EXECUTION_DONE))
+    return len(host.journal.find(JournalEvent.EXECUTION_DONE))
 
 
 def refused_checks(host):
     """Return the ID of the check behind each refusal in the executor's journal."""
-    return [entry.text("check") for entry in host.journal.find(Act.EXECUTION_REFUSED)]
+    return [entry.text("check") for entry in host.journal.find(JournalEvent.EXECUTION_REFUSED)]

@@ -25,7 +25,7 @@ def follow_lesson(learner: Learner, folder: Path) -> None:
     kinds, window = (QAbstractButton, QComboBox, QLineEdit), learner.window
     controls = {it for kind in kinds for it in learner.visible(kind)} - {*window.pills}
     assert len(controls) + window.tabs.count() <= 12
-    assert learner.page.state.enclosed is None
+    assert learner.page.state.attached_sheet is None
 
     learner.follow(*SIGN, *CHEAT)
     learner.expect("Show the audit log")
@@ -61,7 +61,7 @@ def main(folder: Path) -> int:
     qt_api.set_qt_api("pyside6")
     return launcher.open_practice(
         AppFolders.under(folder),
-        dependencies.real_ports(),
+        dependencies.real_dependencies(),
         lambda window: QTimer.singleShot(0, lambda: play(window)),
     )
 

@@ -15,14 +15,14 @@ from string import Template
 from cryptography.hazmat.primitives.serialization import Encoding, NoEncryption, PrivateFormat
 
 from approver_gui.app import main
-from approver_gui.dependencies import Ports
-from approver_gui.flows.ceremony import operations
-from approver_gui.headless.terminal import Terminal
+from approver_gui.cli.terminal import Terminal
+from approver_gui.dependencies import Dependencies
+from approver_gui.flows.ceremony.operations import kinds
 from approver_gui.keys.algorithms import KeyKind
 from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.keys.roster import dump as dump_roster
-from tests.headless.codes import DONE
-from tests.headless.console import ROOT, CommandResult, Console
+from tests.cli.codes import DONE
+from tests.cli.console import ROOT, CommandResult, Console
 from tests.hsm.approvers import key_of
 from tests.hsm.embedded.in_file import FileCluster
 from tests.hsm.harness import activated, password, with_approvers
@@ -81,8 +81,8 @@ class GuideReader:
         with_approvers(cluster, REQUESTER, *APPROVERS)
         owner = cluster.session().log_in(REQUESTER)
         for name, kind in key_kinds.items():
-            config = operations.NewKeyConfig(REQUESTER, f"{name}-key", kind, APPROVERS)
-            owner.ask(operations.request(config))
+            config = kinds.NewKeyConfig(REQUESTER, f"{name}-key", kind, APPROVERS)
+            owner.ask(kinds.request(config))
         owner.close()
         cluster.close()
         names = (REQUESTER, *APPROVERS)
@@ -128,7 +128,7 @@ class GuideReader:
 
         out = io.StringIO()
         err = WatchedRemarks(lambda: self._sign(Path(option_value(words, "--out-token"))))
-        ports = Ports(
+        ports = Dependencies(
             Terminal(out, err, answer, answer), {}, now, raise_no_keyring, FAST_ARGON2
         )
         code = main(["--home", str(self.home), *words], ports)

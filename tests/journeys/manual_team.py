@@ -11,7 +11,7 @@ import pexpect
 
 from approver_gui.flows.cluster.cluster_connection import Embedded, tool
 from approver_gui.hsm.cloudhsm_cli import CloudhsmCli
-from tests.headless.console import ROOT
+from tests.cli.console import ROOT
 from tests.hsm.embedded.owned import owned_cluster
 
 PASSWORD = "by-hand-password"

@@ -3,14 +3,14 @@
 
 from functools import partial
 
+from approver_gui.cli.coordinator import execute_command
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
-from approver_gui.flows.setup import stops
-from approver_gui.flows.setup.plan_store import PlanStore, describe_at_aws
-from approver_gui.headless import execute_command
+from approver_gui.flows.setup.planning.store import PlanStore, describe_at_aws
+from approver_gui.flows.setup.running import stops
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.state import Fault, FaultKind
+from tests.cli.console import run_directly
 from tests.flows.setup.runs import Run
-from tests.headless.console import run_directly
 
 ADMINS, MISSED_HSM = ("admin", "admin2"), "may have missed an HSM"
 
@@ -31,12 +31,12 @@ def finished_at_aws(folder, admins=()):
 
 def execute_as_admin(run, *operation, pause=None):
     ports, connection = run.site.context().ports, run.plan.target.connection
-    meeting = ClusterRecognition(ports.places, ports.clock)
-    meeting.approach(connection)
+    recognition = ClusterRecognition(ports.places, ports.clock)
+    recognition.approach(connection)
     context = execute_command.ExecuteContext(
-        *(partial(ports.open_hsm, connection), meeting.journal, ports.clock),
+        *(partial(ports.open_hsm, connection), recognition.journal, ports.clock),
         *(ports.places.roster_file, pause),
-        meeting=meeting,
+        recognition=recognition,
         describe=partial(describe_at_aws, ports),
     )
     return run_directly(

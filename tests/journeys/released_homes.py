@@ -6,7 +6,7 @@ import tarfile
 from datetime import UTC, datetime
 from pathlib import Path
 
-from tests.headless.console import Console
+from tests.cli.console import Console
 from tests.keys.stand_ins import Clock
 
 ARCHIVE_0_3 = Path(__file__).parents[1] / "data/released-0.3.0.tar.xz"

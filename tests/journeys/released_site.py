@@ -9,14 +9,14 @@ from pathlib import Path
 from cryptography.hazmat.primitives.serialization import load_pem_private_key
 
 from approver_gui.app import main
-from approver_gui.dependencies import Ports
-from approver_gui.headless.terminal import Terminal
-from approver_gui.keys.operation_approvals import signature_of
+from approver_gui.cli.terminal import Terminal
+from approver_gui.dependencies import Dependencies
+from approver_gui.keys.signers import signature_of
 from approver_gui.signing.rsa_key import APPROVER, require_ours
 from approver_gui.signing.token_file import Approval
 from approver_gui.tokens import codec, operation_file
+from tests.cli.console import CommandResult, fail_on_prompt, piped
 from tests.flows.executor.harness import now
-from tests.headless.console import CommandResult, fail_on_prompt, piped
 from tests.hsm.harness import password
 from tests.journeys.executor_client import WatchedStream
 from tests.keys.stand_ins import FAST_ARGON2, raise_no_keyring
@@ -34,7 +34,9 @@ class ReleasedSite:
     def run(self, *argv, home: Path | None = None, meanwhile=lambda: None) -> CommandResult:
         out, err = io.StringIO(), WatchedStream(meanwhile)
         terminal = Terminal(out, err, fail_on_prompt, fail_on_prompt)
-        ports = Ports(terminal, {}, now, raise_no_keyring, FAST_ARGON2, released_at=now())
+        ports = Dependencies(
+            terminal, {}, now, raise_no_keyring, FAST_ARGON2, released_at=now()
+        )
         code = main(["--home", str(home or self.home), *map(str, argv)], ports)
         return CommandResult(code, out.getvalue(), err.getvalue())
 

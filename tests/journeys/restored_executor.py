@@ -9,8 +9,8 @@ import shutil
 from approver_gui.flows.executor.folder import ExecutorFolder
 from approver_gui.journal import Journal
 from approver_gui.settings import AppFolders
-from tests.headless.codes import DONE
-from tests.headless.setup_site import now
+from tests.cli.codes import DONE
+from tests.cli.setup_site import now
 from tests.journeys.restored_site import NEW, RestoredSite
 
 ADMINS = ("admin", "admin2")

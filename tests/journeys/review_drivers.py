@@ -9,12 +9,12 @@ from PySide6.QtGui import QAction
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton, QWidget
 
-from approver_gui.flows.approving.flow import TokenSaved
-from approver_gui.ui.approver.approve_dialogs import ApproveDialog, RejectDialog, SignAllDialog
-from approver_gui.ui.approver.review import ReviewView
-from approver_gui.ui.controls.codes import CodePanel, ReadCodeDialog, as_png
-from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import CopyDialog, ShowCodeDialog
-from approver_gui.ui.coordinator.ceremony.ceremony_page import CeremonyPage
+from approver_gui.flows.approving.states import TokenSaved
+from approver_gui.ui.approver.review.dialogs import ApproveDialog, RejectDialog, SignAllDialog
+from approver_gui.ui.approver.review.view import ReviewView
+from approver_gui.ui.controls.qr_codes import CodePanel, ReadCodeDialog, as_png
+from approver_gui.ui.coordinator.ceremony.dialogs import CopyDialog, ShowCodeDialog
+from approver_gui.ui.coordinator.ceremony.page import CeremonyPage
 from approver_gui.ui.coordinator.ceremony.request_view import RequestCodeDialog
 from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.base_driver import drop_on

@@ -11,12 +11,12 @@ from pathlib import Path
 from PySide6.QtWidgets import QAbstractButton, QComboBox, QLineEdit
 from pytestqt.qtbot import QtBot
 
-from approver_gui.cluster.certificates import Root
+from approver_gui.cluster.certificates import RootOwner
 from approver_gui.flows.approving.record import records_of
 from approver_gui.flows.evidence.audit_export import export_period, verify_export
 from approver_gui.flows.evidence.period import ExportPeriod
 from approver_gui.flows.setup.plan import SetupPlan
-from approver_gui.flows.setup.plan_store import PlanStore
+from approver_gui.flows.setup.planning.store import PlanStore
 from approver_gui.hsm.embedded.cluster import Cluster, Status
 from approver_gui.keys.roster import parse as parse_roster
 from approver_gui.tokens.voters import Policy
@@ -126,8 +126,10 @@ class SetupJourney:
             user.click("AWS and host settings")
         user.type("Subnets", ", ".join(SUBNETS.values()))
         user.type("Path to cloudhsm-cli", str(aws.tool))
-        user.click_and_choose("Choose: AWS's root", aws.root_file(Root.AWS))
-        user.click_and_choose("Choose: The manufacturer's", aws.root_file(Root.MANUFACTURER))
+        user.click_and_choose("Choose: AWS's root", aws.root_file(RootOwner.AWS))
+        user.click_and_choose(
+            "Choose: The manufacturer's", aws.root_file(RootOwner.MANUFACTURER)
+        )
 
     def start(self) -> None:
         self.user.click(r"Start( with \d warnings?)?\.\.\.")
@@ -179,7 +181,7 @@ class SetupJourney:
         self.user.wait(lambda: title not in self.user.text, "that AWS has finished")
 
     def _confirm_root(self, owner: str) -> None:
-        root = Root.AWS if owner == "AWS" else Root.MANUFACTURER
+        root = RootOwner.AWS if owner == "AWS" else RootOwner.MANUFACTURER
         self.user.type("Fingerprint from the other", self.coordinator.aws.fingerprint(root))
         self.user.click("Trust this root")
 
@@ -287,7 +289,7 @@ class SetupJourney:
     # --- Inspection ---
 
     def events(self) -> Counter[str]:
-        return Counter(entry.act for entry in self.coordinator.entries())
+        return Counter(entry.event for entry in self.coordinator.entries())
 
     def stored_plan(self) -> SetupPlan:
         return PlanStore(self.coordinator.places).load()
@@ -317,7 +319,7 @@ class SetupJourney:
         assert (key.use_quorum, key.manage_quorum, len(key.on)) == (2, 2, 2)
         assert dict(key.attributes)["extractable"] == "false"
         executions = (
-            entry for entry in self.coordinator.entries() if entry.act == "execution_done"
+            entry for entry in self.coordinator.entries() if entry.event == "execution_done"
         )
         assert [
             entry.facts["verified"] for entry in executions if label in entry.text("result")

@@ -13,8 +13,8 @@ from pathlib import Path
 from cryptography import x509
 from cryptography.hazmat.primitives.hashes import SHA256
 
-from approver_gui.cluster.certificates import ROOT_FILE_NAMES, Root
-from approver_gui.cluster.port import Description, HsmOfCluster, NewCluster
+from approver_gui.cluster.certificates import ROOT_FILE_NAMES, RootOwner
+from approver_gui.cluster.port import ClusterDescription, HsmDescription, NewCluster
 from approver_gui.flows.cluster.embedded_cluster import EmbeddedPlane
 from tests.cluster.aws_stand_in import CHANGES, CLUSTER, REGION, StandIn, answer
 from tests.hsm.embedded.owned import fast_certificates
@@ -54,13 +54,13 @@ class SimulatedAws:
     def finish_work(self) -> None:
         self._active = set(self._zones)
 
-    def root_file(self, root: Root) -> Path:
+    def root_file(self, root: RootOwner) -> Path:
         """Write a root certificate to a file, as if it had been downloaded."""
-        pem = self._roots.aws_root if root is Root.AWS else self._roots.manufacturer_root
+        pem = self._roots.aws_root if root is RootOwner.AWS else self._roots.manufacturer_root
         (path := self._folder / ROOT_FILE_NAMES[root]).write_bytes(pem)
         return path
 
-    def fingerprint(self, root: Root) -> str:
+    def fingerprint(self, root: RootOwner) -> str:
         """Return a root's fingerprint, as its owner publishes it."""
         certificate = x509.load_pem_x509_certificate(self.root_file(root).read_bytes())
         return certificate.fingerprint(SHA256()).hex(":")
@@ -100,7 +100,7 @@ class SimulatedAws:
                 body = {"State": "INITIALIZE_IN_PROGRESS"}
         answer(body)(handler)
 
-    def _cluster(self, cluster: Description) -> dict[str, object]:
+    def _cluster(self, cluster: ClusterDescription) -> dict[str, object]:
         certificates = cluster.certificates if self._active else {}  # an HSM creates the CSR
         joining = [{"HsmId": "hsm-joining", "State": "CREATE_IN_PROGRESS"}] * self.is_joining
         return {
@@ -114,7 +114,7 @@ class SimulatedAws:
             "Certificates": {role: pem.decode() for role, pem in certificates.items()},
         }
 
-    def _hsm(self, hsm: HsmOfCluster, number: int) -> dict[str, object]:
+    def _hsm(self, hsm: HsmDescription, number: int) -> dict[str, object]:
         return {
             "HsmId": hsm.hsm_id,
             "State": "ACTIVE" if hsm.hsm_id in self._active else "CREATE_IN_PROGRESS",

@@ -77,7 +77,7 @@ class TeamMember:
         assert kinds <= {"good", "note"}, self.user.text
 
     def sign(self, token, day):
-        if self.stage.context.inventory.cards:
+        if self.stage.context.inventory.key_infos:
             self.stage.choose(token)
             self.user.choose_from_menu("Open token files")
             self.user.find(QAbstractButton, "Approve")

@@ -13,12 +13,17 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QLabel, QMessageBox
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.approving.flow import NoToken, PendingSignature, TokenSaved, TokenSigned
+from approver_gui.flows.approving.states import (
+    NoToken,
+    PendingSignature,
+    TokenSaved,
+    TokenSigned,
+)
 from approver_gui.keys.store import Protection
 from approver_gui.signing.approval import Decision
 from approver_gui.signing.messages import Secret
 from approver_gui.tokens.codec import parse
-from approver_gui.ui.approver.key_dialogs import NewKeyDialog, NewKeyStepsDialog
+from approver_gui.ui.approver.keys.dialogs import NewKeyDialog, NewKeyStepsDialog
 from tests.builders import NOW, a_registration_token, a_service_token, an_approval
 from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.base_driver import type_twice

@@ -7,17 +7,17 @@ from dataclasses import replace
 
 import pytest
 
-from approver_gui.flows.ceremony.ceremony import SignedOut
+from approver_gui.flows.ceremony.model import SignedOut
 from approver_gui.flows.cluster.cluster_identity import cluster_of
-from approver_gui.flows.exchange._returned import difference
-from approver_gui.flows.setup._key_doubts import open_doubts
-from approver_gui.flows.setup._other_accounts import recorded_accounts
-from approver_gui.flows.setup.plan_store import PlanStore
-from approver_gui.flows.setup.plan_writer import open_plan
-from approver_gui.flows.setup.stops import FinishedStop
-from approver_gui.journal import Act
+from approver_gui.flows.exchange.returned import difference
+from approver_gui.flows.setup.key_doubts import open_doubts
+from approver_gui.flows.setup.leftover_accounts import recorded_accounts
+from approver_gui.flows.setup.planning.store import PlanStore
+from approver_gui.flows.setup.planning.writer import open_plan
+from approver_gui.flows.setup.running.stops import FinishedStop
+from approver_gui.journal import JournalEvent
 from approver_gui.tokens.content import rejection_scope
-from approver_gui.ui.coordinator.setup._id_question import IdQuestionPanel
+from approver_gui.ui.coordinator.setup.id_question import IdQuestionPanel
 from tests.flows.approving.operation import a_sheet, key_token
 from tests.hsm.embedded.owned import owned_cluster
 from tests.journeys.changing_site import LATER_ID, NEW_ID, OLD_ID, ChangingSite
@@ -80,7 +80,7 @@ def test_command_finishes_with_the_policy_after_its_first_advice(site, serials):
     recorded = site.recorded(NEW_ID)
     assert recorded.keeper.load() == roster
     assert roster.policy.rejection_blocks
-    (entry,) = recorded.journal.find(Act.CLUSTER_ID_CHANGED)
+    (entry,) = recorded.journal.find(JournalEvent.CLUSTER_ID_CHANGED)
     assert (entry.text("old"), entry.text("new")) == (OLD_ID, NEW_ID)
 
 
@@ -101,7 +101,7 @@ def test_window_ends_its_session_with_the_former_id(stage, site):
     stage.harness.connect = lambda: site.context().ports.open_hsm(stage.context.connection)
     stage.context.do(lambda flow: flow.session.open_session())
     stage.settle()
-    assert stage.context.state.face.cluster_id == OLD_ID
+    assert stage.context.state.known_cluster.cluster_id == OLD_ID
     stage.click(panel.same)
     assert isinstance(stage.context.state, SignedOut)
     assert isinstance(stage.stop, FinishedStop)
@@ -111,7 +111,7 @@ def test_window_accepts_a_separate_cluster_only_once_the_host_reaches_it(stage, 
     panel = ask_in_window(stage, site, "AB")
     stage.click(panel.separate)
     assert stage.page.progress.trouble.isVisible()
-    assert site.recorded().face.cluster_id == OLD_ID
+    assert site.recorded().known_cluster.cluster_id == OLD_ID
     site.change(NEW_ID, "CD")
     stage.click(panel.separate)
     assert panel.isHidden()
@@ -124,7 +124,7 @@ def test_option_left_in_a_script_accepts_no_later_id(site):
     assert [site.run("--same-cluster", OLD_ID).code for _ in range(2)] == [0, 0]
     site.change(LATER_ID, "AB")
     assert f"has the ID {OLD_ID} now" in site.run("--same-cluster", OLD_ID).err
-    assert site.recorded().face.cluster_id == NEW_ID
+    assert site.recorded().known_cluster.cluster_id == NEW_ID
 
 
 def test_option_says_why_it_does_not_apply(site):
@@ -138,15 +138,15 @@ def test_option_says_why_it_does_not_apply(site):
         ([], "missing: zoe"),
     ):
         assert reason in site.run("--same-cluster", OLD_ID, *options).err
-    assert site.recorded().face == known
+    assert site.recorded().known_cluster == known
 
 
 def test_reviews_and_rejections_without_a_payload_end_as_announced(site):
-    before = replace(a_sheet(key_token()), cluster=cluster_of(site.recorded().face))
+    before = replace(a_sheet(key_token()), cluster=cluster_of(site.recorded().known_cluster))
     site.change(NEW_ID, "AB")
     assert "without a payload no longer apply" in site.run("--dry-run").err
     site.run("--same-cluster", OLD_ID)
-    after = replace(before, cluster=cluster_of(site.recorded().face))
+    after = replace(before, cluster=cluster_of(site.recorded().known_cluster))
     assert str(difference(after, before)) == "Cluster"
     assert rejection_scope(before).overlaps(rejection_scope(after))
     earlier, later = (rejection_scope(replace(it, payload=None)) for it in (before, after))
@@ -159,16 +159,20 @@ def test_key_doubts_and_leavers_accounts_outlast_two_changes(site):
     roster = recorded.keeper.load()
     user = roster.members[-1]
     key = user.key.fingerprint().hex()
-    journal.record(Act.REGISTRATION_DOUBTED, user=user.ident, fingerprint=key)
-    journal.record(Act.PEOPLE_CHANGE_STARTED, accounts=(f"left admin/zoe {key} {user.ident}",))
-    journal.record(Act.PEOPLE_CHANGE_ENDED, outcome="finished")
+    journal.record(JournalEvent.REGISTRATION_DOUBTED, user=user.ident, fingerprint=key)
+    journal.record(
+        JournalEvent.PEOPLE_CHANGE_STARTED, accounts=(f"left admin/zoe {key} {user.ident}",)
+    )
+    journal.record(JournalEvent.PEOPLE_CHANGE_ENDED, outcome="finished")
     for former_id, new_id in (OLD_ID, NEW_ID), (NEW_ID, LATER_ID):
         site.change(new_id, "CD")
         assert "Two different keys" in site.run("--same-cluster", former_id).err
-    journal.record(Act.REGISTRATION_CONFIRMED, user=user.ident)  # on the original cluster
+    journal.record(
+        JournalEvent.REGISTRATION_CONFIRMED, user=user.ident
+    )  # on the original cluster
 
     recorded = site.recorded()
-    assert recorded.face.idents == {OLD_ID, NEW_ID, LATER_ID}
+    assert recorded.known_cluster.idents == {OLD_ID, NEW_ID, LATER_ID}
     assert open_doubts(journal, LATER_ID, roster)
     assert [it.user for it in recorded_accounts(recorded.journal, roster)] == ["admin/zoe"]
     site.run("--confirm-key", user.username)

@@ -8,11 +8,11 @@ import pytest
 
 from approver_gui.cluster.aws_answers import no_credentials
 from approver_gui.errors import RefusedError
-from approver_gui.flows.ceremony.operations import DeleteUserOperation
-from approver_gui.flows.setup import stops
+from approver_gui.flows.ceremony.operations.admin import DeleteUserOperation
+from approver_gui.flows.setup.running import stops
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.types import Role
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from approver_gui.signing.messages import Secret
 from approver_gui.ui.coordinator.people.people_form import PeopleAction
 from tests.cluster.conftest import isolate_aws_environment  # noqa: F401
@@ -199,7 +199,7 @@ def test_people_tab_stops_at_a_missed_deletion(qtbot, tmp_path, still_missing):
 def test_people_tab_only_warns_if_the_cluster_had_a_third_hsm(qtbot, tmp_path):
     with closing(PeopleStage(qtbot, tmp_path)) as stage:
         stage.open_people()
-        stage.context.journal.record(Act.SESSION_OPENED, hsms=3)
+        stage.context.journal.record(JournalEvent.SESSION_OPENED, hsms=3)
         stage.confirm(stage.people_form(PeopleAction.REMOVE, "user3"))
         while not isinstance(stage.stop, stops.FinishedStop | stops.FailureStop):
             stage.answer_stop()

@@ -8,8 +8,8 @@ from PySide6.QtWidgets import QLabel
 
 from approver_gui.flows.evidence.report import REHEARSAL
 from approver_gui.flows.receipts import receipt_file
-from approver_gui.journal import Act
-from approver_gui.ui.approver.approve_dialogs import RejectDialog
+from approver_gui.journal import JournalEvent
+from approver_gui.ui.approver.review.dialogs import RejectDialog
 from approver_gui.ui.coordinator.certificates.certificate_dialogs import (
     CreateRootDialog,
     PublishCrlDialog,
@@ -71,7 +71,7 @@ def test_file_is_signed_from_the_connection_form_to_the_receipt(coordinator, exe
     assert stage.window.who.accessibleName() == "owner \u00b7 executor, no isolation"
     assert "rehearsal" in stage.window.cluster.accessibleName()
     assert stage.context.settings.connection == executor.via
-    assert LABEL in [key.label for key in stage.context.meeting.known_keys.load().keys]
+    assert LABEL in [key.label for key in stage.context.recognition.known_keys.load().keys]
     review(coordinator)
     words = coordinator.view.phrase.words
     for person in coordinator.people:
@@ -126,7 +126,7 @@ def test_rejection_is_recorded_by_the_executor_and_ends_the_token(coordinator):
     assert "ask the person who rejected the operation to approve it" in visible_text(outcome)
     shown = [label.text() for label in outcome.findChildren(QLabel) if label.isVisible()]
     assert sum("user1" in text for text in shown) == 1
-    assert coordinator.stage.executor_facts(Act.TOKEN_VOID, "reason") == ["rejected"]
+    assert coordinator.stage.executor_facts(JournalEvent.TOKEN_VOID, "reason") == ["rejected"]
 
     coordinator.press(outcome.again)
     assert "this token needs approval from user1" in visible_text(coordinator.view)
@@ -149,4 +149,4 @@ def test_root_certificate_and_crl_are_signed(coordinator):
     coordinator.submit(stage.dialog(PublishCrlDialog))
     coordinator.approve_and_execute()
     assert "CRL 1 is current" in visible_text(coordinator.certificates().crl)
-    assert len(stage.executor_facts(Act.EXECUTION_DONE, "receipt")) == 2
+    assert len(stage.executor_facts(JournalEvent.EXECUTION_DONE, "receipt")) == 2

@@ -15,16 +15,16 @@ from cryptography import x509
 from approver_gui.coins.secp256k1 import public_key_of
 from approver_gui.flows.cluster.roster_keeper import read_roster
 from approver_gui.hsm.executor_protocol import FORMAT
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from approver_gui.keys.algorithms import KeyKind
 from approver_gui.keys.roster import dump
 from approver_gui.signing.checks import Verdict
 from approver_gui.verify import verify_receipt
+from tests.cli.codes import CLUSTER, DONE, REFUSED, USAGE
+from tests.cli.console import piped
+from tests.cli.request_steps import save_replies
 from tests.coins import wallet
 from tests.flows.executor.harness import LABEL, OWNER, ExecutorHost, secrets_of
-from tests.headless.codes import CLUSTER, DONE, REFUSED, USAGE
-from tests.headless.console import piped
-from tests.headless.request_steps import save_replies
 from tests.hsm.ssh_server import SshServer, why_no_ssh
 from tests.journeys.executor_client import (
     PAYMENT,
@@ -65,7 +65,7 @@ def test_reviewed_request_is_signed_without_a_password_and_both_sides_have_a_rec
         for path in receipts
     ]
     assert [result.verdict for result in verdicts] == [Verdict.GOOD] * 2
-    (done,) = host.journal.find(Act.EXECUTION_DONE)
+    (done,) = host.journal.find(JournalEvent.EXECUTION_DONE)
     assert (done.text("coordinator"), done.text("file")) == ("local", "payment.json")
     assert refused_checks(host) == []
     assert "embedded" in (coordinator.folder / "home/data/clusters.json").read_text()
@@ -140,7 +140,7 @@ def test_damaged_rejection_blocks_until_removed(coordinator):
 
 def test_report_on_the_host_refers_to_the_coordinator_and_the_journal(coordinator):
     assert coordinator.sign().code == DONE
-    (done,) = coordinator.executor_host.journal.find(Act.EXECUTION_DONE)
+    (done,) = coordinator.executor_host.journal.find(JournalEvent.EXECUTION_DONE)
     ceremony = done.text("ceremony")
     ended = coordinator.run("--home", coordinator.executor_host.home, "report", ceremony)
     assert ended.code == USAGE
@@ -179,7 +179,7 @@ def test_unsupported_operations_are_refused_before_a_token_is_requested(coordina
     ]
     assert [(ended.code, "(E1)" in ended.err) for ended in results[:4]] == [(CLUSTER, True)] * 4
     assert results[4].code != DONE
-    assert host.journal.find(Act.TOKEN_ASKED) == ()
+    assert host.journal.find(JournalEvent.TOKEN_ASKED) == ()
 
 
 def test_role_is_still_required_for_a_direct_connection(coordinator):
@@ -259,7 +259,7 @@ def ssh(*argv, typed=""):
 def test_file_is_signed_through_sshd_under_the_coordinators_name(remote):
     ended = remote.sign()
     assert ended.code == DONE, ended.err
-    (done,) = remote.executor_host.journal.find(Act.EXECUTION_DONE)
+    (done,) = remote.executor_host.journal.find(JournalEvent.EXECUTION_DONE)
     assert done.text("coordinator") == "carol"
     remote.keys.write_text("")
     removed = remote.sign()

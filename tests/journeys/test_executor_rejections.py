@@ -6,12 +6,12 @@ from contextlib import contextmanager
 import pytest
 
 from approver_gui.flows.cluster.roster_keeper import read_roster
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from approver_gui.keys.roster import dump
+from tests.cli.codes import CLUSTER, DONE
+from tests.cli.request_steps import save_replies
 from tests.flows.ceremony.replies import rejection_of
 from tests.flows.executor.harness import LABEL, secrets_of
-from tests.headless.codes import CLUSTER, DONE
-from tests.headless.request_steps import save_replies
 from tests.hsm.approvers import key_of
 from tests.journeys.executor_client import ExecutorClient, execution_count, initialised_host
 
@@ -56,7 +56,7 @@ def reject_in_review(coordinator):
 
 
 def recorded(host):
-    return [entry.text("username") for entry in host.journal.find(Act.REJECTION_ADDED)]
+    return [entry.text("username") for entry in host.journal.find(JournalEvent.REJECTION_ADDED)]
 
 
 @contextmanager
@@ -71,11 +71,11 @@ def unreachable(host):
 def test_rejection_in_review_is_delivered_once_and_without_a_token(coordinator):
     request, first = reject_in_review(coordinator)
     assert "The executor has recorded user3's rejection." in first.err
-    sessions = len(coordinator.executor_host.journal.find(Act.SESSION_OPENED))
+    sessions = len(coordinator.executor_host.journal.find(JournalEvent.SESSION_OPENED))
     assert "executor" not in status(coordinator, request).err
-    assert len(coordinator.executor_host.journal.find(Act.SESSION_OPENED)) == sessions
+    assert len(coordinator.executor_host.journal.find(JournalEvent.SESSION_OPENED)) == sessions
     assert recorded(coordinator.executor_host) == ["user3"]
-    assert not coordinator.executor_host.journal.find(Act.TOKEN_ASKED)
+    assert not coordinator.executor_host.journal.find(JournalEvent.TOKEN_ASKED)
 
 
 @pytest.mark.long

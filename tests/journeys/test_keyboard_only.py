@@ -12,8 +12,9 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QFileDialog, QLineEdit, QWidget
 
-from approver_gui.flows.approving.flow import NoToken, TokenOpened, TokenSaved
-from approver_gui.ui.approver.approve_dialogs import ApproveDialog
+from approver_gui.flows.approving.flow import TokenOpened
+from approver_gui.flows.approving.states import NoToken, TokenSaved
+from approver_gui.ui.approver.review.dialogs import ApproveDialog
 from approver_gui.ui.controls.page_stack import TITLE_BAR
 from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.font_scaling import scaled_font

@@ -3,8 +3,8 @@
 
 import pytest
 
-from tests.headless.codes import DONE
-from tests.headless.console import piped
+from tests.cli.codes import DONE
+from tests.cli.console import piped
 from tests.journeys.restored_site import TEAM, RestoredSite
 
 pytestmark = pytest.mark.linux_only("the coordinator runs only on Linux")

@@ -10,6 +10,7 @@ from functools import partial
 
 import pytest
 
+from approver_gui.cli.cluster.missed_hsms import record_gone
 from approver_gui.cluster.aws_answers import no_credentials
 from approver_gui.errors import (
     HsmOutcomeUnknownError,
@@ -17,32 +18,31 @@ from approver_gui.errors import (
     JournalError,
     RefusedError,
 )
-from approver_gui.flows.ceremony.operations import (
+from approver_gui.flows.ceremony.operations.admin import (
     ChangePasswordOperation,
     CreateUserOperation,
     DeleteUserOperation,
 )
-from approver_gui.flows.cluster._missed_hsms import SentUserChange, UserChangeKind
+from approver_gui.flows.cluster.missed_hsms import SentUserChange, UserChangeKind
 from approver_gui.flows.evidence.history import CeremonyIndex
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.flow import open_setup
 from approver_gui.flows.setup.login import Login
-from approver_gui.flows.setup.plan_writer import open_plan
-from approver_gui.headless._missed_hsms import record_gone
+from approver_gui.flows.setup.planning.writer import open_plan
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.requests import ChangePassword, CreateUser, LogIn
 from approver_gui.hsm.types import Role
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.messages import Secret
 from approver_gui.text import say
-from approver_gui.ui.coordinator.cluster._missed_hsms import HsmGoneDialog, MissedHsmsPanel
+from approver_gui.ui.coordinator.cluster.cluster_page import HsmGoneDialog, MissedHsmsPanel
 from approver_gui.ui.coordinator.controller import CLUSTER
+from tests.cli.console import run_directly
+from tests.cli.plan_changes import finished_site, recorded_changes, site_with_lost_key
+from tests.cli.setup_site import PASSWORD
 from tests.flows.cluster_harness import fail_after
-from tests.headless.console import run_directly
-from tests.headless.plan_changes import finished_site, recorded_changes, site_with_lost_key
-from tests.headless.setup_site import PASSWORD
 from tests.journeys.missing_hsms import (
     MISSED_HSM,
     disconnect_hsms,
@@ -68,7 +68,7 @@ def doubts(ended):
 
 def flow_of(site):
     flow = open_setup(open_plan(site.plan).target, site.context().ports)
-    flow.look()
+    flow.read_facts()
     return flow
 
 
@@ -150,11 +150,11 @@ def test_cluster_tab_shows_the_doubt_until_the_hsm_is_recorded_as_gone(qtbot, tm
         assert MISSED_HSM in panel.words.text()
         panel.gone.click()
         dialog = window.findChild(HsmGoneDialog)
-        assert dialog.lacks()
+        assert dialog.missing_input()
         qtbot.keyClicks(dialog.reason, "deleted at AWS")
         dialog.primary.click()
         qtbot.waitUntil(panel.isHidden)
-        (entry,) = stage.context.journal.find(Act.HSM_GONE)
+        (entry,) = stage.context.journal.find(JournalEvent.HSM_GONE)
         assert entry.text("reason") == "deleted at AWS"
 
 
@@ -321,7 +321,7 @@ def test_repeating_a_change_on_an_added_hsm_keeps_the_doubt(tmp_path):
 
 def test_plan_repeats_a_doubtful_key_after_the_missed_hsm_is_replaced(tmp_path):
     site = site_with_lost_key(tmp_path)
-    missed = flow_of(site).facts.survey.hsms[-1]
+    missed = flow_of(site).facts.cluster_state.hsms[-1]
     hide_an_hsm(site)
     assert doubts(site.run("--json"))
     disconnect_hsms(site.state, 0)
@@ -340,7 +340,7 @@ def test_aws_is_queried_only_for_a_doubt_that_the_user_list_could_end(tmp_path):
 
     def confirm():
         flow.session.missed_hsms.confirm_at_aws(
-            flow.look().survey, lambda _cluster: counts.pop()
+            flow.look().cluster_state, lambda _cluster: counts.pop()
         )
         return len(flow.session.missed_hsms.warnings())
 

@@ -76,15 +76,15 @@ def test_approver_moves_key_and_rejection_with_one_code(stage, bare_elsewhere, i
         user = user_of(new)
         user.read("Key user1 is restored too")
         user.click("Done")
-        assert new.store.card("user1").fingerprint == stage.store.card("user1").fingerprint
+        assert new.store.key_info("user1").fingerprint == stage.store.card("user1").fingerprint
         assert open_token(new, stage.folder / "third/request")["T15"] == verdict
-        assert new.context.care.missing_records() is None
+        assert new.context.manager.missing_records() is None
 
 
 @pytest.mark.parametrize("is_key_first", [False, True])
 def test_key_backup_with_its_own_code_is_restored_too(stage, bare_elsewhere, is_key_first):
     user, key = user_of(with_backups(stage)), stage.drive / "user1.key-backup.json"
-    key_code = stage.context.care.back_up("user1", secret(), key).reveal().decode()
+    key_code = stage.context.manager.back_up("user1", secret(), key).reveal().decode()
     user.choose_from_menu("Back up")
     user.click("Include key")
     code = back_up(user, stage.drive)
@@ -158,5 +158,5 @@ def test_coordinator_s_roster_and_rejection_survive_the_move(qtbot, tmp_path):
         pages.begin()
         assert re.fullmatch(
             f"user1.*: Rejected. {REJECTION_REASON}",
-            pages.page.view.seats.cards[0].accessibleName(),
+            pages.page.view.approver_statuses.cards[0].accessibleName(),
         )

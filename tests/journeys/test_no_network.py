@@ -16,7 +16,7 @@ from pathlib import Path
 import pytest
 
 from tests.app_process import unlisted_modules
-from tests.headless.console import ROOT, SAMPLE, bare_environment
+from tests.cli.console import ROOT, SAMPLE, bare_environment
 from tests.keys.stand_ins import PASSPHRASE
 
 OPENED = re.compile(rb"socket(?:pair)?\(([A-Z0-9_]+)")

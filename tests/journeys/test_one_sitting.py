@@ -6,7 +6,7 @@ from contextlib import closing
 
 import pytest
 
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from tests.journeys.manual_team import ManualTeam
 from tests.journeys.team_member import OPENSSL_VERIFIED, TeamMember
 from tests.journeys.window_user import Effort
@@ -62,5 +62,5 @@ def test_one_window_signs_and_merges_three_tokens_despite_a_rejection(qtbot, tmp
         save_and_execute(user, team)
 
         ann.check_screen("third")
-        (override,) = ann.stage.book.find(Act.REJECTION_OVERRIDDEN)
+        (override,) = ann.stage.book.find(JournalEvent.REJECTION_OVERRIDDEN)
         assert override.text("override_reason") == "Settled by phone"

@@ -6,7 +6,7 @@ from contextlib import closing
 
 import pytest
 
-from approver_gui.flows.setup import stops
+from approver_gui.flows.setup.running import stops
 from tests.journeys.restored_site import RestoredSite
 from tests.ui.coordinator.setup.scenes import every_setup
 from tests.ui.coordinator.setup.stage import SetupStage

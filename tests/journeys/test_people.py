@@ -8,7 +8,7 @@ from contextlib import closing
 
 import pytest
 
-from approver_gui.flows.ceremony.ceremony import Executed
+from approver_gui.flows.ceremony.model import Executed
 from approver_gui.hsm.embedded.cluster import Cluster
 from tests.journeys.people_driver import CHANGE_COMPLETE, PeopleJourney
 from tests.journeys.setup_driver import SetupJourney

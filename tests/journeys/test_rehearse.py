@@ -11,7 +11,7 @@ from securesystemslib.exceptions import VerificationError
 from securesystemslib.signer import SSlibKey
 
 from approver_gui.keys.pem import parse_public_pem
-from tests.headless.console import Console, child, everything_below, start
+from tests.cli.console import Console, child, everything_below, start
 from tests.journeys.rehearsal_output import REHEARSAL_APPROVERS, kept_cluster
 from tests.keys.soft_card import needs_soft_card
 

@@ -6,9 +6,9 @@ import shutil
 
 import pytest
 
-from approver_gui.flows.approving.profile_store import ProfileStore
+from approver_gui.flows.approving.profiles.store import ProfileStore
 from approver_gui.settings import AppFolders
-from tests.headless.console import Console, child, everything_below
+from tests.cli.console import Console, child, everything_below
 from tests.journeys.rehearsal_output import REHEARSAL_APPROVERS, kept_cluster
 
 pytestmark = pytest.mark.long

@@ -25,10 +25,10 @@ import pytest
 
 from approver_gui.settings import AppFolders, load
 from approver_gui.tokens import request_file
+from tests.cli.codes import DONE
+from tests.cli.console import Console
 from tests.coins.wallet import USDC
 from tests.flows.approving.operation import a_sheet, key_token
-from tests.headless.codes import DONE
-from tests.headless.console import Console
 from tests.journeys.released_homes import (
     clock_after_0_3,
     extract_folder,

@@ -25,9 +25,9 @@ from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.journal import Journal
 from approver_gui.keys.store import Protection
 from approver_gui.settings import load
-from tests.headless.codes import DONE, FILE, TOO_FEW
-from tests.headless.console import Console, everything_below
-from tests.headless.probe_runs import run_probe
+from tests.cli.codes import DONE, FILE, TOO_FEW
+from tests.cli.console import Console, everything_below
+from tests.cli.probe_runs import run_probe
 from tests.hsm.embedded.in_file import FileCluster
 from tests.hsm.harness import activated
 from tests.journeys.people_driver import CHANGE_COMPLETE, PeopleJourney

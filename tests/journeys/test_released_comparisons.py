@@ -13,12 +13,12 @@ from pathlib import Path
 import pytest
 
 from approver_gui import settings
-from approver_gui.flows._input_files import read_inputs, select_files
+from approver_gui.flows.merging.input_files import read_inputs, select_files
 from approver_gui.flows.setup.flow import authority_manager
-from approver_gui.journal import Act
-from tests.headless.codes import DONE
-from tests.headless.console import Console
-from tests.headless.setup_site import InProcessSite
+from approver_gui.journal import JournalEvent
+from tests.cli.codes import DONE
+from tests.cli.console import Console
+from tests.cli.setup_site import InProcessSite
 from tests.journeys.released_homes import extract_and_relocate
 from tests.keys.stand_ins import PASSPHRASE
 
@@ -44,9 +44,9 @@ def test_journal_loads_completely(console):
     entries = console.run("journal", "show", "--json").json["entries"]
     assert len(entries) == len(console.places.journal_file.read_bytes().splitlines())
     facts = {entry["act"]: entry["facts"].keys() for entry in entries}
-    assert "known_hsms" in facts[Act.HSM_MISSED]
-    assert "unlisted" in facts[Act.LIST_LINES_COMPARED]
-    assert {"author_folder", "author_folder_state"} <= facts[Act.CHECKSUM_MATCHED]
+    assert "known_hsms" in facts[JournalEvent.HSM_MISSED]
+    assert "unlisted" in facts[JournalEvent.LIST_LINES_COMPARED]
+    assert {"author_folder", "author_folder_state"} <= facts[JournalEvent.CHECKSUM_MATCHED]
 
 
 def test_settings_keep_the_quorum_value_for_the_tokens_key(team, console):

@@ -13,8 +13,8 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QListWidget
 
 from approver_gui.flows.receipts.receipt_file import parse as parse_receipt
-from tests.headless.codes import CLUSTER, DONE, REFUSED, TOO_FEW
-from tests.headless.console import CommandResult, Console, piped
+from tests.cli.codes import CLUSTER, DONE, REFUSED, TOO_FEW
+from tests.cli.console import CommandResult, Console, piped
 from tests.journeys.released_homes import (
     DAY_AFTER_0_3,
     clock_after_0_3,

@@ -14,12 +14,12 @@ from pathlib import Path
 import pytest
 
 from approver_gui import settings
-from approver_gui.flows.approving.history_log import HistoryLog
-from approver_gui.flows.setup.plan_writer import open_plan
-from approver_gui.journal import Act
-from tests.headless.codes import DONE, REFUSED
-from tests.headless.console import Console
-from tests.headless.setup_site import InProcessSite
+from approver_gui.flows.approving.profiles.history_log import HistoryLog
+from approver_gui.flows.setup.planning.writer import open_plan
+from approver_gui.journal import JournalEvent
+from tests.cli.codes import DONE, REFUSED
+from tests.cli.console import Console
+from tests.cli.setup_site import InProcessSite
 from tests.journeys.released_homes import extract_and_relocate
 from tests.keys.stand_ins import PASSPHRASE
 
@@ -45,15 +45,15 @@ def test_journal_loads_completely(console):
     acts = console.acts()
     assert len(acts) == len(console.places.journal_file.read_bytes().splitlines())
     assert set(acts) >= {
-        Act.CHECKSUM_MATCHED,
-        Act.CHECKSUM_MISMATCHED,
-        Act.HSM_MISSED,
-        Act.MISSED_HSM_SETTLED,
-        Act.HSM_GONE,
-        Act.PERSON_STAYS,
-        Act.REGISTRATION_DOUBTED,
-        Act.REGISTRATION_CONFIRMED,
-        Act.REGISTRATION_DISOWNED,
+        JournalEvent.CHECKSUM_MATCHED,
+        JournalEvent.CHECKSUM_MISMATCHED,
+        JournalEvent.HSM_MISSED,
+        JournalEvent.MISSED_HSM_SETTLED,
+        JournalEvent.HSM_GONE,
+        JournalEvent.PERSON_STAYS,
+        JournalEvent.REGISTRATION_DOUBTED,
+        JournalEvent.REGISTRATION_CONFIRMED,
+        JournalEvent.REGISTRATION_DISOWNED,
     }
 
 

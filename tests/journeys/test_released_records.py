@@ -24,14 +24,14 @@ import pytest
 
 from approver_gui.flows.backup.status import BackupConfig
 from approver_gui.flows.ceremony.record import index_of
-from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
+from approver_gui.flows.cluster.roster_keeper import RosterFile
 from approver_gui.journal import Journal
 from approver_gui.settings import load
 from approver_gui.tokens import request_file
 from approver_gui.tokens.content import RejectionScope
+from tests.cli.codes import DONE, FILE, REFUSED
+from tests.cli.console import Console, everything_below
 from tests.flows.approving.operation import a_sheet, key_token
-from tests.headless.codes import DONE, FILE, REFUSED
-from tests.headless.console import Console, everything_below
 from tests.journeys.released_homes import (
     ORIGINAL_FOLDER,
     clock_after_0_4,
@@ -146,7 +146,7 @@ def test_rejection_applies_to_other_operations_in_its_scope(coordinator, march, 
 def test_joined_policy_is_accepted_on_the_other_side_of_the_fork(team, coordinator, tmp_path):
     assert coordinator.run("roster", "policy", "show", "--json").json["number"] == 3
     journal = Journal(tmp_path / "deputy.jsonl", clock_after_0_4())
-    keeper = FileRosterKeeper(tmp_path / "deputy.json", journal)
+    keeper = RosterFile(tmp_path / "deputy.json", journal)
     (joined,) = coordinator.places.data.glob("rosters/*.json")
     for number, path in ((2, team / "forked.roster.json"), (3, joined)):
         proposed = keeper.review(path)

@@ -11,14 +11,14 @@ import pytest
 
 from approver_gui.flows.setup.flow import open_setup
 from approver_gui.flows.setup.login import Login
-from approver_gui.flows.setup.plan_writer import open_plan
+from approver_gui.flows.setup.planning.writer import open_plan
 from approver_gui.hsm.types import Role
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from approver_gui.signing.messages import Secret
 from approver_gui.ui.journal.words import entry_words, fact_words
-from tests.headless.codes import DONE
-from tests.headless.console import Console
-from tests.headless.setup_site import PASSWORD
+from tests.cli.codes import DONE
+from tests.cli.console import Console
+from tests.cli.setup_site import PASSWORD
 from tests.journeys.changing_site import NEW_ID, OLD_ID, ChangingSite
 from tests.journeys.released_homes import extract_and_relocate
 
@@ -40,20 +40,24 @@ def test_journal_loads_completely(site):
     entries = console.run("journal", "show", "--json").json["entries"]
     assert len(entries) == len(site.places.journal_file.read_bytes().splitlines())
     facts = {entry["act"]: entry["facts"] for entry in entries}
-    assert facts[Act.CLUSTER_ID_CHANGED] == {"cluster": NEW_ID, "old": OLD_ID, "new": NEW_ID}
-    assert facts[Act.TOKEN_SIGNED]["network"] == "impossible, proven"
+    assert facts[JournalEvent.CLUSTER_ID_CHANGED] == {
+        "cluster": NEW_ID,
+        "old": OLD_ID,
+        "new": NEW_ID,
+    }
+    assert facts[JournalEvent.TOKEN_SIGNED]["network"] == "impossible, proven"
 
 
 def test_cluster_keeps_both_ids_and_its_roster(site):
     assert site.run().code == DONE
     recorded = site.recorded(NEW_ID)
-    assert recorded.face.idents == {OLD_ID, NEW_ID}
+    assert recorded.known_cluster.idents == {OLD_ID, NEW_ID}
     members = recorded.keeper.load().members
     assert {it.username for it in members if it.key} == {"user1", "user2", "user3"}
 
 
 def test_old_entry_explains_that_the_network_block_covers_only_the_process(site):
-    (entry,) = site.recorded().journal.find(Act.TOKEN_SIGNED)
+    (entry,) = site.recorded().journal.find(JournalEvent.TOKEN_SIGNED)
     printed = Console(site.folder / "home").run("journal", "show").out
     for text in (printed, entry_words(entry), fact_words(entry.facts)):
         assert "impossible, proven (for this process only, not for the computer)" in text

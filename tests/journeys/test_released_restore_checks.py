@@ -11,10 +11,10 @@ from pathlib import Path
 
 import pytest
 
-from approver_gui.flows.setup.people_change import pending_change
-from approver_gui.journal import Act
-from tests.headless.codes import DONE
-from tests.headless.console import Console
+from approver_gui.flows.setup.people.change import pending_change
+from approver_gui.journal import JournalEvent
+from tests.cli.codes import DONE
+from tests.cli.console import Console
 from tests.journeys.released_homes import ORIGINAL_FOLDER, extract_folder
 from tests.journeys.restored_site import NEW, OLD, TEAM, RestoredSite, is_quiet
 
@@ -43,9 +43,9 @@ def test_journal_loads_completely(site):
     entries = console.run("journal", "show", "--json").json["entries"]
     assert len(entries) == len(site.places.journal_file.read_bytes().splitlines())
     facts = {entry["act"]: entry["facts"] for entry in entries}
-    assert facts[Act.RESTORE_CONFIRMED]["old"] == OLD
-    assert facts[Act.EXECUTION_BEGUN]["unchecked_reason"] == "The key was stolen"
-    assert facts[Act.TOKEN_SIGNED]["connected_interfaces"] == "eth0"
+    assert facts[JournalEvent.RESTORE_CONFIRMED]["old"] == OLD
+    assert facts[JournalEvent.EXECUTION_BEGUN]["unchecked_reason"] == "The key was stolen"
+    assert facts[JournalEvent.TOKEN_SIGNED]["connected_interfaces"] == "eth0"
 
 
 def test_known_keys_keep_their_marks(site):

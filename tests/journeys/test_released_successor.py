@@ -18,13 +18,13 @@ from approver_gui.flows.backup.key_coverage import KeyCoverage
 from approver_gui.flows.backup.status import BackupConfig
 from approver_gui.flows.cluster.known_keys import KnownKeysStore
 from approver_gui.flows.cluster.roster_keeper import PolicyMemory
-from approver_gui.flows.setup.plan_writer import open_plan
-from approver_gui.journal import Act, Journal
+from approver_gui.flows.setup.planning.writer import open_plan
+from approver_gui.journal import Journal, JournalEvent
 from approver_gui.keys.roster import parse as parse_roster
 from approver_gui.tokens.operation_file import parse_operation
-from tests.headless.codes import DONE
-from tests.headless.console import Console
-from tests.headless.setup_site import InProcessSite, setup_flow_of
+from tests.cli.codes import DONE
+from tests.cli.console import Console
+from tests.cli.setup_site import InProcessSite, setup_flow_of
 from tests.journeys.released_homes import console_after_0_4, extract_and_relocate
 from tests.keys.stand_ins import PASSPHRASE
 
@@ -59,18 +59,18 @@ def journal(console) -> Journal:
 def test_journal_loads_completely(console, journal):
     assert console.run("journal", "verify").code == DONE
     assert len(console.acts()) == len(console.places.journal_file.read_bytes().splitlines())
-    (override,) = journal.find(Act.REJECTION_OVERRIDDEN)
+    (override,) = journal.find(JournalEvent.REJECTION_OVERRIDDEN)
     assert override.text("override_reason") == "The tests have passed"
 
 
 def test_journal_has_the_admins_quorum_value(journal):
-    clusters = frozenset(it.text("cluster") for it in journal.find(Act.SESSION_OPENED))
+    clusters = frozenset(it.text("cluster") for it in journal.find(JournalEvent.SESSION_OPENED))
     assert KnownKeysStore(None, journal, clusters).highest_quorum() == 3
 
 
 def test_journal_has_the_joined_policy(team, journal):
     lines = journal.path.read_bytes().splitlines(keepends=True)
-    (change,) = journal.find(Act.PEOPLE_CHANGE_STARTED)
+    (change,) = journal.find(JournalEvent.PEOPLE_CHANGE_STARTED)
     earlier = team / "earlier.jsonl"
     earlier.write_bytes(b"".join(lines[: change.number]))
     memory = PolicyMemory(Journal(earlier, lambda: change.at))

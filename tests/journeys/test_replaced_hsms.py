@@ -6,8 +6,8 @@ from contextlib import closing
 import pytest
 
 from approver_gui.tokens.sheet import SheetCluster
+from tests.cli.codes import DONE, REFUSED
 from tests.flows.executor.harness import CLUSTER_NAME, USERS, ExecutorHost
-from tests.headless.codes import DONE, REFUSED
 from tests.journeys.executor_client import ExecutorClient
 
 EARLIER = SheetCluster(CLUSTER_NAME, "cluster-here-0123456789ab", ("OLD-1", "OLD-2"))

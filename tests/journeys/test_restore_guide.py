@@ -9,16 +9,16 @@ from PySide6.QtWidgets import QApplication, QLineEdit, QPlainTextEdit, QPushButt
 
 from approver_gui.errors import HsmUnreachableError
 from approver_gui.flows.cluster.cluster_connection import to_text
-from approver_gui.flows.setup.plan_store import PlanStore
-from approver_gui.flows.setup.plan_writer import open_plan
+from approver_gui.flows.setup.planning.store import PlanStore
+from approver_gui.flows.setup.planning.writer import open_plan
 from approver_gui.hsm.requests import DescribeHsms
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from approver_gui.settings import Settings, save
 from approver_gui.text import say
 from approver_gui.ui.coordinator.controller import CLUSTER, PEOPLE, SETUP
 from approver_gui.ui.help.window import HelpWindow
+from tests.cli.codes import DONE
 from tests.flows.cluster_harness import fail_before
-from tests.headless.codes import DONE
 from tests.journeys.restored_executor import EXECUTOR_RULE
 from tests.journeys.restored_site import NEW, OLD, TEAM, RestoredSite
 from tests.journeys.restored_window import (
@@ -105,7 +105,7 @@ def test_guide_leads_to_a_cluster_without_the_leaver_and_the_stolen_key(
 
     user.assert_no_warning()
     assert_only_present_team_signs(site)
-    (cluster,) = site.recorded().book.faces()
+    (cluster,) = site.recorded().known_clusters.faces()
     assert cluster.cluster_id == NEW
     saved = user.stage.context.settings.connection
     assert saved == to_text(PlanStore(site.places).load().target.connection)
@@ -188,7 +188,7 @@ def test_refused_or_cancelled_id_changes_nothing(open_window, site):
     user.enter_id(NEW)
     user.click("Cancel")
     assert stored_files(site) == stored
-    assert not user.stage.context.journal.find(Act.CLUSTER_ID_CHANGED)
+    assert not user.stage.context.journal.find(JournalEvent.CLUSTER_ID_CHANGED)
 
 
 def test_typo_is_corrected_and_the_warnings_stay(open_window, site):
@@ -225,7 +225,7 @@ def test_plan_follows_an_id_that_a_command_has_confirmed(open_window, site):
     user.click("Change cluster ID")
     user.enter_id()
     user.read("user4 was deleted")
-    assert len(site.recorded().journal.find(Act.CLUSTER_ID_CHANGED)) == 1
+    assert len(site.recorded().journal.find(JournalEvent.CLUSTER_ID_CHANGED)) == 1
 
 
 def test_id_that_was_confirmed_too_early_leads_to_the_command(open_window, tmp_path):
@@ -294,7 +294,7 @@ def test_open_change_of_people_continues_with_the_new_id(open_window, tmp_path):
     user.stage.finish_change()
 
     assert "user4" not in site.user_names()
-    assert [it.cluster_id for it in site.recorded().book.faces()] == [NEW]
+    assert [it.cluster_id for it in site.recorded().known_clusters.faces()] == [NEW]
 
 
 def test_typo_in_a_plan_that_never_ran_is_corrected_without_a_question(open_window, tmp_path):
@@ -308,7 +308,7 @@ def test_typo_in_a_plan_that_never_ran_is_corrected_without_a_question(open_wind
     user.click("Change cluster ID")
     user.enter_id()
     assert PlanStore(site.places).load().target.cluster_id == NEW
-    assert not user.stage.context.journal.find(Act.CLUSTER_ID_CHANGED)
+    assert not user.stage.context.journal.find(JournalEvent.CLUSTER_ID_CHANGED)
 
 
 def test_restore_without_a_plan_is_not_recorded_and_opens_the_guide(open_window, site):

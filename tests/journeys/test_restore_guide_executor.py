@@ -15,12 +15,12 @@ from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 from PySide6.QtWidgets import QPushButton
 
 from approver_gui.dependencies import open_hsm
-from approver_gui.flows.setup import stops
-from approver_gui.journal import Act, examine
+from approver_gui.flows.setup.running import stops
+from approver_gui.journal import JournalEvent, examine
 from approver_gui.settings import AppFolders
 from approver_gui.ui.coordinator.controller import CEREMONY, PEOPLE
-from tests.headless.codes import DONE
-from tests.headless.console import piped
+from tests.cli.codes import DONE
+from tests.cli.console import piped
 from tests.journeys.restored_executor import EXECUTOR_RULE, ExecutorSite
 from tests.journeys.restored_site import NEW, OLD, TEAM
 from tests.journeys.restored_window import RestoreGuideUser, assert_only_present_team_signs
@@ -202,7 +202,7 @@ def test_guide_ends_with_a_signature_and_without_the_leaver(qtbot, tmp_path, is_
         assert "WARNING" not in done(site.sign(site.folder.name))  # 15
 
     journal = examine(admins.folder / "computer-user2" / "journal")
-    decisions = (it for it in journal.entries if it.act == Act.APPROVAL_DECIDED)
+    decisions = (it for it in journal.entries if it.event == JournalEvent.APPROVAL_DECIDED)
     assert any(
         "S12 doubt" in it.texts("findings") for it in decisions if it.text("cluster") == NEW
     )

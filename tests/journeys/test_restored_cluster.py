@@ -10,18 +10,18 @@ from datetime import timedelta
 import pytest
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.ceremony._listed_keys import with_override
-from approver_gui.flows.ceremony.operations import DeleteUserOperation
-from approver_gui.flows.ceremony.request_store import RequestStore
-from approver_gui.flows.ceremony.review_requests import ReviewRequests
+from approver_gui.flows.ceremony.operations.admin import DeleteUserOperation
+from approver_gui.flows.ceremony.operations.consequences import with_override
+from approver_gui.flows.ceremony.reviews.requests import ReviewRequests
+from approver_gui.flows.ceremony.reviews.store import RequestStore
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.flows.setup.flow import open_setup
-from approver_gui.flows.setup.plan_writer import open_plan
+from approver_gui.flows.setup.planning.writer import open_plan
 from approver_gui.hsm.types import Role
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from approver_gui.signing.messages import Secret
-from tests.headless.codes import DONE, REFUSED, TOO_FEW
-from tests.headless.setup_site import PASSWORD, now
+from tests.cli.codes import DONE, REFUSED, TOO_FEW
+from tests.cli.setup_site import PASSWORD, now
 from tests.hsm.embedded.owned import owned_cluster
 from tests.journeys.restored_site import NEW, OLD, TEAM, RestoredSite, is_quiet, warnings
 
@@ -41,7 +41,10 @@ def said(ended) -> str:
 
 
 def logins(site) -> list[str]:
-    return [entry.text("username") for entry in site.recorded().journal.find(Act.LOGIN_TRIED)]
+    return [
+        entry.text("username")
+        for entry in site.recorded().journal.find(JournalEvent.LOGIN_TRIED)
+    ]
 
 
 # --- What a restore brings back ---
@@ -348,7 +351,7 @@ def test_dry_run_that_corrects_a_typo_does_not_deny_the_change(site):
     site.cluster_id = OLD[:-1] + "x"
     site.write()
     ended = site.finish("--dry-run")
-    assert site.recorded().face.cluster_id == site.cluster_id
+    assert site.recorded().known_cluster.cluster_id == site.cluster_id
     assert "Nothing else was changed" in ended.out
     assert "Nothing was changed" not in ended.out
 
@@ -483,7 +486,7 @@ def test_deletion_after_a_restore_needs_a_listing_or_a_reason(site, way):
 
     assert delete("--override-reason", "The key was stolen").code == DONE
     assert "user4" not in site.user_names()
-    facts = site.recorded().journal.find(Act.EXECUTION_BEGUN)[-1].facts
+    facts = site.recorded().journal.find(JournalEvent.EXECUTION_BEGUN)[-1].facts
     assert (facts["unchecked_reason"], *facts["unchecked_keys"]) == ("The key was stolen", "k")
 
 
@@ -493,8 +496,8 @@ def test_listing_is_judged_by_its_date_if_version_0_9_0_accepted_the_hsms(site):
     recorded = ClusterRecognition(site.places, lambda: now() + timedelta(seconds=2))
     cluster = recorded.turn_to(OLD)
     hsms = tuple(serial.replace("RCN2342B", "RCN7781C") for serial in sorted(cluster.hsms))
-    recorded.journal.record(Act.HSMS_CHANGED, old=tuple(cluster.hsms), new=hsms)
-    recorded.book.update(cluster.ident, lambda it: replace(it, hsms=frozenset(hsms)))
+    recorded.journal.record(JournalEvent.HSMS_CHANGED, old=tuple(cluster.hsms), new=hsms)
+    recorded.known_clusters.update(cluster.id, lambda it: replace(it, hsms=frozenset(hsms)))
 
     assert "Not checked since the restore: k." in site.finish(*SAME).out
 

@@ -8,13 +8,13 @@ import pytest
 
 from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.cluster.cluster_identity import KnownClusters
-from approver_gui.flows.setup.plan_store import PlanStore
-from approver_gui.journal import Act
+from approver_gui.flows.setup.planning.store import PlanStore
+from approver_gui.journal import JournalEvent
 from approver_gui.settings import AppFolders
+from tests.cli.codes import CLUSTER, DONE, REFUSED
+from tests.cli.console import piped
 from tests.flows.backup.homes import RecordsHome
 from tests.flows.executor.harness import USERS
-from tests.headless.codes import CLUSTER, DONE, REFUSED
-from tests.headless.console import piped
 from tests.journeys.executor_client import ExecutorClient, initialised_host, refused_checks
 from tests.journeys.released_homes import DAY_AFTER_0_3, extract_and_relocate
 from tests.journeys.released_site import OWNERS_PASSWORD, ReleasedSite, execute_again
@@ -80,7 +80,7 @@ def test_paused_setup_continues_with_the_new_path_of_its_embedded_cluster(
 def test_folder_recorded_with_backslashes_is_recognised(tmp_path):
     journal, name = RecordsHome(tmp_path / "home").journal, "key-usage-pay-b055a37e"
     file = f"E:\\{name}\\b055a37e.request.json"
-    journal.record(Act.REVIEW_HANDED_OUT, review_request="b055a37e" * 8, file=file)
+    journal.record(JournalEvent.REVIEW_HANDED_OUT, review_request="b055a37e" * 8, file=file)
     assert index_of(journal).folder_of("b055a37e").name == name
 
 

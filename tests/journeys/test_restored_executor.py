@@ -6,7 +6,7 @@ import shutil
 
 import pytest
 
-from tests.headless.codes import DONE, REFUSED
+from tests.cli.codes import DONE, REFUSED
 from tests.journeys.restored_executor import EXECUTOR_RULE, ExecutorSite
 from tests.journeys.restored_site import NEW, OLD, TEAM, is_quiet
 

@@ -11,8 +11,8 @@ import pytest
 from PySide6.QtCore import QCoreApplication
 from PySide6.QtWidgets import QPushButton, QWidget
 
-from approver_gui.ui.approver.approve_dialogs import SignAllDialog
-from approver_gui.ui.controls.codes import (
+from approver_gui.ui.approver.review.dialogs import SignAllDialog
+from approver_gui.ui.controls.qr_codes import (
     ReadCodeDialog,
     RejectionCodeDialog,
 )
@@ -161,7 +161,10 @@ def scan_rejection(person: ApproverDriver, coordinator: CoordinatorDriver) -> No
 
 
 def assert_rejected(coordinator: CoordinatorDriver) -> None:
-    assert coordinator.view.seats.cards[0].accessibleName() == "user2: Rejected. Wrong account"
+    assert (
+        coordinator.view.approver_statuses.cards[0].accessibleName()
+        == "user2: Rejected. Wrong account"
+    )
     assert not coordinator.view.problems.isVisible(), visible_text(coordinator.view.problems)
 
 

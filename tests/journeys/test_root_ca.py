@@ -14,7 +14,7 @@ import pytest
 from cryptography import x509
 
 from approver_gui.keys.algorithms import KeyKind
-from tests.headless.codes import REFUSED
+from tests.cli.codes import REFUSED
 from tests.journeys.guide_reader import GERMAN_GUIDE, GUIDE, SECTIONS, GuideReader, guide_steps
 from tests.keys.stand_ins import openssl
 

@@ -16,9 +16,9 @@ from tooling.pki_check import TOOLS_VARIABLE
 from approver_gui.errors import RefusedError
 from approver_gui.hsm.requests import GenerateToken
 from approver_gui.keys.algorithms import KeyKind
-from tests.headless.codes import DONE
-from tests.headless.console import Console
-from tests.headless.execute_harness import ExecuteHarness
+from tests.cli.codes import DONE
+from tests.cli.console import Console
+from tests.cli.execute_harness import ExecuteHarness
 
 pytestmark = pytest.mark.linux_only("the tools are installed only on Linux")
 TOOLS = os.environ.get(TOOLS_VARIABLE, "")

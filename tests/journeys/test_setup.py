@@ -59,7 +59,7 @@ def test_backup_from_the_setup_restores_the_ca_on_another_computer(
     user.click("Restore CA")
 
     original, restored = (
-        authority_manager(computer.context.office).inventory().cards
+        authority_manager(computer.context.office).inventory().ca_infos
         for computer in (setup_journey.coordinator, other_computer)
     )
     assert [ca.fingerprint for ca in restored] == [ca.fingerprint for ca in original] != []
@@ -129,7 +129,9 @@ def test_csr_is_signed_on_another_computer(setup_journey, other_computer):
     setup_journey.finish()
 
     assert setup_journey.effort.counts == (43, 14), setup_journey.effort
-    assert authority_manager(setup_journey.coordinator.context.office).inventory().cards == ()
+    assert (
+        authority_manager(setup_journey.coordinator.context.office).inventory().ca_infos == ()
+    )
     setup_journey.check_result()
 
 

@@ -6,7 +6,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton
 
-from approver_gui.flows.approving.flow import NoToken
+from approver_gui.flows.approving.states import NoToken
 from tests.builders import a_service_token
 from tests.ui.base_driver import acts_of
 from tests.ui.findings import visible_text

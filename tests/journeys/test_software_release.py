@@ -18,7 +18,7 @@ from PySide6.QtWidgets import (
     QPlainTextEdit,
 )
 
-from approver_gui.flows.ceremony.payload import MAX_KEPT_BYTES
+from approver_gui.flows.ceremony.operations.payload import MAX_KEPT_BYTES
 from tests.flows.ceremony.recipients import openssl_succeeds
 from tests.journeys.setup_driver import USERS, SetupJourney
 from tests.keys.stand_ins import PASSPHRASE

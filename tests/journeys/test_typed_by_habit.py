@@ -3,8 +3,8 @@
 
 import pytest
 
-from approver_gui.flows.approving.key_management import GivenBackup, GivenKey
-from approver_gui.ui.approver.approve_dialogs import RejectDialog
+from approver_gui.flows.approving.key_management import GivenKey, KeyBackupFile
+from approver_gui.ui.approver.review.dialogs import RejectDialog
 from tests.builders import a_login_token
 from tests.flows.harness import pem_of
 from tests.keys.stand_ins import another_key, secret
@@ -62,11 +62,13 @@ def test_approve_and_reject_dialogs_never_store_mistyped_passphrase(
 
 
 def test_key_dialogs_never_store_mistyped_passphrase(approver_ui: Stage):
-    drive, key_info = approver_ui.drive, approver_ui.store.card("user1")
+    drive, key_info = approver_ui.drive, approver_ui.store.key_info("user1")
     (drive / "old.pem").write_bytes(pem_of(another_key()))
     (drive / "backup.json").write_bytes(approver_ui.store.backup("user1", secret(HABIT)).data)
     key = GivenKey(drive / "old.pem", is_encrypted=False)
-    backup = GivenBackup(drive / "backup.json", "user1", key_info.fingerprint, key_info.made_at)
+    backup = KeyBackupFile(
+        drive / "backup.json", "user1", key_info.fingerprint, key_info.made_at
+    )
     makers = key_dialogs(approver_ui, key, backup, drive / f"{HABIT}.json")
     typed_into = {}
     for name, make in makers.items():
@@ -94,4 +96,4 @@ def test_key_dialogs_never_store_mistyped_passphrase(approver_ui: Stage):
         "delete": ["Type the key's name"],
     }
     assert holding(approver_ui.folder) == []
-    assert [stored.name for stored in approver_ui.store.cards()] == ["user1"]
+    assert [stored.name for stored in approver_ui.store.key_infos()] == ["user1"]

@@ -15,8 +15,8 @@ import pytest
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import padding, utils
 
+from tests.cli.console import ROOT, SAMPLE, CommandResult, child
 from tests.flows.backup.homes import ODD_NAMES, records_in
-from tests.headless.console import ROOT, SAMPLE, CommandResult, child
 from tests.journeys.released_homes import extract_folder
 from tests.keys.stand_ins import PASSPHRASE
 

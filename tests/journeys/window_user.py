@@ -28,7 +28,7 @@ from PySide6.QtWidgets import (
 )
 from pytestqt.exceptions import TimeoutError as WaitTimeoutError
 
-from approver_gui.ui.controls.more_menu import MoreMenu
+from approver_gui.ui.controls.blocks import MoreMenu
 from approver_gui.ui.controls.worker import Timer, workers_of
 from tests.ui.base_driver import BaseDriver
 

@@ -94,7 +94,7 @@ def main(folder: Path) -> None:
     def sign(when: str, key: UnlockedKey | None = None) -> None:
         def signs() -> bool:
             with key or store.unlock("user1", secret()) as opened:
-                return store.card("user1").public.verify(DIGEST, opened.sign(DIGEST))
+                return store.key_info("user1").public.verify(DIGEST, opened.sign(DIGEST))
 
         report[f"sign, {when}"] = outcome(signs)
 
@@ -117,7 +117,7 @@ def main(folder: Path) -> None:
     kill_daemon()
     sign("killed")
     sign("killed with the key held", unlocked_key)
-    report["keys, killed"] = outcome(lambda: [key_info.name for key_info in store.cards()])
+    report["keys, killed"] = outcome(lambda: [key_info.name for key_info in store.key_infos()])
     unlock_collection()
     sign("started again")
     pid = daemon_pid()

@@ -8,8 +8,8 @@ from dataclasses import replace
 
 import pytest
 
-from approver_gui.keys.operation_approvals import signature_of
 from approver_gui.keys.policy import PolicyStep, fault_of, votes
+from approver_gui.keys.signers import signature_of
 from approver_gui.tokens.policy import PolicyApprover, QuorumPolicy
 from approver_gui.tokens.sheet import SheetSignature
 from approver_gui.tokens.voters import Policy

@@ -87,7 +87,7 @@ def test_key_reference_ignores_case_and_leading_zeros():
 
 def test_name_used_in_two_roles_is_two_roster_members_and_each_service_counts_only_one():
     both = Roster().with_users([("sam", "admin", True), ("sam", "crypto-user", True)])
-    assert [member.ident for member in both.members] == ["admin/sam", "crypto-user/sam"]
+    assert [member.user_id for member in both.members] == ["admin/sam", "crypto-user/sam"]
     assert [voter.role for voter in both.voters("key-usage", None)] == ["crypto-user"]
     assert [voter.role for voter in both.voters("user", None)] == ["admin"]
     with pytest.raises(ValueError, match="twice"):
@@ -170,7 +170,7 @@ def test_changed_key_is_shown_with_old_key_and_needs_confirmation():
     assert accept(changes(OLD, OLD), ()) == OLD
     proposed = changes(OLD, WITH_KEY)
     (change,) = proposed.items
-    assert (change.kind, change.ident) == (ChangeKind.KEY_CHANGED, IDENT)
+    assert (change.kind, change.user_id) == (ChangeKind.KEY_CHANGED, IDENT)
     assert f"from {words_of(a_key())} to {words_of(another_key())}" in str(change.words)
     for named in ((), ("crypto-user/user2",), ("user1",)):
         with pytest.raises(RefusedError) as refused:

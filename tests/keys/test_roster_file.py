@@ -45,7 +45,7 @@ policies = st.builds(
 )
 rosters = st.builds(
     Roster,
-    st.lists(members, max_size=5, unique_by=lambda member: member.ident).map(tuple),
+    st.lists(members, max_size=5, unique_by=lambda member: member.user_id).map(tuple),
     st.lists(shares, max_size=3).map(
         lambda some: {int(share.key_reference, 16): share for share in some}
     ),

@@ -14,8 +14,8 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from approver_gui.errors import KeyStoreError
-from approver_gui.keys.cluster_keys import ClusterKeys
 from approver_gui.keys.signatures import diagnose, digest_info, forms, verifies
+from approver_gui.keys.simulated_keys import ClusterKeys
 from approver_gui.text import to_pgp_words
 from approver_gui.tokens.voters import MistakeKind
 from tests.keys.stand_ins import DIGEST, FAST_ARGON2, a_key, another_key, openssl

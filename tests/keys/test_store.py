@@ -194,7 +194,7 @@ def test_keyring_that_fails_to_delete_or_store_secret_is_reported(tmp_path):
     store.unlock("user1", OTHER).close()
     forgetful = a_store(tmp_path, DiscardingKeyring())
     refused("could not be read back", lambda: forgetful.create("user2", secret(), KEYRING))
-    assert len(store.cards()) == 1
+    assert len(store.key_infos()) == 1
 
 
 @pytest.mark.usefixtures("folder")
@@ -416,7 +416,7 @@ def test_unusable_key_folder_is_reported(store, tmp_path):
     refused(
         "Cannot use the key folder",
         store.cards,
-        a_store(tmp_path / ("x" * 300)).cards,  # the name is too long for the file system
+        a_store(tmp_path / ("x" * 300)).key_infos,  # the name is too long for the file system
         lambda: store.create("user1", secret(), KEYRING),
         lambda: store.unlock("user1", secret()),
     )
@@ -467,7 +467,7 @@ def test_keyring_failure_does_not_count_as_a_failed_unlock_attempt(tmp_path):
     assert len(opened) == 6  # once initially, and again after each failure
     keyring.is_broken = True
     assert "secret was not removed" in str(store.delete("user1"))
-    assert store.cards() == ()
+    assert store.key_infos() == ()
 
 
 class RacingKeyring(MemoryKeyring):
@@ -606,7 +606,7 @@ def test_kill_at_any_step_leaves_every_remaining_key_usable(tmp_path, victim):
         (place / "keys" / "user1.attempts.json").unlink(missing_ok=True)  # skip the wait
         store = store_in(place)
         inventory = store.inventory()
-        names = [key_info.name for key_info in inventory.cards]
+        names = [key_info.name for key_info in inventory.key_infos]
         assert inventory.troubles == (), run
         assert "user1" in names or victim is delete, run
         assert all(opens(name, secret()) or opens(name, OTHER) for name in names), run

@@ -13,9 +13,9 @@ from cryptography import x509
 from cryptography.hazmat.primitives import serialization
 
 from approver_gui.errors import KeyStoreError, WrongPassphraseError
+from approver_gui.keys.cards.smart_cards import SmartCardKey
 from approver_gui.keys.sealed import AUTHORITY, parse_code
 from approver_gui.keys.signatures import digest_info
-from approver_gui.keys.smart_cards import SmartCardKey
 from approver_gui.keys.store import (
     KeyFolder,
     KeyInfo,
@@ -269,7 +269,7 @@ def test_no_key_is_created_without_its_keyring(
     store = KeyStore(tmp_path, open_keyring, clock, FAST_ARGON2)
     kind = KeyStoreError if may_use else KeyringUnusedError
     assert_error(expected, store.create, "ann", secret(), KEYRING, kind=kind)
-    assert (store.may_use_keyring, store.cards()) == (may_use, ())
+    assert (store.may_use_keyring, store.key_infos()) == (may_use, ())
 
 
 @pytest.mark.usefixtures("with_keyring")
@@ -333,7 +333,7 @@ def test_ca_store_keeps_its_purpose_in_every_operation(tmp_path, store, keyring,
     ca_store = KeyStore(tmp_path, lambda: keyring, clock, FAST_ARGON2, AUTHORITY)
     key_info = ca_store.create("ann", secret(), KEYRING)
     assert (key_info.public.bits, key_info.purpose) == (3072, AUTHORITY)
-    assert (ca_store.cards(), store.cards()) == ((key_info,), ())
+    assert (ca_store.key_infos(), store.cards()) == ((key_info,), ())
     backup = ca_store.backup("ann", secret())
     assert json.loads(backup.data)["format"] == "approver-gui/authority-key/1"
     with pytest.raises(WrongPassphraseError):

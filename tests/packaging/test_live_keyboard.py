@@ -17,14 +17,13 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QMessageBox
 from tooling.first_ceremony import PAYLOAD, PAYLOAD_NAME
 
-from approver_gui.flows.approving.flow import TokenSaved
+from approver_gui.flows.approving.states import TokenSaved
 from approver_gui.keys.store import KeyStore, Protection, no_keyring_portable
 from approver_gui.signing.messages import Secret
 from approver_gui.tokens.sheet import SheetPayload
-from approver_gui.ui.approver.approve_dialogs import ApproveDialog
 from approver_gui.ui.approver.context import ApproverContext
-from approver_gui.ui.approver.drive_dialog import DriveDialog
-from approver_gui.ui.approver.key_dialogs import NewKeyDialog, NewKeyStepsDialog
+from approver_gui.ui.approver.keys.dialogs import DriveDialog, NewKeyDialog, NewKeyStepsDialog
+from approver_gui.ui.approver.review.dialogs import ApproveDialog
 from approver_gui.ui.backup.dialogs import RecordsBackupDialog
 from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.controls.recovery_code import RecoveryCodeField

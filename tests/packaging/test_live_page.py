@@ -64,11 +64,11 @@ def test_keyboard_and_time_zone_follow_the_language_until_the_user_chooses_them(
     taken: list[str] = []
     page, _answers = open_page(choose_keyboard=taken.append)
     page.language.choose("de")
-    assert (page.keyboard.thing(), page.zone.thing()) == ("de", "Europe/Berlin")
+    assert (page.keyboard.current_value(), page.zone.current_value()) == ("de", "Europe/Berlin")
     assert taken == ["de"]
     page.keyboard.choose("ch")
     page.language.choose("en")
-    assert page.keyboard.thing() == "ch"
+    assert page.keyboard.current_value() == "ch"
 
 
 def test_clock_is_shown_in_local_time_and_set_in_utc(open_page: Open):
@@ -93,7 +93,7 @@ def test_changing_text_size_reopens_page_and_keeps_choices(open_page: Open):
     (chosen,) = answers
     assert (chosen.act, chosen.letters) == ("again", 150)
     again, _answers = open_page(chosen)
-    assert (again.letters.thing(), again.keyboard.thing()) == (150, "fr")
+    assert (again.letters.current_value(), again.keyboard.current_value()) == (150, "fr")
 
 
 def test_key_drive_is_selected_when_inserted(open_page: Open, qtbot: QtBot, tmp_path):
@@ -101,7 +101,7 @@ def test_key_drive_is_selected_when_inserted(open_page: Open, qtbot: QtBot, tmp_
     assert page.journal.isHidden()
     (tmp_path / "TOKENS").mkdir()
     (tmp_path / "KEYS" / "approver").mkdir(parents=True)
-    qtbot.waitUntil(lambda: page.keys.thing() == "KEYS")
+    qtbot.waitUntil(lambda: page.keys.current_value() == "KEYS")
     page.journal.setChecked(False)
     page.start.click()
     assert (answers[0].stick, answers[0].keeps_journal) == ("KEYS", False)
@@ -130,7 +130,7 @@ def test_changing_the_language_keeps_the_choice_of_drive(
     page, _answers = open_page()
     page.keys.choose(choice)
     page.language.choose("de")
-    assert page.keys.thing() == choice
+    assert page.keys.current_value() == choice
 
 
 def test_key_drive_stays_unselected_after_the_text_size_changes(
@@ -140,7 +140,7 @@ def test_key_drive_stays_unselected_after_the_text_size_changes(
     page, answers = open_page()
     page.letters.choose(150)
     reopened, _answers = open_page(answers[0])
-    assert reopened.keys.thing() is None
+    assert reopened.keys.current_value() is None
 
 
 def test_preferences_on_the_key_drive_are_applied_but_do_not_override_later_choices(
@@ -156,7 +156,7 @@ def test_preferences_on_the_key_drive_are_applied_but_do_not_override_later_choi
     assert (answer.language, answer.keyboard, answer.zone) == ("de", "ch", "Europe/Zurich")
     assert layouts[-1] == "ch"
     reopened, _answers = open_page(replace(answer, act="again", keyboard="fr"))
-    assert reopened.keyboard.thing() == "fr"
+    assert reopened.keyboard.current_value() == "fr"
 
 
 @pytest.mark.parametrize(

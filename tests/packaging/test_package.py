@@ -24,9 +24,9 @@ from release.tree import _KEPT, is_kept, pinned
 from windows.package import KEPT as KEPT_ON_WINDOWS
 
 from approver_gui import __version__
+from approver_gui.cli.command_line import COMMANDS, command_parser
 from approver_gui.dependencies import RELEASED_AT
-from approver_gui.headless.command_line import COMMANDS, command_parser
-from tests.headless.console import Console
+from tests.cli.console import Console
 
 pytestmark = pytest.mark.long
 

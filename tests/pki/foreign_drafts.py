@@ -11,8 +11,8 @@ from cryptography.hazmat.primitives.serialization import (
     load_pem_public_key,
 )
 
-from approver_gui.incoming.der import SEQUENCE, element
 from approver_gui.keys.pem import public_der
+from approver_gui.parsing.der import SEQUENCE, element
 from approver_gui.pki.drafts import ALGORITHMS, children
 
 START = datetime(2026, 1, 1, tzinfo=UTC)

@@ -720,9 +720,9 @@ def test_duplicate_user_causes_a_warning_and_shared_signature_causes_a_stop():
 
 def test_existing_approval_causes_a_warning_only_if_made_with_own_key():
     token = a_service_token(approvals=[an_approval("user2")])
-    message = say("The file contains an approval from {name}, which is not verified here.").put(
-        name="user2"
-    )
+    message = say(
+        "The file contains an approval from {name}, which is not verified here."
+    ).format(name="user2")
     assert check(token, NOW, own_key)[-1] == note("T11", message)
     assert worst_verdict(check(token, NOW, own_key)) is GOOD
     names = [f"user{at}" for at in range(8)]

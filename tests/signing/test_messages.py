@@ -57,14 +57,14 @@ def test_safe_text_truncates_long_text_and_reports_omitted_length():
 
 def test_nested_messages_are_translated_and_times_are_shown_in_utc():
     assert utc(NOON.astimezone(timezone(timedelta(hours=-9)))) == "2026-03-14T12:00:05Z"
-    sentence = say("{reason}: {at}.").put(at=NOON, reason=say("not a file"))
+    sentence = say("{reason}: {at}.").format(at=NOON, reason=say("not a file"))
     assert str(sentence) == "not a file: 2026-03-14T12:00:05Z."
     german = {"{reason}: {at}.": "{at}: {reason}.", "not a file": "keine Datei"}
     assert sentence.render(german.__getitem__) == "2026-03-14T12:00:05Z: keine Datei."
 
 
 def test_message_values_are_escaped_and_not_expanded_as_placeholders():
-    assert str(say("{a} and {b}.").put(a="{b}", b="\u202ex")) == "{b} and \\u{202e}x."
-    assert say("{a}").put(a=1) == say("{a}").put(a=1)
-    assert say("{a}").put(a=1) != say("{a}").put(a=2)
-    assert say("{a}").put(a=1).put(a=2).render(str) == "2"
+    assert str(say("{a} and {b}.").format(a="{b}", b="\u202ex")) == "{b} and \\u{202e}x."
+    assert say("{a}").format(a=1) == say("{a}").format(a=1)
+    assert say("{a}").format(a=1) != say("{a}").format(a=2)
+    assert say("{a}").format(a=1).format(a=2).render(str) == "2"

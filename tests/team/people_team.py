@@ -16,8 +16,8 @@ from io import StringIO
 from pathlib import Path
 
 from approver_gui.errors import ApproverError
-from approver_gui.flows.ceremony.ceremony import LoggedIn
-from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.coordinator import CoordinatorFlow
+from approver_gui.flows.ceremony.model import LoggedIn
 from tests.keys.stand_ins import Clock
 from tests.team.computers.front_ends import Home, RunningCommand
 from tests.team.computers.people import (
@@ -115,7 +115,7 @@ class PeopleTeam:
         self.counts: Counter[str] = Counter()
         self.waiting: list[Errand] = []
         self.procedures: dict[str, Procedure] = {}  # by computer
-        self._sessions: dict[tuple[str, str], CoordinateFlow] = {}  # by computer and user
+        self._sessions: dict[tuple[str, str], CoordinatorFlow] = {}  # by computer and user
         self._effects: list[Effect] = []
         self._has_latest_roster = {"north"}
         self._screen = StringIO()  # of the front end that is running
@@ -424,7 +424,7 @@ class PeopleTeam:
 
     # --- Knowledge ---
 
-    def _session(self, computer: str, user: str) -> CoordinateFlow:
+    def _session(self, computer: str, user: str) -> CoordinatorFlow:
         """Return a window's session, which stays open until its computer restarts."""
         flow = self._sessions.get((computer, user))
         if flow is None or not isinstance(flow.session.state, LoggedIn):
@@ -441,7 +441,7 @@ class PeopleTeam:
 
     def log_in(self, computer: str, user: str) -> None:
         self._begin(f"{computer}: {user} logs in")
-        self._session(computer, user).survey()
+        self._session(computer, user).cluster_state()
 
     def generate(self, key: TrueKey) -> None:
         self._begin(f"cloudhsm-cli generates {key}")

@@ -16,7 +16,7 @@ from io import StringIO
 from pathlib import Path
 
 from approver_gui.errors import ApproverError
-from tests.headless.console import CommandResult
+from tests.cli.console import CommandResult
 from tests.keys.stand_ins import Clock
 from tests.team.computers.coordinator import COIN_KEY, FILE_KEY, TeamCluster
 from tests.team.computers.front_ends import Home

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from approver_gui.signing.token_file import Approval, ServiceToken
 from approver_gui.text import say
-from approver_gui.tokens.approval_count import ApprovalCount, FileFinding, HandedIn, count
+from approver_gui.tokens.approval_count import ApprovalCount, FileFinding, SubmittedFile, count
 from approver_gui.tokens.codec import Token
 from approver_gui.tokens.voters import Approver, MistakeKind, Policy, SigningMistake
 from tests.builders import a_record, a_service_token, an_approval
@@ -73,7 +73,7 @@ def hashed_twice(*_asked: object) -> SigningMistake:
 
 
 def a_tally(
-    *files: HandedIn | Token,
+    *files: SubmittedFile | Token,
     original: ServiceToken = ORIGINAL,
     voters: Sequence[Approver] = VOTERS,
     policy: Policy = TWO,

@@ -64,7 +64,10 @@ def test_tally_is_complete_only_if_the_quorum_is_reached(signers):
     assert names(tally) == sorted(signers)
     assert ids(tally) == ["M1"] * len(signers)
     assert tally.verdict is (DOUBT if missing else Verdict.GOOD)
-    states = {seat.voter.name: seat.state.value for seat in tally.seats}
+    states = {
+        approver_status.voter.name: approver_status.state.value
+        for approver_status in tally.approver_statuses
+    }
     everybody = dict.fromkeys(states, "waiting")
     assert states == everybody | dict.fromkeys(signers, "approved")
 
@@ -206,8 +209,12 @@ def test_role_for_returns_approving_role_of_each_service():
     assert role_for("registration") is None
 
 
-def seat(tally, username):
-    (match,) = (candidate for candidate in tally.seats if candidate.voter.username == username)
+def approver_status(tally, username):
+    (match,) = (
+        candidate
+        for candidate in tally.approver_statuses
+        if candidate.voter.username == username
+    )
     return match.state, match.why and str(match.why)
 
 
@@ -364,8 +371,8 @@ def test_approval_that_is_not_counted_has_a_finding_that_gives_the_reason(case):
     assert (finding.verdict, finding.username) == (DOUBT, username)
     assert message in str(finding.words)
     assert username not in names(tally)
-    if username in [approver_seat.voter.username for approver_seat in tally.seats]:
-        state, why = seat(tally, username)
+    if username in [approver_seat.voter.username for approver_seat in tally.approver_statuses]:
+        state, why = approver_status(tally, username)
         assert state is ApprovalState.REFUSED
         assert why in [
             str(other.words) for other in tally.findings if other.username == username
@@ -379,8 +386,8 @@ def test_invalid_approval_does_not_block_valid_ones_from_the_same_or_other_users
     for bad, check_id in ((FORGED, "M14"), (as_admin("user1"), "M10")):
         tally = a_tally(bad, signed("user1"))
         assert ids(tally) == [check_id, "M1"]
-        assert seat(tally, "user1") == (ApprovalState.APPROVED, None)
-        assert seat(tally, "user2") == (ApprovalState.WAITING, None)
+        assert approver_status(tally, "user1") == (ApprovalState.APPROVED, None)
+        assert approver_status(tally, "user2") == (ApprovalState.WAITING, None)
 
 
 def test_approval_counts_even_if_the_approvers_role_or_key_access_or_name_is_unknown():
@@ -525,8 +532,11 @@ def test_tally_findings_and_approver_states_match_the_submitted_approvals(files,
         (finding.file, finding.username) for finding in tally.findings if finding.username
     }
     assert reported == submitted
-    approved = {s.voter.name for s in tally.seats if s.state is ApprovalState.APPROVED}
+    approved = {
+        s.voter.name for s in tally.approver_statuses if s.state is ApprovalState.APPROVED
+    }
     assert approved == {vote.voter.name for vote in tally.votes}
     assert all(
-        (seat.why is None) == (seat.state is not ApprovalState.REFUSED) for seat in tally.seats
+        (approver_status.why is None) == (approver_status.state is not ApprovalState.REFUSED)
+        for approver_status in tally.approver_statuses
     )

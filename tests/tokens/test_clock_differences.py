@@ -8,7 +8,7 @@ from datetime import timedelta
 
 import pytest
 
-from approver_gui.flows.approving.record_checks import asked_facts
+from approver_gui.flows.approving.checks.record_checks import asked_facts
 from approver_gui.signing.checks import check, check_without_clock
 from approver_gui.signing.messages import utc
 from approver_gui.tokens.sheet import PayloadFacts, check_sheet

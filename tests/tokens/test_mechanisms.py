@@ -7,7 +7,7 @@ from itertools import product
 import pytest
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.ceremony.payload import of_data
+from approver_gui.flows.ceremony.operations.payload import of_data
 from approver_gui.tokens.mechanisms import Hash, Mechanism
 from approver_gui.tokens.sheet import ARGUMENTS, PayloadFacts, check_operation, check_sheet
 from tests.flows.approving.operation import a_sheet, key_token

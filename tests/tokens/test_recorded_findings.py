@@ -8,7 +8,7 @@ from datetime import UTC, datetime, timedelta
 from functools import partial
 
 from approver_gui.errors import TokenFileError
-from approver_gui.incoming import records
+from approver_gui.parsing import records
 from approver_gui.signing.token_file import dump, parse
 from approver_gui.text import say
 from approver_gui.tokens import operation_file
@@ -200,11 +200,13 @@ SHEET_CASES = {
 
 
 def summary(tally):
-    seats = [
-        (it.voter.name, it.state, it.why) for it in tally.seats if it.state.name != "WAITING"
+    approver_statuses = [
+        (it.voter.name, it.state, it.why)
+        for it in tally.approver_statuses
+        if it.state.name != "WAITING"
     ]
     approvals = [(it.username, it.role, it.frame) for it in tally.approvals]
-    return tally.findings, seats, approvals, tally.missing, tally.verdict
+    return tally.findings, approver_statuses, approvals, tally.missing, tally.verdict
 
 
 def counted(*files, **options):

@@ -21,7 +21,7 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from approver_gui.ui.controls._layout_items import form_label
+from approver_gui.ui.controls.layouts import form_label
 from approver_gui.ui.controls.panels import Panel
 
 TAB = Qt.FocusPolicy.TabFocus

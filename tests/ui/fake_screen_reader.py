@@ -4,7 +4,7 @@
 from PySide6.QtGui import QAccessible
 from PySide6.QtWidgets import QApplication
 
-from approver_gui.ui.controls._speech import Announcement
+from approver_gui.ui.controls.screen_reader import Announcement
 
 
 def spoken_name(widget) -> str:

@@ -27,8 +27,8 @@ from PySide6.QtWidgets import (
 )
 
 from approver_gui.ui.controls.blocks import ComparisonPhrase
-from approver_gui.ui.controls.codes import CodeView
 from approver_gui.ui.controls.page_stack import enclosing_scroll_area, scaled
+from approver_gui.ui.controls.qr_codes import CodeView
 from approver_gui.ui.controls.tables import Table
 from approver_gui.ui.controls.widgets import ElidedLabel, StatusButton
 from approver_gui.ui.payload.content_table import ContentTable

@@ -14,19 +14,23 @@ from approver_gui.flows.approving.key_management import FirstSteps
 from approver_gui.flows.receipts.receipt_file import dump
 from approver_gui.settings import Settings
 from approver_gui.text import say
-from approver_gui.ui.approver._combine_page import SaveRejectedDialog
-from approver_gui.ui.approver.approve_dialogs import (
+from approver_gui.ui.approver.combine_page import SaveRejectedDialog
+from approver_gui.ui.approver.inbox.dialogs import ReplyCodeDialog, UnlistedFilesDialog
+from approver_gui.ui.approver.keys.dialogs import (
+    BackupDialog,
+    DriveDialog,
+    NewKeyDialog,
+    NewKeyStepsDialog,
+)
+from approver_gui.ui.approver.review.bytes_dialog import BytesDialog
+from approver_gui.ui.approver.review.dialogs import (
     ApproveDialog,
-    BytesDialog,
     OldScansDialog,
     RejectDialog,
     SignAllDialog,
     WithdrawAcceptanceDialog,
 )
-from approver_gui.ui.approver.drive_dialog import DriveDialog
-from approver_gui.ui.approver.inbox_dialogs import ReplyCodeDialog, UnlistedFilesDialog
-from approver_gui.ui.approver.key_dialogs import BackupDialog, NewKeyDialog, NewKeyStepsDialog
-from approver_gui.ui.controls.codes import RejectionCodeDialog, WholeScreen, encode_grid
+from approver_gui.ui.controls.qr_codes import RejectionCodeDialog, WholeScreen, encode_grid
 from approver_gui.ui.help.window import AboutDialog, HelpWindow
 from approver_gui.ui.journal.page import ArchiveJournalDialog, SealDialog
 from approver_gui.ui.practice.app import PracticeWindows
@@ -358,7 +362,7 @@ def _sitting(stage: Stage) -> Iterator[Scene]:
     paths.insert(0, stage.write_file(b"no token", "holiday picture.json"))
     stage.open_files(*paths)
     yield "sitting: one cannot be read", stage.window
-    listed = [item.path for item in stage.page.sitting.items]
+    listed = [item.path for item in stage.page.token_queue.items]
     stage.page.queue.chosen.emit(listed.index(paths[1]))
     stage.settle()
     yield "sitting: review", stage.window

@@ -10,14 +10,14 @@ from approver_gui.flows.approving.draft_checks import (
     count_new_revocations,
     new_revocations,
 )
-from approver_gui.flows.approving.sheet import AttachedSheet
+from approver_gui.flows.approving.related_files import AttachedSheet
 from approver_gui.payloads.preview import (
     CertificateFacts,
     CrlFacts,
     DraftFacts,
     PayloadPreview,
     Value,
-    cut,
+    shortened_value,
 )
 from approver_gui.text import Sentence, grouped, say
 
@@ -52,31 +52,31 @@ class DraftSummary:
     detail: Sentence
 
 
-def summarise_draft(enclosed: AttachedSheet) -> DraftSummary | None:
+def summarise_draft(attached_sheet: AttachedSheet) -> DraftSummary | None:
     """Describe a sheet's payload. Returns None if it is not a readable draft."""
-    preview = enclosed.picture
-    checked = checked_draft(enclosed)
+    preview = attached_sheet.preview
+    checked = checked_draft(attached_sheet)
     if preview is None or preview.draft is None or checked is None:
         return None
     draft = preview.draft
     if draft.crl:
-        summary = _summarise_crl(draft, draft.crl, count_new_revocations(enclosed))
-        return _with_revoked_names(summary, draft.crl, enclosed)
-    (certificate,) = preview.traits.certificates
+        summary = _summarise_crl(draft, draft.crl, count_new_revocations(attached_sheet))
+        return _with_revoked_names(summary, draft.crl, attached_sheet)
+    (certificate,) = preview.comparable_facts.certificates
     details = [*_ca_limits(certificate, draft)] if certificate.is_ca else []
     headline = _rights(certificate, draft)
-    if preview.traits.kind == "csr":
+    if preview.comparable_facts.kind == "csr":
         is_specific = certificate.is_ca or draft.purposes
-        headline = say("CSR: {rights}").put(rights=headline if is_specific else draft.owner)
+        headline = say("CSR: {rights}").format(rights=headline if is_specific else draft.owner)
         details.append(
             say("the issuing CA decides the certificate's permissions and validity period")
         )
         return DraftSummary(headline, _joined(details))
     can_be_ca = checked.is_root or "key cert sign" in certificate.usages
-    if can_be_ca and "ca" not in dict(preview.traits.facts):
+    if can_be_ca and "ca" not in dict(preview.comparable_facts.facts):
         message = say("{subject} has no Basic Constraints, so some programs accept it as a CA")
-        headline = message.put(subject=draft.owner)
-    validity = say("validity: {start} to {end}").put(start=draft.start, end=draft.end)
+        headline = message.format(subject=draft.owner)
+    validity = say("validity: {start} to {end}").format(start=draft.start, end=draft.end)
     return DraftSummary(headline, _joined([*_origin(certificate, checked), validity, *details]))
 
 
@@ -90,11 +90,11 @@ def _rights(certificate: CertificateFacts, draft: DraftFacts) -> Sentence:
     if certificate.is_ca:
         domains = _permitted_domains(certificate)
         message = _CA_RIGHTS[certificate.path_length != 0, bool(domains)]
-        return message.put(subject=draft.owner, names=_first(domains))
+        return message.format(subject=draft.owner, names=_first(domains))
     names = _first(certificate.names) or draft.owner
     if not draft.purposes or _ANY_PURPOSE in draft.purposes:
-        return say("End-entity certificate for {names}, for any purpose").put(names=names)
-    return say("{purposes} for {names}").put(purposes=_purposes(draft), names=names)
+        return say("End-entity certificate for {names}, for any purpose").format(names=names)
+    return say("{purposes} for {names}").format(purposes=_purposes(draft), names=names)
 
 
 def _permitted_domains(certificate: CertificateFacts) -> list[str]:
@@ -106,9 +106,9 @@ def _permitted_domains(certificate: CertificateFacts) -> list[str]:
 def _ca_limits(certificate: CertificateFacts, draft: DraftFacts) -> Iterator[Sentence]:
     """Yield the restrictions on a CA certificate that the summary's headline omits."""
     if certificate.path_length:
-        yield say("path length {length}").put(length=certificate.path_length)
+        yield say("path length {length}").format(length=certificate.path_length)
     if draft.purposes and _ANY_PURPOSE not in draft.purposes:
-        yield say("purposes: {purposes}").put(purposes=_purposes(draft))
+        yield say("purposes: {purposes}").format(purposes=_purposes(draft))
     if certificate.excluded or any(kind != "dNSName" for kind, _name in certificate.permitted):
         yield say("see Name Constraints for the limits on each type of name")
     elif _permitted_domains(certificate):
@@ -131,18 +131,23 @@ def _summarise_crl(draft: DraftFacts, crl: CrlFacts, new: int | None) -> DraftSu
     number = say("no CRL number") if crl.number is None else say("CRL number {number}")
     update = say("next update {time}") if draft.end else say("no next update")
     return DraftSummary(
-        headline.put(
+        headline.format(
             issuer=draft.owner, count=grouped(len(crl.serials)), new=grouped(new or 0)
         ),
-        _joined([number.put(number=crl.number), update.put(time=draft.end)]),
+        _joined([number.format(number=crl.number), update.format(time=draft.end)]),
     )
 
 
 def preview_with_names(attached: AttachedSheet) -> PayloadPreview | None:
     """Return a sheet's preview. A CRL's table also names the certificates approved here."""
-    preview = attached.picture
+    preview = attached.preview
     compared = attached.compared
-    if not (preview and compared and compared.revoked_names and preview.traits.kind == "crl"):
+    if not (
+        preview
+        and compared
+        and compared.revoked_names
+        and preview.comparable_facts.kind == "crl"
+    ):
         return preview
     names = compared.revoked_names
     (table, *rest) = preview.parts
@@ -164,17 +169,17 @@ def _with_revoked_names(
     rest = len(serials) - len(names)
     headline = say("Revoke {names} and {count} more") if rest else say("Revoke {names}")
     return DraftSummary(
-        headline.put(names=tuple(names), count=grouped(rest)),
+        headline.format(names=tuple(names), count=grouped(rest)),
         _joined([summary.headline, summary.detail]),
     )
 
 
 def _first(values: Sequence[str]) -> tuple[Value, ...]:
-    shown: tuple[Value, ...] = tuple(map(cut, values[:_MOST_VALUES]))
+    shown: tuple[Value, ...] = tuple(map(shortened_value, values[:_MOST_VALUES]))
     rest = len(values) - len(shown)
-    return (*shown, say("and {count} more").put(count=rest)) if rest else shown
+    return (*shown, say("and {count} more").format(count=rest)) if rest else shown
 
 
 def _joined(parts: Sequence[Sentence]) -> Sentence:
     values = {f"part{number}": part for number, part in enumerate(parts)}
-    return Sentence(" \u00b7 ".join(f"{{{name}}}" for name in values)).put(**values)
+    return Sentence(" \u00b7 ".join(f"{{{name}}}" for name in values)).format(**values)

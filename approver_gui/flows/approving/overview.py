@@ -12,12 +12,18 @@ from approver_gui.flows.approving.draft_titles import (
     is_named_after_title,
     payload_title,
 )
-from approver_gui.flows.approving.sheet import AttachedSheet
+from approver_gui.flows.approving.related_files import AttachedSheet
 from approver_gui.payloads.display import CONTENT_NOT_SHOWN, grouped_account
 from approver_gui.payloads.generic.plain_text import TEXT_SUMMARY
 from approver_gui.payloads.payments import amounts
 from approver_gui.payloads.payments.payment_checks import Sums, format_sums, sums_by_currency
-from approver_gui.payloads.preview import MAX_DRAWN_BYTES, Coverage, PayloadPreview, Value, cut
+from approver_gui.payloads.preview import (
+    MAX_DRAWN_BYTES,
+    Coverage,
+    PayloadPreview,
+    Value,
+    shortened_value,
+)
 from approver_gui.text import Figures, Sentence, grouped, say, verbatim
 from approver_gui.tokens.findings import LabelledValue
 from approver_gui.tokens.sheet import OperationRequest, PayloadFacts
@@ -92,33 +98,33 @@ class OperationOverview:
     facts: tuple[LabelledValue, ...] = ()  # read from the payload, such as the paying account
 
 
-def overview(enclosed: AttachedSheet) -> OperationOverview:
+def overview(attached_sheet: AttachedSheet) -> OperationOverview:
     """Summarise a sheet's operation and its payload."""
-    sheet = enclosed.file.sheet
-    preview = enclosed.picture
+    sheet = attached_sheet.file.sheet
+    preview = attached_sheet.preview
     if sheet.payload is None:
-        return _operation(sheet, enclosed.key_name)
-    kicker = say("Sign file \u00b7 {name}").put(name=sheet.payload.name)
-    size = say("{count} bytes").put(count=grouped(sheet.payload.size))
+        return _operation(sheet, attached_sheet.key_name)
+    kicker = say("Sign file \u00b7 {name}").format(name=sheet.payload.name)
+    size = say("{count} bytes").format(count=grouped(sheet.payload.size))
     if preview is None:
         reason = say("The file is missing")
         if sheet.payload.size > MAX_DRAWN_BYTES:
             reason = say("Over 16 MiB, not sent with a token")
-        if enclosed.seen in (PayloadFacts.OTHER, PayloadFacts.SAVED_AGAIN):
+        if attached_sheet.seen in (PayloadFacts.OTHER, PayloadFacts.SAVED_AGAIN):
             reason = say("The supplied file does not match")
-        if enclosed.seen.is_unverified:
-            kicker = say("Sign a digest \u00b7 unverified name: {name}").put(
+        if attached_sheet.seen.is_unverified:
+            kicker = say("Sign a digest \u00b7 unverified name: {name}").format(
                 name=sheet.payload.name
             )
-            size = say("unverified size: {size}").put(size=size)
+            size = say("unverified size: {size}").format(size=size)
         elif isinstance(claimed := payload_title(sheet.payload.name), Sentence):
             kicker = claimed
         return OperationOverview(
-            kicker, CONTENT_NOT_SHOWN, _PAIR.put(first=reason, second=size)
+            kicker, CONTENT_NOT_SHOWN, _PAIR.format(first=reason, second=size)
         )
     if sheet.is_transaction:
         return _transaction(preview, sheet.payload.name)
-    return _file(enclosed, preview, sheet.payload.name, kicker, size)
+    return _file(attached_sheet, preview, sheet.payload.name, kicker, size)
 
 
 def _file(
@@ -130,24 +136,26 @@ def _file(
 ) -> OperationOverview:
     if preview.coverage is Coverage.NONE:
         return OperationOverview(
-            kicker, CONTENT_NOT_SHOWN, _PAIR.put(first=preview.kind, second=size)
+            kicker, CONTENT_NOT_SHOWN, _PAIR.format(first=preview.kind, second=size)
         )
-    if preview.traits.payments:
+    if preview.comparable_facts.payments:
         return _payments(attached, preview, name)
     document = _document(preview, kicker, size)
     if draft := summarise_draft(attached):
-        subjects = (certificate.subject for certificate in preview.traits.certificates)
+        subjects = (
+            certificate.subject for certificate in preview.comparable_facts.certificates
+        )
         facts = (*_fact(say("Subject"), subjects), *document.facts)
         # Another name is shown too, because the requester chose it.
         title = draft_title(preview) or kicker
         if not is_named_after_title(name, preview):
-            title = _PAIR.put(first=title, second=name)
+            title = _PAIR.format(first=title, second=name)
         return OperationOverview(title, draft.headline, draft.detail, facts)
     return document
 
 
 def _transaction(preview: PayloadPreview, name: str) -> OperationOverview:
-    kicker = say("Sign transaction \u00b7 {name}").put(name=name)
+    kicker = say("Sign transaction \u00b7 {name}").format(name=name)
     if preview.transaction is None or preview.summary is None:
         return OperationOverview(kicker, say("The transaction cannot be verified"))
     values: dict[Sentence, list[Value]] = {}
@@ -158,42 +166,44 @@ def _transaction(preview: PayloadPreview, name: str) -> OperationOverview:
 
 
 def _document(preview: PayloadPreview, kicker: Sentence, size: Sentence) -> OperationOverview:
-    facts = dict(preview.traits.facts)
-    kind = _PAIR.put(first=preview.kind, second=size)
-    if len(preview.traits.certificates) == 1 and facts.get("subject"):
-        (certificate,) = preview.traits.certificates
+    facts = dict(preview.comparable_facts.facts)
+    kind = _PAIR.format(first=preview.kind, second=size)
+    if len(preview.comparable_facts.certificates) == 1 and facts.get("subject"):
+        (certificate,) = preview.comparable_facts.certificates
         key_facts = (
             *_fact(say("Issuer"), [facts.get("issuer", "")]),
             *_fact(say("Subject Alternative Names"), certificate.names),
             *_fact(say("Validity (days)"), [facts.get("days", "")]),
         )
-        subject = _VALUE.put(value=certificate.subject)
+        subject = _VALUE.format(value=certificate.subject)
         return OperationOverview(kicker, subject, preview.summary, key_facts)
     issuer = tuple(_fact(say("Issuer"), [facts.get("issuer", "")]))
     if preview.summary is None:
         return OperationOverview(kicker, preview.kind, size, issuer)
     if preview.summary.template == TEXT_SUMMARY.template:
-        start = say("Starts with: {words}").put(**dict(preview.summary.values))
-        return OperationOverview(kicker, say("Text file"), _PAIR.put(first=size, second=start))
+        start = say("Starts with: {words}").format(**dict(preview.summary.values))
+        return OperationOverview(
+            kicker, say("Text file"), _PAIR.format(first=size, second=start)
+        )
     return OperationOverview(kicker, preview.summary, kind, issuer)
 
 
 def _operation(sheet: OperationRequest, key_name: str) -> OperationOverview:
     key: Value = sheet.key.reference if sheet.key else ""
     if key_name:
-        key = say("{what} ({detail})").put(what=key, detail=key_name)
+        key = say("{what} ({detail})").format(what=key, detail=key_name)
     if sheet.operation not in _OPERATIONS:
         return OperationOverview(say("Sign"), CONTENT_NOT_SHOWN)
     kicker, headline, detail = _OPERATIONS[sheet.operation]
     values = {**dict(sheet.arguments), "key": key}
     return OperationOverview(
-        kicker, headline.put(**values), detail.put(**values) if detail else None
+        kicker, headline.format(**values), detail.format(**values) if detail else None
     )
 
 
-def operation_facts(enclosed: AttachedSheet) -> tuple[LabelledValue, ...]:
+def operation_facts(attached_sheet: AttachedSheet) -> tuple[LabelledValue, ...]:
     """Return the effect and all arguments of an operation that has no payload."""
-    sheet = enclosed.file.sheet
+    sheet = attached_sheet.file.sheet
     if sheet.payload:
         return ()
     effect = next(
@@ -204,7 +214,7 @@ def operation_facts(enclosed: AttachedSheet) -> tuple[LabelledValue, ...]:
     for name, value in sheet.arguments:
         is_digest = name in ("sha256", "issuers")
         text = " ".join(wrap(value.replace(" ", ""), 4)) if is_digest else value
-        facts.append((_ARGUMENTS.get(name, _VALUE.put(value=name)), text))
+        facts.append((_ARGUMENTS.get(name, _VALUE.format(value=name)), text))
     if sheet.key:
         facts += (
             (say("Key reference"), sheet.key.reference),
@@ -218,17 +228,17 @@ def operation_facts(enclosed: AttachedSheet) -> tuple[LabelledValue, ...]:
 
 
 def _payments(attached: AttachedSheet, preview: PayloadPreview, name: str) -> OperationOverview:
-    payments = preview.traits.payments
+    payments = preview.comparable_facts.payments
     is_debit = all(payment.is_debit for payment in payments)
     kicker = say("Sign payment file \u00b7 {name}")
     count = say("one payment") if len(payments) == 1 else say("{count} payments")
     if is_debit:
         kicker = say("Sign direct debit file \u00b7 {name}")
         count = say("one direct debit") if len(payments) == 1 else say("{count} direct debits")
-    kicker = kicker.put(name=name)
-    count = count.put(count=grouped(len(payments)))
+    kicker = kicker.format(name=name)
+    count = count.format(count=grouped(len(payments)))
     accounts = dict.fromkeys(payment.own_account for payment in payments)
-    owner = dict(preview.traits.facts).get("who pays", "")
+    owner = dict(preview.comparable_facts.facts).get("who pays", "")
     facts = (
         *_fact(
             say("Creditor's account") if is_debit else say("Payer's account"),
@@ -244,9 +254,9 @@ def _payments(attached: AttachedSheet, preview: PayloadPreview, name: str) -> Op
         return OperationOverview(kicker, preview.summary or count, preview.kind, facts)
     totals = (f"{currency} {amounts.shown(sums[currency])}".strip() for currency in sums)
     if change := _change_of_total(attached, sums):
-        count = _PAIR.put(first=count, second=change)
+        count = _PAIR.format(first=count, second=change)
     return OperationOverview(
-        kicker, _VALUE.put(value=Figures(" + ".join(totals))), count, facts
+        kicker, _VALUE.format(value=Figures(" + ".join(totals))), count, facts
     )
 
 
@@ -269,12 +279,12 @@ def _change_of_total(attached: AttachedSheet, sums: Sums) -> Sentence | None:
         message = say("{amount} more than {name}")
     elif difference:
         message = say("{amount} less than {name}")
-    return message.put(amount=format_sums({"": difference.copy_abs()}), name=last.name)
+    return message.format(amount=format_sums({"": difference.copy_abs()}), name=last.name)
 
 
 def _fact(label: Sentence, values: Iterable[str]) -> Iterator[LabelledValue]:
     """Yield a label with the first few distinct values, or nothing if there are no values."""
-    shown = _first([cut(value) for value in dict.fromkeys(values) if value])
+    shown = _first([shortened_value(value) for value in dict.fromkeys(values) if value])
     if shown:
         yield LabelledValue(label, shown)
 
@@ -282,4 +292,4 @@ def _fact(label: Sentence, values: Iterable[str]) -> Iterator[LabelledValue]:
 def _first(values: Sequence[Value]) -> tuple[Value, ...]:
     shown = tuple(values[:_MOST_VALUES])
     rest = len(values) - _MOST_VALUES
-    return (*shown, say("and {count} more").put(count=rest)) if rest > 0 else shown
+    return (*shown, say("and {count} more").format(count=rest)) if rest > 0 else shown

@@ -15,16 +15,16 @@ from pathlib import Path, PureWindowsPath
 from approver_gui.errors import FileAccessError, JournalError, KeyStoreError
 from approver_gui.flows.approving.key_management import (
     INTERRUPTED_CHANGE,
-    GivenBackup,
+    KeyBackupFile,
     KeyManager,
     RecordedBackup,
     recorded_backups,
 )
-from approver_gui.flows.backup._with_keys import BackupFolder, find_backups
 from approver_gui.flows.backup.creating import is_backup_folder_available
 from approver_gui.flows.backup.status import BackupConfig
+from approver_gui.flows.backup.with_keys import BackupFolder, find_backups
 from approver_gui.flows.folder_timeout import in_folder
-from approver_gui.journal import Act, Journal
+from approver_gui.journal import Journal, JournalEvent
 from approver_gui.keys.records_cipher import code_id
 from approver_gui.keys.store import KeyStore, Protection, no_keyring
 from approver_gui.settings import AppFolders
@@ -68,7 +68,7 @@ class KeyCoverage:
         self.keys: dict[str, bytes] = {}  # the fingerprints, by name
         self._recorded: dict[str, list[RecordedBackup]] = {}
         with suppress(JournalError, KeyStoreError):  # Neither may prevent a backup of records.
-            keys = self._store.cards()
+            keys = self._store.key_infos()
             self.keys = {
                 it.name: it.fingerprint for it in keys if it.protection is not Protection.CARD
             }
@@ -96,7 +96,7 @@ class KeyCoverage:
                 texts = [problem, _ELSEWHERE] if is_elsewhere else [problem]
                 if not problems and self._has_own_code(name):
                     texts.append(_OWN_CODE)
-                sentences = tuple(text.put(key=name, folder=str(folder)) for text in texts)
+                sentences = tuple(text.format(key=name, folder=str(folder)) for text in texts)
                 gaps[name] = KeyGap(sentences, problem is not _OWN_CODE, is_elsewhere)
         return gaps
 
@@ -115,7 +115,7 @@ class KeyCoverage:
             if self._has_own_code(name):
                 texts.append(_OWN_CODE)
             if texts:
-                sentences = tuple(it.put(key=name) for it in texts)
+                sentences = tuple(it.format(key=name) for it in texts)
                 gaps[name] = KeyGap(sentences, _OWN_CODE not in texts, _ELSEWHERE in texts)
         return gaps
 
@@ -124,7 +124,7 @@ class KeyCoverage:
             folder = Path(self._config.folder)
             is_connected = in_folder(folder, lambda: is_backup_folder_available(self._places))
             return folder if is_connected else None
-        for entry in self._journal.find_latest_first(Act.RECORDS_BACKED_UP):
+        for entry in self._journal.find_latest_first(JournalEvent.RECORDS_BACKED_UP):
             file = Path(entry.text("file"))
             return (
                 file.parent if in_folder(file.parent, partial(os.path.lexists, file)) else None
@@ -135,7 +135,7 @@ class KeyCoverage:
         if self._config.folder:
             return Path(self._config.folder)
         with suppress(JournalError):
-            for entry in self._journal.find_latest_first(Act.RECORDS_BACKED_UP):
+            for entry in self._journal.find_latest_first(JournalEvent.RECORDS_BACKED_UP):
                 return Path(entry.text("file")).parent
         return None
 
@@ -162,7 +162,7 @@ class KeyCoverage:
         return "" in codes and self._code_id not in codes
 
     def _record_of(
-        self, name: str, file: GivenBackup, content: BackupFolder
+        self, name: str, file: KeyBackupFile, content: BackupFolder
     ) -> RecordedBackup | None:
         known = self._recorded.get(name, [])
         if same := [it for it in known if it.entry.text("sha256") == file.sha256]:

@@ -19,9 +19,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 from approver_gui import files
-from approver_gui._home_lock import only_user_of_home
 from approver_gui.errors import ApproverError, FileAccessError, RefusedError, file_advice
-from approver_gui.flows.backup._notes import backup_notes
 from approver_gui.flows.backup.archive import (
     BROKEN_JOURNAL,
     CHUNK_BYTES,
@@ -32,7 +30,8 @@ from approver_gui.flows.backup.contents import JOURNAL, local_files, local_name,
 from approver_gui.flows.backup.creating import SEAL, last_seal_in
 from approver_gui.flows.backup.status import BackupConfig, decisions_in
 from approver_gui.flows.files import changing, numbered, read_in_pieces, writing
-from approver_gui.journal import MAX_LINE_BYTES, Act, Fact, Journal
+from approver_gui.home_lock import only_user_of_home
+from approver_gui.journal import MAX_LINE_BYTES, Fact, Journal, JournalEvent
 from approver_gui.journal.verifier import blocks_of, reading
 from approver_gui.journal.writer import unfinished_restore
 from approver_gui.keys import roster
@@ -42,6 +41,26 @@ from approver_gui.signing.files import replace_file
 from approver_gui.system import IS_WINDOWS
 from approver_gui.text import Sentence, say, utc
 from approver_gui.tokens.request_file import LONGEST_REVIEW
+
+# What a restore reports about the backup's omissions and the recovery code.
+
+
+def backup_notes(opened: OpenedBackup, places: AppFolders) -> Iterator[Sentence]:
+    """Yield the notes for a backup that was just restored."""
+    for path in opened.backup.not_included:
+        message = say("Not included in the backup, so restore it separately: {path}")
+        yield message.format(path=str(path))
+    if BackupConfig.load(places).key == opened.key.hex():
+        yield say(
+            "The recovery code that you entered also opens later backups. After a theft, back"
+            " up with a new code."
+        )
+    else:
+        yield say(
+            "Later backups use this computer's own recovery code, not the one that you entered."
+            " Keep both. If you do not have this computer's code, back up with a new one."
+        )
+
 
 _STAGE = f"{files.TEMPORARY_PREFIX}restore{files.TEMPORARY_SUFFIX}"
 _CONFIG = "config/backup.json"
@@ -103,7 +122,7 @@ def restore_backup(
                 files.write_atomically(places.restore_marker, marker, replace=True)
             restore.commit()
         except OSError as error:
-            why = say("{path}: {reason}. {advice}").put(
+            why = say("{path}: {reason}. {advice}").format(
                 path=str(error.filename), reason=error.strerror, advice=file_advice(error)
             )
             raise unfinished_restore(why) from error
@@ -119,17 +138,17 @@ def restore_backup(
             "The newer records were set aside and no longer apply. Repeat any rejections, and"
             " do not repeat operations that were executed. Decisions set aside: {count}."
         )
-        notes.insert(0, message.put(count=len(newer)))
+        notes.insert(0, message.format(count=len(newer)))
     return replace(result, notes=tuple(notes))
 
 
 def _count_lost_requests(places: AppFolders, now: datetime) -> int:
     """Count the requests that are open according to the journal, but are not stored."""
     acts = (
-        Act.REVIEW_REQUESTED,
-        Act.REVIEW_WITHDRAWN,
-        Act.OPERATION_FIXED,
-        Act.EXECUTION_BEGUN,
+        JournalEvent.REVIEW_REQUESTED,
+        JournalEvent.REVIEW_WITHDRAWN,
+        JournalEvent.OPERATION_FIXED,
+        JournalEvent.EXECUTION_BEGUN,
     )
     closed = {path.stem for path in places.data.glob("open-requests/*/*.json")}
     executed = set[str]()
@@ -138,11 +157,13 @@ def _count_lost_requests(places: AppFolders, now: datetime) -> int:
         request = entry.text("review_request")
         if entry.at < now - LONGEST_REVIEW:
             break
-        if entry.act == Act.REVIEW_REQUESTED:
+        if entry.event == JournalEvent.REVIEW_REQUESTED:
             count += request not in closed and entry.text("open_until") > utc(now)
-        elif entry.act == Act.EXECUTION_BEGUN:
+        elif entry.event == JournalEvent.EXECUTION_BEGUN:
             executed.add(entry.text("ceremony"))
-        elif entry.act == Act.REVIEW_WITHDRAWN or any(map(entry.seal.startswith, executed)):
+        elif entry.event == JournalEvent.REVIEW_WITHDRAWN or any(
+            map(entry.seal.startswith, executed)
+        ):
             closed.add(request)
     return count
 
@@ -188,7 +209,7 @@ def _newer_decisions(
         )
         raise NewerRecordsError(
             say("Restoring would undo decisions"),
-            message.put(count=len(times), time=min(times.values())),
+            message.format(count=len(times), time=min(times.values())),
             say(
                 "Use a backup that has them, or continue without restoring. You can also set"
                 " the newer records aside: they are kept in a folder, but no longer apply. Keys"
@@ -270,7 +291,7 @@ class _Restore:
                 facts["set_aside"], facts["folder"] = len(self._newer), self.kept
                 facts["set_aside_from"] = utc(self._newer[0])
                 facts["set_aside_until"] = utc(self._newer[-1])
-            Journal(journal, lambda: self._now).record(Act.RECORDS_RESTORED, **facts)
+            Journal(journal, lambda: self._now).record(JournalEvent.RECORDS_RESTORED, **facts)
         self._add(_CONFIG, [config.dump()])
 
     def _add(self, name: str, chunks: Iterable[bytes]) -> Path:
@@ -321,7 +342,7 @@ def _hash(chunks: Iterable[bytes]) -> str:
 def _in_the_way(path: Path) -> FileAccessError:
     return FileAccessError(
         say("Cannot restore the records"),
-        say("The link or folder {path} is in the way.").put(path=str(path)),
+        say("The link or folder {path} is in the way.").format(path=str(path)),
         say("Move it elsewhere and restore again. Nothing was changed."),
     )
 
@@ -339,7 +360,7 @@ def _policies(opened: OpenedBackup) -> Iterator[tuple[str, int]]:
 def _notes(
     result: RestoredRecords, opened: OpenedBackup, places: AppFolders, now: datetime
 ) -> Iterator[Sentence]:
-    yield say("Decisions after {time} are missing.").put(time=result.backup.made_at)
+    yield say("Decisions after {time} are missing.").format(time=result.backup.made_at)
     yield say("Use these records on only one computer, because two journals cannot be merged.")
     yield from backup_notes(opened, places)
     if not result.backup.holds:
@@ -357,11 +378,11 @@ def _notes(
         name = (
             say("your cluster") if cluster == "roster.json" else cluster.removesuffix(".json")
         )
-        yield message.put(cluster=name, number=number)
+        yield message.format(cluster=name, number=number)
     if count := _count_lost_requests(places, now):
         yield say(
             "Open requests are not restored. Number to create and send again: {count}."
-        ).put(count=count)
+        ).format(count=count)
     is_executor = "data/executor/roster.json" in opened.names
     if is_executor and not (places.executor_folder / "executor.json").exists():
         yield say(
@@ -369,4 +390,4 @@ def _notes(
             " the locked users, then run executor init."
         )
     if result.kept:
-        yield say("The replaced files are in {folder}.").put(folder=str(result.kept))
+        yield say("The replaced files are in {folder}.").format(folder=str(result.kept))

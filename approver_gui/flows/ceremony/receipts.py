@@ -6,10 +6,10 @@ from dataclasses import replace
 from hashlib import sha256
 from pathlib import Path
 
-from approver_gui.flows.ceremony.ceremony import Ceremony, DirectOperation, Executed
-from approver_gui.flows.ceremony.operations import SignPayload
+from approver_gui.flows.ceremony.model import Ceremony, DirectOperation, Executed
+from approver_gui.flows.ceremony.operations.kinds import SignPayload
+from approver_gui.flows.ceremony.operations.signatures import payload_name
 from approver_gui.flows.ceremony.record import index_of
-from approver_gui.flows.ceremony.signatures import payload_name
 from approver_gui.flows.files import free_name, write_and_record
 from approver_gui.flows.receipts.receipt_file import (
     MAX_TEXT_CHARACTERS,
@@ -17,7 +17,7 @@ from approver_gui.flows.receipts.receipt_file import (
     dump,
     with_rejections,
 )
-from approver_gui.journal import Act, Journal
+from approver_gui.journal import Journal, JournalEvent
 from approver_gui.keys.roster import Roster
 from approver_gui.tokens.approval_count import merged
 
@@ -85,7 +85,7 @@ def save_receipt_next_to(receipt: bytes, file: Path, journal: Journal, ident: st
     """Write receipt data next to a file and return its path, like :func:`save_next_to`."""
     stem = payload_name(file.name) or file.name
     path = free_name(file.parent, stem, ENDING)
-    write_and_record(path, receipt, journal, Act.RECEIPT_SAVED, ceremony=ident)
+    write_and_record(path, receipt, journal, JournalEvent.RECEIPT_SAVED, ceremony=ident)
     return path
 
 
@@ -97,7 +97,7 @@ def save(deed: Ceremony | DirectOperation, path: Path, journal: Journal) -> None
     receipt = receipt_of(deed)
     if receipt is None:
         raise ValueError("only an approved and executed operation has a receipt")
-    write_and_record(path, dump(receipt), journal, Act.RECEIPT_SAVED, ceremony=deed.id)
+    write_and_record(path, dump(receipt), journal, JournalEvent.RECEIPT_SAVED, ceremony=deed.id)
 
 
 def named_receipts(

@@ -6,14 +6,17 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from approver_gui.errors import HsmOutcomeUnknownError, HsmRefusedError, HsmSessionLostError
-from approver_gui.flows.ceremony._rejection_keys import is_in_roster
-from approver_gui.flows.ceremony.ceremony import Ceremony, DirectOperation, LoggedIn, VoidReason
-from approver_gui.flows.ceremony.objections import blocked_words, rejected_by
-from approver_gui.flows.ceremony.operations import Operation, SignPayload
-from approver_gui.flows.ceremony.payload import MAX_KEPT_BYTES
+from approver_gui.flows.ceremony.model import Ceremony, DirectOperation, LoggedIn, VoidReason
+from approver_gui.flows.ceremony.operations.kinds import Operation, SignPayload
+from approver_gui.flows.ceremony.operations.payload import MAX_KEPT_BYTES
 from approver_gui.flows.ceremony.record import index_of
-from approver_gui.flows.ceremony.rejection_store import rejection_id
-from approver_gui.flows.cluster.cluster_state import CanAsk
+from approver_gui.flows.ceremony.rejections.objections import (
+    blocked_words,
+    is_in_roster,
+    rejected_by,
+)
+from approver_gui.flows.ceremony.rejections.store import rejection_id
+from approver_gui.flows.cluster.cluster_state import SendRequest
 from approver_gui.hsm import requests
 from approver_gui.hsm.answers import ExecutorUser, UserRef
 from approver_gui.hsm.executor_protocol import (
@@ -52,7 +55,7 @@ def require_offered(who: UserRef, operation: Operation) -> None:
             " not with ML-DSA."
         )
         hint = say("Choose SHA-256 with an RSA or ECDSA key, or sign a smaller file.")
-        raise executor_refusal("E1", why.put(name=payload.name), hint)
+        raise executor_refusal("E1", why.format(name=payload.name), hint)
 
 
 def is_other_name(cluster: SheetCluster, name: str) -> bool:
@@ -61,14 +64,14 @@ def is_other_name(cluster: SheetCluster, name: str) -> bool:
     An unnamed cluster is called by its ID, a serial number or the executor's ``user@host``.
     """
     given = cluster.name.casefold()
-    defaults = {it.casefold() for it in ("", cluster.ident, *cluster.hsms)}
+    defaults = {it.casefold() for it in ("", cluster.id, *cluster.hsms)}
     is_unnamed = given in defaults or re.fullmatch(r"[\w.-]+@[\w.-]+", given)
     return bool(name) and given != name.casefold() and not is_unnamed
 
 
 def other_name_words(cluster: SheetCluster, name: str) -> Sentence:
     message = say("The sheet calls the cluster {given}, but the executor's roster has {name}.")
-    return message.put(given=cluster.name, name=name)
+    return message.format(given=cluster.name, name=name)
 
 
 def require_executors_name(who: UserRef, cluster: SheetCluster) -> None:
@@ -86,7 +89,7 @@ def binding_rejections(
     An executor has no override, so a rejection ends if its user and key leave the roster.
     For those that the executor has recorded, its own roster decides.
     """
-    if not (state.who.is_executor and rejections):
+    if not (state.user.is_executor and rejections):
         return rejections
     delivered = _delivered(journal)
     return tuple(
@@ -101,7 +104,7 @@ def request_for(
 ) -> requests.AnyRequest:
     """Return an operation's request, with the evidence that an executor needs."""
     request = operation.request(approval)
-    if not (execution.who.is_executor and isinstance(execution, Ceremony)):
+    if not (execution.requester.is_executor and isinstance(execution, Ceremony)):
         return request
     if not (isinstance(request, requests.Sign) and isinstance(operation, SignPayload)):
         return request
@@ -112,13 +115,13 @@ def request_for(
     return replace(request, evidence=evidence)
 
 
-def deliver_rejections(ask: CanAsk, ceremony: Ceremony, journal: Journal) -> Sentence:
+def deliver_rejections(ask: SendRequest, ceremony: Ceremony, journal: Journal) -> Sentence:
     """Let an executor record a ceremony's rejections, and return why the token ends.
 
     The token is sent without approvals, so nothing can be signed.
     """
     operation = ceremony.operation
-    if not (ceremony.who.is_executor and isinstance(operation, SignPayload)):
+    if not (ceremony.requester.is_executor and isinstance(operation, SignPayload)):
         return blocked_words(ceremony)
     message = say("The executor did not record the rejection: {why} {hint}")
     why = say("It does not verify with a key in the executor's roster.")
@@ -133,9 +136,11 @@ def deliver_rejections(ask: CanAsk, ceremony: Ceremony, journal: Journal) -> Sen
         raise HsmSessionLostError(SESSION_OVER, why, NEW_SESSION) from error
     # A rejection that the executor has recorded no longer verifies once its key is replaced.
     if _delivered(journal) >= {*map(rejection_id, ceremony.verified_rejections)}:
-        why = say("The operation was rejected by {names}.").put(names=rejected_by([ceremony]))
+        why = say("The operation was rejected by {names}.").format(
+            names=rejected_by([ceremony])
+        )
         message = say("{why} {hint} If their key has been replaced, use a direct connection.")
-    return message.put(why=why, hint=NO_OVERRIDE)
+    return message.format(why=why, hint=NO_OVERRIDE)
 
 
 def _delivered(journal: Journal) -> set[str]:
@@ -163,7 +168,7 @@ def token_end(error: HsmRefusedError) -> tuple[VoidReason, Sentence]:
     message = say(
         "The cluster permanently refused the token: {sentence}. Request a new token. All"
         " approvals must be given again."
-    ).put(sentence=error.sentence)
+    ).format(sentence=error.sentence)
     if error.code in ENDS_TOKEN:
-        message = _REFUSED.put(why=error.detail, hint=error.hint)
+        message = _REFUSED.format(why=error.detail, hint=error.hint)
     return VoidReason.REJECTED if error.code == "E4" else VoidReason.REFUSED, message

@@ -29,7 +29,7 @@ class ClusterComparison:
         if self.has_key:
             return None
         if self.other_keys:
-            return say("It has another public key for {keys}.").put(keys=self.other_keys)
+            return say("It has another public key for {keys}.").format(keys=self.other_keys)
         if not (self.missing_users or self.added_users):
             return None
         message = say(
@@ -37,7 +37,9 @@ class ClusterComparison:
             " be compared."
         )
         none = say("none")
-        return message.put(missing=self.missing_users or none, added=self.added_users or none)
+        return message.format(
+            missing=self.missing_users or none, added=self.added_users or none
+        )
 
 
 def compare(

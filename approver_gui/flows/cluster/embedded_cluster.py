@@ -18,14 +18,14 @@ from datetime import datetime
 from pathlib import Path
 
 from approver_gui.cluster.aws_answers import no_such_kind
-from approver_gui.cluster.certificates import Root
+from approver_gui.cluster.certificates import RootOwner
 from approver_gui.cluster.port import (
     AwsClusterState,
     CertificateRole,
-    Description,
-    HsmOfCluster,
+    ClusterDescription,
+    ControlPlaneRefusal,
+    HsmDescription,
     NewCluster,
-    PlaneRefusal,
 )
 from approver_gui.errors import (
     FileAccessError,
@@ -37,7 +37,7 @@ from approver_gui.hsm.embedded.cluster import Cluster, Status
 from approver_gui.hsm.embedded.ownership import Foundry
 from approver_gui.hsm.embedded.state import Ownership, SimulatedHsm
 from approver_gui.hsm.types import ClusterMode, HsmType
-from approver_gui.keys import hardware
+from approver_gui.keys import simulated_hardware
 from approver_gui.text import say
 
 HSM_TYPE = "embedded"
@@ -51,30 +51,36 @@ class EmbeddedPlane:
     """A ``port.ControlPlane`` for the cluster in one file, which may not exist yet."""
 
     def __init__(
-        self, state_file: Path, clock: Callable[[], datetime], foundry: Foundry = hardware.make
+        self,
+        state_file: Path,
+        clock: Callable[[], datetime],
+        foundry: Foundry = simulated_hardware.make,
     ) -> None:
         self._file = state_file
         self._clock = clock
         self._foundry = foundry
 
-    def clusters(self) -> tuple[Description, ...]:
+    def clusters(self) -> tuple[ClusterDescription, ...]:
         if not os.path.lexists(self._file):
             return ()
         with self._opened() as cluster:
             return (_described(cluster.status(), cluster.deed()),)
 
-    def describe(self, cluster_id: str) -> Description:
+    def describe(self, cluster_id: str) -> ClusterDescription:
         with self._named(cluster_id) as cluster:
             return _described(cluster.status(), cluster.deed())
 
-    def roots(self, cluster_id: str) -> Mapping[Root, bytes]:
+    def roots(self, cluster_id: str) -> Mapping[RootOwner, bytes]:
         with self._named(cluster_id) as cluster:
             ownership = cluster.deed()
         if ownership is None:
             return {}
-        return {Root.AWS: ownership.aws_root, Root.MANUFACTURER: ownership.manufacturer_root}
+        return {
+            RootOwner.AWS: ownership.aws_root,
+            RootOwner.MANUFACTURER: ownership.manufacturer_root,
+        }
 
-    def create(self, wish: NewCluster) -> Description:
+    def create(self, wish: NewCluster) -> ClusterDescription:
         """Create the cluster without any HSMs. Subnets are ignored."""
         kind = HsmType.HSM1
         mode = ClusterMode.FIPS
@@ -90,9 +96,9 @@ class EmbeddedPlane:
             )
             raise HsmRefusedError(
                 say("The file already exists"),
-                message.put(path=str(self._file)),
+                message.format(path=str(self._file)),
                 say("Continue with the cluster in that file, or choose another file name."),
-                code=PlaneRefusal.LIMIT,
+                code=ControlPlaneRefusal.LIMIT,
             )
         with _translate_errors():
             Cluster.create(
@@ -105,7 +111,7 @@ class EmbeddedPlane:
             )
         return self.clusters()[0]
 
-    def create_hsm(self, cluster_id: str, zone: str) -> HsmOfCluster:
+    def create_hsm(self, cluster_id: str, zone: str) -> HsmDescription:
         """Add an HSM, free of charge. Any zone is accepted."""
         with self._named(cluster_id) as cluster:
             return _hsm(cluster.create_hsm())
@@ -142,9 +148,9 @@ class EmbeddedPlane:
         message = say("{path} does not contain the cluster {cluster}.")
         return HsmRefusedError(
             say("Embedded cluster not found"),
-            message.put(path=str(self._file), cluster=cluster_id),
+            message.format(path=str(self._file), cluster=cluster_id),
             say("Check the file name and the cluster ID."),
-            code=PlaneRefusal.NOT_FOUND,
+            code=ControlPlaneRefusal.NOT_FOUND,
         )
 
 
@@ -157,15 +163,15 @@ def _translate_errors() -> Iterator[None]:
             refusal.title,
             refusal.detail,
             refusal.hint,
-            code=PlaneRefusal.WRONG_STATE,
+            code=ControlPlaneRefusal.WRONG_STATE,
             sentence=str(refusal.detail),
         ) from refusal
     except FileAccessError as error:  # nothing was changed
         raise HsmUnreachableError(error.title, error.detail, error.hint) from error
 
 
-def _described(status: Status, ownership: Ownership | None) -> Description:
-    return Description(
+def _described(status: Status, ownership: Ownership | None) -> ClusterDescription:
+    return ClusterDescription(
         cluster_id=status.cluster_id or ID_OF_BEFORE,
         state=_state(status),
         hsm_type=HSM_TYPE,
@@ -182,8 +188,8 @@ def _state(status: Status) -> AwsClusterState:
     return AwsClusterState.ACTIVE if status.is_activated else AwsClusterState.INITIALIZED
 
 
-def _hsm(unit: SimulatedHsm) -> HsmOfCluster:
-    return HsmOfCluster(unit.serial, _ACTIVE, ZONE)
+def _hsm(unit: SimulatedHsm) -> HsmDescription:
+    return HsmDescription(unit.serial, _ACTIVE, ZONE)
 
 
 def _certificates(

@@ -4,11 +4,11 @@
 from collections.abc import Callable
 from datetime import datetime, timedelta
 
-from approver_gui.cluster.port import AwsClusterState, Description
+from approver_gui.cluster.port import AwsClusterState, ClusterDescription
 from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.text import Sentence, say
 
-Describe = Callable[[str], Description | None]  # by cluster ID; None if AWS is not used
+Describe = Callable[[str], ClusterDescription | None]  # by cluster ID; None if AWS is not used
 _UNCHECKED = say(
     "Cannot check whether AWS is adding an HSM, which would miss this change. {why}."
 )
@@ -22,7 +22,9 @@ class HsmWatch:
     def __init__(self, describe: Describe, clock: Callable[[], datetime]) -> None:
         self._describe = describe
         self._clock = clock
-        self._joining: dict[str, tuple[Description, datetime]] = {}  # and when AWS reported it
+        self._joining: dict[
+            str, tuple[ClusterDescription, datetime]
+        ] = {}  # and when AWS reported it
         self._failures: dict[str, tuple[Sentence, datetime]] = {}  # and when to try again
         self._warned: list[tuple[str, Callable[[Sentence], object]]] = []
         self._count_retry_at: dict[str, datetime] = {}
@@ -30,7 +32,7 @@ class HsmWatch:
 
     def joining(
         self, cluster_id: str, warn: Callable[[Sentence], object]
-    ) -> Description | None:
+    ) -> ClusterDescription | None:
         """Return the cluster if an HSM is being added.
 
         If queries fail, each ``warn`` is called once. An HSM that AWS was adding before the
@@ -66,7 +68,7 @@ class HsmWatch:
         self._warned.clear()
         self._count_retry_at.clear()
 
-    def _query(self, cluster_id: str) -> Description | None:
+    def _query(self, cluster_id: str) -> ClusterDescription | None:
         now = self._clock()
         _warning, retry_at = self._failures.get(cluster_id, (None, now))
         if now < retry_at and not self._recently_joining(cluster_id):
@@ -74,7 +76,10 @@ class HsmWatch:
         try:
             cluster = self._describe(cluster_id)
         except ApproverError as error:
-            self._failures[cluster_id] = (_UNCHECKED.put(why=error.title), now + _RETRY_AFTER)
+            self._failures[cluster_id] = (
+                _UNCHECKED.format(why=error.title),
+                now + _RETRY_AFTER,
+            )
             return None
         self._failures.pop(cluster_id, None)
         self._joining.pop(cluster_id, None)
@@ -82,14 +87,14 @@ class HsmWatch:
             self._joining[cluster_id] = (cluster, now)
         return cluster
 
-    def _recently_joining(self, cluster_id: str) -> Description | None:
+    def _recently_joining(self, cluster_id: str) -> ClusterDescription | None:
         if cluster_id not in self._joining:
             return None
         cluster, reported_at = self._joining[cluster_id]
         return cluster if self._clock() < reported_at + _TIME_TO_JOIN else None
 
 
-def _count(cluster: Description | None) -> int:
+def _count(cluster: ClusterDescription | None) -> int:
     hsms = cluster.hsms if cluster else ()
     return sum(not hsm.state.startswith("DELETE") for hsm in hsms)
 

@@ -13,7 +13,7 @@ from approver_gui.flows.cluster.cluster_selection import CLUSTER
 from approver_gui.flows.cluster.cluster_state import number_in
 from approver_gui.flows.evidence.history import PastExecution
 from approver_gui.flows.evidence.rejections import PastRequest
-from approver_gui.journal import Act, Entry, Journal, Task, TaskOutcome
+from approver_gui.journal import Entry, Journal, JournalEvent, Task, TaskOutcome
 from approver_gui.text import Sentence, say
 from approver_gui.tokens import EMBEDDED_SERIAL_PREFIX
 
@@ -24,7 +24,7 @@ def rehearsals_words(names: Mapping[str, str]) -> Sentence:
         "According to the journal, these operations were rehearsals on an embedded cluster,"
         " which is not an HSM: {ids}. They are counted and verified like the others. No"
         " recipient should accept their signing keys."
-    ).put(ids=tuple(names.values()))
+    ).format(ids=tuple(names.values()))
 
 
 def was_rehearsal(
@@ -46,7 +46,7 @@ def was_rehearsal(
         return _signed_rehearsal_file(entries[0], journal)
     if is_embedded_id(cluster_id):
         return True
-    for first_seen in journal.find(Act.CLUSTER_MET, cluster=cluster_id):
+    for first_seen in journal.find(JournalEvent.CLUSTER_MET, cluster=cluster_id):
         if serials := first_seen.texts("hsms"):
             return all(serial.startswith(EMBEDDED_SERIAL_PREFIX) for serial in serials)
     # The oldest embedded clusters have neither an ID nor serial numbers of their own.
@@ -61,7 +61,7 @@ def _signed_rehearsal_file(fixed: Entry, journal: Journal) -> bool:
 
     The first version recorded the cluster for the set-up, but not for ceremonies.
     """
-    written = journal.find(Act.REHEARSAL_WRITTEN, sha256=fixed.text("sha256"))
+    written = journal.find(JournalEvent.REHEARSAL_WRITTEN, sha256=fixed.text("sha256"))
     return any(
         number_in(key.text("key")) == number_in(fixed.text("key"))
         for cluster_id in filter(is_embedded_id, (entry.text(CLUSTER) for entry in written))

@@ -14,7 +14,7 @@ from approver_gui.flows.ceremony.record import (
     RecordedRejection,
     RecordedRequest,
 )
-from approver_gui.journal import Act, Entry
+from approver_gui.journal import Entry, JournalEvent
 from approver_gui.text import Sentence, say, verbatim
 
 # The journal's wording for a folder in which no rejection was seen.
@@ -44,7 +44,7 @@ class PastRejection:
     def words(self) -> Sentence:
         ended = self.recorded.overridden or self.recorded.approved
         ceremony_id = ended.text("ceremony") if ended else ""
-        return _STATES[self.state].put(name=self.recorded.username, id=ceremony_id)
+        return _STATES[self.state].format(name=self.recorded.username, id=ceremony_id)
 
 
 _STATES = {
@@ -82,7 +82,11 @@ def ceremony_rejections(
 
 def unverified_at_execution(entries: Iterable[Entry]) -> list[Sentence]:
     """Return a ceremony's warnings about possible rejections, unless it was refused."""
-    steps = [it for it in entries if it.act in (Act.EXECUTION_BEGUN, Act.EXECUTION_REFUSED)]
+    steps = [
+        it
+        for it in entries
+        if it.event in (JournalEvent.EXECUTION_BEGUN, JournalEvent.EXECUTION_REFUSED)
+    ]
     texts = (text for step in steps[-1:] for text in step.texts("findings"))
     return [verbatim(text) for text in texts if not text.endswith(_SILENT_FOLDER)]
 
@@ -94,11 +98,11 @@ def _position(entry: Entry | None) -> float:
 def _rejected_file(record: CoordinatorRecord, rejection: RecordedRejection) -> Sentence:
     digest = rejection.rejected
     if any(request.digest == digest for request in record.requests):
-        return say("request {id}").put(id=digest[:ID_DIGITS])
+        return say("request {id}").format(id=digest[:ID_DIGITS])
     for token in record.tokens:
         if token.digest == digest:
-            return say("the token of ceremony {id}").put(id=token.ceremony)
-    return say("the request or token with the digest {digest}").put(digest=digest)
+            return say("the token of ceremony {id}").format(id=token.ceremony)
+    return say("the request or token with the digest {digest}").format(digest=digest)
 
 
 @dataclass(frozen=True, slots=True)
@@ -152,11 +156,11 @@ class PastRequest:
         result = say("{state} The journal has no token for this request.")
         if executed:
             result = say("{state} The operation was executed in ceremony {id}.")
-            result = result.put(id=executed[0])
+            result = result.format(id=executed[0])
         elif tokens:
             result = say("{state} For the result, see the report on ceremony {id}.")
-            result = result.put(id=tokens[-1].ceremony)
-        return result.put(state=_REQUEST_STATES[self.state][1])
+            result = result.format(id=tokens[-1].ceremony)
+        return result.format(state=_REQUEST_STATES[self.state][1])
 
 
 _REQUEST_STATES = {

@@ -15,11 +15,11 @@ from pathlib import Path
 from approver_gui.errors import ApproverError, FileAccessError, TokenFileError
 from approver_gui.files import make_backup_copy, sync_folder
 from approver_gui.flows.ceremony.record import RecordedRejection, index_of
-from approver_gui.flows.ceremony.rejection_store import RejectionStore
-from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
+from approver_gui.flows.ceremony.rejections.store import RejectionStore
+from approver_gui.flows.cluster.roster_keeper import RosterFile
 from approver_gui.flows.executor.folder import ExecutorFolder
 from approver_gui.flows.files import changing, read_file
-from approver_gui.journal import Act, Entry, Fact, Journal
+from approver_gui.journal import Entry, Fact, Journal, JournalEvent
 from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.content import RejectionScope
@@ -48,10 +48,10 @@ def archive_journal(
         for entry in _entries_to_keep(old):
             scope = index.scope_of(RejectionScope(entry.text("content"))).facts()
             copied = {**entry.facts, **scope, "archived_entry": entry.number}
-            new.record(Act(entry.act), **copied)
+            new.record(JournalEvent(entry.event), **copied)
         warnings = [*recover_rejections(new)]
         try:  # This records the pinned policy again if its entry is damaged.
-            FileRosterKeeper(folder.keeper.path, new).load()
+            RosterFile(folder.keeper.path, new).load()
         except ApproverError as error:
             warnings.append(error.detail)
         facts: dict[str, Fact] = {"reason": reason}
@@ -60,7 +60,7 @@ def archive_journal(
                 facts["sha256"] = hashlib.file_digest(file, "sha256").hexdigest()
             archive = make_backup_copy(old.path, "set-aside", clock())
             facts["file"] = archive.name
-        new.record(Act.JOURNAL_ARCHIVED, **facts)
+        new.record(JournalEvent.JOURNAL_ARCHIVED, **facts)
         standing = len({it.id for it in _rejections(new) if it.approved is None})
         new.path.replace(old.path)
         sync_folder(old.path.parent)
@@ -76,13 +76,13 @@ def _entries_to_keep(journal: Journal) -> list[Entry]:
     ends = [it.approved for it in _rejections(journal) if it.approved]
     seals = {end.seal for end in ends}
     ceremonies = {end.text("ceremony") for end in ends}
-    always = (Act.RULES_SEEN, Act.POLICY_RESET, Act.REJECTION_ADDED)
+    always = (JournalEvent.RULES_SEEN, JournalEvent.POLICY_RESET, JournalEvent.REJECTION_ADDED)
     return [
         entry
-        for entry in journal.find(*always, Act.TOKEN_ISSUED, Act.FILES_ADDED)
-        if entry.act in always
+        for entry in journal.find(*always, JournalEvent.TOKEN_ISSUED, JournalEvent.FILES_ADDED)
+        if entry.event in always
         or entry.seal in seals
-        or (entry.act == Act.TOKEN_ISSUED and entry.text("ceremony") in ceremonies)
+        or (entry.event == JournalEvent.TOKEN_ISSUED and entry.text("ceremony") in ceremonies)
     ]
 
 
@@ -103,10 +103,10 @@ def recover_rejections(journal: Journal) -> Iterator[Sentence]:
                 "The rejection in {path} cannot be recovered. Ask the approvers which"
                 " operations they rejected."
             )
-            yield message.put(path=str(path))
+            yield message.format(path=str(path))
         elif store.add(file, rejected[0]):
             message = say(
                 "The rejection by {user} ({reason}) was recovered from its file. It applies"
                 " even if it had ended, until that user approves a later token."
             )
-            yield message.put(user=file.rejection.username, reason=file.rejection.reason)
+            yield message.format(user=file.rejection.username, reason=file.rejection.reason)

@@ -16,8 +16,8 @@ from pathlib import Path
 from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.cluster.cluster_connection import own_command
 from approver_gui.flows.files import read_file
-from approver_gui.incoming.file_types import EXPOSED_KEY_ADVICE
-from approver_gui.incoming.text import decode_text
+from approver_gui.parsing.file_types import EXPOSED_KEY_ADVICE
+from approver_gui.parsing.text import decode_text
 from approver_gui.settings import AppFolders
 from approver_gui.text import say
 
@@ -60,8 +60,8 @@ def read_ssh_key(path: Path) -> str:
     hint = say("Use the .pub file that ssh-keygen created on the coordinator's computer.")
     if "PRIVATE KEY" in text or text.startswith("PuTTY-User-Key-File"):
         detail = say("{path} contains a private key. Specify the public key (.pub) instead.")
-        hint = EXPOSED_KEY_ADVICE.put(otherwise=hint)
-    raise RefusedError(say("Cannot use this SSH key"), detail.put(path=str(path)), hint)
+        hint = EXPOSED_KEY_ADVICE.format(otherwise=hint)
+    raise RefusedError(say("Cannot use this SSH key"), detail.format(path=str(path)), hint)
 
 
 def admitted_coordinators(home: str) -> frozenset[str]:
@@ -105,7 +105,7 @@ def authorized_line(command: list[str], key: str, encoding: str) -> str:
     if is_ambiguous or not is_exact or not quoted.isprintable():
         raise RefusedError(
             say("Cannot write the SSH command"),
-            say("A path in {command} has characters that sshd would not receive.").put(
+            say("A path in {command} has characters that sshd would not receive.").format(
                 command=quoted
             ),
             say("Use folders whose names have only letters, digits and spaces."),

@@ -11,12 +11,12 @@ from typing import Annotated
 from approver_gui.errors import FileAccessError, JournalError, RefusedError
 from approver_gui.files import TEMPORARY_PREFIX, TEMPORARY_SUFFIX, write_atomically
 from approver_gui.flows.cluster.cluster_state import ClusterState
-from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
+from approver_gui.flows.cluster.roster_keeper import RosterFile
 from approver_gui.flows.files import changing, read_file, writing
 from approver_gui.hsm.types import Service
-from approver_gui.incoming import records
-from approver_gui.incoming.records import Form, Omitted
 from approver_gui.journal import Journal
+from approver_gui.parsing import records
+from approver_gui.parsing.records import Form, Omitted
 from approver_gui.settings import AppFolders
 from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, say
@@ -39,7 +39,7 @@ class ExecutorRefusalError(RefusedError):
     """One of the checks E1 to E6 failed."""
 
     def __init__(self, check_id: str, why: Sentence, hint: Sentence = _NOTHING_DONE) -> None:
-        detail = say("{why} ({check})").put(why=why, check=check_id)
+        detail = say("{why} ({check})").format(why=why, check=check_id)
         super().__init__(say("The executor refused the request"), detail, hint)
         self.check_id = check_id
         self.why = why
@@ -70,7 +70,7 @@ class ExecutorFolder:
     def __init__(self, places: AppFolders, journal: Journal) -> None:
         self.path = places.executor_folder
         self.journal = journal
-        self.keeper = FileRosterKeeper(self.path / "roster.json", journal, is_only=True)
+        self.keeper = RosterFile(self.path / "roster.json", journal, is_only=True)
 
     def config(self) -> ExecutorConfig | None:
         """Read the configuration. Returns None if ``executor init`` has not written it."""
@@ -82,7 +82,7 @@ class ExecutorFolder:
         except ValueError as error:
             raise FileAccessError(
                 say("Cannot read the executor's configuration"),
-                say("{path} is damaged, or was written by a later version.").put(path=path),
+                say("{path} is damaged, or was written by a later version.").format(path=path),
                 say("Update Approver GUI, or restore the file from a backup."),
             ) from error
 
@@ -110,7 +110,7 @@ class ExecutorFolder:
                 say(
                     "Run chmod 600 on {path}. If another account may have read it, replace the"
                     " password with executor update --lock."
-                ).put(path=path),
+                ).format(path=path),
             )
         return password
 

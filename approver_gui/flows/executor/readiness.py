@@ -33,12 +33,12 @@ from approver_gui.flows.executor.folder import (
 )
 from approver_gui.hsm.answers import Key
 from approver_gui.hsm.types import KeyClass, Role, Service
-from approver_gui.journal import Act, Fact
+from approver_gui.journal import Fact, JournalEvent
 from approver_gui.keys.roster import Roster
 from approver_gui.signing.token_file import Approval, ServiceToken
 from approver_gui.text import Sentence, say
 from approver_gui.tokens import approval_count
-from approver_gui.tokens._persons import same_person_name
+from approver_gui.tokens.voters import same_person_name
 
 _USAGE = Service.KEY_USAGE
 _JOINED = Sentence("{first} {second}")
@@ -88,7 +88,7 @@ def _is_exempt(folder: ExecutorFolder, config: ExecutorConfig, coordinator: str)
         return False
     if coordinator == "local" or not config.coordinators:
         return True
-    sessions = folder.journal.find(Act.SESSION_OPENED, coordinator=coordinator)
+    sessions = folder.journal.find(JournalEvent.SESSION_OPENED, coordinator=coordinator)
     return bool(sessions) and "warning" not in sessions[0].facts
 
 
@@ -149,7 +149,7 @@ def coordinator_fault(name: str, config: ExecutorConfig, roster: Roster) -> Sent
         " cannot exclude their own approval. Use their name from the roster, or declare on the"
         " executor's host that they do not approve: --not-an-approver {name}"
     )
-    return message.put(name=name)
+    return message.format(name=name)
 
 
 # --- Keys ---
@@ -159,14 +159,14 @@ def key_fault(key: Key, locked: frozenset[str]) -> Sentence | None:
     """Return why a key could be used without the executor (E2), or None."""
     name = KeyName(key.reference, key.label).words()
     if key.inconsistent_fields:
-        return say("The HSMs report different attributes for {key}.").put(key=name)
+        return say("The HSMs report different attributes for {key}.").format(key=name)
     if key.key_class != KeyClass.PRIVATE or key.use_quorum <= 1:
-        return say("No approvals are needed to use {key}.").put(key=name)
+        return say("No approvals are needed to use {key}.").format(key=name)
     if key.is_extractable is not False:
-        return say("The cluster may allow {key} to be exported.").put(key=name)
+        return say("The cluster may allow {key} to be exported.").format(key=name)
     if unlocked := tuple(sorted(users_with_key(key) - locked)):
         why = say("These users of {key} are not locked, so they can request tokens: {names}.")
-        return why.put(key=name, names=unlocked)
+        return why.format(key=name, names=unlocked)
     return None
 
 
@@ -199,7 +199,7 @@ def quorum_fault(
     why = say(
         "The roster cannot reach the quorum of {key}. Approvals required: {needed}."
         " Approvers in the roster who would count: {able}."
-    ).put(
+    ).format(
         key=KeyName(key.reference, key.label).words(),
         needed=tally.needed,
         able=len(tally.votes),
@@ -209,12 +209,12 @@ def quorum_fault(
     required |= policy.required_roles - {voter.role for voter in counted}
     if required:
         why = say("The policy requires an approval from {names}, who cannot approve {key}.")
-        why = why.put(
+        why = why.format(
             names=tuple(sorted(required)), key=KeyName(key.reference, key.label).words()
         )
     if any(voter.name in excluded for voter in able):
         cause = say("The policy does not allow the coordinator {name} to approve.")
-        why = _JOINED.put(first=why, second=cause.put(name=coordinator))
+        why = _JOINED.format(first=why, second=cause.format(name=coordinator))
     return why
 
 
@@ -252,7 +252,7 @@ def lock_lost(names: frozenset[str]) -> Sentence:
         "The key or MFA of {users} has changed, which needs a login, so they no longer count as"
         " locked. Lock them again on the executor's host with executor update --lock."
     )
-    return message.put(users=tuple(sorted(names)))
+    return message.format(users=tuple(sorted(names)))
 
 
 def _unlock(folder: ExecutorFolder, config: ExecutorConfig, names: frozenset[str]) -> None:

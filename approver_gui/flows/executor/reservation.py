@@ -44,7 +44,7 @@ def reserved(folder: ExecutorFolder, name: str, size: int) -> Iterator[Callable[
                 stack.enter_context(locked(path))
         except FileAccessError as error:
             why = say("The executor could not store a receipt, so it did not sign. {why}")
-            raise ExecutorRefusalError("E2", why.put(why=error.detail)) from error
+            raise ExecutorRefusalError("E2", why.format(why=error.detail)) from error
         try:
             yield write
         finally:

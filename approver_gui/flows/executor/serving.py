@@ -25,8 +25,8 @@ from approver_gui.flows.cluster import cluster_connection
 from approver_gui.flows.cluster.cluster_connection import Connection, Embedded
 from approver_gui.flows.cluster.cluster_identity import identity_of
 from approver_gui.flows.cluster.cluster_state import (
-    CanAsk,
     KeyName,
+    SendRequest,
     all_keys,
     ask_cluster_state,
 )
@@ -40,7 +40,7 @@ from approver_gui.hsm.answers import KeyPage, UserRef
 from approver_gui.hsm.executor_protocol import ExecutorFailure, ExecutorRequest, FailureKind
 from approver_gui.hsm.port import HsmSession
 from approver_gui.hsm.types import Role
-from approver_gui.journal import Act, Fact, error_facts
+from approver_gui.journal import Fact, JournalEvent, error_facts
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.content import RejectionScope
 
@@ -73,12 +73,14 @@ def serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts) -> None
         _serve(folder, coordinator, ports)
     except ApproverError as error:
         facts = _facts_of(error)
-        event = Act.EXECUTION_REFUSED if "check" in facts else Act.SESSION_LOST
+        event = (
+            JournalEvent.EXECUTION_REFUSED if "check" in facts else JournalEvent.SESSION_LOST
+        )
         with suppress(JournalError):  # The error may be that the journal cannot be written.
             folder.journal.record(event, coordinator=coordinator, **facts)
         is_unknown = isinstance(error, HsmOutcomeUnknownError | UnexpectedAnswerError)
         kind = FailureKind.UNKNOWN if is_unknown else FailureKind.LOST
-        why = Sentence("{detail} {hint}").put(detail=error.detail, hint=error.hint)
+        why = Sentence("{detail} {hint}").format(detail=error.detail, hint=error.hint)
         failure = ExecutorFailure.of(kind, _code_of(error), why)
         if isinstance(error, _OutdatedCoordinatorError):
             failure = replace(failure, message=None)  # It could not show the text otherwise.
@@ -97,17 +99,17 @@ def _serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts) -> Non
             hint = say(
                 "On its host, finish executor init, or lock {user} with executor update."
             )
-            hint = hint.put(user=config.username)
+            hint = hint.format(user=config.username)
         raise ExecutorRefusalError("E2", why, hint)
     folder.require_intact_journal()
     connection = cluster_connection.parse(config.connect)
-    cluster_connection.require_there(connection)
+    cluster_connection.require_existing(connection)
     with closing(ports.open_hsm(connection)) as hsm:
         who = _log_in(hsm.ask, config.username, folder)
         facts = readiness.start_session(folder, coordinator, ports.warn)
         if recovered := tuple(map(str, recover_rejections(folder.journal))):
             facts["findings"] = recovered  # The journal was replaced.
-        folder.journal.record(Act.SESSION_OPENED, coordinator=coordinator, **facts)
+        folder.journal.record(JournalEvent.SESSION_OPENED, coordinator=coordinator, **facts)
         is_embedded = isinstance(connection, Embedded)
         ports.send(
             protocol.encode(protocol.Greeting(protocol.FORMAT, who.username, is_embedded))
@@ -134,10 +136,10 @@ def _serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts) -> Non
             with ports.uninterrupted():
                 response = _respond(request, signer, hsm.ask)
             ports.send(response)
-    folder.journal.record(Act.SESSION_CLOSED, coordinator=coordinator)
+    folder.journal.record(JournalEvent.SESSION_CLOSED, coordinator=coordinator)
 
 
-def _log_in(ask: CanAsk, username: str, folder: ExecutorFolder) -> UserRef:
+def _log_in(ask: SendRequest, username: str, folder: ExecutorFolder) -> UserRef:
     try:
         return ask(requests.LogIn(username, Role.CRYPTO_USER, folder.password()))
     except FileAccessError as error:
@@ -149,7 +151,7 @@ def _log_in(ask: CanAsk, username: str, folder: ExecutorFolder) -> UserRef:
     except HsmRefusedError as error:
         raise HsmRefusedError(
             say("The executor cannot log in"),
-            say("The cluster refused the stored password of {user}: {sentence}.").put(
+            say("The cluster refused the stored password of {user}: {sentence}.").format(
                 user=username, sentence=error.sentence.rstrip(".")
             ),
             say(
@@ -167,24 +169,24 @@ def _parse(untrusted: bytes) -> ExecutorRequest:
     try:
         return protocol.read_request(untrusted)
     except ValueError as error:
-        why = say("The message is invalid: {problem}.").put(problem=error)
+        why = say("The message is invalid: {problem}.").format(problem=error)
         raise ExecutorRefusalError("E1", why) from error
 
 
-def _respond(request: ExecutorRequest, signer: ExecutorSigner, ask: CanAsk) -> bytes:
+def _respond(request: ExecutorRequest, signer: ExecutorSigner, ask: SendRequest) -> bytes:
     """Return the line with a request's answer, or record and return its refusal."""
     signer.subject = {}
     try:
         answer = _answer(request, signer, ask)
     except (RefusedError, HsmRefusedError, TokenFileError) as error:
         if request.ask not in protocol.QUERIES:  # Clusters may lack some lists.
-            signer.record(Act.EXECUTION_REFUSED, **_facts_of(error))
+            signer.record(JournalEvent.EXECUTION_REFUSED, **_facts_of(error))
         why = error.why if isinstance(error, ExecutorRefusalError) else error.detail
         return protocol.encode(ExecutorFailure.of(FailureKind.REFUSED, _code_of(error), why))
     return protocol.encode_answer(request.ask, answer)
 
 
-def _answer(request: ExecutorRequest, signer: ExecutorSigner, ask: CanAsk) -> object:  # noqa: PLR0911
+def _answer(request: ExecutorRequest, signer: ExecutorSigner, ask: SendRequest) -> object:  # noqa: PLR0911
     needs_keys = request.ask in ("public-key", "token") and not signer.state.keys
     if needs_keys or (request.ask == "keys" and not request.key):
         signer.state = replace(signer.state, keys=tuple(all_keys(ask)))

@@ -28,14 +28,19 @@ from approver_gui.errors import (
     UnexpectedAnswerError,
 )
 from approver_gui.flows.ceremony import collecting, sheets
-from approver_gui.flows.ceremony._rejection_keys import answered_facts
-from approver_gui.flows.ceremony.ceremony import Executed, VoidReason
-from approver_gui.flows.ceremony.operations import SignPayload
+from approver_gui.flows.ceremony.model import Executed, VoidReason
+from approver_gui.flows.ceremony.operations.kinds import SignPayload
+from approver_gui.flows.ceremony.operations.payload import (
+    MAX_KEPT_BYTES,
+    FileSource,
+    of_bytes,
+    payload_of,
+)
 from approver_gui.flows.ceremony.outcomes import outcome
-from approver_gui.flows.ceremony.payload import MAX_KEPT_BYTES, FileSource, of_bytes, payload_of
 from approver_gui.flows.ceremony.receipts import ENDING
 from approver_gui.flows.ceremony.record import ID_DIGITS
-from approver_gui.flows.ceremony.rejection_store import RejectionStore
+from approver_gui.flows.ceremony.rejections.objections import answered_facts
+from approver_gui.flows.ceremony.rejections.store import RejectionStore
 from approver_gui.flows.ceremony.transactions import (
     padded_signature,
     scope_of,
@@ -49,14 +54,14 @@ from approver_gui.flows.ceremony.via_executor import (
 from approver_gui.flows.cluster.cluster_connection import ViaExecutor
 from approver_gui.flows.cluster.cluster_identity import identity_of, unique_serials
 from approver_gui.flows.cluster.cluster_state import (
-    CanAsk,
     ClusterState,
     KeyName,
+    SendRequest,
     refresh_for_key,
     roster_with_cluster,
 )
 from approver_gui.flows.cluster.roster_keeper import PolicyMemory
-from approver_gui.flows.exchange._returned import count_sheets
+from approver_gui.flows.exchange.returned import count_sheets
 from approver_gui.flows.executor import readiness
 from approver_gui.flows.executor.folder import (
     ExecutorFolder,
@@ -70,15 +75,15 @@ from approver_gui.hsm.answers import Key, Signature
 from approver_gui.hsm.executor_protocol import ExecutorRequest, UnrecordedSignature
 from approver_gui.hsm.requests import GenerateToken
 from approver_gui.hsm.types import Hash, Mechanism, Service
-from approver_gui.journal import Act, Entry, Fact, error_facts
-from approver_gui.keys._rejection_signers import attributed
+from approver_gui.journal import Entry, Fact, JournalEvent, error_facts
 from approver_gui.keys.pem import public_der
 from approver_gui.keys.roster import Roster
+from approver_gui.keys.signers import attributed_to_signer
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import ServiceToken
 from approver_gui.text import Sentence, say
 from approver_gui.tokens import approval_count, codec
-from approver_gui.tokens._cluster_ids import real_id
+from approver_gui.tokens.cluster_ids import real_id
 from approver_gui.tokens.operation_file import dump as dump_sheet
 from approver_gui.tokens.operation_file import parse_operation
 from approver_gui.tokens.sheet import (
@@ -112,7 +117,7 @@ class ExecutorSigner:
     def __init__(
         self,
         folder: ExecutorFolder,
-        ask: CanAsk,
+        ask: SendRequest,
         state: ClusterState,
         clock: Callable[[], datetime],
         *,
@@ -141,13 +146,13 @@ class ExecutorSigner:
         readiness.require_quorum_possible(*checked)
         name = KeyName(key.reference, key.label)
         public_pem = collecting.export_public_key(self._ask, name, self.state)
-        ceremony = self.record(Act.TOKEN_ASKED, **name.facts()).seal[:ID_DIGITS]
+        ceremony = self.record(JournalEvent.TOKEN_ASKED, **name.facts()).seal[:ID_DIGITS]
         self.subject = {"ceremony": ceremony, **name.facts()}
         original = self._ask(GenerateToken(_USAGE, name.filter()))
         token = codec.parse(original)
         if not isinstance(token, ServiceToken):
             raise ExecutorRefusalError("E3", say("The token is not for the requested service."))
-        self.record(Act.TOKEN_ISSUED, token=token.digest.hex())
+        self.record(JournalEvent.TOKEN_ISSUED, token=token.digest.hex())
         self._issued[token.digest] = IssuedToken(ceremony, token, name, public_pem)
         return original
 
@@ -189,7 +194,7 @@ class ExecutorSigner:
         require_admin_quorum(self.state)
         key = self.state.key(name)
         if key is None:
-            why = say("The executor's user has no access to {key}.").put(key=name.words())
+            why = say("The executor's user has no access to {key}.").format(key=name.words())
             raise ExecutorRefusalError("E2", why)
         return key
 
@@ -218,7 +223,9 @@ class ExecutorSigner:
         self, issued: IssuedToken, request: ExecutorRequest, rejections: PinnedRejections
     ) -> None:
         """Record the request's verified rejections, and refuse unless all have ended (E4)."""
-        verified = (attributed(file, rejections.users) for file in read_rejections(request))
+        verified = (
+            attributed_to_signer(file, rejections.users) for file in read_rejections(request)
+        )
         files = [*filter(None, verified)]
         misfiled = []
         if files:
@@ -264,12 +271,14 @@ class ExecutorSigner:
         why = say(
             "Approvals that cover both the token and the sheet: {counted}. Needed: {needed}."
         )
-        why = why.put(counted=len(tally.votes), needed=tally.needed)
+        why = why.format(counted=len(tally.votes), needed=tally.needed)
         cause = next((f.words for f in tally.findings if f.verdict is not Verdict.GOOD), None)
         if any(entry.username.lower() in excluded for entry in signed_token.approvals):
             cause = say("The policy does not allow the coordinator {name} to approve.")
-            cause = cause.put(name=self._coordinator)
-        raise ExecutorRefusalError("E5", _JOINED.put(first=why, second=cause) if cause else why)
+            cause = cause.format(name=self._coordinator)
+        raise ExecutorRefusalError(
+            "E5", _JOINED.format(first=why, second=cause) if cause else why
+        )
 
     def _require_matching_sheet(
         self, issued: IssuedToken, sheet: OperationRequest, key: Key
@@ -285,13 +294,13 @@ class ExecutorSigner:
         """Refuse a sheet with another cluster's HSMs, ID or name, if they are known (E6)."""
         own = identity_of(ViaExecutor(), self.state.hsms)
         pinned = _pinned_cluster(roster)
-        known = {real_id(it) for it in (own.cluster_id, self._cluster_id or pinned.ident)}
-        has_other_id = any(known) and real_id(named.ident) not in {"", *known}
+        known = {real_id(it) for it in (own.cluster_id, self._cluster_id or pinned.id)}
+        has_other_id = any(known) and real_id(named.id) not in {"", *known}
         if has_other_id or ((own.hsms or named.hsms) and own.hsms.isdisjoint(named.hsms)):
             raise ExecutorRefusalError("E6", say("The sheet names another cluster."))
         # An unnamed cluster goes by its ID or an HSM, but the sheet can make those up too.
         hsms = tuple({*own.hsms, *pinned.hsms})
-        ident = named.ident if _CLUSTER_ID.fullmatch(named.ident) else ""
+        ident = named.id if _CLUSTER_ID.fullmatch(named.id) else ""
         if is_other_name(SheetCluster(named.name, ident, hsms), pinned.name):
             raise ExecutorRefusalError("E6", other_name_words(named, pinned.name))
 
@@ -309,7 +318,7 @@ class ExecutorSigner:
         store = RejectionStore(self._folder.journal)
         signers = [user for user in rejections.users if user.username in signed.names]
         self.record(
-            Act.FILES_ADDED,
+            JournalEvent.FILES_ADDED,
             content=scope.content,
             approvers=tuple(entry.username for entry in approval.approvals),
             sheet_signers=tuple(sorted(signed.names)),
@@ -322,9 +331,9 @@ class ExecutorSigner:
     def _rejected(self, issued: IssuedToken, names: Sequence[str]) -> ExecutorRefusalError:
         """Discard a rejected token, and return the error to raise."""
         del self._issued[issued.token.digest]
-        self.record(Act.TOKEN_VOID, reason=VoidReason.REJECTED.value)
+        self.record(JournalEvent.TOKEN_VOID, reason=VoidReason.REJECTED.value)
         why = say("The operation was rejected by {names}.")
-        return ExecutorRefusalError("E4", why.put(names=tuple(dict.fromkeys(names))))
+        return ExecutorRefusalError("E4", why.format(names=tuple(dict.fromkeys(names))))
 
     # --- Signing ---
 
@@ -340,7 +349,7 @@ class ExecutorSigner:
         payload = operation.payload
         facts: dict[str, Fact] = {"file": payload.name, "sha256": payload.sha256.hex()}
         approvers = tuple(entry.username for entry in approval.approvals)
-        self.record(Act.EXECUTION_BEGUN, approvers=approvers, **facts)
+        self.record(JournalEvent.EXECUTION_BEGUN, approvers=approvers, **facts)
         del self._issued[digest]
         try:
             answer = self._ask(operation.request(codec.dump(approval)))
@@ -349,7 +358,7 @@ class ExecutorSigner:
             raise
         except (HsmOutcomeUnknownError, UnexpectedAnswerError) as error:
             with suppress(JournalError):  # It would be reported as "nothing was signed".
-                self.record(Act.EXECUTION_UNKNOWN, **facts, **error_facts(error))
+                self.record(JournalEvent.EXECUTION_UNKNOWN, **facts, **error_facts(error))
             raise
         if not isinstance(answer, Signature):
             raise TypeError("a sign request returns a signature")
@@ -368,7 +377,9 @@ class ExecutorSigner:
             errors.append(error)
         try:
             event = (
-                Act.EXECUTION_DONE if isinstance(stage, Executed) else Act.EXECUTION_UNPROVEN
+                JournalEvent.EXECUTION_DONE
+                if isinstance(stage, Executed)
+                else JournalEvent.EXECUTION_UNPROVEN
             )
             self.record(event, made_sha256=hashlib.sha256(signature).hexdigest(), **facts)
         except JournalError as error:
@@ -380,10 +391,10 @@ class ExecutorSigner:
         warning = say(
             "The executor signed with token {token}, but could not record the signature"
             " completely. {why} Tell the executor's administrator."
-        ).put(token=digest.hex()[:16], why=errors[0].detail)
+        ).format(token=digest.hex()[:16], why=errors[0].detail)
         return UnrecordedSignature(answer.key_reference, answer.signature, warning)
 
-    def record(self, event: Act, **facts: Fact) -> Entry:
+    def record(self, event: JournalEvent, **facts: Fact) -> Entry:
         """Add a journal entry about the current request."""
         facts |= self.subject
         return self._folder.journal.record(event, coordinator=self._coordinator, **facts)
@@ -429,7 +440,7 @@ def _approved_operation(
     except (ApproverError, ValueError, IndexError) as error:
         why = say("The operation in the sheet is not possible with this payload and key.")
         if isinstance(error, ApproverError):
-            why = _JOINED.put(first=why, second=error.detail)
+            why = _JOINED.format(first=why, second=error.detail)
         raise ExecutorRefusalError("E6", why) from error
     return operation
 
@@ -447,4 +458,4 @@ def _operation(issued: IssuedToken, sheet: OperationRequest, source: FileSource)
         salt_bytes=int(salt) if salt else None,
         is_digest=sheet.argument("sent_as") == AS_DIGEST,
     )
-    return SignPayload(key, payload.bound(pem))
+    return SignPayload(key, payload.bound_to(pem))

@@ -12,27 +12,28 @@ from itertools import combinations
 from pathlib import Path
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.ceremony.ceremony import CoordinateState, LoggedIn
-from approver_gui.flows.ceremony.consequences import (
+from approver_gui.flows.ceremony.coordinator import CoordinatorFlow
+from approver_gui.flows.ceremony.model import CoordinatorState, LoggedIn
+from approver_gui.flows.ceremony.operations.admin import LEAST_M
+from approver_gui.flows.ceremony.operations.base import join_names
+from approver_gui.flows.ceremony.operations.consequences import (
     NO_CLUSTER_STATE,
     RosterEdit,
     consequences,
     warnings_of,
 )
-from approver_gui.flows.ceremony.coordinator import CoordinateFlow
-from approver_gui.flows.ceremony.objections import Acknowledgement
-from approver_gui.flows.ceremony.operations import LEAST_M, join_names
+from approver_gui.flows.ceremony.rejections.objections import Acknowledgement
 from approver_gui.flows.cluster.known_keys import KnownKeys
-from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
+from approver_gui.flows.cluster.roster_keeper import RosterFile
 from approver_gui.flows.files import read_file
-from approver_gui.flows.people._held_keys import (
+from approver_gui.flows.people.held_keys import (
     held_key_warnings,
     may_share_key,
     require_new_keys,
     shared_key_notes,
 )
-from approver_gui.flows.people._persons import require_assignable
-from approver_gui.flows.people.policy import PolicyChanging, policy_request, policy_warnings
+from approver_gui.flows.people.persons import require_assignable
+from approver_gui.flows.people.policy import PolicyEditor, policy_request, policy_warnings
 from approver_gui.hsm.types import Service
 from approver_gui.keys.pem import MAX_PEM_BYTES, parse_public_pem
 from approver_gui.keys.roster import MAX_FILE_BYTES, Changes, Roster, RosterUser, changes, parse
@@ -63,10 +64,10 @@ class RosterReview:
 
     def member(self, ident: str, *, new: bool) -> RosterUser | None:
         roster = self.proposed.new if new else self.old
-        return next((member for member in roster.members if member.ident == ident), None)
+        return next((member for member in roster.members if member.user_id == ident), None)
 
 
-def shown(state: CoordinateState, kept: Roster) -> Roster:
+def shown(state: CoordinatorState, kept: Roster) -> Roster:
     """Return the roster to display, with the cluster's data if a user is logged in."""
     return state.roster if isinstance(state, LoggedIn) else kept
 
@@ -80,7 +81,7 @@ def user_status(member: RosterUser) -> tuple[Verdict | None, Sentence]:
     return _STANDING[member.is_registered, member.key is not None]
 
 
-def warnings(state: CoordinateState, roster: Roster) -> tuple[Sentence, ...]:
+def warnings(state: CoordinatorState, roster: Roster) -> tuple[Sentence, ...]:
     """Return warnings about roster problems that should be fixed early, in order."""
     return tuple(_warnings(state, roster))
 
@@ -91,30 +92,30 @@ class RosterChanges:
     Use an instance only from the thread that runs the coordinator's flow.
     """
 
-    def __init__(self, keeper: FileRosterKeeper) -> None:
+    def __init__(self, keeper: RosterFile) -> None:
         self._keeper = keeper
 
     def load(self) -> Roster:
         return self._keeper.load()
 
     def review_key(
-        self, member: RosterUser, path: Path, state: CoordinateState | None = None
+        self, member: RosterUser, path: Path, state: CoordinatorState | None = None
     ) -> RosterReview:
         """Return the changes that trusting a PEM public key file would cause."""
         key = parse_public_pem(read_file(path, MAX_PEM_BYTES))
         old, base = self._with(member)
-        if any(user.ident == member.ident and user.key == key for user in base.members):
+        if any(user.user_id == member.user_id and user.key == key for user in base.members):
             message = say("{path} contains the key that the roster already has for {user}.")
             raise RefusedError(
                 say("This key is already in the roster"),
-                message.put(path=str(path), user=member.username),
+                message.format(path=str(path), user=member.username),
                 say("No action is needed."),
             )
-        new = base.with_key(member.ident, key)
-        require_new_keys(old, new, {member.ident}, self._keeper.journal)
+        new = base.with_key(member.user_id, key)
+        require_new_keys(old, new, {member.user_id}, self._keeper.journal)
         return compare_rosters(old, new, state)
 
-    def review_file(self, state: CoordinateState, path: Path) -> RosterReview:
+    def review_file(self, state: CoordinatorState, path: Path) -> RosterReview:
         """Return the changes that importing a roster file would cause."""
         old = self._keeper.stored()
         new = self._keeper.review(path).new
@@ -128,7 +129,7 @@ class RosterChanges:
         return replace(review, warnings=(*held, *review.warnings))
 
     def accept(
-        self, review: RosterReview, named: Collection[str], flow: CoordinateFlow
+        self, review: RosterReview, named: Collection[str], flow: CoordinatorFlow
     ) -> Roster:
         """Save a reviewed change and recount the approvals of all active ceremonies.
 
@@ -147,18 +148,18 @@ class RosterChanges:
             self._keeper.take(review.proposed, named, review.source)
         return self._counted(flow)
 
-    def name_person(self, member: RosterUser, person: str, flow: CoordinateFlow) -> Roster:
+    def name_person(self, member: RosterUser, person: str, flow: CoordinatorFlow) -> Roster:
         _, base = self._with(member)
-        stored = next(user for user in base.members if user.ident == member.ident)
+        stored = next(user for user in base.members if user.user_id == member.user_id)
         shortened = person.strip()[:MAX_PERSON_CHARACTERS]
         if self._keeper.cluster:  # Otherwise the policy cannot be given a number.
             require_assignable(base, stored, shortened)
-        return self._keep(base.with_key(member.ident, stored.key, shortened), flow)
+        return self._keep(base.with_key(member.user_id, stored.key, shortened), flow)
 
-    def remove_key(self, member: RosterUser, flow: CoordinateFlow) -> Roster:
-        return self._keep(self._keeper.load().with_key(member.ident, None), flow)
+    def remove_key(self, member: RosterUser, flow: CoordinatorFlow) -> Roster:
+        return self._keep(self._keeper.load().with_key(member.user_id, None), flow)
 
-    def set_policy(self, policy: Policy, flow: CoordinateFlow) -> Roster:
+    def set_policy(self, policy: Policy, flow: CoordinatorFlow) -> Roster:
         """Set an approval policy that is stricter than the cluster's own quorum.
 
         This works only if the policy change itself needs no approvals.
@@ -166,16 +167,16 @@ class RosterChanges:
         roster = self._keeper.load()
         if self._keeper.cluster is None and roster.policy == Policy():
             return self._keep(replace(roster, policy=policy), flow)
-        changing = PolicyChanging(self._keeper, flow.session.journal, flow.session.clock)
+        changing = PolicyEditor(self._keeper, flow.session.journal, flow.session.clock)
         changing.refresh_users(flow)
         changing.put_into_force(changing.draft(policy_request(policy, flow.session.state)))
         return self._counted(flow)
 
     def put_into_force(
         self,
-        changing: PolicyChanging,
+        changing: PolicyEditor,
         token: PolicyToken,
-        flow: CoordinateFlow,
+        flow: CoordinatorFlow,
         acknowledged: Acknowledgement | None = None,
     ) -> Roster:
         changing.refresh_users(flow)
@@ -188,28 +189,28 @@ class RosterChanges:
     def _with(self, member: RosterUser) -> tuple[Roster, Roster]:
         """Return the stored roster, and a version of it that includes the given user."""
         old = self._keeper.load()
-        if any(user.ident == member.ident for user in old.members):
+        if any(user.user_id == member.user_id for user in old.members):
             return old, old
         new = RosterUser(member.username, member.role)
         return old, replace(old, members=(*old.members, new))
 
-    def _keep(self, roster: Roster, flow: CoordinateFlow) -> Roster:
+    def _keep(self, roster: Roster, flow: CoordinatorFlow) -> Roster:
         self._keeper.save(roster)
         return self._counted(flow)
 
-    def _counted(self, flow: CoordinateFlow) -> Roster:
+    def _counted(self, flow: CoordinatorFlow) -> Roster:
         if isinstance(flow.session.state, LoggedIn):
             flow.reload_roster()
         return self._keeper.load()
 
 
 def compare_rosters(
-    old: Roster, new: Roster, state: CoordinateState | None, source: Path | None = None
+    old: Roster, new: Roster, state: CoordinatorState | None, source: Path | None = None
 ) -> RosterReview:
     cluster_state = NO_CLUSTER_STATE
     known_keys = KnownKeys()
     if isinstance(state, LoggedIn):
-        cluster_state = state.survey
+        cluster_state = state.cluster_state
         known_keys = state.known_keys
     found = consequences([RosterEdit(new)], cluster_state, known_keys, old)
     proposed = changes(old, new)
@@ -219,37 +220,37 @@ def compare_rosters(
 
 def _with_cluster_roles(new: Roster, cluster: Roster) -> Roster:
     """Return the roster with missing roles filled in from the cluster."""
-    taken = {member.ident for member in new.members}
+    taken = {member.user_id for member in new.members}
     members = list[RosterUser]()
     for member in new.members:
         known = (other for other in cluster.members if other.username == member.username)
         placed = [replace(member, role=other.role) for other in known if not member.role]
-        members += [other for other in placed if other.ident not in taken] or [member]
+        members += [other for other in placed if other.user_id not in taken] or [member]
     return replace(new, members=tuple(members))
 
 
-def _warnings(state: CoordinateState, roster: Roster) -> Iterator[Sentence]:
+def _warnings(state: CoordinatorState, roster: Roster) -> Iterator[Sentence]:
     if isinstance(state, LoggedIn):
         for service in (Service.USER, Service.QUORUM):
-            needed = state.survey.quorum_value(service.value) or 0
+            needed = state.cluster_state.quorum_value(service.value) or 0
             forecast = roster.forecast(service.value, None, needed)
             if needed >= LEAST_M and forecast.verdict is not Verdict.GOOD:
                 message = say("Approvals for {service}: {words}")
-                yield message.put(service=service.value, words=forecast.words)
+                yield message.format(service=service.value, words=forecast.words)
     missing = _users(roster, lambda member: bool(member.is_registered) and member.key is None)
     if missing:
         message = say(
             "The cluster has a registered key for {users} that is not in the roster, so their"
             " approvals cannot be counted. Add each user's public key."
         )
-        yield message.put(users=missing)
+        yield message.format(users=missing)
     unknown = _users(roster, lambda member: member.is_registered is False and bool(member.key))
     if unknown:
         message = say(
             "The roster has a key for {users}, but none is registered on the cluster, so it"
             " will refuse their approvals. Have each user register their key."
         )
-        yield message.put(users=unknown)
+        yield message.format(users=unknown)
     yield from _shared_keys(roster)
     able = {roster.approved_person(member) for member in roster.members if member.key}
     lost = sorted(roster.policy.required_persons - able)
@@ -258,9 +259,9 @@ def _warnings(state: CoordinateState, roster: Roster) -> Iterator[Sentence]:
             "The policy requires an approval from {persons}, for whom the roster has no key,"
             " so nothing can be approved."
         )
-        yield message.put(persons=", ".join(lost))
+        yield message.format(persons=", ".join(lost))
     yield from policy_warnings(
-        roster, has_cluster=isinstance(state, LoggedIn) and state.face is not None
+        roster, has_cluster=isinstance(state, LoggedIn) and state.known_cluster is not None
     )
 
 
@@ -276,8 +277,8 @@ def _shared_keys(roster: Roster) -> Iterator[Sentence]:
     for members in owners.values():
         if all(may_share_key(roster, *pair) for pair in combinations(members, 2)):
             continue
-        if len({roster.approved_person(member) or member.ident for member in members}) > 1:
+        if len({roster.approved_person(member) or member.user_id for member in members}) > 1:
             message = say(
                 "{users} have the same key, so one of them could approve for all of them."
             )
-            yield message.put(users=tuple(member.username for member in members))
+            yield message.format(users=tuple(member.username for member in members))

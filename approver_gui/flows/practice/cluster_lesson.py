@@ -2,7 +2,7 @@
 """The first lesson on the embedded cluster, from a token's issue to its refused second use."""
 
 from approver_gui.errors import HsmRefusedError, RefusedError
-from approver_gui.flows.ceremony.ceremony import Ceremony, Executed, ReadyToExecute
+from approver_gui.flows.ceremony.model import Ceremony, Executed, ReadyToExecute
 from approver_gui.flows.practice.cluster_session import ClusterPracticeSession
 from approver_gui.flows.practice.first_lesson import FirstLesson, FirstLessonStage
 from approver_gui.flows.practice.samples import SampleFile

@@ -41,6 +41,6 @@ def _move(source: Path, target: Path) -> None:
     except OSError as error:
         raise FileAccessError(
             say("Cannot move the practice drive"),
-            say("The system reported: {cause}").put(cause=error.strerror or str(error)),
+            say("The system reported: {cause}").format(cause=error.strerror or str(error)),
             say("Close any program that uses the practice drive, then try again."),
         ) from error

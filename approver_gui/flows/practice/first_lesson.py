@@ -13,7 +13,7 @@ from approver_gui.flows.practice.session import (
     PracticeSession,
     simulated_token,
 )
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from approver_gui.signing.checks import TOKEN_LIFE
 from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.tokens.codec import digests, parse
@@ -92,7 +92,7 @@ class FirstLesson:
         return FirstLessonStage.APPROVED if self._signed_files() else FirstLessonStage.APPROVE
 
     def _rejections(self) -> int:
-        return len(self.session.user.journal.find(Act.TOKEN_REJECTED))
+        return len(self.session.user.journal.find(JournalEvent.TOKEN_REJECTED))
 
     def _signed_files(self) -> list[Path]:
         return sorted(self.token_path.parent.glob("[!.]*.signed*.json"))

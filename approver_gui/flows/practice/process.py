@@ -55,6 +55,6 @@ class PracticeProcess:
 def start_failed(cause: object) -> RefusedError:
     return RefusedError(
         say("Cannot run practice mode"),
-        say("The practice process failed: {cause}").put(cause=cause),
+        say("The practice process failed: {cause}").format(cause=cause),
         say("Run approver-gui --practice in a terminal to see the details."),
     )

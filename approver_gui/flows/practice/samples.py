@@ -14,7 +14,7 @@ from datetime import date, timedelta
 from importlib.util import find_spec
 from itertools import product
 
-from approver_gui.incoming.der import SEQUENCE, element
+from approver_gui.parsing.der import SEQUENCE, element
 from approver_gui.text import Sentence, say
 
 MONTH = timedelta(days=30)

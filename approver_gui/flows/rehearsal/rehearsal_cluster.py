@@ -15,20 +15,20 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from approver_gui.cluster.authority import Subject
-from approver_gui.cluster.certificates import ROOT_FILE_NAMES, Root
+from approver_gui.cluster.certificates import ROOT_FILE_NAMES, RootOwner
 from approver_gui.cluster.port import ControlPlane
 from approver_gui.errors import HsmRefusedError, RefusedError
-from approver_gui.flows.ceremony.operations import NewKeyConfig
+from approver_gui.flows.ceremony.operations.kinds import NewKeyConfig
 from approver_gui.flows.cluster.cluster_connection import Embedded, tool
 from approver_gui.flows.cluster.cluster_selection import ClusterJournal
-from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
+from approver_gui.flows.cluster.roster_keeper import RosterFile
 from approver_gui.flows.files import write_private_file
 from approver_gui.flows.setup.config import FIRST_ADMIN, ClusterConfig, UserConfig
-from approver_gui.flows.setup.facts import Facts
-from approver_gui.flows.setup.flow import SetupPorts, open_setup
-from approver_gui.flows.setup.login import Login, Sessions
+from approver_gui.flows.setup.facts import SetupFacts
+from approver_gui.flows.setup.flow import SetupDependencies, open_setup
+from approver_gui.flows.setup.hsm_commands import HsmCommands, MadeKey
+from approver_gui.flows.setup.login import Login, SessionFactory
 from approver_gui.flows.setup.target import AwsChoice, EmbeddedChoice, SetupTarget
-from approver_gui.flows.setup.tool_setup import MadeKey, ToolSetup
 from approver_gui.hsm.cloudhsm_cli import CloudhsmCli
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.port import HsmSession
@@ -98,7 +98,7 @@ def logged_in(
     connect: Connect, username: str, role: Role, password: Secret
 ) -> Iterator[tuple[HsmSession, str]]:
     """Yield a logged-in session and its user name, and close the session afterwards."""
-    with Sessions(connect).logged_in(Login(username, role, password)) as hsm:
+    with SessionFactory(connect).logged_in(Login(username, role, password)) as hsm:
         yield hsm, username
 
 
@@ -141,13 +141,13 @@ def make_key(connect: Connect, password: Secret, config: NewKeyConfig = KEY) -> 
 
 
 @contextmanager
-def _temporary_setup(connect: Connect) -> Iterator[ToolSetup]:
-    """Yield a ToolSetup that uses a temporary journal and roster."""
+def _temporary_setup(connect: Connect) -> Iterator[HsmCommands]:
+    """Yield a HsmCommands that uses a temporary journal and roster."""
     with TemporaryDirectory() as folder:
         places = AppFolders.under(Path(folder))
         journal = ClusterJournal(places.journal_file, _now)
-        keeper = FileRosterKeeper(places.roster_file, journal)
-        yield ToolSetup(connect, journal, _now, keeper)
+        keeper = RosterFile(places.roster_file, journal)
+        yield HsmCommands(connect, journal, _now, keeper)
 
 
 def sign_without_approvals(
@@ -257,7 +257,7 @@ class RehearsalCluster:
         self._config = rehearsal_config(users, kind)
         self.sessions: list[CloudhsmCli] = []
         self._transcripts: list[Transcript] = []
-        ports = SetupPorts(
+        ports = SetupDependencies(
             places=AppFolders.under(home or folder / "owner"),
             clock=clock,
             open_hsm=lambda _connection: (setup_session or self.connect)(),
@@ -266,18 +266,18 @@ class RehearsalCluster:
         )
         self.setup = open_setup(SetupTarget(EmbeddedChoice(), self.connection), ports)
 
-    def read_papers(self) -> Facts:
+    def read_papers(self) -> SetupFacts:
         return self.setup.fetch_papers()
 
-    def verify(self) -> Facts:
+    def verify(self) -> SetupFacts:
         """Verify both certificate chains against the embedded cluster's own roots.
 
         No third party vouches for these roots.
         """
-        facts = self.setup.look_here()
-        for root in Root:
+        facts = self.setup.read_local_facts()
+        for root in RootOwner:
             certificate = next(
-                item for item in facts.papers if item.file == ROOT_FILE_NAMES[root]
+                item for item in facts.certificate_files if item.file == ROOT_FILE_NAMES[root]
             )
             facts = self.setup.confirm_root(root, certificate.fingerprint.hex())
         if against := facts.stops or facts.doubts:
@@ -285,36 +285,36 @@ class RehearsalCluster:
             raise RefusedError(what, against[0].words, say("Create another cluster."))
         return facts
 
-    def make_authority(self) -> Facts:
+    def make_authority(self) -> SetupFacts:
         protection = Protection.PASSPHRASE_ONLY
         return self.setup.make_authority(AUTHORITY_NAME, self.authority, protection, SUBJECT)
 
-    def sign_request(self) -> Facts:
+    def sign_request(self) -> SetupFacts:
         return self.setup.sign_csr(self.authority)
 
-    def initialise(self) -> Facts:
+    def initialise(self) -> SetupFacts:
         return self.setup.initialise(self.setup.cluster_id)
 
-    def place_issuer(self) -> Facts:
+    def place_issuer(self) -> SetupFacts:
         """Install the issuing certificate, which cloudhsm-cli needs in order to connect."""
         return self.setup.place_at_host()
 
-    def own(self) -> Facts:
+    def own(self) -> SetupFacts:
         """Run all steps that initialise the cluster with a new issuing CA."""
         for step in (self.read_papers, self.verify, self.make_authority, self.sign_request):
             step()
         self.initialise()
         return self.place_issuer()
 
-    def activate(self) -> Facts:
+    def activate(self) -> SetupFacts:
         self.setup.save_wishes(self._config)
         return self.setup.activate(self.passwords[ADMIN])
 
-    def create_users(self) -> Facts:
+    def create_users(self) -> SetupFacts:
         users = [(user, self.passwords[user.username]) for user in self._config.crypto_users]
         return self.setup.create_users(self._login(ADMIN), users)
 
-    def add_admin(self) -> Facts:
+    def add_admin(self) -> SetupFacts:
         """Create the second admin, whom :meth:`set_admin_quorum` needs."""
         admin = UserConfig(ADMINS[1], Role.ADMIN)
         password = easy_secret()
@@ -324,7 +324,7 @@ class RehearsalCluster:
         self.setup.save_wishes(self._config)
         return self.setup.create_user(self._login(ADMIN), admin, password)
 
-    def set_admin_quorum(self, approve: Callable[[str, bytes], bytes]) -> Facts:
+    def set_admin_quorum(self, approve: Callable[[str, bytes], bytes]) -> SetupFacts:
         """Require both admins' approvals for the ``quorum`` and ``user`` services.
 
         Both must have registered a key. ``approve`` takes an admin's name and a token file, and
@@ -335,13 +335,13 @@ class RehearsalCluster:
         change.add([(name, approve(name, change.token_file)) for name in ADMINS])
         return self.setup.finish_user_value()
 
-    def register(self, username: str, sign: Signed) -> Facts:
+    def register(self, username: str, sign: Signed) -> SetupFacts:
         """Register a user's approval key. ``sign`` signs the registration token."""
         opened = self.setup.begin_registration(self._login(username))
         public_pem, signed_file = sign(opened.token_file)
         return self.setup.finish_registration(signed_file, public_pem)
 
-    def make_key(self) -> Facts:
+    def make_key(self) -> SetupFacts:
         """Set a policy that requires signed sheets, and generate the signing key.
 
         The set-up window does the same by default.

@@ -11,8 +11,8 @@ from datetime import datetime
 from pathlib import Path
 
 from approver_gui.errors import HsmRefusedError, RefusedError
-from approver_gui.flows.ceremony.ceremony import Ceremony
-from approver_gui.flows.ceremony.operations import SignPayload
+from approver_gui.flows.ceremony.model import Ceremony
+from approver_gui.flows.ceremony.operations.kinds import SignPayload
 from approver_gui.flows.ceremony.via_executor import request_for
 from approver_gui.flows.cluster.cluster_connection import Connection, ViaExecutor, to_text
 from approver_gui.flows.executor.folder import ExecutorConfig, ExecutorFolder
@@ -22,7 +22,7 @@ from approver_gui.hsm import requests
 from approver_gui.hsm.port import HsmSession
 from approver_gui.hsm.refusals import Refusal
 from approver_gui.hsm.types import Role
-from approver_gui.journal import Act, Journal
+from approver_gui.journal import Journal, JournalEvent
 from approver_gui.settings import AppFolders
 from approver_gui.signing.messages import Secret
 from approver_gui.text import say
@@ -56,7 +56,7 @@ class RehearsalExecutor:
         """
         cluster = self._cluster
         locked = list[str]()
-        keeper = cluster.setup.means.keeper
+        keeper = cluster.setup.services.keeper
         keeper.export(self._roster)
         config = ExecutorConfig(to_text(cluster.connection), USERS[0], frozenset())
 
@@ -70,7 +70,7 @@ class RehearsalExecutor:
                 installation.check_passwords(passwords)
             for failure in installation.failures:
                 raise RefusedError(say("The verification failed"), failure, _DO_NOT_USE)
-            confirmed = {user.ident for user in keeper.load().members}
+            confirmed = {user.user_id for user in keeper.load().members}
             installation.apply(confirmed, cluster.connect, locked.append)
         return locked
 
@@ -96,9 +96,11 @@ class RehearsalExecutor:
     def recorded(self) -> tuple[int, tuple[str, ...]]:
         """Return the number of signatures and the refusals' check IDs in the journal."""
         self._journal.require_intact()
-        entries = self._journal.find(Act.EXECUTION_DONE, Act.EXECUTION_REFUSED)
+        entries = self._journal.find(
+            JournalEvent.EXECUTION_DONE, JournalEvent.EXECUTION_REFUSED
+        )
         checks = tuple(str(entry.facts["check"]) for entry in entries if "check" in entry.facts)
-        return sum(entry.act == Act.EXECUTION_DONE for entry in entries), checks
+        return sum(entry.event == JournalEvent.EXECUTION_DONE for entry in entries), checks
 
     def _refused_signing(
         self, ceremony: Ceremony, check_id: str, payload: bytes | None = None
@@ -127,6 +129,6 @@ def _refusal(hsm: HsmSession, request: requests.AnyRequest, code: str) -> HsmRef
         raise
     raise RefusedError(
         say("The verification failed"),
-        say("A request that must be refused ({code}) was accepted.").put(code=code),
+        say("A request that must be refused ({code}) was accepted.").format(code=code),
         _DO_NOT_USE,
     )

@@ -2,7 +2,7 @@
 """Cluster set-up: its steps, the checks that a step is done, and the actions.
 
 To add a step or stop, edit ``steps``, ``stops``, and ``runner`` or ``cluster_stage``; then its
-view in ``ui/coordinator/setup/*_stops.py`` and its prompt in ``headless/``. For a change of
+view in ``ui/coordinator/setup/*_stops.py`` and its prompt in ``cli/``. For a change of
 people, edit ``people_change``, ``people_runner`` and ``ui/coordinator/setup/change_page.py``.
 ``test_setup.py`` and ``test_people.py`` in ``tests/journeys/`` count the clicks.
 

@@ -17,9 +17,9 @@ from datetime import datetime, timedelta
 from decimal import ROUND_HALF_UP, Decimal, InvalidOperation
 from enum import Enum
 
-from approver_gui.cluster.port import Description
-from approver_gui.flows.setup.cluster import LISTED_BY
-from approver_gui.journal import Act, Entry
+from approver_gui.cluster.port import ClusterDescription
+from approver_gui.flows.setup.cluster_actions import LISTED_BY
+from approver_gui.journal import Entry, JournalEvent
 from approver_gui.settings import HIGHEST_HSM_PRICE, Settings
 from approver_gui.text import Sentence, say, utc
 
@@ -46,7 +46,7 @@ class Price:
 
     def words(self) -> Sentence:
         message = say("{price} {currency} per HSM-hour ({source}; as of {date})")
-        return message.put(
+        return message.format(
             price=self.per_hsm_hour, currency=self.currency, source=_SOURCE, date=self.noted_on
         )
 
@@ -126,7 +126,7 @@ class CostMeter:
             message = _STOPPED if self.is_real else _STOPPED_EMBEDDED
         else:
             message = _RUNS if self.is_real else _RUNS_EMBEDDED
-        return message.put(
+        return message.format(
             cluster=self.cluster_id,
             since=_to_the_minute(self.since or self.now),
             running=hsm_words(self.running),
@@ -143,11 +143,11 @@ class CostMeter:
             message = _FROM_CREATION
         else:
             message = _FROM_JOURNAL
-        return message.put(price=self.price.words())
+        return message.format(price=self.price.words())
 
 
 def spans_of(
-    cluster_id: str, described: Description | None, entries: Iterable[Entry]
+    cluster_id: str, described: ClusterDescription | None, entries: Iterable[Entry]
 ) -> tuple[tuple[HsmSpan, ...], bool]:
     """Return the lifetime of each HSM of a cluster, and whether the list is complete.
 
@@ -175,7 +175,7 @@ def spans_of(
 
 def read_meter(
     cluster_id: str,
-    described: Description | None,
+    described: ClusterDescription | None,
     entries: Iterable[Entry],
     price: Price,
     now: datetime,
@@ -211,15 +211,15 @@ def reminder(meter: CostMeter, every_h: int, seen_at: datetime | None) -> Remind
 
 def reminder_words(meter: CostMeter) -> Sentence:
     message = say("{meter} Delete the cluster if you no longer need it.")
-    return message.put(meter=meter.words())
+    return message.format(meter=meter.words())
 
 
 def hsm_words(count: int) -> Sentence:
-    return say("1 HSM") if count == 1 else say("{count} HSMs").put(count=count)
+    return say("1 HSM") if count == 1 else say("{count} HSMs").format(count=count)
 
 
 def _hour_words(count: int) -> Sentence:
-    return say("1 HSM-hour") if count == 1 else say("{count} HSM-hours").put(count=count)
+    return say("1 HSM-hour") if count == 1 else say("{count} HSM-hours").format(count=count)
 
 
 def _to_the_minute(moment: datetime) -> str:
@@ -234,9 +234,13 @@ def _acts(
         entry for entry in entries if entry.text("cluster") == cluster_id and entry.text("hsm")
     ]
     created = {
-        entry.text("hsm"): entry.at for entry in reversed(own) if entry.act == Act.HSM_CREATED
+        entry.text("hsm"): entry.at
+        for entry in reversed(own)
+        if entry.event == JournalEvent.HSM_CREATED
     }
-    gone = {entry.text("hsm"): entry.at for entry in own if entry.act == Act.HSM_DELETED}
+    gone = {
+        entry.text("hsm"): entry.at for entry in own if entry.event == JournalEvent.HSM_DELETED
+    }
     return created, gone
 
 

@@ -17,7 +17,7 @@ from approver_gui.flows.evidence.report import (
     digest_in,
     digest_line,
 )
-from approver_gui.flows.setup.facts import Facts, InitialisationAttempt
+from approver_gui.flows.setup.facts import InitialisationAttempt, SetupFacts
 from approver_gui.flows.setup.steps import SetupStep, StepStatus, StepView, sheet_rule, views
 from approver_gui.flows.setup.target import SetupTarget
 from approver_gui.hsm.answers import INCONSISTENT
@@ -38,7 +38,7 @@ STANDING_WORDS = {
 
 
 def of_setup(
-    facts: Facts,
+    facts: SetupFacts,
     target: SetupTarget,
     examination: JournalSummary | FullJournalCheck,
     made_at: datetime,
@@ -51,9 +51,9 @@ def of_setup(
         if verdict is Verdict.GOOD:
             verdict = Verdict.DOUBT
             outcome = say("Finished, with warnings.")
-        outcome = Sentence("{first} {second}").put(first=outcome, second=warning)
+        outcome = Sentence("{first} {second}").format(first=outcome, second=warning)
     return Report(
-        title=say("Set-up of {cluster}").put(cluster=facts.cluster_id or say("a cluster")),
+        title=say("Set-up of {cluster}").format(cluster=facts.cluster_id or say("a cluster")),
         what=say("How this cluster was set up, from the uninitialised HSM to the first key."),
         verdict=verdict,
         outcome=outcome,
@@ -89,12 +89,12 @@ def _outcome(steps: tuple[StepView, ...]) -> tuple[Verdict, Sentence]:
     if stopped := [
         step_view for step_view in steps if step_view.standing is StepStatus.STOPPED
     ]:
-        return Verdict.STOP, say("Stopped at: {step}.").put(step=stopped[0].title)
+        return Verdict.STOP, say("Stopped at: {step}.").format(step=stopped[0].title)
     if ahead := [step_view for step_view in steps if not step_view.is_behind]:
         message = say(
             "The set-up is not finished, so this is not a final report. Next step: {step}."
         )
-        return Verdict.DOUBT, message.put(step=ahead[0].title)
+        return Verdict.DOUBT, message.format(step=ahead[0].title)
     if _key_warnings(steps):
         message = say("Finished, but a key can be extracted from the HSMs.")
         return Verdict.DOUBT, message
@@ -102,7 +102,7 @@ def _outcome(steps: tuple[StepView, ...]) -> tuple[Verdict, Sentence]:
         message = say("Finished; {count} earlier steps are not proven here.")
         if len(passed) == 1:
             message = say("Finished; 1 earlier step is not proven here.")
-        return Verdict.DOUBT, message.put(count=len(passed))
+        return Verdict.DOUBT, message.format(count=len(passed))
     return Verdict.GOOD, say("Finished. Every step is proven as described.")
 
 
@@ -119,7 +119,7 @@ def _steps(steps: tuple[StepView, ...]) -> Section:
     return Section(say("Steps"), columns=columns, lines=tuple(lines))
 
 
-def _cluster(facts: Facts, target: SetupTarget) -> Rows:
+def _cluster(facts: SetupFacts, target: SetupTarget) -> Rows:
     yield say("Cluster"), facts.cluster_id or say("unknown")
     yield say("Control plane"), target.words()
     yield say("Connection"), target.connection.words()
@@ -132,15 +132,17 @@ def _cluster(facts: Facts, target: SetupTarget) -> Rows:
             yield say("Created"), described.created_at
         for member in described.hsms:
             template = say("{hsm}, {zone}, {address}, {state}")
-            yield say("HSM"), template.put(hsm=member.hsm_id, **asdict(member))
-    for hsm in facts.survey.hsms if facts.survey else ():
+            yield say("HSM"), template.format(hsm=member.hsm_id, **asdict(member))
+    for hsm in facts.cluster_state.hsms if facts.cluster_state else ():
         template = say("{vendor} {model}, serial number {serial}, {fips}")
-        description = template.put(serial=hsm.serial_number, fips=hsm.fips_state, **asdict(hsm))
+        description = template.format(
+            serial=hsm.serial_number, fips=hsm.fips_state, **asdict(hsm)
+        )
         yield say("HSM, according to cloudhsm-cli"), description
 
 
-def _certificates(facts: Facts) -> Iterator[Section]:
-    certs = [*facts.papers]
+def _certificates(facts: SetupFacts) -> Iterator[Section]:
+    certs = [*facts.certificate_files]
     certs += [facts.signed] if facts.signed else []
     certs += [facts.issuer.paper, *facts.issuer.above] if facts.issuer else []
     if facts.cluster_certificate and facts.cluster_certificate not in certs:
@@ -155,12 +157,12 @@ def _certificates(facts: Facts) -> Iterator[Section]:
     )
     columns = (say("File"), say("Subject"), say("Issuer"), say("Valid until"))
     yield Section(say("Certificates"), columns=columns, lines=tuple(lines))
-    rows = tuple((say("{file}").put(file=cert.file), cert.fingerprint) for cert in certs)
+    rows = tuple((say("{file}").format(file=cert.file), cert.fingerprint) for cert in certs)
     note = say("SHA-256 of the DER encoding, in hex and as comparison words to read aloud.")
     yield Section(say("Certificate fingerprints"), rows, note=note)
 
 
-def _verification(facts: Facts) -> Iterator[Section]:
+def _verification(facts: SetupFacts) -> Iterator[Section]:
     findings = (*facts.findings, *facts.signed_findings)
     if not findings:
         return
@@ -175,11 +177,11 @@ def _verification(facts: Facts) -> Iterator[Section]:
     if facts.noted.verified and facts.noted.attempted_at:
         message = say("{note} Results before initialisation was requested on {at}: {found}.")
         results = ", ".join(facts.noted.verified)
-        note = message.put(note=note, at=facts.noted.attempted_at, found=results)
+        note = message.format(note=note, at=facts.noted.attempted_at, found=results)
     yield Section(say("Verification"), columns=columns, lines=lines, note=note)
 
 
-def _accepted(facts: Facts) -> Iterator[Section]:
+def _accepted(facts: SetupFacts) -> Iterator[Section]:
     roots: list[tuple[Value, ...]] = [
         (say("Root confirmed"), root, digest_line(fingerprint))
         for root, fingerprint in facts.noted.confirmed_roots
@@ -198,7 +200,7 @@ def _accepted(facts: Facts) -> Iterator[Section]:
         yield Section(title, columns=columns, lines=(*doubts, *roots), note=note)
 
 
-def _initialisation(facts: Facts, backed_up_at: datetime | None) -> Rows:
+def _initialisation(facts: SetupFacts, backed_up_at: datetime | None) -> Rows:
     noted = facts.noted
     issuer = facts.issuer
     if noted.attempted_at:
@@ -210,7 +212,7 @@ def _initialisation(facts: Facts, backed_up_at: datetime | None) -> Rows:
         yield say("Issuing certificate"), issuer.paper.subject
         if issuer.above:
             yield say("Root certificate"), issuer.above[-1].subject
-        where = say("on this computer, as {name}").put(name=issuer.name)
+        where = say("on this computer, as {name}").format(name=issuer.name)
         yield say("Private key"), where if issuer.name else say("not on this computer")
         if issuer.name:
             yield (
@@ -224,20 +226,20 @@ def _initialisation(facts: Facts, backed_up_at: datetime | None) -> Rows:
     host_state = facts.at_host
     if host_state and host_state.fingerprint:
         template = say("{path}: {fingerprint}")
-        placed = template.put(path=host_state.path, fingerprint=host_state.fingerprint.hex())
+        placed = template.format(path=host_state.path, fingerprint=host_state.fingerprint.hex())
         yield say("On the cloudhsm-cli host"), placed
 
 
-def _no_backup(facts: Facts, name: str) -> Sentence:
+def _no_backup(facts: SetupFacts, name: str) -> Sentence:
     skips = [skip for skip in facts.noted.skipped_backups if skip.authority == name]
     if not skips:
         return say("none recorded on this computer")
     message = say("skipped on {at}: {reason}") if skips[-1].reason else say("skipped on {at}")
-    return message.put(at=skips[-1].at, reason=skips[-1].reason)
+    return message.format(at=skips[-1].at, reason=skips[-1].reason)
 
 
-def _users(facts: Facts) -> Iterator[Section]:
-    state = facts.survey
+def _users(facts: SetupFacts) -> Iterator[Section]:
+    state = facts.cluster_state
     if state is None or not state.users:
         return
     members = {(entry.username, entry.role): entry for entry in facts.roster.members}
@@ -273,13 +275,13 @@ def _users(facts: Facts) -> Iterator[Section]:
     yield Section(say("Users"), columns=columns, lines=tuple(lines), note=note)
 
 
-def _values(facts: Facts) -> Iterator[Section]:
-    state = facts.survey
-    config = facts.wishes
+def _values(facts: SetupFacts) -> Iterator[Section]:
+    state = facts.cluster_state
+    config = facts.cluster_config
     if state is None or not state.quorum_values:
         return
     rows: list[tuple[Sentence, Value]] = [
-        (say("{service}").put(service=service), say("{value}").put(value=value))
+        (say("{service}").format(service=service), say("{value}").format(value=value))
         for service, value in state.quorum_values
     ]
     if config.declined:
@@ -291,7 +293,7 @@ def _values(facts: Facts) -> Iterator[Section]:
     yield Section(say("Quorum values"), tuple(rows), note=note)
 
 
-def _key(facts: Facts) -> Iterator[Section]:
+def _key(facts: SetupFacts) -> Iterator[Section]:
     key = facts.key
     done = facts.rehearsed
     if key is None:
@@ -302,8 +304,8 @@ def _key(facts: Facts) -> Iterator[Section]:
         (say("Owner"), key.owner),
         (say("Shared with"), ", ".join(key.share_with) or say("no one")),
         *([(say("Last listed on this computer"), key.at)] if key.is_listed and key.at else []),
-        (say("Approvals needed to manage it"), say("{count}").put(count=key.manage)),
-        (say("Approvals needed to use it"), say("{count}").put(count=key.use)),
+        (say("Approvals needed to manage it"), say("{count}").format(count=key.manage)),
+        (say("Approvals needed to use it"), say("{count}").format(count=key.use)),
     ]
     if key.destroyable is not None:
         rows.append((say("Destroyable"), say("yes") if key.destroyable else say("no")))
@@ -339,7 +341,7 @@ def _unproven() -> Section:
 
 
 def _journal(
-    facts: Facts, examination: JournalSummary | FullJournalCheck, made_at: datetime
+    facts: SetupFacts, examination: JournalSummary | FullJournalCheck, made_at: datetime
 ) -> Section:
     noted = facts.noted
     holds = say("yes") if examination.holds else say("NO: the hash chain is broken")

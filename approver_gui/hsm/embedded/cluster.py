@@ -41,7 +41,7 @@ from approver_gui.hsm.embedded.store import Store, Transaction, create
 from approver_gui.hsm.embedded.user_rules import UNACTIVATED
 from approver_gui.hsm.requests import AnyRequest
 from approver_gui.hsm.types import ClusterMode, HsmType
-from approver_gui.keys.cluster_keys import ClusterKeys
+from approver_gui.keys.simulated_keys import ClusterKeys
 from approver_gui.text import say
 
 # --- Active sessions ---
@@ -376,7 +376,7 @@ class Cluster:
                     say(
                         "At most {count} faults can be set, each with a command of up to"
                         " {length} characters."
-                    ).put(count=MOST_FAULTS, length=MAX_COMMAND_CHARACTERS),
+                    ).format(count=MOST_FAULTS, length=MAX_COMMAND_CHARACTERS),
                     say("Clear the faults first, or give only the first words of the command."),
                 )
             turn.state = _with_faults(after_fault(turn.state, fault), (*others, fault))
@@ -412,7 +412,7 @@ class Cluster:
         except OSError as error:
             raise FileAccessError(
                 say("Cannot store sessions"),
-                say("Cannot use {path}: {reason}.").put(
+                say("Cannot use {path}: {reason}.").format(
                     path=str(error.filename), reason=str(error.strerror)
                 ),
                 file_advice(error),

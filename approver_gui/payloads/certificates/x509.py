@@ -14,8 +14,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from approver_gui.incoming.der import BIT_STRING, SEQUENCE
-from approver_gui.incoming.text import ParseError, base64_bytes, decode_text
+from approver_gui.parsing.der import BIT_STRING, SEQUENCE
+from approver_gui.parsing.text import ParseError, base64_bytes, decode_text
 from approver_gui.payloads.certificates import x509_extensions, x509_schema
 from approver_gui.payloads.certificates.asn1 import (
     Asn1Member,
@@ -52,8 +52,8 @@ from approver_gui.payloads.preview import (
     Value,
     comparable_name,
     compared,
-    cut,
     not_checked,
+    shortened_value,
 )
 from approver_gui.payloads.tree import complete, record_table
 from approver_gui.text import Sentence, grouped, say
@@ -132,20 +132,22 @@ def certificate(untrusted: bytes) -> PayloadPreview | None:
     if len(previews) == 1:
         return previews[0]
     template = say("{count} certificates, starting with {first}")
-    certificates = tuple(facts for block in previews for facts in block.traits.certificates)
+    certificates = tuple(
+        facts for block in previews for facts in block.comparable_facts.certificates
+    )
     return replace(
         previews[0],
         kind=say("certificates"),
-        summary=template.put(count=len(previews), first=previews[0].summary),
+        summary=template.format(count=len(previews), first=previews[0].summary),
         parts=tuple(part for block in previews for part in block.parts),
         notes=tuple(dict.fromkeys(note for block in previews for note in block.notes)),
         doubts=tuple(doubt for block in previews for doubt in block.doubts),
         checks=tuple(check for block in previews for check in block.checks),
-        traits=replace(
-            previews[0].traits,
+        comparable_facts=replace(
+            previews[0].comparable_facts,
             kind="certificates",
             certificates=certificates,
-            crls=tuple(crl for block in previews for crl in block.traits.crls),
+            crls=tuple(crl for block in previews for crl in block.comparable_facts.crls),
         ),
         draft=next((block.draft for block in previews if block.draft), None),
     )
@@ -164,7 +166,9 @@ def certificates_in(text: str) -> Sequence[PayloadPreview]:
         raise errors[0]
     if errors:
         message = say("{count} of the PEM blocks could not be checked: {reason}.")
-        skipped = not_checked("format", message.put(count=len(errors), reason=errors[0].reason))
+        skipped = not_checked(
+            "format", message.format(count=len(errors), reason=errors[0].reason)
+        )
         previews[0] = replace(previews[0], checks=(*previews[0].checks, *skipped))
     return previews
 
@@ -178,7 +182,7 @@ _QUOTE_MARKS = " \t>\u00a0\ufeff"
 
 @dataclass(frozen=True, slots=True)
 class _Armour:
-    """A PEM block. Unlike ``incoming.pem``, this keeps headers and tolerates damage."""
+    """A PEM block. Unlike ``parsing.pem``, this keeps headers and tolerates damage."""
 
     label: str
     headers: tuple[Field, ...] = ()
@@ -197,7 +201,9 @@ def _pem_blocks(text: str) -> list[_Armour]:
             blocks.append(_Armour(begin[2]))
         begin = boundary if boundary[1] == "BEGIN" else None
         if len(blocks) > MAX_BLOCKS:
-            reason = say("it has more than {limit} PEM blocks").put(limit=grouped(MAX_BLOCKS))
+            reason = say("it has more than {limit} PEM blocks").format(
+                limit=grouped(MAX_BLOCKS)
+            )
             raise UnreadablePayloadError(_FORMAT, reason)
     return [*blocks, _Armour(begin[2])] if begin else blocks
 
@@ -241,8 +247,8 @@ def _read_blocks(
 
 
 def _with_owner_in_titles(preview: PayloadPreview) -> PayloadPreview:
-    title = say("{part} of {subject}").put(subject=preview.summary)
-    parts = (replace(part, title=title.put(part=part.title)) for part in preview.parts)
+    title = say("{part} of {subject}").format(subject=preview.summary)
+    parts = (replace(part, title=title.format(part=part.title)) for part in preview.parts)
     return replace(preview, parts=tuple(parts))
 
 
@@ -313,12 +319,14 @@ def _read_der(
             rest = b""
         if any(other.pem_label.fullmatch(armour.label) for other in _TYPES if other != known):
             message = say("A PEM block is labelled {label} but contains something else.")
-            doubts.append(message.put(label=armour.label))
+            doubts.append(message.format(label=armour.label))
     doubts += trailing_bytes(root, rest)
     stored_kind, kind = known.signed if is_signed else known.unsigned
-    traits = replace(preview.traits, kind=stored_kind)
+    comparable_facts = replace(preview.comparable_facts, kind=stored_kind)
     draft = None if is_signed else preview.draft
-    preview = replace(preview, kind=kind, traits=traits, doubts=tuple(doubts), draft=draft)
+    preview = replace(
+        preview, kind=kind, comparable_facts=comparable_facts, doubts=tuple(doubts), draft=draft
+    )
     return complete(preview, root)
 
 
@@ -394,7 +402,7 @@ def _claim_first_time(nodes: Sequence[DerNode]) -> datetime | None:
 
 
 def _time_cell(time: datetime | None) -> Value:
-    return _TIME.put(time=time) if time else "-"
+    return _TIME.format(time=time) if time else "-"
 
 
 def _nul_in_names(
@@ -408,7 +416,7 @@ def _nul_in_names(
     texts = [value for name in (*names, *directories) for _key, value in name_attributes(name)]
     texts += map(x509_extensions.name_value, general)
     message = say("The name {name} contains a NUL character. Some programs stop reading there.")
-    return tuple(message.put(name=text) for text in texts if "\0" in text)
+    return tuple(message.format(name=text) for text in texts if "\0" in text)
 
 
 # --- Certificates and CSRs ---
@@ -422,7 +430,7 @@ def _read_certificate(
     key = read_key(key_info)
     extensions = _extensions_of(body)
     rows: list[_Row] = [(say("Subject"), _claim_name(subject))]
-    facts = [("subject", cut(distinguished_name(subject, is_dotted=True)))]
+    facts = [("subject", shortened_value(distinguished_name(subject, is_dotted=True)))]
     days = start = end = None
     issuer_name = serial = ""
     for issuer in issuers:
@@ -431,10 +439,10 @@ def _read_certificate(
         until = _time_cell(end)
         serial = _claim_serial(body.select("serialNumber"))
         issuer_name = comparable_name(distinguished_name(issuer, is_dotted=True))
-        facts.append(("issuer", cut(distinguished_name(issuer, is_dotted=True))))
+        facts.append(("issuer", shortened_value(distinguished_name(issuer, is_dotted=True))))
         if start and end:
             days = round((end - start).total_seconds() / _SECONDS_PER_DAY)
-            until = say("{time}, after {count} days").put(time=end, count=days)
+            until = say("{time}, after {count} days").format(time=end, count=days)
             facts.append(("days", str(days)))
         rows += [
             (say("Issuer"), _claim_name(issuer)),
@@ -449,7 +457,7 @@ def _read_certificate(
     granted = _certificate_facts(subject, extensions, days)
     granted = replace(
         granted,
-        name=cut(_common_name(subject) or next(iter(granted.names), "")),
+        name=shortened_value(_common_name(subject) or next(iter(granted.names), "")),
         key_sha256=hashlib.sha256(key_info.encoded).hexdigest(),
         sha256=hashlib.sha256(body.encoded).hexdigest(),
         issuer=issuer_name,
@@ -468,7 +476,7 @@ def _read_certificate(
         _summary(owner, granted, is_request=not issuers),
         tuple(_sections(rows, extensions)),
         notes=(ca_note,) if granted.is_ca else (),
-        traits=ComparableFacts("certificate", tuple(facts), certificates=(granted,)),
+        comparable_facts=ComparableFacts("certificate", tuple(facts), certificates=(granted,)),
         doubts=_nul_in_names([subject, *issuers], extensions),
         checks=check_strength(owner, key, algorithms, is_root=is_root),
         draft=DraftFacts(owner, start, end, purposes),
@@ -526,10 +534,10 @@ def _summary(owner: Value, granted: CertificateFacts, *, is_request: bool) -> Se
         (False, True): say("a CA certificate for {subject}"),
         (True, False): say("a certificate request for {subject}"),
         (True, True): say("a CA certificate request for {subject}"),
-    }[is_request, granted.is_ca].put(subject=owner)
+    }[is_request, granted.is_ca].format(subject=owner)
     names = ", ".join(granted.names)
     if names and names != owner:
-        return say("{words} ({names})").put(words=summary, names=names)
+        return say("{words} ({names})").format(words=summary, names=names)
     return summary
 
 
@@ -554,7 +562,7 @@ def _read_crl(body: DerNode, algorithms: Sequence[DerNode]) -> PayloadPreview:
     place = say("revoked certificate")
     owner = _common_name(issuer)
     facts = [
-        ("issuer", cut(distinguished_name(issuer, is_dotted=True))),
+        ("issuer", shortened_value(distinguished_name(issuer, is_dotted=True))),
         ("lines", str(len(lines))),
     ]
     start = _claim_first_time(body.select("thisUpdate"))
@@ -567,10 +575,10 @@ def _read_crl(body: DerNode, algorithms: Sequence[DerNode]) -> PayloadPreview:
         summary = say("1 certificate revoked by {issuer}")
     return PayloadPreview(
         say("certificate revocation list (CRL)"),
-        summary.put(count=len(lines), issuer=owner),
+        summary.format(count=len(lines), issuer=owner),
         (*([table] if lines else []), *_sections(rows, extensions)),
         notes=tuple(_scope_notes(extensions, lines)),
-        traits=ComparableFacts(
+        comparable_facts=ComparableFacts(
             "crl",
             tuple(facts),
             compared(Item("", line[0], place) for line in lines),
@@ -578,7 +586,7 @@ def _read_crl(body: DerNode, algorithms: Sequence[DerNode]) -> PayloadPreview:
         ),
         doubts=_nul_in_names([issuer], extensions),
         checks=checks,
-        draft=DraftFacts(cut(owner), start, end, crl=crl),
+        draft=DraftFacts(shortened_value(owner), start, end, crl=crl),
     )
 
 
@@ -595,7 +603,7 @@ def _crl_facts(
         frozenset(serial for serial, _time, reason in entries if "removeFromCRL" not in reason),
         entries,
         " ".join(scope),
-        cut(_common_name(issuer)),
+        shortened_value(_common_name(issuer)),
     )
 
 
@@ -622,7 +630,7 @@ def _scope_notes(
     if restored:
         shown: list[Value] = [*restored[:MOST_NAMED]]
         if hidden := len(restored) - len(shown):
-            shown.append(say("and {count} more").put(count=hidden))
-        yield say("Certificates that are no longer revoked: {numbers}.").put(
+            shown.append(say("and {count} more").format(count=hidden))
+        yield say("Certificates that are no longer revoked: {numbers}.").format(
             numbers=tuple(shown)
         )

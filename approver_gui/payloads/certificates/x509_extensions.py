@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from approver_gui.payloads.certificates.asn1 import UTF8_STRING, DerNode, key_of
 from approver_gui.payloads.certificates.oids import DOTTED_OIDS
 from approver_gui.payloads.certificates.x509_schema import distinguished_name
-from approver_gui.payloads.preview import Value, cut
+from approver_gui.payloads.preview import Value, shortened_value
 from approver_gui.text import Sentence, safe_text, say
 
 _SEE_OTHER_FIELDS = say("see Other fields")
@@ -214,7 +214,7 @@ def _basic_constraints(value: DerNode) -> Value:
         value.claim()
         return say("not a CA")
     if lengths := value.select("pathLenConstraint"):
-        return say("CA, path length at most {length}").put(length=lengths[0].claim())
+        return say("CA, path length at most {length}").format(length=lengths[0].claim())
     return say("CA, unlimited path length")
 
 
@@ -250,7 +250,7 @@ def _alternative_names(value: DerNode) -> list[Value]:
 
 def _name_constraints(value: DerNode) -> list[Value]:
     return [
-        template.put(name=_claim_names([subtree]) or "-")
+        template.format(name=_claim_names([subtree]) or "-")
         for field, template in (
             ("permittedSubtrees", say("permitted: {name}")),
             ("excludedSubtrees", say("excluded: {name}")),
@@ -269,10 +269,10 @@ def _crl_scope(value: DerNode) -> Value:
     limits = [label for name, label in flags.items() if _claim_true(value.select(name))]
     for reasons in value.select("onlySomeReasons"):
         template = say("only the reasons {reasons}")
-        limits.append(template.put(reasons=_claim_bits(reasons, _REASON_FLAGS)))
+        limits.append(template.format(reasons=_claim_bits(reasons, _REASON_FLAGS)))
     if names := _claim_names(value.select("distributionPoint", "fullName")):
-        limits.append(say("distribution point {names}").put(names=names))
-    return say("{limits}").put(limits=tuple(limits)) if limits else ""
+        limits.append(say("distribution point {names}").format(names=names))
+    return say("{limits}").format(limits=tuple(limits)) if limits else ""
 
 
 def _named_fields(value: DerNode) -> str:
@@ -323,7 +323,7 @@ def extension_rows(extensions: Iterable[X509Extension]) -> Iterator[tuple[Value,
         elif extension.value:
             text = extension.value.text
         if _claim_true(extension.node.select("critical")):
-            title = say("{what} (critical)").put(what=title)
+            title = say("{what} (critical)").format(what=title)
         cells = text or _SEE_OTHER_FIELDS
         yield from ((title, cell) for cell in (cells if isinstance(cells, list) else [cells]))
 
@@ -338,7 +338,7 @@ def _ca_fact(value: DerNode) -> str:
 
 def _constraints_fact(value: DerNode) -> str:
     permitted, excluded = (
-        safe_text(cut(_plain_names(value.select(name, "subtree"))) or "-")
+        safe_text(shortened_value(_plain_names(value.select(name, "subtree"))) or "-")
         for name in ("permittedSubtrees", "excludedSubtrees")
     )
     return f"allowed: {permitted}; barred: {excluded}"
@@ -403,7 +403,7 @@ def extension_facts(extensions: Iterable[X509Extension]) -> Iterator[tuple[str, 
     for extension in extensions:
         if extension.name in _FACTS and extension.value:
             name, extract = _FACTS[extension.name]
-            yield name, cut(extract(extension.value)).strip()
+            yield name, shortened_value(extract(extension.value)).strip()
         elif extension.name != "subjectKeyIdentifier":
             oid = DOTTED_OIDS.get(extension.name, extension.name)
-            yield f"extension:{oid}", cut(extension.octets.hex(" ", -2)).strip()
+            yield f"extension:{oid}", shortened_value(extension.octets.hex(" ", -2)).strip()

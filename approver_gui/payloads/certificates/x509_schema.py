@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from ipaddress import ip_address, ip_network
 
-from approver_gui.incoming.der import (
+from approver_gui.parsing.der import (
     BIT_STRING,
     BOOLEAN,
     INTEGER,

@@ -95,7 +95,7 @@ def check_strength(
         *_hash_findings(algorithms, is_root=is_root),
     ]
     checks = (
-        PayloadCheck("strength", outcome, message.put(name=owner))
+        PayloadCheck("strength", outcome, message.format(name=owner))
         for outcome, message in findings
     )
     passed = say("No weak key or signature hash is used.")
@@ -105,18 +105,18 @@ def check_strength(
 def _key_findings(key: CertifiedKey) -> Iterator[tuple[CheckOutcome, Sentence]]:
     if key.exponent is not None and key.exponent < _MIN_EXPONENT:
         message = say("The RSA key of {name} is insecure: its public exponent is {exponent}.")
-        yield CheckOutcome.FAILED, message.put(exponent=key.exponent)
+        yield CheckOutcome.FAILED, message.format(exponent=key.exponent)
     elif key.is_strong is None:
         message = say(
             "The key strength of {name} was not checked: {key} is not a known key type."
         )
-        yield CheckOutcome.NOT_CHECKED, message.put(key=key.kind)
+        yield CheckOutcome.NOT_CHECKED, message.format(key=key.kind)
     elif not key.is_strong:
         message = say(
             "The key of {name} is weak: {key}. RSA and DSA need at least 2048 bits, and"
             " elliptic curves at least 224."
         )
-        yield CheckOutcome.FAILED, message.put(key=key.kind)
+        yield CheckOutcome.FAILED, message.format(key=key.kind)
 
 
 def _hash_findings(
@@ -131,10 +131,10 @@ def _hash_findings(
             yield CheckOutcome.NOT_CHECKED, message
         elif _WEAK_HASH.search(name):
             message = say("The signature for {name} uses a weak hash: {algorithm}.")
-            yield CheckOutcome.FAILED, message.put(algorithm=name)
+            yield CheckOutcome.FAILED, message.format(algorithm=name)
         elif name not in _FIXED_SIZE and not _STRONG_HASH.search(name):
             message = say(
                 "The signature hash for {name} was not checked: {algorithm} is not a known"
                 " algorithm."
             )
-            yield CheckOutcome.NOT_CHECKED, message.put(algorithm=name)
+            yield CheckOutcome.NOT_CHECKED, message.format(algorithm=name)

@@ -92,7 +92,9 @@ def find_layout(text: str) -> CsvLayout | None:
         lines = _read(text, best.separator)
     except csv.Error:
         reason = say("a cell has more than {limit} characters")
-        raise UnreadablePayloadError("CSV", reason.put(limit=csv.field_size_limit())) from None
+        raise UnreadablePayloadError(
+            "CSV", reason.format(limit=csv.field_size_limit())
+        ) from None
     above = lines[: best.start]
     table = lines[best.start :]
     ambiguities = _stray_quotes(table, best.separator)
@@ -101,7 +103,7 @@ def find_layout(text: str) -> CsvLayout | None:
     rivals = [c.separator for c in candidates if c.evidence >= _PAYMENT_HEADINGS] + [declared]
     if rival := next((s for s in rivals if s and s != best.separator), ""):
         message = say("The columns could be separated by {first} or by {second}.")
-        ambiguities.append(message.put(first=_name(best.separator), second=_name(rival)))
+        ambiguities.append(message.format(first=_name(best.separator), second=_name(rival)))
     heading, body = (table[0], table[1:]) if best.has_heading else (None, table)
     width = len(heading.cells) if heading else _most_common([len(x.cells) for x in body])
     width = min(width, max(len(line.values) for line in table))
@@ -117,7 +119,7 @@ def _line_count(text: str) -> int:
 def _too_large() -> UnreadablePayloadError:
     reason = say("it has more than {columns} columns or {cells} cells")
     return UnreadablePayloadError(
-        "CSV", reason.put(columns=MAX_COLUMNS, cells=grouped(MAX_CELLS))
+        "CSV", reason.format(columns=MAX_COLUMNS, cells=grouped(MAX_CELLS))
     )
 
 
@@ -270,5 +272,5 @@ def _stray_quotes(lines: Sequence[Line], separator: str) -> list[Sentence]:
                 "Row {number} has a stray quotation mark. Other programs may read different"
                 " rows or columns."
             )
-            return [message.put(number=line.number)]
+            return [message.format(number=line.number)]
     return []

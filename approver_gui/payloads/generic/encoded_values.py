@@ -137,7 +137,7 @@ def find_in_text(text: str, label: Value, row: int = 0) -> Iterator[EncodedValue
     """Yield the encoded values in one text, which has this label and is in this table row."""
     for pem_label, part in _pem_parts(text) if "-----" in text else (("", text),):
         for start, data in _decoded_runs(part):
-            place = say("{name}, row {number}").put(name=label, number=row) if row else label
+            place = say("{name}, row {number}").format(name=label, number=row) if row else label
             before = part[max(0, start - _CONTEXT) : start].rpartition("\n")[2]
             if (
                 before.endswith(".")

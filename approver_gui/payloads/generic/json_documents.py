@@ -91,7 +91,7 @@ def _preview(document: Document) -> tuple[PayloadPreview, FieldRecord]:
     summary = (
         say("{format} with one value") if count == 1 else say("{format} with {count} values")
     )
-    summary = summary.put(format="JSON", count=count)
+    summary = summary.format(format="JSON", count=count)
     facts: list[tuple[str, str]] = []
     if payments:
         summary = with_gross_sum(summarise(payments), payments)
@@ -106,7 +106,7 @@ def _preview(document: Document) -> tuple[PayloadPreview, FieldRecord]:
         summary,
         tuple(extracted.sections),
         notes=(*document.notes, *extracted.notes, *(() if is_payment_list else ambiguities)),
-        traits=ComparableFacts(
+        comparable_facts=ComparableFacts(
             "json",
             tuple(facts),
             compared(_items(document)),
@@ -160,18 +160,18 @@ def read_jwt(text: str) -> PayloadPreview | None:
         )
     for trailing in (header.trailing, claims.trailing, rest if rest.strip("\r\n") else ""):
         parts += _trailing(trailing)
-    items = (*(preview.traits.items or ()), *_items(header, "(header) "))
+    items = (*(preview.comparable_facts.items or ()), *_items(header, "(header) "))
     return replace(
         preview,
         kind=say("web token (JWT)"),
-        summary=say("a web token: {what}").put(what=preview.summary),
+        summary=say("a web token: {what}").format(what=preview.summary),
         parts=tuple(parts),
         notes=tuple(notes),
         doubts=(*preview.doubts, *header.doubts, *_warnings(header, match[1], signature, rest)),
-        traits=replace(
-            preview.traits,
+        comparable_facts=replace(
+            preview.comparable_facts,
             kind="jwt",
-            items=None if preview.traits.items is None else compared(items),
+            items=None if preview.comparable_facts.items is None else compared(items),
         ),
     )
 
@@ -193,11 +193,11 @@ def _registered_claims(root: FieldRecord) -> Iterator[tuple[Value, Value]]:
         root.claim_exactly([path])
         label: Value = _CLAIMS[name]
         if name != path:
-            label = say("{name} {detail}").put(name=label, detail=path.removeprefix(name))
+            label = say("{name} {detail}").format(name=label, detail=path.removeprefix(name))
         seconds = _SECONDS.fullmatch(text) if name in _TIMES else None
         if seconds and seconds[2]:
             time = moment(int(seconds[1]))
-            yield label, say("{name} {detail}").put(name=time, detail=f"({text})")
+            yield label, say("{name} {detail}").format(name=time, detail=f"({text})")
         else:
             yield label, moment(int(text)) if seconds else text
 
@@ -210,7 +210,7 @@ def _time_notes(claims: Document) -> Iterator[Sentence]:
                 times[leaf.path] = int(seconds[1])
             else:
                 message = say("The claim {name} is not a time in seconds since 1970: {value}.")
-                yield message.put(name=leaf.path, value=leaf.shown)
+                yield message.format(name=leaf.path, value=leaf.shown)
     if "exp" in times and times["exp"] < max(times.values()):
         yield say("The token expires before it is issued or becomes valid.")
 

@@ -230,7 +230,7 @@ class _Extractor:
             lists.setdefault((position, entry.is_array), []).append(entry)
         if len(lists) > MAX_LISTS:
             reason = say("it has more than {limit} different lists of payments")
-            raise UnreadablePayloadError("JSON", reason.put(limit=MAX_LISTS))
+            raise UnreadablePayloadError("JSON", reason.format(limit=MAX_LISTS))
         return iter(lists.values())
 
     # --- Values inherited from enclosing objects ---
@@ -303,7 +303,7 @@ class _Extractor:
         }
         if len(chosen) > MAX_PAYMENT_KEYS:
             reason = say("its payments have more than {limit} different keys")
-            raise UnreadablePayloadError("JSON", reason.put(limit=MAX_PAYMENT_KEYS))
+            raise UnreadablePayloadError("JSON", reason.format(limit=MAX_PAYMENT_KEYS))
         others = sorted((p for p in paths if p not in chosen), key=lambda p: -counts[p])
         known = [
             p
@@ -352,7 +352,7 @@ class _Extractor:
             result.accounts += payments
             result.notes += reading.ambiguities[:1]
             message = say("Totals were not checked: no amount was recognised in {place}.")
-            self._unchecked += not_checked("totals", message.put(place=table.place(0)))
+            self._unchecked += not_checked("totals", message.format(place=table.place(0)))
         for entry, row in zip(entries, extras, strict=True):
             result.listed.update(self._entries[entry])
             for path, text in row:
@@ -389,7 +389,7 @@ class _Extractor:
             "The account in {place} was not checked, because it does not belong to a"
             " recognised payment."
         )
-        self._unchecked += not_checked("payees", message.put(place=path))
+        self._unchecked += not_checked("payees", message.format(place=path))
 
     def _check_other_accounts(self) -> None:
         """Report IBANs that belong neither to a payment nor to the payer."""

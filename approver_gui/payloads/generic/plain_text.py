@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 
-from approver_gui.incoming.text import decode_leniently, encoding_of
+from approver_gui.parsing.text import decode_leniently, encoding_of
 from approver_gui.payloads.preview import (
     ComparableFacts,
     Item,
@@ -74,7 +74,7 @@ def decode(data: bytes, *, is_whole: bool = True) -> DecodedText | None:
         " read different content."
     )
     used = "Windows-1252" if notes else encoding.removesuffix("-sig").upper()
-    return DecodedText(text, doubts=(message.put(declared=declared[1], used=used),))
+    return DecodedText(text, doubts=(message.format(declared=declared[1], used=used),))
 
 
 def _decode_as(data: bytes, declared: str, detected: str = "") -> str:
@@ -100,7 +100,7 @@ def lone_carriage_return(text: str) -> tuple[Sentence, ...]:
         "Line {line} contains a carriage return without a line feed. Some programs start a new"
         " line there and others do not."
     )
-    return (message.put(line=text.count("\n", 0, match.start()) + 1),)
+    return (message.format(line=text.count("\n", 0, match.start()) + 1),)
 
 
 def hidden_by_whitespace(text: str, most_blanks: int) -> Iterator[Sentence]:
@@ -114,12 +114,12 @@ def hidden_by_whitespace(text: str, most_blanks: int) -> Iterator[Sentence]:
         if width > (MOST_BLANKS_IN_TEXT if is_indent else most_blanks):
             content = re.split("[\r\n\0]", text[run.end() : run.end() + 60])[0]
             if content:
-                yield message.put(content=content)
+                yield message.format(content=content)
     for run in _LINE_BREAKS.finditer(text):
         if run[0].count("\n") > MOST_EMPTY_LINES:
             content = re.split("[\r\n\0]", text[run.end() : run.end() + 60])[0]
             if content:
-                yield message.put(content=content)
+                yield message.format(content=content)
 
 
 TEXT_SUMMARY = say("text starting with: {words}")
@@ -130,11 +130,14 @@ def read_plain_text(text: str) -> PayloadPreview:
     content = text.removesuffix("\n")
     lines = content.split("\n")
     first = next((line.strip() for line in lines if line.strip()), "")
-    summary = TEXT_SUMMARY.put(words=first[:80]) if first else None
+    summary = TEXT_SUMMARY.format(words=first[:80]) if first else None
     place = say("line {number}")
-    items = (Item("", line, place.put(number=at)) for at, line in enumerate(lines, 1) if line)
-    traits = ComparableFacts("text", (("lines", str(len(lines))),), compared(items))
+    items = (
+        Item("", line, place.format(number=at)) for at, line in enumerate(lines, 1) if line
+    )
+    comparable_facts = ComparableFacts("text", (("lines", str(len(lines))),), compared(items))
     section = PreviewSection(say("Text"), text=content)
     return complete(
-        PayloadPreview(say("text"), summary, (section,), traits=traits), FieldRecord()
+        PayloadPreview(say("text"), summary, (section,), comparable_facts=comparable_facts),
+        FieldRecord(),
     )

@@ -48,12 +48,12 @@ def read_xml(text: str) -> PayloadPreview | None:
     del top  # The preview of a large document can then reuse the memory.
     preview = iso20022.read_order(root, walker.irregular)
     if preview is None:
-        preview = outline("XML", say("XML: {root}").put(root=name), root)
+        preview = outline("XML", say("XML: {root}").format(root=name), root)
     message = say(
         "A comment or instruction splits the value of {field}. Some programs read only the"
         " first part."
     )
-    split = (message.put(field=path) for path in walker.split)
+    split = (message.format(field=path) for path in walker.split)
     return replace(preview, doubts=(*preview.doubts, *split))
 
 
@@ -71,7 +71,7 @@ def _parse(text: str) -> Element:
         raise _unreadable(say("it has a DTD, which can change its content"))
 
     if text.count("<") - text.count("</") > MAX_ELEMENTS:
-        raise _unreadable(say("it has more than {limit} elements").put(limit=MAX_ELEMENTS))
+        raise _unreadable(say("it has more than {limit} elements").format(limit=MAX_ELEMENTS))
     builder = TreeBuilder(insert_comments=True, insert_pis=True)
     # Without namespace processing, expat reports prefixes and declarations as they are written.
     parser = expat.ParserCreate(encoding="utf-8")
@@ -92,7 +92,7 @@ def _parse(text: str) -> Element:
             parser.Parse(data[start : start + step], False)
         parser.Parse(b"", True)
     except expat.ExpatError as error:
-        reason = say("line {line} is not well-formed").put(line=error.lineno)
+        reason = say("line {line} is not well-formed").format(line=error.lineno)
         raise _unreadable(reason) from error
     return builder.end("top")
 
@@ -127,7 +127,7 @@ class _Walker:
     ) -> None:
         if depth > MAX_DEPTH:
             raise _unreadable(
-                say("it is nested more than {limit} levels deep").put(limit=MAX_DEPTH)
+                say("it is nested more than {limit} levels deep").format(limit=MAX_DEPTH)
             )
         seen: dict[str, int] = {}
         fields = record.fields

@@ -19,7 +19,7 @@ from approver_gui.payloads.history.payment_runs import (
     plain_name,
     without_digraphs,
 )
-from approver_gui.payloads.preview import cut
+from approver_gui.payloads.preview import shortened_value
 from approver_gui.text import Sentence, say
 
 _COMMON_FROM = 5  # A word is common if this many known names contain it.
@@ -81,7 +81,9 @@ class PayeeIndex:
             if self._is_mistakable(words & other, words ^ other):
                 written = _WORD.findall(name.replace(".", ""))
                 shared = [it for it in written if self.hashed(name_words(it)) <= words & other]
-                return say("Matching words: {words}.").put(words=cut(" ".join(shared) or name))
+                return say("Matching words: {words}.").format(
+                    words=shortened_value(" ".join(shared) or name)
+                )
         return self._abbreviation(name)
 
     def _is_mistakable(self, shared: frozenset[str], extra: frozenset[str]) -> bool:
@@ -107,7 +109,9 @@ class PayeeIndex:
                 if (fixed := rest | self.hashed(_folded(correction))) and fixed in self._names:
                     typed = " ".join(words[at : at + count])
                     message = say('It has "{typed}" instead of "{known}".')
-                    return message.put(typed=cut(typed), known=cut(correction))
+                    return message.format(
+                        typed=shortened_value(typed), known=shortened_value(correction)
+                    )
         return self._altered_words(name)
 
     def _altered_words(self, name: str) -> Sentence | None:
@@ -132,7 +136,10 @@ class PayeeIndex:
         for known in product(*choices):
             if rest | self.hashed(known) in self._names:
                 message = say('It has "{typed}" instead of "{known}".')
-                return message.put(typed=cut(" ".join(typed)), known=cut(" ".join(known)))
+                return message.format(
+                    typed=shortened_value(" ".join(typed)),
+                    known=shortened_value(" ".join(known)),
+                )
         return None
 
     def _completions(self, word: str) -> Iterator[str]:
@@ -156,7 +163,9 @@ class PayeeIndex:
         for other in (self.words[key] for key in self._containing(rest)):
             if len(other) >= len(words) and initials.isdisjoint(other - words):
                 shared = [it for it in _WORD.findall(name) if name_words(it) <= whole]
-                return say("Matching words: {words}.").put(words=cut(" ".join(shared) or name))
+                return say("Matching words: {words}.").format(
+                    words=shortened_value(" ".join(shared) or name)
+                )
         return None
 
     def cut_word(self, name: str, *, is_nacha: bool = False) -> Sentence | None:
@@ -168,7 +177,7 @@ class PayeeIndex:
         start = name.rpartition(" ")[0] if len(name) in widths else ""
         words = self.hashed(name_words(start))
         if any(self.words[key] > words for key in self._containing(words) & self._uncut):
-            return say("Matching words: {words}.").put(words=start)
+            return say("Matching words: {words}.").format(words=start)
         return None
 
 
@@ -190,3 +199,47 @@ def _corrections(word: str) -> Iterator[str]:
         # These are last, because "toxols" would also match "tools" as "toeols".
         yield from (start + letter + end for letter in f"{letters} ")
         yield from (start + letter + end[1:] for letter in letters)
+
+
+# Finds the accounts that the approver's payee lists have closed or replaced.
+
+
+class ListedAccounts:
+    """The payee lists among some runs. They belong to one baseline, so they have one salt."""
+
+    def __init__(self, runs: Iterable[tuple[bytes, PaymentRun]]) -> None:
+        lists = [(salt, run) for salt, run in runs if run.is_payee_list]
+        self._salt = lists[0][0] if lists else b""
+        self._lists = sorted((run for _salt, run in lists), key=lambda it: it.rank or ())[::-1]
+        self._has_last_days = any(run.last_days for run in self._lists)
+        self._index: PayeeIndex | None = None
+
+    def has_expired(self, account: str, day: int, paid_in: Iterable[PaymentRun]) -> bool:
+        """Return whether a list closed an account before a day, and no approval overruled it.
+
+        ``paid_in`` are the runs in which the payee had this account.
+        """
+        for listed in self._lists if self._has_last_days else ():
+            digest = salted_hash(self._salt, account)
+            if last_day := (listed.last_days or {}).get(digest):
+                return last_day < day and not any(
+                    (run.rank or ()) > (listed.rank or ()) and (run.day or 0) > last_day
+                    for run in paid_in
+                    if not run.is_learned
+                )
+            if digest in (listed.endings or ()):
+                break
+        return False
+
+    def is_replaced(self, account: str) -> bool:
+        """Return whether later lists took an account from every supplier who had it."""
+        self._index = self._index or PayeeIndex(self._salt, enumerate(self._lists))
+        digest = salted_hash(self._salt, account)
+        owners = self._index.owners.get(digest, ())
+        latest = {key: self._lists[self._index.runs[key][0]] for key in owners}
+        is_kept = [
+            digest in run.accounts[key]
+            for key, run in latest.items()
+            if key not in (run.holders or ())
+        ]
+        return bool(is_kept) and not any(is_kept)

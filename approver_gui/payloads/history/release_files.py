@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from typing import NamedTuple
 
-from approver_gui.incoming.text import base64_bytes
+from approver_gui.parsing.text import base64_bytes
 from approver_gui.payloads.formats import format_of
 from approver_gui.payloads.preview import Field, PayloadPreview, PreviewSection
 

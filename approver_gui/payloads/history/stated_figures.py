@@ -178,7 +178,7 @@ def _check_amounts(
         is_converted = (len(sums) > 1 and amount.is_total) or not (
             is_comparable or amount.value in sums.values()
         )
-        finding = message.put(stated=amount.text, total=format_sums(sums))
+        finding = message.format(stated=amount.text, total=format_sums(sums))
         yield finding, not (is_detail or is_converted)
 
 
@@ -199,4 +199,4 @@ def _check_counts(text: str, payments: Sequence[Payment]) -> Iterator[tuple[Sent
     is_exact = all(match["exact"] for _count, match in stated)
     message = say("The stated reason mentions {stated}, but the number of payments is {count}.")
     if is_exact or sum(counts) < payees:
-        yield message.put(stated=stated[0][1]["figure"], count=len(payments)), True
+        yield message.format(stated=stated[0][1]["figure"], count=len(payments)), True

@@ -20,7 +20,7 @@ from approver_gui.payloads.preview import (
     RowFinding,
     RowMark,
     Value,
-    cut,
+    shortened_value,
 )
 from approver_gui.text import Sentence, say
 
@@ -59,12 +59,12 @@ def _notes(
         first = min(rows)
         where = place(first)
         if payments and (name := payments[first].payee.name):
-            where = Sentence("{place} ({name})").put(place=where, name=name)
+            where = Sentence("{place} ({name})").format(place=where, name=name)
         message = say("A bank may reject {place}. {fault}")
         if len(rows) > 1:
             message = say("A bank may reject {place} and {count} more. {fault}")
-            message = message.put(count=len(rows) - 1)
-        message = message.put(place=where, fault=rows[first])
+            message = message.format(count=len(rows) - 1)
+        message = message.format(place=where, fault=rows[first])
         if payments:
             marks = tuple([RowMark(payments[at].number, label, rows[at]) for at in rows])
             message = RowFinding(message.template, message.values, marks)
@@ -105,7 +105,7 @@ def _routing_faults(cells: Mapping[int, str], *, is_labelled_aba: bool) -> Itera
             message = say("The US routing number {routing} has a wrong check digit.")
         else:
             message = say("The US routing number {routing} does not have nine digits.")
-        faults[cell] = message.put(routing=cut(cell))
+        faults[cell] = message.format(routing=shortened_value(cell))
     yield from ((at, faults[cell]) for at, cell in cells.items() if cell in faults)
 
 
@@ -134,7 +134,7 @@ def _qr_fault(account: str, reference: str | None) -> Sentence | None:
     if _is_qr_reference(reference):
         return None
     message = say("The QR reference {reference} has a wrong length or check digit.")
-    return message.put(reference=cut(reference))
+    return message.format(reference=shortened_value(reference))
 
 
 def check_decimals(payments: Sequence[Payment]) -> Iterator[PayloadCheck]:
@@ -143,12 +143,12 @@ def check_decimals(payments: Sequence[Payment]) -> Iterator[PayloadCheck]:
     units = {currency: 10 ** amounts.minor_places(currency) for currency in currencies}
     message = say("The amount {amount} has more decimal places than {currency} allows.")
     faults = (
-        (at, message.put(amount=amounts.shown(it.amount, 0), currency=it.currency))
+        (at, message.format(amount=amounts.shown(it.amount, 0), currency=it.currency))
         for at, it in enumerate(payments)
         if it.amount and units.get(it.currency, 0) % it.amount.as_integer_ratio()[1]
     )
     place = say("payment {number}")
-    return _notes(faults, lambda at: place.put(number=payments[at].number), payments)
+    return _notes(faults, lambda at: place.format(number=payments[at].number), payments)
 
 
 def check_table(
@@ -176,7 +176,7 @@ def check_table(
         if columns.headings[index].words.endswith("iban"):
             message = say("The IBAN column contains no account number: {text}.")
             faults += (
-                (at, message.put(text=cut(row[index])))
+                (at, message.format(text=shortened_value(row[index])))
                 for at, row in enumerate(rows)
                 if row[index] and not re.search("[0-9@]", payments[at].payee.account)
             )

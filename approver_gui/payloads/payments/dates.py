@@ -97,10 +97,10 @@ def unclear_dates_note(cells: Iterable[str]) -> Sentence | None:
             return say(
                 "The date {text} can be read in two ways, so it is not used to order payment"
                 " runs. Export dates as YYYY-MM-DD."
-            ).put(text=cell)
+            ).format(text=cell)
         if cell not in certain and "".join(_PART.findall(cell))[3:].strip("0"):
             return say(
                 "The date {text} cannot be read, so it is not used to order payment runs."
                 " Export dates as YYYY-MM-DD."
-            ).put(text=cell)
+            ).format(text=cell)
     return None

@@ -25,9 +25,11 @@ def past_dates_note(payments: Sequence[Payment], today: date) -> Sentence | None
         return None
     dates: tuple[Value, ...] = tuple(sorted(past, key=past.__getitem__)[:MOST_NAMED])
     if hidden := len(past) - len(dates):
-        dates = (*dates, say("and {count} more").put(count=hidden))
+        dates = (*dates, say("and {count} more").format(count=hidden))
     message = say(
         "The execution date has passed, by this computer's clock: {dates}. Payments affected:"
         " {count} of {total}. The bank may reject them or execute them on another day."
     )
-    return message.put(dates=dates, count=sum(due in past for due in dues), total=len(payments))
+    return message.format(
+        dates=dates, count=sum(due in past for due in dues), total=len(payments)
+    )

@@ -38,10 +38,10 @@ from approver_gui.payloads.preview import (
     about_rows,
     check_results,
     compared,
-    cut,
     duplicate_fields_warning,
     filled,
     not_checked,
+    shortened_value,
 )
 from approver_gui.payloads.tree import FieldRecord, complete, record_table
 from approver_gui.text import Figures, Sentence, say
@@ -180,9 +180,10 @@ def read_order(
                 payments.append(payment)
                 rows.append((transaction, cells))
             blocks.append(_Block(record, scheme, payments[start:]))
-            message = say("Payment block {number}: {what}").put(number=len(blocks))
+            message = say("Payment block {number}: {what}").format(number=len(blocks))
             totals += (
-                message.put(what=what) for what in _wrong_totals(record, "", payments[start:])
+                message.format(what=what)
+                for what in _wrong_totals(record, "", payments[start:])
             )
         totals += _wrong_totals(order, "GrpHdr/", payments[first:])
     if not payments:
@@ -202,7 +203,7 @@ def read_order(
             "Payments that are in an unexpected part of the file and are not included in the"
             " totals: {count}."
         )
-        doubts.append(message.put(count=uncounted))
+        doubts.append(message.format(count=uncounted))
         summary = say("a document in which some payments cannot be read")
     preview = PayloadPreview(
         say("direct debits (ISO 20022 pain.008)")
@@ -214,7 +215,7 @@ def read_order(
             _blocks_table(blocks, is_debit=is_debit),
             *map(_header, orders),
         ),
-        traits=_traits(blocks, payments, is_debit=is_debit),
+        comparable_facts=_traits(blocks, payments, is_debit=is_debit),
         doubts=tuple(doubts),
         checks=(
             *_check_totals(totals, payments, rows),
@@ -290,11 +291,11 @@ def _read(
     account_cell: Value = account
     if bank:
         shown = bank if code == bank else f"{code} ({bank})"
-        account_cell = say("{account} at {bank}").put(account=account, bank=shown)
+        account_cell = say("{account} at {bank}").format(account=account, bank=shown)
     former = None if code == bank else f"{bank} {alias}".strip()
     if alias:
         template = say("{account} (alias {alias})") if account else say("alias {alias}")
-        account_cell = template.put(account=account_cell, alias=alias)
+        account_cell = template.format(account=account_cell, alias=alias)
 
     amount_path = scheme.amounts[0] if scheme.amounts[0] in fields else scheme.amounts[-1]
     text = record.claim(amount_path)
@@ -309,7 +310,7 @@ def _read(
     )
     if paid_in := record.claim("Amt/EqvtAmt/CcyOfTrf"):
         template = say("{amount}, paid out in {currency}")
-        amount_cell = template.put(amount=amount_cell, currency=paid_in)
+        amount_cell = template.format(amount=amount_cell, currency=paid_in)
 
     purpose = record.claim("RmtInf/Ustrd", "RmtInf/Strd/CdtrRefInf/Ref")
     routing_paths, reference_paths = _history_paths(scheme, tuple(fields))
@@ -417,7 +418,7 @@ def _wrong_totals(
     total = record.fields.get(f"{prefix}CtrlSum")
     if count and amounts.amount(count) != len(payments):
         message = say("Payment count mismatch: the file states {told}, but contains {count}.")
-        yield message.put(told=count, count=len(payments))
+        yield message.format(told=count, count=len(payments))
     if total and (sums := sums_by_currency(payments)):
         # ISO 20022 defines the control sum across all currencies.
         computed = amounts.total(sums.values())
@@ -425,7 +426,7 @@ def _wrong_totals(
             message = say(
                 "Control sum mismatch: the file states {told}, but the payments total {sum}."
             )
-            yield message.put(told=total, sum=amounts.shown(computed))
+            yield message.format(told=total, sum=amounts.shown(computed))
 
 
 def _check_totals(
@@ -443,7 +444,7 @@ def _check_totals(
     )
     text = rows[unknown.number - 1][1][_AMOUNT_COLUMN] or "-"
     numbers = (payment.number for payment in payments if payment.amount is None)
-    message = message.put(number=unknown.number, text=text)
+    message = message.format(number=unknown.number, text=text)
     skipped = not_checked(
         "totals", about_rows(message, UNREADABLE_AMOUNT, numbers, is_only=False)
     )
@@ -456,12 +457,12 @@ def _check_bank_rules(
     def place(at: int) -> Sentence:
         is_debit = payments[at].is_debit
         template = say("direct debit {number}") if is_debit else say("payment {number}")
-        return template.put(number=at + 1)
+        return template.format(number=at + 1)
 
     numbers = [number for number, block in enumerate(blocks, 1) if block.payments]
     yield from check_elements(
         [(block.record.fields, block.payments[0]) for block in blocks if block.payments],
-        lambda at: say("payment block {number}").put(number=numbers[at]),
+        lambda at: say("payment block {number}").format(number=numbers[at]),
         are_blocks=True,
     )
     yield from check_elements([(rows[it.number - 1][0].fields, it) for it in payments], place)
@@ -479,12 +480,12 @@ def _check_accounts(blocks: Sequence[_Block], rows: Sequence[_Row]) -> Iterator[
         record = block.record
         scheme = block.scheme
         if fault := _account_fault(record, scheme.own_accounts):
-            place = say("payment block {number}").put(number=number)
+            place = say("payment block {number}").format(number=number)
             yield failed_account(fault, place, record.get(scheme.owner), ())
         template = say("direct debit {number}") if scheme.is_debit else say("payment {number}")
         for payment in block.payments:
             if fault := _account_fault(rows[payment.number - 1][0], scheme.accounts):
-                place = template.put(number=payment.number)
+                place = template.format(number=payment.number)
                 yield failed_account(fault, place, payment.payee.name, [payment.number])
 
 
@@ -516,7 +517,7 @@ def _ambiguities(
     )
     for record, path in irregular:
         if record in schemes and "SplmtryData" not in path:
-            yield message.put(field=path or record.path)
+            yield message.format(field=path or record.path)
     if len({block.scheme for block in blocks}) > 1:
         yield say("The file contains both transfers and direct debits.")
 
@@ -531,11 +532,11 @@ def _traits(
     accounts = (block.record.get(*block.scheme.own_accounts) for block in blocks)
     for name, values in (("who pays", owners), ("from account", accounts)):
         if text := ", ".join(filter(None, dict.fromkeys(values))):
-            facts.append((name, cut(text)))
+            facts.append((name, shortened_value(text)))
     payees = tuple(dict.fromkeys(payment.payee for payment in payments))
     place = say("account of {name}")
     items = (
-        Item(payee.name, payee.whole, place.put(name=payee.name or "-")) for payee in payees
+        Item(payee.name, payee.whole, place.format(name=payee.name or "-")) for payee in payees
     )
     return ComparableFacts(
         "pain.008" if is_debit else "pain.001",

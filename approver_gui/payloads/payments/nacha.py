@@ -37,8 +37,8 @@ from approver_gui.payloads.preview import (
     about_rows,
     check_results,
     compared,
-    cut,
     not_checked,
+    shortened_value,
 )
 from approver_gui.payloads.tree import FieldRecord, complete, record_table
 from approver_gui.text import Sentence, same_name, say
@@ -96,7 +96,7 @@ def read_nacha(text: str, preamble: str = "") -> PayloadPreview:
         else _summary(payments),
         tuple(part for part in parts if part.lines or part.rows),
         notes=tuple(_notes(file, payments, [*offsets], len(prenotes))),
-        traits=_traits(file, payments),
+        comparable_facts=_traits(file, payments),
         doubts=tuple(_ambiguities(file, paid, text)),
         checks=(
             *transmission,
@@ -224,7 +224,7 @@ def _summary(payments: Sequence[Payment]) -> Sentence:
     debits = [payment for payment in payments if payment.is_debit]
     if transfers and debits:
         template = say("{transfers}, and {debits}")
-        return template.put(transfers=summarise(transfers), debits=summarise(debits))
+        return template.format(transfers=summarise(transfers), debits=summarise(debits))
     return summarise(payments) if payments else say("a bank file that moves no money")
 
 
@@ -236,10 +236,10 @@ def _traits(file: AchFile, payments: tuple[Payment, ...]) -> ComparableFacts:
     accounts = (payment.own_account for payment in payments)
     for name, values in (("who pays", owners), ("from account", accounts)):
         if text := ", ".join(filter(None, dict.fromkeys(values))):
-            facts.append((name, cut(text)))
+            facts.append((name, shortened_value(text)))
     payees = distinct_payees(payments)
     place = say("account of {name}")
-    items = (Item(it.name, it.whole, place.put(name=it.name or "-")) for it in payees)
+    items = (Item(it.name, it.whole, place.format(name=it.name or "-")) for it in payees)
     return ComparableFacts(
         "nacha", tuple(facts), compared(items), payees=payees, payments=payments
     )
@@ -254,7 +254,7 @@ def _entry_table(title: Sentence, entries: Sequence[AchEntry]) -> PreviewSection
         record.claim(ach.AMOUNT)
         return (
             record.claim(ach.NAME),
-            _AT_BANK.put(account=record.claim(ach.ACCOUNT), bank=record.claim(ach.ROUTING)),
+            _AT_BANK.format(account=record.claim(ach.ACCOUNT), bank=record.claim(ach.ROUTING)),
             _money(entry.cents),
             say("direct debit") if entry.is_debit else say("transfer"),
         )
@@ -315,15 +315,17 @@ def _notes(
                 "An offset entry takes {amount} from {account}. It is not included in the"
                 " total. Check that this account is yours."
             )
-        yield message.put(amount=_money(cents), account=account)
+        yield message.format(amount=_money(cents), account=account)
     if prenotes:
         yield say(
             "Prenotes and zero-dollar entries, which move no money and are not compared with"
             " your history: {count}."
-        ).put(count=prenotes)
+        ).format(count=prenotes)
     if undated := [at for at, it in enumerate(file.batches, 1) if not _effective_date(it)]:
         message = say("The effective date is not valid, so the bank may pay immediately.")
-        yield _IN_BATCH.put(number=cut(", ".join(map(str, undated))), what=message)
+        yield _IN_BATCH.format(
+            number=shortened_value(", ".join(map(str, undated))), what=message
+        )
 
 
 # --- Checks ---
@@ -338,7 +340,7 @@ def _check_preamble(line: str) -> tuple[PayloadCheck, ...]:
     message = say(
         "The first line is not a NACHA record: {line}. Some banks require such a transmission"
         " line, and others reject it."
-    ).put(line=line)
+    ).format(line=line)
     return (PayloadCheck("bank rules", CheckOutcome.FAILED, message, is_note=True),)
 
 
@@ -350,7 +352,7 @@ def _check_unread(file: AchFile) -> Iterator[PayloadCheck]:
     for number, batch in enumerate(file.batches, 1):
         if cents := [entry.cents for entry in batch.entries if not entry.is_readable]:
             kind = batch.header.get(ach.ENTRY_CLASS)
-            finding = message.put(number=number, kind=kind, amount=_money(sum(cents)))
+            finding = message.format(number=number, kind=kind, amount=_money(sum(cents)))
             yield from not_checked("payments", finding)
 
 
@@ -368,7 +370,7 @@ def _differences(control: FieldRecord, computed: Mapping[str, int]) -> Iterator[
     for name, value in computed.items():
         if (stated := int(control.get(name))) != value:
             show = _money if name in (ach.CREDITS, ach.DEBITS) else str
-            yield message.put(field=name, stated=show(stated), computed=show(value))
+            yield message.format(field=name, stated=show(stated), computed=show(value))
 
 
 def _wrong_controls(file: AchFile) -> Iterator[Sentence]:
@@ -381,7 +383,7 @@ def _wrong_controls(file: AchFile) -> Iterator[Sentence]:
     if int(file.control.get(ach.BLOCK_COUNT)) not in blocks:
         computed[ach.BLOCK_COUNT] = blocks[0]
     for what in _differences(file.control, computed):
-        yield say("File control record: {what}").put(what=what)
+        yield say("File control record: {what}").format(what=what)
     message = say("{field} is {first} in the header, but {second} in the control record.")
     for number, batch in enumerate(file.batches, 1):
         findings = [*_differences(batch.control, _computed_controls(batch.entries))]
@@ -389,15 +391,15 @@ def _wrong_controls(file: AchFile) -> Iterator[Sentence]:
             first = batch.header.get(name)
             second = batch.control.get(name)
             if first != second:
-                findings.append(message.put(field=name, first=first, second=second or "-"))
-        yield from (_IN_BATCH.put(number=number, what=what) for what in findings)
+                findings.append(message.format(field=name, first=first, second=second or "-"))
+        yield from (_IN_BATCH.format(number=number, what=what) for what in findings)
 
 
 def _about(message: Sentence, label: Sentence, entry: AchEntry, paid: _Payments) -> Sentence:
     """Name an entry in a message, and mark its row if it is a payment."""
     name = entry.record.get(ach.NAME, ach.ACCOUNT) or entry.record.path
     return about_rows(
-        message.put(name=name), label, [paid[entry].number] if entry in paid else []
+        message.format(name=name), label, [paid[entry].number] if entry in paid else []
     )
 
 
@@ -405,7 +407,7 @@ def _wrong_routing_numbers(file: AchFile, paid: _Payments) -> Iterator[Sentence]
     message = say("The routing number {routing} of {name} has a wrong check digit.")
     for entry in (entry for batch in file.batches for entry in batch.entries):
         if not is_routing_number(entry.routing):
-            finding = message.put(routing=entry.routing)
+            finding = message.format(routing=entry.routing)
             yield _about(finding, say("Invalid routing number"), entry, paid)
 
 
@@ -415,7 +417,7 @@ def _ambiguities(file: AchFile, paid: _Payments, text: str) -> Iterator[Sentence
         yield say(
             "The file contains {character}, but NACHA allows only ASCII. A bank may read the"
             " following fields at other positions."
-        ).put(character=foreign[0])
+        ).format(character=foreign[0])
     for batch in file.batches:
         excludes_debits = _EXCLUDES_DEBITS.get(batch.header.get(ach.SERVICE_CLASS))
         for entry in batch.entries:

@@ -170,10 +170,10 @@ def parse(untrusted: str) -> AchFile:
             file.filler_count += 1
             continue
         if kind not in _MAY_FOLLOW[previous] or line == _FILLER:
-            raise _unreadable(say("record {number} is out of order").put(number=number))
+            raise _unreadable(say("record {number} is out of order").format(number=number))
         if not _SYNTAX[kind].fullmatch(line):
             reason = say("record {number} has the wrong length or an invalid field")
-            raise _unreadable(reason.put(number=number))
+            raise _unreadable(reason.format(number=number))
         _add_record(file, line, f"Record {number}")
         file.record_count = number
         previous = kind

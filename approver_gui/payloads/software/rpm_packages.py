@@ -22,12 +22,12 @@ from approver_gui.payloads.preview import (
     Value,
     check_results,
     compared,
-    cut,
     duplicate_fields_warning,
     filled,
     listed,
     moment,
     not_checked,
+    shortened_value,
 )
 from approver_gui.payloads.tree import MAX_ELEMENTS, FieldRecord, complete, record_table
 from approver_gui.text import Sentence, grouped, say
@@ -179,7 +179,7 @@ class _Header:
         for tag, kind, offset, many in _ENTRY.iter_unpack(data[entries:store_start]):
             value_count += 1 if kind == _BINARY else max(1, many)
             if value_count > MAX_ELEMENTS:
-                reason = say("it has more than {limit} entries").put(
+                reason = say("it has more than {limit} entries").format(
                     limit=grouped(MAX_ELEMENTS)
                 )
                 raise UnreadablePayloadError("RPM", reason)
@@ -349,7 +349,9 @@ def _preview(header: _Header, kind: Sentence) -> PayloadPreview:
     summary = say("{name} {version} for {machine}") if machine else say("{name} {version}")
     items = []
     for script in scripts:
-        content = "; ".join((*(cut(str(value)) for _label, value in script.rows), script.text))
+        content = "; ".join(
+            (*(shortened_value(str(value)) for _label, value in script.rows), script.text)
+        )
         items.append(Item(str(script.title), content, script.title))
     items += [Item(path, digest, path) for path, digest in files]
     lines = ((path, digest or "-") for path, digest in files)
@@ -360,7 +362,7 @@ def _preview(header: _Header, kind: Sentence) -> PayloadPreview:
     )
     return PayloadPreview(
         kind,
-        summary.put(name=name, version=version, machine=machine),
+        summary.format(name=name, version=version, machine=machine),
         (
             *scripts,
             *listed(say("Privileged files"), (say("File"), say("Privileges")), privileged),
@@ -368,9 +370,9 @@ def _preview(header: _Header, kind: Sentence) -> PayloadPreview:
             *([file_table] if files else []),
         ),
         notes=tuple(_notes(scripts, privileged)),
-        traits=ComparableFacts(
+        comparable_facts=ComparableFacts(
             "rpm",
-            tuple((fact, cut(value)) for fact, value in facts.items()),
+            tuple((fact, shortened_value(value)) for fact, value in facts.items()),
             compared(items),
             has_field_names=True,
         ),
@@ -424,7 +426,10 @@ def _privileged_files(
         if mode & _KIND not in (0, _FILE):  # On a folder, setgid only sets new files' group.
             continue
         if mode & _AS_OWNER:
-            yield path, say("runs as its owner, {name}").put(name=header.at(_OWNERS, at) or "-")
+            yield (
+                path,
+                say("runs as its owner, {name}").format(name=header.at(_OWNERS, at) or "-"),
+            )
         if mode & _AS_GROUP:
             yield path, say("runs with its group's privileges")
         if (capabilities := header.at(_CAPABILITIES, at)).strip("= "):
@@ -442,7 +447,7 @@ def _about(header: _Header, version: str) -> tuple[tuple[Value, Value], ...]:
             (say("Content type"), header.claim(_SUMMARY)),
             (say("Vendor"), header.claim(_VENDOR)),
             (say("Created"), built and moment(int(built))),
-            (say("Installed size"), size and say("{count} bytes").put(count=size)),
+            (say("Installed size"), size and say("{count} bytes").format(count=size)),
             (say("Archive digest"), header.claim(_DIGEST)),
         ),
     )
@@ -469,7 +474,9 @@ def _notes(
         message = say(
             "These programs run with more privileges than the user who starts them: {files}."
         )
-        yield message.put(files=", ".join(dict.fromkeys(path for path, _rights in privileged)))
+        yield message.format(
+            files=", ".join(dict.fromkeys(path for path, _rights in privileged))
+        )
     yield say(
         "The content of the package's files cannot be shown. Confirm the package's SHA-256"
         " with its author."

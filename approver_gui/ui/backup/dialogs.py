@@ -12,16 +12,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from approver_gui.errors import ApproverError, FileAccessError, WrongPassphraseError
-from approver_gui.flows.approving.key_management import GivenBackup
-from approver_gui.flows.backup._with_keys import (
-    CompleteBackup,
-    KeyPassphraseError,
-    KeyToRestore,
-    back_up_with_keys,
-    missing_keys,
-    preselected_keys,
-    restore_with_keys,
-)
+from approver_gui.flows.approving.key_management import KeyBackupFile
 from approver_gui.flows.backup.archive import BROKEN_JOURNAL
 from approver_gui.flows.backup.creating import (
     create_backup,
@@ -32,6 +23,15 @@ from approver_gui.flows.backup.creating import (
 from approver_gui.flows.backup.key_coverage import KeyCoverage, KeyGap
 from approver_gui.flows.backup.restoring import NewerRecordsError, RestoredRecords
 from approver_gui.flows.backup.status import BackupStatus
+from approver_gui.flows.backup.with_keys import (
+    CompleteBackup,
+    KeyPassphraseError,
+    KeyToRestore,
+    back_up_with_keys,
+    missing_keys,
+    preselected_keys,
+    restore_with_keys,
+)
 from approver_gui.flows.files import is_live
 from approver_gui.flows.folder_timeout import in_folder, require_response
 from approver_gui.journal import Journal
@@ -40,17 +40,17 @@ from approver_gui.keys.store import KeyStore
 from approver_gui.settings import AppFolders
 from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, local_time
-from approver_gui.ui.backup._key_fields import KeyFields
-from approver_gui.ui.controls._keyring_status import KeyringStatus
-from approver_gui.ui.controls._network_note import NetworkNote, NetworkStatus
 from approver_gui.ui.controls.dialogs import (
+    SecretField,
     TaskDialog,
     ask_file,
     ask_folder,
     if_open,
 )
 from approver_gui.ui.controls.fields import ComboBox
+from approver_gui.ui.controls.keyring_status import KeyringStatus
 from approver_gui.ui.controls.layouts import hbox, marked, vbox
+from approver_gui.ui.controls.notices import NetworkNote, NetworkStatus
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.password_fields import ProtectionField
@@ -59,6 +59,37 @@ from approver_gui.ui.controls.theme import apply_style_sheet, tr, translate
 from approver_gui.ui.controls.widgets import Icon, Label, button, set_property
 from approver_gui.ui.controls.worker import Timer, Worker, ignore
 from approver_gui.ui.shell.context import WindowContext
+
+# The fields that include one of the approver's keys in a backup or a restore.
+
+
+class KeyFields:
+    """A key's check box, and its passphrase field, which is shown while the box is checked."""
+
+    def __init__(self, dialog: TaskDialog, name: str, *, is_checked: bool) -> None:
+        self.name = name
+        self._form = dialog.form
+        self.box = dialog.check_box(tr("Include key {key}").format(key=name), on=is_checked)
+        caption = tr("Passphrase for key {key}").format(key=name)
+        self.passphrase = dialog.field(caption, SecretField())
+        dialog.passphrase_field = None  # Another key or the recovery code may be at fault.
+        dialog.form.setRowVisible(self.passphrase, is_checked)
+        self.box.toggled.connect(lambda on: dialog.form.setRowVisible(self.passphrase, on))
+        self.box.toggled.connect(lambda _on: dialog.refresh())
+        self.was_clicked = False
+        self.box.clicked.connect(self._on_click)
+
+    def _on_click(self) -> None:
+        self.was_clicked = True
+
+    @property
+    def is_checked(self) -> bool:
+        return self.box.isChecked()
+
+    def remove(self) -> None:
+        self._form.removeRow(self.passphrase)
+        self._form.removeRow(self.box)
+
 
 _POLL_MS = 1000
 
@@ -194,7 +225,7 @@ class RecordsBackupDialog(TaskDialog):
         return [key for key in self.keys if key.is_checked]
 
     def _moves_folder(self) -> bool:
-        return self._kept in (None, self.folder.thing()) or self.renew.isChecked()
+        return self._kept in (None, self.folder.current_value()) or self.renew.isChecked()
 
     def _on_renew(self, is_new: bool) -> None:
         for key in self.keys if is_new else ():  # so that one code opens everything
@@ -273,7 +304,7 @@ class RecordsBackupDialog(TaskDialog):
         self._check_folder()
 
     def _check_folder(self) -> None:
-        if isinstance(folder := self.folder.thing(), Path):
+        if isinstance(folder := self.folder.current_value(), Path):
             inspect = partial(
                 _inspect_folder, self._context.places, self._coverage, folder, self._remembered
             )
@@ -284,7 +315,7 @@ class RecordsBackupDialog(TaskDialog):
             not self._is_watching
             or self._working
             or state == self._state
-            or state.folder != self.folder.thing()
+            or state.folder != self.folder.current_value()
         ):
             return
         self._state, gaps = state, state.gaps or {}
@@ -305,20 +336,20 @@ class RecordsBackupDialog(TaskDialog):
                 key.box.setChecked(True)
         self._render()
 
-    def lacks(self) -> str:
+    def missing_input(self) -> str:
         if not (self.folder.count() or is_live()):
             return tr("Insert a USB drive, or choose a folder.")
         if not self.folder.count():
             return tr("Insert a USB drive. It will appear in the list.")
         if self._state.folder is None:
             return tr("Checking the folder...")
-        return self._recovery.lacks() if self.renew.isChecked() else ""
+        return self._recovery.missing_input() if self.renew.isChecked() else ""
 
     def is_complete(self) -> bool:
         return self._is_made or self.is_filled_in()
 
     def act(self) -> None:
-        folder = self.folder.thing()
+        folder = self.folder.current_value()
         context = self._context
         if self._is_made or not isinstance(folder, Path):
             self.succeed()
@@ -436,7 +467,7 @@ class RestoreRecordsDialog(TaskDialog):
         self._store = store
         self._title = title
         self._key_file = key_file
-        self._keys: list[tuple[KeyFields, Sequence[GivenBackup]]] = []
+        self._keys: list[tuple[KeyFields, Sequence[KeyBackupFile]]] = []
         self.protection: ProtectionField | None = None
         self.only_key = button(tr("Restore only a key..."), self._ask_only_key, role="link")
         self.put_below(hbox(self.only_key, None))
@@ -469,7 +500,7 @@ class RestoreRecordsDialog(TaskDialog):
             store = self._store
             chosen = self._key_file
 
-            def search() -> tuple[Sequence[Sequence[GivenBackup]], set[bytes]]:
+            def search() -> tuple[Sequence[Sequence[KeyBackupFile]], set[bytes]]:
                 wanted = in_folder(place, lambda: preselected_keys(place, chosen))
                 return missing_keys(place, store), wanted
 
@@ -477,7 +508,7 @@ class RestoreRecordsDialog(TaskDialog):
                 search, if_open(self, lambda result: self._show_keys(*result)), ignore
             )
 
-    def _show_keys(self, found: Sequence[Sequence[GivenBackup]], wanted: set[bytes]) -> None:
+    def _show_keys(self, found: Sequence[Sequence[KeyBackupFile]], wanted: set[bytes]) -> None:
         if list(found) == [backups for _key, backups in self._keys]:
             return
         for key, _backups in self._keys:
@@ -507,9 +538,9 @@ class RestoreRecordsDialog(TaskDialog):
         if not self.isVisible():
             self.only_key_asked.emit(folder)
 
-    def lacks(self) -> str:
+    def missing_input(self) -> str:
         protection = self.protection
-        return protection.lacks() if protection and not protection.isHidden() else ""
+        return protection.missing_input() if protection and not protection.isHidden() else ""
 
     def _restore_anyway(self) -> None:
         self._sets_aside = True

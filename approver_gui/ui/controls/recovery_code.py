@@ -62,9 +62,9 @@ class RecoveryCodeField(QWidget):
         return bool(self.code.text())
 
     def is_confirmed(self) -> bool:
-        return self.has_code() and bool(self.written.text()) and not self.lacks()
+        return self.has_code() and bool(self.written.text()) and not self.missing_input()
 
-    def lacks(self) -> str:
+    def missing_input(self) -> str:
         """Return the validation error, or "" if the typed text is correct or empty."""
         typed = self.written.text()
         return translate(confirmation_problem(typed, Secret(self.code.text()))) if typed else ""
@@ -123,8 +123,8 @@ class RecoveryCodeDialog(TaskDialog):
             self.is_filled_in() if self._recovery.isHidden() else self._recovery.is_confirmed()
         )
 
-    def lacks(self) -> str:
-        return self._recovery.lacks()
+    def missing_input(self) -> str:
+        return self._recovery.missing_input()
 
     def act(self) -> None:
         """Handle the primary button, which is pressed twice.

@@ -83,7 +83,7 @@ def fact_words(facts: Mapping[str, Fact]) -> str:
 
 def entry_words(entry: Entry) -> str:
     """Format an entry with one fact per line and comparison words for its digests."""
-    lines = [f"{local_time(entry.at)}{_DOT}{act_words(entry.act)}"]
+    lines = [f"{local_time(entry.at)}{_DOT}{act_words(entry.event)}"]
     for name, fact in _in_order(entry.facts):
         for value in values_of(name, fact):
             lines.append(f"{label_of(name)}: {value}")

@@ -7,16 +7,15 @@ from PySide6.QtCore import QMimeData, QSize, Qt, Signal
 from PySide6.QtGui import QFocusEvent, QKeyEvent
 from PySide6.QtWidgets import QPlainTextEdit, QSizePolicy
 
-from approver_gui.flows.approving.checksums import ChecksumOutcome, ChecksumState
+from approver_gui.flows.approving.checks.checksums import ChecksumOutcome, ChecksumState
 from approver_gui.flows.approving.folder_search import HashingProgress
-from approver_gui.flows.approving.sheet import AttachedSheet
+from approver_gui.flows.approving.related_files import AttachedSheet
 from approver_gui.payloads.display import COVERAGE_WORDS
 from approver_gui.payloads.preview import Coverage
 from approver_gui.text import say
-from approver_gui.ui.controls.blocks import Rule, StatusLine, Surface
+from approver_gui.ui.controls.blocks import MoreMenu, Rule, StatusLine, Surface
 from approver_gui.ui.controls.dialogs import ask_file
 from approver_gui.ui.controls.layouts import clear, hbox, vbox, widget_of
-from approver_gui.ui.controls.more_menu import MoreMenu
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import (
     ElidedLabel,
@@ -165,10 +164,10 @@ class ChecksumPanel(Surface):
             advice = f"{translate(COVERAGE_WORDS[Coverage.NONE])} {advice}"
         self._advice.show_text(advice)
         clear(self._notes)
-        if is_content and attached.picture:
-            for note in note_widgets(attached.picture):
+        if is_content and attached.preview:
+            for note in note_widgets(attached.preview):
                 self._notes.addWidget(note)
-        self.raw.setVisible(is_content and attached.picture is not None)
+        self.raw.setVisible(is_content and attached.preview is not None)
         self.changes.setVisible(
             bool(is_content and attached.compared and attached.compared.found)
         )
@@ -223,7 +222,9 @@ class ChecksumPanel(Surface):
             self.compare_requested.emit(paths[0])
         else:
             message = say("Drop one file at a time. Not compared: {files}")
-            self.show_notice(translate(message.put(files=tuple(path.name for path in paths))))
+            self.show_notice(
+                translate(message.format(files=tuple(path.name for path in paths)))
+            )
 
     def _choose_copy(self) -> None:
         self._choose_file(tr("Choose your copy of the payload"))
@@ -241,8 +242,8 @@ class ChecksumPanel(Surface):
             CompareDigestDialog(self._state.digest, self).open()
 
     def _show_raw(self) -> None:
-        if self._attached and self._attached.picture:
-            RawContentDialog(self._attached.picture, self).open()
+        if self._attached and self._attached.preview:
+            RawContentDialog(self._attached.preview, self).open()
 
     def _show_changes(self) -> None:
         if self._attached and self._attached.compared:

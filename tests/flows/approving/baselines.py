@@ -1,11 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """Builds payee lists and payment files, and loads them as a key's baseline."""
 
-from approver_gui.flows.approving.baseline_changes import compare_baseline
-from approver_gui.flows.approving.profiles import read_baseline_files
+from approver_gui.flows.approving.profiles.baseline_changes import compare_baseline
+from approver_gui.flows.approving.profiles.editing import read_baseline_files
 from tests.builders import NOW
 from tests.flows.approving.operation import Request, open_next
-from tests.flows.approving.profiles import PROFILE_KEY, urgent_texts
+from tests.flows.approving.profile_steps import PROFILE_KEY, urgent_texts
 from tests.payloads.payments.accounts import numbered_iban
 
 ACME_CHANGED = ["Account changed: Acme"]

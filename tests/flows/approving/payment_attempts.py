@@ -6,7 +6,7 @@ from datetime import timedelta
 from hashlib import sha256
 from typing import NamedTuple
 
-from approver_gui.flows.approving.correction_checks import QUESTION, SIGNED
+from approver_gui.flows.approving.checks.correction_checks import QUESTION, SIGNED
 from approver_gui.payloads.preview import RowFinding, urgent_headlines
 from approver_gui.signing.checks import TOKEN_LIFE, Verdict
 from approver_gui.tokens import request_file
@@ -132,7 +132,11 @@ class PaymentApprover(Harness):
     def record(self, signed=None, *, opened=None):
         """Record the receipt for an own approval, or for a token that only others approved."""
         opened = opened or signed.opened
-        parts = (signed.token, signed.sheet) if signed else (opened.token, opened.enclosed.file)
+        parts = (
+            (signed.token, signed.sheet)
+            if signed
+            else (opened.token, opened.attached_sheet.file)
+        )
         path = opened.path.with_name(parts[1].sheet.payload.name)
         receipt = replace(a_receipt(*parts, path.read_bytes()), done_at=self.clock())
         return record_receipt(self, receipt, path)
@@ -145,7 +149,7 @@ class PaymentApprover(Harness):
 
 def changes_of(opened):
     """Return a correction's changed rows in order, or None if the file corrects nothing."""
-    if (correction := opened.enclosed.correction) is None:
+    if (correction := opened.attached_sheet.correction) is None:
         return None
     return [
         f"{change.payment.payee.name if change.payment else change.old_ending}: {change.label}"
@@ -158,7 +162,7 @@ def warnings_of(opened):
 
     An urgent one ends with an exclamation mark.
     """
-    payments = opened.enclosed.picture.traits.payments
+    payments = opened.attached_sheet.picture.comparable_facts.payments
     return sorted(
         text
         for finding in opened.findings

@@ -10,8 +10,8 @@ from cryptography.hazmat.primitives.asymmetric.utils import decode_dss_signature
 from cryptography.hazmat.primitives.hashes import SHA256, SHA384
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
-from approver_gui.flows.approving.inbox import close_without_receipt
-from approver_gui.flows.approving.receipt_matching import match_receipt, record_match
+from approver_gui.flows.approving.inbox.receipt_matching import match_receipt, record_match
+from approver_gui.flows.approving.inbox.rows import close_without_receipt
 from approver_gui.flows.approving.record import records_of
 from approver_gui.flows.receipts.receipt import key_fingerprint
 from approver_gui.flows.receipts.receipt_file import ReceiptFile, dump

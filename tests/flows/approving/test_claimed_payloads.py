@@ -6,14 +6,14 @@ from datetime import timedelta
 import pytest
 
 from approver_gui.flows.approving.overview import overview
-from approver_gui.flows.ceremony.drafts import OperationDraft, preview_draft
-from approver_gui.flows.ceremony.payload import payload_of, read_source
+from approver_gui.flows.ceremony.operations.payload import payload_of, read_source
+from approver_gui.flows.ceremony.page.drafts import OperationDraft, preview_draft
 from approver_gui.payloads.formats import Purpose
 from approver_gui.payloads.preview import MAX_DRAWN_BYTES
 from approver_gui.tokens.mechanisms import AS_DATA, LARGE_AS_DIGEST, Hash, Mechanism
 from approver_gui.tokens.sheet import SheetPayload
 from tests.flows.approving.operation import ECDSA_ARGUMENTS, a_sheet, key_token, open_next
-from tests.flows.approving.profiles import set_profile
+from tests.flows.approving.profile_steps import set_profile
 from tests.flows.approving.reviews import (
     accept_request,
     flagged_checks,
@@ -58,7 +58,7 @@ def test_bare_digest_fits_only_a_key_for_releases_or_any_purpose(approver, purpo
 
 def test_name_and_size_are_shown_as_claims(approver):
     opened = open_token(approver, **claims(500))
-    summary = overview(opened.enclosed)
+    summary = overview(opened.attached_sheet)
     assert str(summary.kicker).endswith("unverified name: audit.pdf")
     assert str(summary.detail).endswith("unverified size: 500 bytes")
     assert "(unverified name: audit.pdf)" in str(opened.window_question)
@@ -104,7 +104,7 @@ def test_coordinators_preview_of_a_large_file_has_no_warning(tmp_path):
 def test_missing_transaction_is_not_compared_as_a_bare_digest(approver):
     approver.approve(open_next(approver), ACKNOWLEDGED)
     paths = Transaction().write(approver.drive / "transaction", with_payload=False)
-    assert approver.flow.open(paths[0]).enclosed.compared is None
+    assert approver.flow.open(paths[0]).attached_sheet.compared is None
 
 
 def test_altered_file_is_not_compared_as_a_bare_digest(approver):
@@ -112,6 +112,6 @@ def test_altered_file_is_not_compared_as_a_bare_digest(approver):
     approver.approve(open_next(approver), ACKNOWLEDGED)
     payload = next(file for file in path.parent.iterdir() if file != path)
     payload.write_bytes(b"altered")
-    assert approver.flow.open(path).enclosed.compared is None
+    assert approver.flow.open(path).attached_sheet.compared is None
     payload.unlink()
-    assert approver.flow.open(path).enclosed.compared.doubts
+    assert approver.flow.open(path).attached_sheet.compared.doubts

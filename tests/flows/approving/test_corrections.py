@@ -8,11 +8,11 @@ from functools import partial
 import pytest
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.approving.correction_checks import SIGNED, finding_about
-from approver_gui.flows.approving.inbox import InboxNote, close_row
-from approver_gui.flows.approving.inbox_reader import InboxReader
+from approver_gui.flows.approving.checks.correction_checks import SIGNED, finding_about
+from approver_gui.flows.approving.inbox.reader import InboxReader
+from approver_gui.flows.approving.inbox.rows import InboxNote, close_row
 from approver_gui.flows.approving.record import InboxReminder, records_of
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from approver_gui.payloads.payment_rows import RowChanges, RowState
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import utc
@@ -85,7 +85,7 @@ def account_changes_after_an_approval_and_a_rejection(approver):
     approver.reject(approver.approve_file(SALARIES).opened)
     opened = approver.review(NEW_ACCOUNT)
     assert 'then rejected ("Wrong row"), no receipt' in words_of(opened, "S10")
-    assert not opened.enclosed.correction.compared.is_trusted
+    assert not opened.attached_sheet.correction.compared.is_trusted
     return opened
 
 
@@ -102,7 +102,7 @@ def amount_changes_after_an_acceptance(approver):
     approver.accept_file(SALARIES)
     opened = approver.review(NEW_AMOUNT, "pay-2", is_request=True)
     assert re.search("accepted at .*Others may have", words_of(opened, "S10"))
-    assert opened.enclosed.correction.compared.is_trusted
+    assert opened.attached_sheet.correction.compared.is_trusted
     return opened
 
 
@@ -241,7 +241,7 @@ def run_is_sent_twice_a_month_after_a_correction(approver):
     approver.approve(approver.review(SALARIES, "first"))
     approver.clock.move(days=2)
     opened = approver.review(SALARIES)
-    assert opened.enclosed.correction.compared.name.startswith("first.")
+    assert opened.attached_sheet.correction.compared.name.startswith("first.")
     return opened
 
 
@@ -366,8 +366,8 @@ def test_accepting_a_correction_withdraws_the_earlier_acceptance(approver):
     first = approver.accept_file(SALARIES).opened
     approver.accept_file(NEW_AMOUNT, "pay-2")
     assert [it.payload_name for it in approver.flow.awaiting_token()] == ["pay-2.csv"]
-    accepted = [it for it in approver.entries() if it.act == Act.REQUEST_ACCEPTED]
-    corrected = content_digest(first.enclosed.file.sheet)
+    accepted = [it for it in approver.entries() if it.act == JournalEvent.REQUEST_ACCEPTED]
+    corrected = content_digest(first.attached_sheet.file.sheet)
     assert [it.texts("corrects") for it in accepted] == [(), (corrected,)]
 
 
@@ -432,7 +432,9 @@ DETAILS = {
 @pytest.mark.parametrize(("kind", "detail"), DETAILS)
 def test_payment_is_not_the_same_after_a_change_that_can_redirect_it(approver, kind, detail):
     approver.approve_file(detailed_file(kind))
-    rows = approver.review(detailed_file(kind, *DETAILS[kind, detail])).enclosed.correction.rows
+    rows = approver.review(
+        detailed_file(kind, *DETAILS[kind, detail])
+    ).attached_sheet.correction.rows
     (change,) = rows.changed
     assert (change.payment.payee.name, rows.same) == ("Cedar", 1)
     assert change.state in (RowState.DETAILS, RowState.ACCOUNT)
@@ -450,7 +452,7 @@ def test_payment_is_not_the_same_after_a_change_that_can_redirect_it(approver, k
 def test_payment_is_the_same_after_a_new_order_date_or_export_id(approver, kind, old, new):
     approver.approve_file(detailed_file(kind))
     opened = approver.review(detailed_file(kind, old, new, is_reversed=True))
-    assert opened.enclosed.correction.rows == RowChanges((), 2)
+    assert opened.attached_sheet.correction.rows == RowChanges((), 2)
     assert warnings_of(opened) == ["question"]
 
 
@@ -464,7 +466,7 @@ def test_no_payment_is_the_same_if_an_earlier_release_stored_no_rows(approver):
     shutil.rmtree(approver.folder / "attempts")
     approver.flow = approver.restart()
     opened = approver.review(changed(NEW_AMOUNT, "Birch", account=9944)[:-1])
-    assert opened.enclosed.correction.rows.same == 0
+    assert opened.attached_sheet.correction.rows.same == 0
     assert changes_of(opened) == [
         "Birch: Account changed, was \u20267102",
         AMOUNT,
@@ -570,7 +572,9 @@ def test_late_receipt_warns_and_leaves_a_reminder_until_closed(tmp_path, file_fo
     approver.clock.move(days=40)
     assert receipt_reminders(approver) == [InboxReminder.DUPLICATE]
 
-    reader = InboxReader(approver.journal, approver.clock, approver.store.cards, approver.drive)
+    reader = InboxReader(
+        approver.journal, approver.clock, approver.store.key_infos, approver.drive
+    )
     (row,) = (it for it in refresh(reader, ()).rows if it.note is InboxNote.DUPLICATE)
     assert row.needs_approver
     close_row(row, approver.journal)

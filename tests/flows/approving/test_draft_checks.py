@@ -10,10 +10,10 @@ from cryptography.x509.oid import ExtendedKeyUsageOID
 
 from approver_gui.flows.approving.draft_summary import preview_with_names
 from approver_gui.flows.approving.overview import overview
-from approver_gui.flows.ceremony.drafts import OperationDraft, preview_draft
-from approver_gui.flows.ceremony.payload import of_data
-from approver_gui.incoming.der import SEQUENCE, element
+from approver_gui.flows.ceremony.operations.payload import of_data
+from approver_gui.flows.ceremony.page.drafts import OperationDraft, preview_draft
 from approver_gui.keys.algorithms import Hash, Mechanism
+from approver_gui.parsing.der import SEQUENCE, element
 from approver_gui.payloads.main_list import MainList
 from approver_gui.payloads.preview import MAX_DRAWN_BYTES, Coverage, full_text
 from approver_gui.payloads.readers import build_preview
@@ -62,7 +62,7 @@ def test_root_certificate_for_another_key_is_a_stop_in_both_tokens_and_requests(
     request = approver.flow.open(send_request(approver, data, key=ROOT_SHEET_KEY))
     for opened in (request, open_draft(approver, data)):
         assert (opened.verdict, [*concerns(opened)]) == (Verdict.STOP, ["K2 stop"])
-        assert "own root" not in str(overview(opened.enclosed).detail)
+        assert "own root" not in str(overview(opened.attached_sheet).detail)
 
 
 def test_root_certificate_for_the_signing_key_passes_and_is_identified_in_the_overview(
@@ -70,7 +70,7 @@ def test_root_certificate_for_the_signing_key_passes_and_is_identified_in_the_ov
 ):
     opened = open_draft(approver, tbs_certificate(CA_CONSTRAINTS))
     assert opened.verdict is Verdict.GOOD
-    detail = str(overview(opened.enclosed).detail)
+    detail = str(overview(opened.attached_sheet).detail)
     assert detail.startswith("the key's own root certificate \u00b7 validity: 2026-01-01")
 
 
@@ -109,11 +109,11 @@ HEADLINES = {
 @pytest.mark.parametrize("headline", HEADLINES)
 def test_headline_says_what_a_certificate_can_do(approver, headline):
     data = tbs_certificate(*HEADLINES[headline], subject="Sub", key=STRANGER_KEY)
-    assert str(overview(open_draft(approver, data).enclosed).headline) == headline
+    assert str(overview(open_draft(approver, data).attached_sheet).headline) == headline
 
 
 def test_headline_of_a_csr_names_its_subject(approver):
-    assert str(overview(open_draft(approver, tbs_csr()).enclosed).headline) == "CSR: Sub"
+    assert str(overview(open_draft(approver, tbs_csr()).attached_sheet).headline) == "CSR: Sub"
 
 
 def test_every_name_and_constraint_has_its_own_row():
@@ -164,7 +164,7 @@ def test_crl_with_10000_entries_is_shown_and_compared_completely(approver):
     opened = open_draft(approver, tbs_crl(2, [*serials[:-1], 5]))
     assert "lacks 1 of" in concerns(opened)["K4 doubt"]
     assert f"{serials[-1]:x}" in concerns(opened)["K4 doubt"]
-    preview, summary = opened.enclosed.picture, overview(opened.enclosed)
+    preview, summary = opened.attached_sheet.picture, overview(opened.attached_sheet)
     assert (preview.coverage, len(preview.parts[0].lines)) == (Coverage.COMPLETE, 10_000)
     assert str(summary.headline) == "CRL of Root: 10,000 revoked, 1 new"
     assert str(summary.detail).startswith("CRL number 2 \u00b7 next update 2026-01-31")
@@ -224,7 +224,7 @@ def test_revocations_are_compared_if_an_older_version_wrote_the_history(approver
 
 def test_crl_names_the_approved_certificates_that_it_newly_revokes(approver):
     def headline(data):
-        return str(overview(open_draft(approver, data).enclosed).headline)
+        return str(overview(open_draft(approver, data).attached_sheet).headline)
 
     approve_draft(
         approver, tbs_certificate(LEAF_CONSTRAINTS, subject="pay.example.com", key=STRANGER_KEY)
@@ -232,7 +232,7 @@ def test_crl_names_the_approved_certificates_that_it_newly_revokes(approver):
     assert headline(tbs_crl(1, [1])) == "Revoke pay.example.com"
     assert headline(tbs_crl(1, [1, 6])) == "Revoke pay.example.com and 1 more"
     assert headline(tbs_crl(1, [1], issuer="Other")) == "CRL of Other: 1 revoked"
-    attached = open_draft(approver, tbs_crl(1, [1, 6])).enclosed
+    attached = open_draft(approver, tbs_crl(1, [1, 6])).attached_sheet
     rows = MainList(preview_with_names(attached))
     assert [rows.cells(row)[1] for row in (0, 1)] == ["pay.example.com", "-"]
     approve_draft(approver, tbs_crl(1, [1]))

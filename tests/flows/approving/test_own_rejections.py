@@ -6,10 +6,11 @@ import shutil
 import pytest
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.approving.flow import ApproveFlow
+from approver_gui.flows.approving.flow import ApproverFlow
 from approver_gui.flows.approving.key_management import KeyManager
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from approver_gui.tokens import rejection
+from tests.cli.console import PASSPHRASE, Console
 from tests.coins.wallet import bitcoin_payment
 from tests.flows.approving.inbox_harness import (
     InboxHarness,
@@ -20,7 +21,6 @@ from tests.flows.approving.operation import DESPITE_FINDINGS, a_sheet, key_token
 from tests.flows.approving.receipts import SHEET_KEY
 from tests.flows.approving.transactions import Transaction, problems
 from tests.flows.harness import FailingJournal
-from tests.headless.console import PASSPHRASE, Console
 
 
 @pytest.fixture
@@ -33,7 +33,7 @@ def lose_records(approver):
     approver.clock.move(seconds=5)
     (home := approver.folder / "new").mkdir()
     approver.journal = FailingJournal(home / "journal.jsonl", approver.clock)
-    approver.flow = ApproveFlow(approver.store, approver.journal, approver.clock)
+    approver.flow = ApproverFlow(approver.store, approver.journal, approver.clock)
 
 
 def in_new_folder(root, **changes):
@@ -78,7 +78,7 @@ def test_own_rejection_applies_to_the_same_payload_in_another_folder(approver, k
 def test_own_rejection_of_a_removed_token_applies_to_its_successor(approver):
     approver.reject(first := approver.open_token())
     first.path.unlink()
-    first.enclosed.path.unlink()
+    first.attached_sheet.path.unlink()
     lose_records(approver)
     assert problems(approver.open_token(2)) == {"V4": "doubt"}
 
@@ -102,12 +102,12 @@ def test_inbox_lists_an_own_rejection_as_done_and_remembers_it(approver, kind):
 
 def test_scope_is_added_when_the_sheet_arrives_after_the_rejection(approver):
     approver.reject(first := approver.open_token())
-    sheet = first.enclosed.path.read_bytes()
-    first.enclosed.path.unlink()
+    sheet = first.attached_sheet.path.read_bytes()
+    first.attached_sheet.path.unlink()
     lose_records(approver)
     for _time in range(2):
         approver.inbox(approver.drive)
-    first.enclosed.path.write_bytes(sheet)
+    first.attached_sheet.path.write_bytes(sheet)
     approver.inbox(approver.drive)
     assert approver.acts().count("rejection_recognised") == 2
     shutil.rmtree(approver.operation)
@@ -159,7 +159,7 @@ def test_token_is_not_signed_if_its_rejection_could_not_be_recorded_when_it_was_
     lose_records(approver)
     approver.journal.fails_at = ("rejection_recognised",)
     opened = approver.flow.open(first.path)
-    assert opened.unnoted
+    assert opened.journal_error
     approver.journal.fails_at = ()
     with pytest.raises(RefusedError, match="new warning"):
         approver.approve(opened, DESPITE_FINDINGS)
@@ -192,12 +192,12 @@ def test_inspect_recognises_a_rejection_without_writing_and_sign_refuses(tmp_pat
     ("acts", "is_missing"),
     [
         ((), False),
-        ((Act.KEY_CREATED,), False),
-        ((Act.KEY_RESTORED,), True),
-        ((Act.KEY_RESTORED, Act.KEY_RESTORED), True),
-        ((Act.KEY_CREATED, Act.KEY_RESTORED), False),
-        ((Act.RECORDS_RESTORED, Act.KEY_RESTORED), False),
-        ((Act.KEY_RESTORED, Act.RECORDS_RESTORED), False),
+        ((JournalEvent.KEY_CREATED,), False),
+        ((JournalEvent.KEY_RESTORED,), True),
+        ((JournalEvent.KEY_RESTORED, JournalEvent.KEY_RESTORED), True),
+        ((JournalEvent.KEY_CREATED, JournalEvent.KEY_RESTORED), False),
+        ((JournalEvent.RECORDS_RESTORED, JournalEvent.KEY_RESTORED), False),
+        ((JournalEvent.KEY_RESTORED, JournalEvent.RECORDS_RESTORED), False),
     ],
 )
 def test_missing_records_are_reported_only_if_the_key_was_restored_without_them(

@@ -9,17 +9,17 @@ from pathlib import Path
 import pytest
 
 from approver_gui.errors import KeyStoreError
-from approver_gui.flows.approving.earlier_payloads import EarlierPayloads
 from approver_gui.flows.approving.own_rejections import (
     ReadOnlyJournal,
     recognise_rejections,
     rejections_near,
     unrecorded_rejections,
 )
+from approver_gui.flows.approving.profiles.earlier_payloads import EarlierPayloads
 from approver_gui.flows.approving.record import OpenedTokens, OperationRecords, records_of
+from approver_gui.flows.approving.related_files import RelatedFiles
 from approver_gui.flows.approving.replies import signed_rejection
-from approver_gui.flows.approving.sheet import RelatedFiles
-from approver_gui.journal import Act, Entry, Journal
+from approver_gui.journal import Entry, Journal, JournalEvent
 from approver_gui.text import say
 from approver_gui.tokens import request_file
 from approver_gui.tokens.content import content_digest
@@ -56,7 +56,7 @@ def rejection_of(token=TOKEN, seconds=0, key=a_key):
 
 
 def recognised(journal):
-    return [dict(entry.facts) for entry in journal.find(Act.REJECTION_RECOGNISED)]
+    return [dict(entry.facts) for entry in journal.find(JournalEvent.REJECTION_RECOGNISED)]
 
 
 def write(path, data):
@@ -117,7 +117,7 @@ def test_rejection_is_new_unless_it_or_a_later_one_is_recorded_with_its_scope(
 ):
     records, found = OperationRecords(), [(Path("a"), rejection_of())]
     at, facts = NOW + timedelta(seconds=seconds), {"digests": (DIGEST,), **facts}
-    records.add(Entry(1, at, Act.TOKEN_REJECTED, facts, "", ""))
+    records.add(Entry(1, at, JournalEvent.TOKEN_REJECTED, facts, "", ""))
     keys = own_keys if is_new else pytest.fail  # Reading the keys is slow.
     assert unrecorded_rejections(found, records, keys) == found * is_new
 
@@ -212,13 +212,15 @@ def test_recognised_rejection_ends_the_trust_in_an_approved_payload(approver, ki
 
 def test_read_only_journal_numbers_its_entries_after_the_files_and_writes_nothing(journal):
     empty = ReadOnlyJournal(journal.path, Clock())
-    assert [empty.record(Act.TOKEN_REJECTED).number for _time in range(2)] == [1, 2]
+    assert [empty.record(JournalEvent.TOKEN_REJECTED).number for _time in range(2)] == [1, 2]
     assert len(records_of(empty).history()) == 2
-    journal.record(Act.TOKEN_OPENED, kind="service", digests=(DIGEST,))
-    *_earlier, last = (journal.record(Act.TOKEN_REJECTED) for _time in range(3))
+    journal.record(JournalEvent.TOKEN_OPENED, kind="service", digests=(DIGEST,))
+    *_earlier, last = (journal.record(JournalEvent.TOKEN_REJECTED) for _time in range(3))
     before, view = journal.path.read_bytes(), ReadOnlyJournal(journal.path, Clock())
-    entry = view.record(Act.TOKEN_REJECTED, reason="Fraud")
-    assert entry == Entry(last.number + 1, NOW, Act.TOKEN_REJECTED, {"reason": "Fraud"}, "", "")
+    entry = view.record(JournalEvent.TOKEN_REJECTED, reason="Fraud")
+    assert entry == Entry(
+        last.number + 1, NOW, JournalEvent.TOKEN_REJECTED, {"reason": "Fraud"}, "", ""
+    )
     assert records_of(view).history()[-2:] == [last, entry]
     assert view.summary(OpenedTokens).times == {DIGEST: NOW}
     assert journal.path.read_bytes() == before

@@ -8,9 +8,9 @@ from threading import Barrier
 import pytest
 
 from approver_gui.errors import JournalError, RefusedError
-from approver_gui.flows.approving.flow import PendingSignature, TokenSigned
 from approver_gui.flows.approving.record import records_of
-from approver_gui.journal import Act
+from approver_gui.flows.approving.states import PendingSignature, TokenSigned
+from approver_gui.journal import JournalEvent
 from approver_gui.signing.checks import Verdict
 from approver_gui.tokens.operation_file import new
 from approver_gui.tokens.sheet import SheetKey
@@ -48,7 +48,7 @@ def receive_from_others(approver, data=VALID_PAYMENTS):
     """Record the receipt for a token that this approver did not approve."""
     opened = open_token(approver, data, key=SHEET_KEY)
     return record_receipt(
-        approver, a_receipt(opened.token, new(opened.enclosed.file.sheet), data)
+        approver, a_receipt(opened.token, new(opened.attached_sheet.file.sheet), data)
     )
 
 
@@ -78,7 +78,10 @@ def test_earlier_approval_or_receipt_warns_on_the_request_and_again_on_its_token
 def test_receipt_for_a_token_that_others_approved_ends_the_wait_and_warns_of_a_repeat(approver):
     accept_request(approver, key=SHEET_KEY)
     assert receive_from_others(approver).recorded_at
-    assert (approver.acts()[-1], approver.flow.awaiting_token()) == (Act.RECEIPT_NOTED, ())
+    assert (approver.acts()[-1], approver.flow.awaiting_token()) == (
+        JournalEvent.RECEIPT_NOTED,
+        (),
+    )
     assert flagged_checks(open_new_request(approver, key=SHEET_KEY)) == {"V5"}
     approver.clock.move(days=40)
     assert "with this reference is already in your history" in history_warnings(
@@ -116,7 +119,7 @@ def test_only_one_of_two_instances_signs_if_both_approve_an_operation_at_once(ap
         results = {type(result): result for result in pool.map(approve, flows, paths)}
     assert set(results) == {TokenSigned, RefusedError}
     assert "You already approved" in str(results[RefusedError])
-    assert approver.acts().count(Act.TOKEN_SIGNED) == 1
+    assert approver.acts().count(JournalEvent.TOKEN_SIGNED) == 1
 
 
 def test_edit_of_the_same_size_right_after_an_approval_prevents_the_next_signature(approver):
@@ -127,7 +130,7 @@ def test_edit_of_the_same_size_right_after_an_approval_prevents_the_next_signatu
         file.write(b"user8")
     with pytest.raises(JournalError):
         approver.approve(second, ACKNOWLEDGED)
-    assert approver.journal.path.read_bytes().count(Act.TOKEN_SIGNED.encode()) == 1
+    assert approver.journal.path.read_bytes().count(JournalEvent.TOKEN_SIGNED.encode()) == 1
 
 
 # --- History ---
@@ -138,9 +141,9 @@ def test_edit_of_the_same_size_right_after_an_approval_prevents_the_next_signatu
 )
 def test_same_payload_in_another_operation_is_compared_with_the_accepted_one(approver, change):
     accept_request(approver)
-    assert open_new_request(approver).enclosed.correction is None
+    assert open_new_request(approver).attached_sheet.correction is None
     opened = open_new_request(approver, **change)
-    assert opened.enclosed.correction.rows.same == len(SUPPLIERS)
+    assert opened.attached_sheet.correction.rows.same == len(SUPPLIERS)
     assert opened.replaced == approver.flow.awaiting_token()
 
 
@@ -245,7 +248,7 @@ def test_check_that_ran_at_the_review_but_cannot_run_now_is_a_warning(approver, 
 def test_withdrawal_is_recorded_once_and_the_request_can_be_accepted_again(approver):
     path = accept_request(approver).opened.path
     approver.restart().withdraw(withdraw_review(approver))
-    assert approver.acts().count(Act.ACCEPTANCE_WITHDRAWN) == 1
+    assert approver.acts().count(JournalEvent.ACCEPTANCE_WITHDRAWN) == 1
     approver.approve(approver.flow.open(path))
     assert open_token(approver).is_confirmation
 
@@ -272,7 +275,7 @@ def test_corrected_request_replaces_the_waiting_one_only_if_asked(approver, repl
 def test_file_that_is_no_correction_is_not_compared_with_the_request_that_it_replaces(approver):
     accept_request(approver)
     shortened = open_new_request(approver, INVOICE)
-    assert (shortened.enclosed.correction, shortened.verdict) == (None, Verdict.DOUBT)
+    assert (shortened.attached_sheet.correction, shortened.verdict) == (None, Verdict.DOUBT)
     assert approver.flow.refresh(shortened.replacing()).verdict is Verdict.GOOD
 
 
@@ -299,7 +302,7 @@ def upgraded(approver):
 def test_acceptance_by_0_2_0_is_confirmed_with_its_payload_and_accepted_warnings(upgraded):
     opened = open_token(upgraded, WRONG_TOTAL, key=SHEET_KEY)
     assert (opened.is_confirmation, opened.review.note) == (True, "Total confirmed")
-    assert opened.enclosed.picture.raw == WRONG_TOTAL
+    assert opened.attached_sheet.picture.raw == WRONG_TOTAL
     upgraded.approve(opened, USER1)
     assert upgraded.flow.awaiting_token() == ()
 

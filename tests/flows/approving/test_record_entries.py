@@ -12,7 +12,7 @@ from approver_gui.flows.approving.record import (
     OperationRecords,
     field_digests,
 )
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from approver_gui.text import utc
 from approver_gui.tokens.request_file import LONGEST_REVIEW
 from tests.builders import NOW
@@ -35,12 +35,12 @@ def accept(feeder, **facts):
         "open_until": utc(UNTIL),
         **facts,
     }
-    return AcceptedRequest.of(feeder.add(Act.REQUEST_ACCEPTED, **facts))
+    return AcceptedRequest.of(feeder.add(JournalEvent.REQUEST_ACCEPTED, **facts))
 
 
 def sign(feeder, digest="t", **facts):
     return feeder.add(
-        Act.TOKEN_SIGNED, digests=(digest,), **{"content": "c", "key": "k", **facts}
+        JournalEvent.TOKEN_SIGNED, digests=(digest,), **{"content": "c", "key": "k", **facts}
     )
 
 
@@ -90,23 +90,23 @@ def test_only_later_approvals_or_those_of_the_request_with_the_same_key_count(fe
 
 def test_receipt_ends_an_acceptance_unless_it_or_its_approval_is_earlier(feeder):
     sign(feeder, "old")
-    feeder.add(Act.RECEIPT_NOTED, content="c", digests=("older",))
+    feeder.add(JournalEvent.RECEIPT_NOTED, content="c", digests=("older",))
     review = accept(feeder)
-    feeder.add(Act.RECEIPT_MATCHED, content="c", digests=("old",))
+    feeder.add(JournalEvent.RECEIPT_MATCHED, content="c", digests=("old",))
     assert feeder.summary.awaiting_token(NOW) == (review,)
-    feeder.add(Act.RECEIPT_NOTED, content="c", digests=("new",))
+    feeder.add(JournalEvent.RECEIPT_NOTED, content="c", digests=("new",))
     record = feeder.summary.of("c")
     assert (record.awaiting_token(NOW), record.needs_payload(NOW)) == (None, True)
-    feeder.add(Act.RECEIPT_MATCHED, content="c", digests=("new",))
+    feeder.add(JournalEvent.RECEIPT_MATCHED, content="c", digests=("new",))
     assert not feeder.summary.of("c").needs_payload(NOW)
 
 
 @pytest.mark.parametrize(
     ("act", "name", "acceptances"),
     [
-        (Act.TOKEN_REJECTED, "rejections", 0),
-        (Act.ACCEPTANCE_WITHDRAWN, "withdrawals", 0),
-        (Act.RECEIPT_MATCHED, "receipts", 1),
+        (JournalEvent.TOKEN_REJECTED, "rejections", 0),
+        (JournalEvent.ACCEPTANCE_WITHDRAWN, "withdrawals", 0),
+        (JournalEvent.RECEIPT_MATCHED, "receipts", 1),
     ],
 )
 def test_rejection_withdrawal_and_receipt_end_an_operation(feeder, act, name, acceptances):
@@ -121,12 +121,16 @@ def test_entries_are_found_by_token_payload_result_and_scope(feeder):
     records = feeder.summary
     first = sign(feeder, hsm_key=("0x1", "0x2"), payload_digest="p", username="ann")
     second, third = sign(feeder, "u", hsm_key="0x1"), sign(feeder, "v", service="user")
-    receipt = feeder.add(Act.RECEIPT_MATCHED, digests=("t", "x"), result_id="r")
+    receipt = feeder.add(JournalEvent.RECEIPT_MATCHED, digests=("t", "x"), result_id="r")
     assert records.approvals() == (first, second, third)
-    assert records.about_token("t", Act.RECEIPT_MATCHED) == [receipt]
+    assert records.about_token("t", JournalEvent.RECEIPT_MATCHED) == [receipt]
     assert (records.with_result("r"), records.with_result("")) == ([receipt], ())
-    assert records.about_payload("p", Act.TOKEN_SIGNED) == [first]
-    assert records.about_payload("p", Act.TOKEN_REJECTED) == records.with_payload("x") == []
+    assert records.about_payload("p", JournalEvent.TOKEN_SIGNED) == [first]
+    assert (
+        records.about_payload("p", JournalEvent.TOKEN_REJECTED)
+        == records.with_payload("x")
+        == []
+    )
     assert [record.receipts for record in records.with_payload("p")] == [(receipt,)]
     assert [
         list(records.latest_approvals("0x1", has_payload=it)) for it in (None, True, False)
@@ -154,7 +158,11 @@ def test_service_approval_is_pending_until_it_is_matched_or_closed(feeder):
         sign(feeder, digest, service="user")
     sign(feeder, "policy", service="policy")
     sign(feeder, "login")
-    endings = Act.RECEIPT_NOTED, Act.RECEIPT_MATCHED, Act.APPROVAL_CLOSED
+    endings = (
+        JournalEvent.RECEIPT_NOTED,
+        JournalEvent.RECEIPT_MATCHED,
+        JournalEvent.APPROVAL_CLOSED,
+    )
     for digest, act in zip("bcd", endings, strict=True):
         feeder.add(act, digests=(digest,))
     assert [astuple(item) for item in feeder.summary.pending()] == [
@@ -166,5 +174,5 @@ def test_service_approval_is_pending_until_it_is_matched_or_closed(feeder):
 def test_opened_tokens_keep_the_first_time_of_each_service_token():
     feeder = EntryFeeder(OpenedTokens())
     for kind, digest in (("service", "a"), ("service", "a"), ("policy", "b")):
-        feeder.add(Act.TOKEN_OPENED, kind=kind, digests=(digest,))
+        feeder.add(JournalEvent.TOKEN_OPENED, kind=kind, digests=(digest,))
     assert feeder.summary.times == {"a": NOW + SECOND}

@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.flows.approving.code_exchange import CodeContent, keep_received
-from approver_gui.flows.approving.flow import ApproveFlow
+from approver_gui.flows.approving.flow import ApproverFlow
 from approver_gui.flows.approving.stored_payloads import delete_scanned, unrecorded_files
 from tests.flows.approving.history import INVOICE
 from tests.flows.approving.operation import ECDSA_ARGUMENTS
@@ -32,7 +32,7 @@ from tests.flows.approving.reviews import (
 def received(approver):
     """Give the approver's flow a folder for scans, and return it."""
     folder = approver.folder / "received"
-    approver.flow = ApproveFlow(
+    approver.flow = ApproverFlow(
         approver.store, approver.journal, approver.clock, received=folder
     )
     return folder
@@ -55,7 +55,7 @@ def test_reviewed_payload_is_used_instead_of_another_file_with_its_name(approver
     path = open_token(approver).path
     path.with_name(PAYMENTS_NAME).write_bytes(INVOICE)
     opened = approver.flow.open(path)
-    assert (opened.enclosed.picture.raw, opened.is_confirmation) == (VALID_PAYMENTS, True)
+    assert (opened.attached_sheet.picture.raw, opened.is_confirmation) == (VALID_PAYMENTS, True)
 
 
 def test_scanned_payload_is_used_instead_of_another_file_with_its_name(approver, received):
@@ -63,7 +63,10 @@ def test_scanned_payload_is_used_instead_of_another_file_with_its_name(approver,
     path = open_token(approver, key=SHEET_KEY).path
     path.with_name(PAYMENTS_NAME).write_bytes(INVOICE)
     opened = approver.flow.open(path)
-    assert (opened.enclosed.picture.raw, flagged_checks(opened)) == (VALID_PAYMENTS, set())
+    assert (opened.attached_sheet.picture.raw, flagged_checks(opened)) == (
+        VALID_PAYMENTS,
+        set(),
+    )
 
 
 @pytest.mark.parametrize("ending", ["rejection", "withdrawal", "receipt", "expiry"])
@@ -155,7 +158,8 @@ def test_payload_is_kept_while_another_accepted_operation_needs_it(approver):
     accept_request(approver, b"Notes\n", requester="user8")
     approver.flow.withdraw(approver.flow.awaiting_token()[0])
     assert (
-        open_token(approver, b"Notes\n", requester="user8").enclosed.picture.raw == b"Notes\n"
+        open_token(approver, b"Notes\n", requester="user8").attached_sheet.picture.raw
+        == b"Notes\n"
     )
 
 

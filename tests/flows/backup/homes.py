@@ -16,7 +16,7 @@ from cryptography.hazmat.primitives.kdf.hkdf import HKDF
 from approver_gui.flows.backup.archive import open_backup
 from approver_gui.flows.backup.creating import back_up_automatically, create_backup
 from approver_gui.flows.backup.restoring import restore_backup
-from approver_gui.journal import Act, Journal
+from approver_gui.journal import Journal, JournalEvent
 from approver_gui.keys.sealed import parse_code
 from approver_gui.settings import AppFolders
 from approver_gui.signing.messages import Secret
@@ -45,7 +45,7 @@ class RecordsHome:
             (self.folder / name).write_bytes((content or ascii(name)).encode())
 
     def decide(self):
-        return self.journal.record(Act.TOKEN_REJECTED, reason=self.folder.name)
+        return self.journal.record(JournalEvent.TOKEN_REJECTED, reason=self.folder.name)
 
     def back_up(self, code=CODE, **more):
         return create_backup(self.places, self.journal, self.now, self.drive, code, **more)

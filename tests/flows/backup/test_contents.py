@@ -7,10 +7,10 @@ import zipfile
 import pytest
 
 from approver_gui.errors import FileAccessError, WrongPassphraseError
-from approver_gui.flows.backup._decisions import DECISIONS
 from approver_gui.flows.backup.archive import CHUNK_BYTES, is_records_backup, open_backup
 from approver_gui.flows.backup.contents import JOURNAL
-from approver_gui.journal import Act
+from approver_gui.flows.backup.status import DECISIONS
+from approver_gui.journal import JournalEvent
 from approver_gui.settings import Settings, save
 from tests.flows.backup.homes import (
     CODE,
@@ -62,7 +62,7 @@ EXCLUDED = (
 
 def test_every_event_is_classified_as_a_decision_or_not():
     """Add a new event to DECISIONS if a restore must not undo it, otherwise to this file."""
-    assert sorted([*NOT_DECISIONS.lower().split(), *DECISIONS]) == sorted(Act)
+    assert sorted([*NOT_DECISIONS.lower().split(), *DECISIONS]) == sorted(JournalEvent)
 
 
 def test_backup_has_the_documented_format_and_only_the_records(old):

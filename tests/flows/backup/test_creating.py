@@ -13,7 +13,7 @@ from approver_gui.flows.backup.creating import (
 )
 from approver_gui.flows.backup.schedule import BackupSchedule
 from approver_gui.flows.backup.status import backup_status
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from tests.flows.backup.homes import CODE, OTHER_CODE, drop_newer_settings, next_auto_backup
 
 
@@ -61,13 +61,13 @@ def test_decision_during_a_backup_is_not_blocked_and_stays_unsaved(old):
 
 def test_reminder_is_due_seven_days_after_the_first_unsaved_decision(old):
     old.back_up(remember=True)
-    old.journal.record(Act.TOKEN_OPENED)
+    old.journal.record(JournalEvent.TOKEN_OPENED)
     status = backup_status(old.places)
     assert (status.has_code, status.folder, status.last_unsaved) == (True, old.drive, None)
     first = old.decide()
     old.now += timedelta(days=6)
     last = old.decide()
-    old.journal.record(Act.TOKEN_OPENED)
+    old.journal.record(JournalEvent.TOKEN_OPENED)
 
     status = backup_status(old.places)
 
@@ -154,7 +154,7 @@ def test_released_settings_recognise_their_drive_after_a_new_code(old, tmp_path)
 
 
 def test_restore_keeps_the_code_that_was_confirmed_on_this_computer(old, new):
-    new.journal.record(Act.TOKEN_OPENED)
+    new.journal.record(JournalEvent.TOKEN_OPENED)
     new.back_up(OTHER_CODE, remember=True)
     notes = new.restore(old.back_up().file).notes
     assert "this computer's own recovery code" in " ".join(map(str, notes))
@@ -170,7 +170,9 @@ def test_omitted_links_are_recorded_and_reported_by_the_restore(old, new, count)
         (old.places.state / f"history/{number}").symlink_to(old.drive)
     expected = str(old.places.state / ("history/0" if count == 1 else "history"))
     notes = new.restore(next_auto_backup(old)).notes
-    assert [*old.journal.find(Act.RECORDS_BACKED_UP)][-1].text("not_included") == expected
+    assert [*old.journal.find(JournalEvent.RECORDS_BACKED_UP)][-1].text(
+        "not_included"
+    ) == expected
     assert any(str(note).endswith(f"separately: {expected}") for note in notes)
 
 

@@ -8,15 +8,15 @@ from io import BytesIO
 import pytest
 
 from approver_gui.errors import FileAccessError, RefusedError
-from approver_gui.flows.backup._rotation import superseded
 from approver_gui.flows.backup.creating import (
     create_backup,
     is_backup_folder_available,
     last_seal_in,
     require_backup_folder,
+    superseded,
 )
 from approver_gui.flows.backup.status import BackupConfig, backup_status
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from approver_gui.keys.records_cipher import code_id, key_of
 from approver_gui.settings import load, save
 from tests.flows.backup.homes import (
@@ -51,7 +51,7 @@ def test_backup_is_named_recorded_and_remembered(old):
     assert BackupConfig.load(old.places) == BackupConfig(
         key.hex(), str(old.drive), False, "2026-03-04T05:07:08+00:00", length, seal, name
     )
-    (entry,) = old.journal.find(Act.RECORDS_BACKED_UP)
+    (entry,) = old.journal.find(JournalEvent.RECORDS_BACKED_UP)
     facts = {"file": str(backup.file), "last_seal": seal, "fingerprint": code_id(key)}
     assert dict(entry.facts) == facts
 
@@ -179,7 +179,7 @@ def test_root_ca_folder_is_left_out_without_news_after_a_manual_backup(old, tmp_
     save(old.places.settings_file, settings)
     next_auto_backup(old)
     assert BackupConfig.load(old.places).not_included == folders
-    entry = [*old.journal.find(Act.RECORDS_BACKED_UP)][-1]
+    entry = [*old.journal.find(JournalEvent.RECORDS_BACKED_UP)][-1]
     assert entry.text("not_included") == "; ".join(folders)
     for back_up in (lambda: old.back_up(None), lambda: next_auto_backup(old)):
         back_up()

@@ -11,19 +11,19 @@ from pathlib import Path
 
 import pytest
 
-from approver_gui._home_lock import using_home
 from approver_gui.errors import FileAccessError, JournalError, RefusedError
 from approver_gui.flows.backup.archive import open_backup
 from approver_gui.flows.backup.restoring import restore_backup
-from approver_gui.journal import Act
+from approver_gui.home_lock import using_home
+from approver_gui.journal import JournalEvent
+from tests.cli.codes import DONE, REFUSED
+from tests.cli.console import Console, child, piped
 from tests.flows.backup.homes import CODE, RecordsHome, error_of, files_in
-from tests.headless.codes import DONE, REFUSED
-from tests.headless.console import Console, child, piped
 
 _USER = """
 import sys, datetime, pathlib
 from approver_gui.journal import Act, Journal
-from approver_gui._home_lock import using_home
+from approver_gui.home_lock import using_home
 state = pathlib.Path(sys.argv[1])
 with using_home(state):
     clock = lambda: datetime.datetime.now(datetime.UTC)
@@ -99,7 +99,7 @@ def test_set_aside_loses_nothing_and_is_recorded_after_any_interruption(tmp_path
                 assert after[name] == content
             elif not name.startswith("config/"):
                 assert content in (kept.get(name), after.get(name)), name
-        (entry,) = home.journal.find(Act.RECORDS_RESTORED)
+        (entry,) = home.journal.find(JournalEvent.RECORDS_RESTORED)
         assert (entry.facts["set_aside"], entry.text("folder")) == (2, result.kept.name)
         assert str(result.kept) in " ".join(map(str, result.notes))
         if not is_interrupted:

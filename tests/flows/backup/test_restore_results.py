@@ -15,7 +15,7 @@ from approver_gui.flows.backup.archive import CHUNK_BYTES, RecordsBackup
 from approver_gui.flows.backup.contents import JOURNAL
 from approver_gui.flows.backup.restoring import _count_lost_requests
 from approver_gui.flows.backup.status import BackupConfig
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from approver_gui.keys.records_cipher import code_id, key_of
 from approver_gui.keys.roster import Roster, dump
 from approver_gui.text import utc
@@ -70,7 +70,7 @@ def test_restore_into_an_empty_home_is_recorded_and_covers_the_journal(old, new)
     assert set(files_in(new.folder)) == {JOURNAL, "data/a", "config/backup.json"}
     assert not list(new.folder.rglob("*.part"))
     entry = new.journal.find()[-1]
-    assert (entry.act, entry.at) == (Act.RECORDS_RESTORED, NOW)
+    assert (entry.act, entry.at) == (JournalEvent.RECORDS_RESTORED, NOW)
     assert dict(entry.facts) == {
         "made_at": "2026-01-02T03:04:05Z",
         "fingerprint": code_id(key_of(CODE)),
@@ -105,7 +105,7 @@ def test_only_changed_and_obsolete_files_and_the_journal_are_set_aside(new):
     )
     new.write(*stay, *changed, *obsolete, content="local")
     new.write("data/.approver-gui-restore.part/changed")  # from an interrupted attempt
-    new.journal.record(Act.TOKEN_OPENED)
+    new.journal.record(JournalEvent.TOKEN_OPENED)
     journal, backup = new.journal.path.read_bytes(), dict.fromkeys(changed, b"backup")
     new.now = NOW.astimezone(timezone(timedelta(hours=5)))
 
@@ -322,7 +322,9 @@ def test_executor_without_its_password_is_noted(new, name, local, more):
 
 
 def request(home, name, left=timedelta(seconds=1)):
-    home.journal.record(Act.REVIEW_REQUESTED, review_request=name, open_until=utc(NOW + left))
+    home.journal.record(
+        JournalEvent.REVIEW_REQUESTED, review_request=name, open_until=utc(NOW + left)
+    )
 
 
 def test_notes_count_the_open_requests_that_are_lost(old, new):
@@ -344,12 +346,12 @@ def test_stored_withdrawn_or_executed_request_is_not_lost(new, event, count):
     if event == "stored":
         new.write("data/open-requests/cluster/a.json")
     elif event == "withdrawn":
-        new.journal.record(Act.REVIEW_WITHDRAWN, review_request="a")
+        new.journal.record(JournalEvent.REVIEW_WITHDRAWN, review_request="a")
     else:
-        seal = new.journal.record(Act.OPERATION_FIXED, review_request="a").seal
+        seal = new.journal.record(JournalEvent.OPERATION_FIXED, review_request="a").seal
         if event != "fixed":
             ceremony = seal[:16] if event == "executed" else "other"
-            new.journal.record(Act.EXECUTION_BEGUN, ceremony=ceremony)
+            new.journal.record(JournalEvent.EXECUTION_BEGUN, ceremony=ceremony)
     assert _count_lost_requests(new.places, NOW) == count
 
 

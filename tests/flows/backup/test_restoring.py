@@ -11,7 +11,7 @@ import pytest
 from approver_gui.errors import FileAccessError, JournalError, RefusedError
 from approver_gui.flows.backup.schedule import BackupSchedule
 from approver_gui.flows.backup.status import backup_status
-from approver_gui.journal import Act, summarise
+from approver_gui.journal import JournalEvent, summarise
 from approver_gui.keys.roster import dump
 from tests.flows.backup.homes import RecordsHome, files_in, records_in
 from tests.flows.cluster_harness import a_roster
@@ -24,7 +24,7 @@ KEPT = ("data/keys/mine.key.json", "data/signatures/0a.json")
 
 def use(home: RecordsHome) -> None:
     """Give a home records of its own, but no decision."""
-    home.journal.record(Act.TOKEN_OPENED)
+    home.journal.record(JournalEvent.TOKEN_OPENED)
     home.write("state/history/key.jsonl", *NEWER, *KEPT, content="local")
 
 
@@ -45,7 +45,10 @@ def test_backup_becomes_the_current_journal_and_other_records_are_set_aside(old,
     assert entries == list(old.journal.find()[:-1])
     replaced = (new.places.state / restored.text("archived")).read_bytes()
     assert restored.text("sha256") == hashlib.sha256(replaced).hexdigest()
-    assert (restored.act, summarise(new.journal.path).holds) == (Act.RECORDS_RESTORED, True)
+    assert (restored.act, summarise(new.journal.path).holds) == (
+        JournalEvent.RECORDS_RESTORED,
+        True,
+    )
     assert all(has_mode(new.folder / name, 0o600) for name in records_in(old.folder))
     assert has_mode(new.places.data / "known-keys", 0o700)
     status = backup_status(new.places)
@@ -65,7 +68,7 @@ def test_later_decision_refuses_the_restore_until_state_is_renamed(old):
     assert files_in(old.folder) == before
     old.places.state.rename(old.folder / "renamed")
     old.restore(file)
-    assert len(old.journal.find(Act.TOKEN_REJECTED)) == 1
+    assert len(old.journal.find(JournalEvent.TOKEN_REJECTED)) == 1
 
 
 def test_restores_in_the_same_second_keep_their_replaced_files_apart(old):
@@ -92,7 +95,7 @@ def test_running_program_records_nothing_during_a_restore_and_continues_after_it
     assert new.restore(file).kept.parent == new.places.state
     new.decide()
     assert summarise(new.journal.path).holds
-    assert len(new.journal.find(Act.TOKEN_REJECTED)) == 2
+    assert len(new.journal.find(JournalEvent.TOKEN_REJECTED)) == 2
 
 
 def restoring(folder, _acknowledge):

@@ -8,7 +8,10 @@ import pytest
 
 from approver_gui.errors import FileAccessError, RefusedError, WrongPassphraseError
 from approver_gui.flows.approving.key_management import KeyManager, last_backups
-from approver_gui.flows.backup._with_keys import (
+from approver_gui.flows.backup.archive import open_backup
+from approver_gui.flows.backup.creating import back_up_automatically
+from approver_gui.flows.backup.key_coverage import KeyCoverage
+from approver_gui.flows.backup.with_keys import (
     KeyToRestore,
     back_up_with_keys,
     keys_to_offer,
@@ -16,10 +19,7 @@ from approver_gui.flows.backup._with_keys import (
     preselected_keys,
     restore_with_keys,
 )
-from approver_gui.flows.backup.archive import open_backup
-from approver_gui.flows.backup.creating import back_up_automatically
-from approver_gui.flows.backup.key_coverage import KeyCoverage
-from approver_gui.journal import Act, Task, TaskOutcome, act_of
+from approver_gui.journal import JournalEvent, Task, TaskOutcome, task_event
 from approver_gui.keys.store import KeyStore, Protection, no_keyring
 from tests.flows.backup.homes import CODE, OTHER_CODE, RecordsHome, error_of, files_in
 from tests.keys.stand_ins import FAST_ARGON2, OTHER_PASSPHRASE, PASSPHRASE, secret
@@ -81,9 +81,16 @@ def test_records_are_restored_before_the_keys_with_one_code(keyed, new):
     assert CODE.reveal()[:5] not in b"".join(files_in(keyed.folder.parent).values())
 
     restore(new)
-    acts = [it.act for it in new.journal.find(Act.RECORDS_RESTORED, Act.KEY_RESTORED)]
-    assert acts == [Act.RECORDS_RESTORED, Act.KEY_RESTORED, Act.KEY_RESTORED]
-    assert store_of(new).cards() == store_of(keyed).cards()
+    acts = [
+        it.act
+        for it in new.journal.find(JournalEvent.RECORDS_RESTORED, JournalEvent.KEY_RESTORED)
+    ]
+    assert acts == [
+        JournalEvent.RECORDS_RESTORED,
+        JournalEvent.KEY_RESTORED,
+        JournalEvent.KEY_RESTORED,
+    ]
+    assert store_of(new).key_infos() == store_of(keyed).key_infos()
     assert missing_keys(new.drive, store_of(new)) == []
 
 
@@ -116,7 +123,7 @@ def test_rotation_keeps_the_key_files(keyed, new):
     assert backup.records.file.exists()
     assert len([*keyed.drive.iterdir()]) == 1 + 11 + 2
     restore(new)
-    assert len(store_of(new).cards()) == 2
+    assert len(store_of(new).key_infos()) == 2
 
 
 def test_new_code_writes_new_files_and_each_code_restores_its_own(keyed, new):
@@ -132,7 +139,9 @@ def test_new_code_writes_new_files_and_each_code_restores_its_own(keyed, new):
     result = restore(third, OTHER_CODE)
     assert result.backup.file == second.records.file
     assert "may be newer" not in str(result.notes)
-    assert store_of(third).cards() == store_of(new).cards() == store_of(keyed).cards()
+    assert (
+        store_of(third).key_infos() == store_of(new).key_infos() == store_of(keyed).key_infos()
+    )
 
 
 @pytest.mark.parametrize("content", [b"", bytes(100), b"approver-gui/records/1\n"])
@@ -189,7 +198,7 @@ def test_no_key_is_restored_if_the_records_are_refused(keyed, new):
     back_up(keyed)
     new.decide()
     assert "would undo decisions" in error_of(RefusedError, restore, new)
-    assert not store_of(new).cards()
+    assert not store_of(new).key_infos()
 
 
 def test_key_that_cannot_be_stored_is_reported_with_the_restored_records(keyed, new):
@@ -258,7 +267,7 @@ def test_wrong_code_names_the_other_backup_of_the_key(keyed, new):
 
 def test_chosen_key_or_else_the_newest_backup_is_preselected(keyed):
     key_files = back_up(keyed).key_files
-    ann, bob = (key.fingerprint for key in store_of(keyed).cards())
+    ann, bob = (key.fingerprint for key in store_of(keyed).key_infos())
     assert preselected_keys(keyed.drive, None) == {ann, bob}
     os.utime(key_files["ann"], (0, 0))
     assert preselected_keys(keyed.drive, None) == {bob}
@@ -272,7 +281,7 @@ def test_keys_are_backed_up_if_the_last_line_of_the_journal_is_damaged(keyed, ne
     assert not backup.records.holds
     key_manager, protection = KeyManager(store_of(new), new.journal), Protection.PASSPHRASE_ONLY
     key_info = key_manager.restore(backup.key_files["ann"], secret(), CODE, None, protection)
-    assert key_info == store_of(keyed).card("ann")
+    assert key_info == store_of(keyed).key_info("ann")
 
 
 def gaps_of(home, folder=None):
@@ -287,7 +296,7 @@ def test_earlier_drive_is_outdated_although_its_files_have_the_same_names(keyed,
     earlier = keyed.drive.rename(keyed.drive.with_name("earlier"))
     keyed.drive.mkdir()
     if change == "passphrase":
-        keyed.journal.record(Act.PASSPHRASE_CHANGED, key="ann")
+        keyed.journal.record(JournalEvent.PASSPHRASE_CHANGED, key="ann")
     back_up(keyed, OTHER_CODE if change == "code" else CODE)
     assert gaps_of(keyed) == {}
     assert f"earlier {change}" in gaps_of(keyed, earlier)["ann"]
@@ -317,7 +326,7 @@ def test_restored_keys_have_no_gap(keyed, new):
 
 def test_key_backup_of_an_earlier_version_needs_two_codes(keyed):
     (file := keyed.drive / "a.json").write_bytes(store_of(keyed).backup("ann", secret()).data)
-    keyed.journal.record(Act.KEY_BACKED_UP, key="ann", file=str(file))
+    keyed.journal.record(JournalEvent.KEY_BACKED_UP, key="ann", file=str(file))
     assert gaps_of(keyed) == {}
     keyed.back_up()
     assert "two codes" in gaps_of(keyed)["ann"]
@@ -331,7 +340,7 @@ def test_killed_passphrase_change_outdates_the_backup_but_a_refused_one_does_not
 ):
     back_up(keyed)
     if was_killed:
-        keyed.journal.record(act_of(Task.PASSPHRASE_CHANGE, TaskOutcome.BEGUN), key="ann")
+        keyed.journal.record(task_event(Task.PASSPHRASE_CHANGE, TaskOutcome.BEGUN), key="ann")
     key_manager = KeyManager(store_of(keyed), keyed.journal)
     with pytest.raises(WrongPassphraseError):
         key_manager.change_passphrase("ann", secret(OTHER_PASSPHRASE), secret())
@@ -362,7 +371,7 @@ def test_two_codes_are_still_needed_after_a_restore(keyed, new, is_in_records, n
 
 def test_two_codes_are_needed_if_the_new_computer_keeps_its_own_code(keyed, new):
     back_up(keyed)
-    new.journal.record(Act.PUBLIC_KEY_EXPORTED, key="other")
+    new.journal.record(JournalEvent.PUBLIC_KEY_EXPORTED, key="other")
     new.back_up(OTHER_CODE).file.unlink()
     restore(new)
     assert "two codes" in gaps_of(new)["ann"]

@@ -8,7 +8,7 @@ from approver_gui.flows.ceremony.batch import (
     overview,
     request_next_token,
 )
-from approver_gui.flows.ceremony.operations import SignPayload
+from approver_gui.flows.ceremony.operations.kinds import SignPayload
 from tests.flows.cluster_harness import CoordinatorHarness, ecdsa
 
 BATCH_FILES = ("a.json", "b.json", "c.json", "d.json")

@@ -3,13 +3,12 @@
 
 from dataclasses import replace
 
-from approver_gui.flows.ceremony.operations import (
+from approver_gui.flows.ceremony.operations.admin import (
     ChangePasswordOperation,
     CreateUserOperation,
     DeleteUserOperation,
-    KeyName,
-    SignPayload,
 )
+from approver_gui.flows.ceremony.operations.kinds import KeyName, SignPayload
 from approver_gui.flows.cluster.cluster_state import ClusterState
 from approver_gui.hsm.answers import User
 from approver_gui.hsm.types import Role

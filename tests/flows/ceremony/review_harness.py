@@ -3,17 +3,19 @@
 
 from dataclasses import replace
 
-from approver_gui.flows.approving.flow import ApproveFlow
-from approver_gui.flows.ceremony import objections, operations, sheets
-from approver_gui.flows.ceremony.ceremony import Executed
-from approver_gui.flows.ceremony.review_requests import (
+from approver_gui.flows.approving.flow import ApproverFlow
+from approver_gui.flows.ceremony import sheets
+from approver_gui.flows.ceremony.model import Executed
+from approver_gui.flows.ceremony.operations.admin import RegisterAnchorOperation
+from approver_gui.flows.ceremony.operations.trust_anchors import parse_anchor
+from approver_gui.flows.ceremony.rejections import objections
+from approver_gui.flows.ceremony.reviews.requests import (
     RequestState,
     RequestStore,
     ReviewRequests,
     needs_password,
     review_status,
 )
-from approver_gui.flows.ceremony.trust_anchors import parse_anchor
 from approver_gui.hsm.types import Service
 from approver_gui.journal import Journal
 from approver_gui.keys.store import KeyStore, Protection
@@ -62,11 +64,11 @@ class ReviewHarness(CoordinatorHarness):
         folder, box = self.new_folder(name), MemoryKeyring()
         store = KeyStore(folder / "keys", lambda: box, self.clock, FAST_ARGON2)
         store.import_pem(name, pem_of(key_of(name)), None, secret(), Protection.KEYRING)
-        return ApproveFlow(store, Journal(folder / "journal.jsonl", self.clock), self.clock)
+        return ApproverFlow(store, Journal(folder / "journal.jsonl", self.clock), self.clock)
 
     def review_and_execute(self, operation):
         """Run every step, with a day and a new session between the review and the token."""
-        who, stored = self.state.who, self.create(operation)
+        who, stored = self.state.user, self.create(operation)
         (path,) = self.reviews.write([stored], self.new_folder("requests"))
         names = ADMINS[1:] if operation.key is None else USERS[:2]
         approvers = {name: self.approver(name) for name in names}
@@ -106,7 +108,7 @@ class ReviewHarness(CoordinatorHarness):
         return stored
 
     def register_anchor(self):
-        operation = operations.RegisterAnchorOperation(
+        operation = RegisterAnchorOperation(
             parse_anchor(certificates([ANCHOR_CA])[0], "ca.pem")
         )
         ceremony = self.request(operation)

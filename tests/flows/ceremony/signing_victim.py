@@ -7,7 +7,7 @@ Importing this module prepares the ceremony, which the forked processes inherit.
 import tempfile
 from pathlib import Path
 
-from approver_gui.flows.ceremony.signatures import OutputForm, SignatureStore, save
+from approver_gui.flows.ceremony.operations.signatures import OutputForm, SignatureStore, save
 from approver_gui.hsm.requests import Sign
 from tests.flows.cluster_harness import CoordinatorHarness
 
@@ -26,7 +26,7 @@ def places(folder: Path) -> tuple[Path, Path, Path]:
 def sign(folder, acknowledge):
     journal, signatures, out = places(folder)
     DESK.journal.path = journal
-    DESK.flow.session.made = SignatureStore(signatures)
+    DESK.flow.session.signature_store = SignatureStore(signatures)
 
     def answer(hsm, request):
         given = hsm.ask(request)
@@ -38,4 +38,4 @@ def sign(folder, acknowledge):
     acknowledge(TOLD)
     save(stage.receipt.forms, OutputForm.RAW, out, DESK.journal, IDENT)
     acknowledge(SAVED)
-    DESK.flow.session.made.saved(IDENT)
+    DESK.flow.session.signature_store.saved(IDENT)

@@ -14,8 +14,8 @@ from approver_gui.flows.ceremony.batch import (
     save_together,
     send_batch,
 )
-from approver_gui.flows.ceremony.payload import of_bytes
-from approver_gui.flows.ceremony.signatures import OutputForm, SignatureStore
+from approver_gui.flows.ceremony.operations.payload import of_bytes
+from approver_gui.flows.ceremony.operations.signatures import OutputForm, SignatureStore
 from approver_gui.hsm.requests import ExportPublicKey, GenerateToken, Sign
 from tests.flows.ceremony.batch_harness import BATCH_FILES, BatchHarness, write_batch_files
 from tests.flows.cluster_harness import (
@@ -68,7 +68,7 @@ def test_each_file_in_batch_gets_its_own_token_and_signature(harness, tmp_path):
     for execution in executions:
         store.place(execution.id).touch()
     save = partial(
-        save_together, deeds=executions, folder=output_folder, form=OutputForm.BASE64
+        save_together, all_executions=executions, folder=output_folder, form=OutputForm.BASE64
     )
     harness.batch = save(harness.batch, **options)
     assert "b.json.sig.b64: A file with this name already exists" in harness.statuses()[1]

@@ -6,14 +6,10 @@ from datetime import timedelta
 import pytest
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.ceremony.ceremony import DeadlineSource
 from approver_gui.flows.ceremony.collecting import deadline_of, is_dead, require_token_asked_for
-from approver_gui.flows.ceremony.operations import (
-    DeleteUserOperation,
-    KeyName,
-    Operation,
-    SignPayload,
-)
+from approver_gui.flows.ceremony.model import DeadlineSource
+from approver_gui.flows.ceremony.operations.admin import DeleteUserOperation
+from approver_gui.flows.ceremony.operations.kinds import KeyName, Operation, SignPayload
 from approver_gui.hsm.answers import LiveToken
 from approver_gui.hsm.refusals import refusal
 from approver_gui.hsm.requests import ListTokens

@@ -8,7 +8,7 @@ from types import SimpleNamespace
 import pytest
 
 from approver_gui.errors import FileAccessError, RefusedError
-from approver_gui.flows.ceremony._late_rejections import (
+from approver_gui.flows.ceremony.late_rejections import (
     RECENT_PERIOD,
     RecentFolders,
     close_late_rejections,
@@ -16,28 +16,28 @@ from approver_gui.flows.ceremony._late_rejections import (
     late_status,
     late_verdict,
 )
-from approver_gui.flows.ceremony._rejection_keys import (
+from approver_gui.flows.ceremony.rejections.objections import (
+    acknowledge,
     answered_facts,
     ceremony_answers,
     is_in_roster,
     is_made_by,
 )
-from approver_gui.flows.ceremony._unverified_rejections import (
+from approver_gui.flows.ceremony.rejections.unverified import (
     check_again,
     stored_unverified,
     unverified_id,
     unverified_in,
 )
-from approver_gui.flows.ceremony.objections import acknowledge
 from approver_gui.hsm.requests import Sign
-from approver_gui.journal import Act, Journal
-from approver_gui.keys._rejection_signers import (
+from approver_gui.journal import Journal, JournalEvent
+from approver_gui.keys.roster import Roster, RosterUser
+from approver_gui.keys.signers import (
     as_typed,
-    attributed,
+    attributed_to_signer,
     unverified_cause,
     unverified_words,
 )
-from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import Approval
 from approver_gui.text import say, utc
@@ -145,7 +145,9 @@ def test_rejection_after_an_unknown_outcome_is_late(coordinator, tmp_path, was_d
     coordinator.faults[Sign] = fail_after(unknown_outcome())
     coordinator.execute(ceremony)
     if was_done is not None:
-        journal.record(Act.OUTCOME_SETTLED, ceremony=ceremony.id, was_done=was_done, reason="x")
+        journal.record(
+            JournalEvent.OUTCOME_SETTLED, ceremony=ceremony.id, was_done=was_done, reason="x"
+        )
     (tmp_path / "a.rejected.json").write_bytes(rejection_of(stored.request, "user3")[1])
     folders = RecentFolders(journal)
     folders.scan([tmp_path], [], coordinator.clock())
@@ -165,7 +167,7 @@ def test_overridden_unverified_rejection_does_not_return_with_a_newer_roster(
     ceremony = coordinator.approve(coordinator.issue(stored), "user1", "user2")
     coordinator.flow.execute(ceremony.id, acknowledged=acknowledge([ceremony], "I asked"))
     check_again(store, a_roster())
-    assert len(coordinator.journal.find(Act.REJECTION_ADDED)) == 1
+    assert len(coordinator.journal.find(JournalEvent.REJECTION_ADDED)) == 1
     assert (states(coordinator), store.standing(stored.sheet)) == ([], ())
 
 
@@ -189,7 +191,7 @@ def test_unverified_rejection_is_late_and_checked_again_without_its_file(coordin
     assert folders.scan([drive], [], now)
     for _ in range(2):
         folders.record(Roster)
-    assert len(journal.find(Act.REJECTION_UNVERIFIED)) == 1
+    assert len(journal.find(JournalEvent.REJECTION_UNVERIFIED)) == 1
     assert [it.is_verified for it in late_rejections(journal)] == [False]
     (drive / "renamed.json").unlink()
     folders = RecentFolders(journal)
@@ -252,7 +254,10 @@ def test_late_rejection_names_its_user_operation_and_reasons(coordinator, execut
     )
     for _ in range(2):
         close_late_rejections(journal, late_rejections(journal), "r" * 501)
-    (entry,), (closed,) = journal.find(Act.LATE_REJECTION_CLOSED), late_rejections(journal)
+    (entry,), (closed,) = (
+        journal.find(JournalEvent.LATE_REJECTION_CLOSED),
+        late_rejections(journal),
+    )
     assert dict(entry.facts) == {
         "ceremony": late.ceremony,
         "operation_id": op_id,
@@ -302,7 +307,7 @@ def test_unverified_rejection_is_stored_and_journalled_until_it_is_verified(coor
     file = parse_rejection(rejection_of(stored.request, "user3")[1])
     scope = rejection_scope(stored.sheet)
     store.add_returned(file, Roster())
-    (entry,) = coordinator.journal.find(Act.REJECTION_UNVERIFIED)
+    (entry,) = coordinator.journal.find(JournalEvent.REJECTION_UNVERIFIED)
     assert dict(entry.facts) == {
         "content": scope.content,
         "rejection": unverified_id(file),
@@ -330,7 +335,7 @@ def test_at_most_200_unverified_rejections_are_stored(coordinator):
     token = SimpleNamespace(sheet=stored.sheet, digest=ceremony.token.digest)
     for name in ("user2", "user3"):
         store.add_returned(parse_rejection(rejection_of(token, name)[1]), Roster())
-    (entry,) = coordinator.journal.find(Act.REJECTION_UNVERIFIED)
+    (entry,) = coordinator.journal.find(JournalEvent.REJECTION_UNVERIFIED)
     assert (entry.text("username"), entry.text("token")) == ("user2", token.digest.hex())
 
 
@@ -339,9 +344,9 @@ def test_rejection_belongs_to_its_key_and_to_its_name_only_if_the_file_is_lost(c
     file = parse_rejection(rejection_of(stored.request, "Carol", "user3")[1])
     signer, keyless = RosterUser("user3", key=key_of("user3").public), RosterUser("carol")
     namesake, other = (RosterUser(it, key=key_of("user2").public) for it in ("carol", "user2"))
-    renamed = attributed(file, [keyless, signer, replace(signer, username="user4")])
+    renamed = attributed_to_signer(file, [keyless, signer, replace(signer, username="user4")])
     assert (renamed.rejection.username, as_typed(renamed)) == ("user3", file)
-    assert attributed(renamed, [signer, replace(signer, username="carol")]) == file
+    assert attributed_to_signer(renamed, [signer, replace(signer, username="carol")]) == file
     users = signer, namesake, keyless, other
     assert [is_made_by(file, [user]) for user in users] == [True, False, False, False]
     assert [is_in_roster(file, [user]) for user in users] == [True, True, False, False]

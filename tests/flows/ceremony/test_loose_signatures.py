@@ -8,7 +8,7 @@ from hashlib import sha256, shake_128
 
 import pytest
 
-from approver_gui.flows.ceremony._loose_signatures import (
+from approver_gui.flows.ceremony.loose_signatures import (
     RecentSignatures,
     ceremonies_signed,
     covers_token_file,

@@ -6,14 +6,14 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.errors import HsmRefusedError
-from approver_gui.flows.ceremony.ceremony import Executed, TokenUnusable, status_of
-from approver_gui.flows.ceremony.operations import (
+from approver_gui.flows.ceremony.model import Executed, TokenUnusable, status_of
+from approver_gui.flows.ceremony.operations.admin import (
     ChangePasswordOperation,
     CreateUserOperation,
     RemoveMfaOperation,
     SetQuorum,
-    UnshareKeyFrom,
 )
+from approver_gui.flows.ceremony.operations.kinds import UnshareKeyFrom
 from approver_gui.hsm import requests
 from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.types import Role, Service
@@ -135,6 +135,6 @@ def test_signing_works_after_references_change(coordinator):
     coordinator.log_in()
     old = coordinator.key("release-key")
     coordinator.cluster.set_fault(Fault(FaultKind.REFERENCES_CHANGE))
-    coordinator.flow.session.survey()
+    coordinator.flow.session.cluster_state()
     assert coordinator.key("release-key") != old
     assert isinstance(coordinator.execute(coordinator.ready()), Executed)

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from approver_gui.flows.ceremony.record import CoordinatorIndex
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from tests.flows.entry_feeder import EntryFeeder
 
 REQUEST, FOLDER = "a" * 64, Path("key-usage-pay-aaaaaaaa")
@@ -19,8 +19,8 @@ def feeder():
 
 def issue(feeder, digit, content="content", **facts):
     """Record a ceremony whose token digest repeats one digit, and return its ID."""
-    ceremony = feeder.add(Act.OPERATION_FIXED, **facts).seal[:12]
-    feeder.add(Act.TOKEN_ISSUED, ceremony=ceremony, token=digit * 64, content=content)
+    ceremony = feeder.add(JournalEvent.OPERATION_FIXED, **facts).seal[:12]
+    feeder.add(JournalEvent.TOKEN_ISSUED, ceremony=ceremony, token=digit * 64, content=content)
     return ceremony
 
 
@@ -29,13 +29,15 @@ def labels(feeder):
 
 
 def test_replies_and_withdrawal_are_filed_under_their_own_request(feeder):
-    created = feeder.add(Act.REVIEW_REQUESTED, review_request=REQUEST, content="content")
-    feeder.add(Act.REVIEW_REQUESTED, review_request="b", content="content")
+    created = feeder.add(
+        JournalEvent.REVIEW_REQUESTED, review_request=REQUEST, content="content"
+    )
+    feeder.add(JournalEvent.REVIEW_REQUESTED, review_request="b", content="content")
     for names in (("a",), ("b",), ("a", "c")):
         facts = {"accepted_by": names, "rejections": (f"{names[-1]}: no",)}
-        feeder.add(Act.REVIEW_REPLY_ADDED, review_request=REQUEST, **facts)
-    withdrawn = feeder.add(Act.REVIEW_WITHDRAWN, review_request="b")
-    feeder.add(Act.REVIEW_WITHDRAWN, review_request="unknown")
+        feeder.add(JournalEvent.REVIEW_REPLY_ADDED, review_request=REQUEST, **facts)
+    withdrawn = feeder.add(JournalEvent.REVIEW_WITHDRAWN, review_request="b")
+    feeder.add(JournalEvent.REVIEW_WITHDRAWN, review_request="unknown")
     (record,) = feeder.summary.records
     assert [
         (it.digest, it.accepted_by, it.rejections, it.withdrawn) for it in record.requests
@@ -45,7 +47,7 @@ def test_replies_and_withdrawal_are_filed_under_their_own_request(feeder):
 
 
 def test_entries_without_content_are_grouped_by_request_or_ceremony(feeder):
-    feeder.add(Act.REVIEW_REQUESTED, review_request=REQUEST)
+    feeder.add(JournalEvent.REVIEW_REQUESTED, review_request=REQUEST)
     issue(feeder, "1", "", review_request=REQUEST)
     ceremony = issue(feeder, "2", "")
     assert [record.key for record in feeder.summary.records] == [REQUEST, ceremony]
@@ -55,19 +57,19 @@ def test_entries_without_content_are_grouped_by_request_or_ceremony(feeder):
 def test_tokens_of_a_request_are_numbered_and_parts_share_a_number(feeder):
     for part in (1, 2, 1, 2):
         ceremony = issue(feeder, str(part), review_request=REQUEST, part=part)
-        feeder.add(Act.EXECUTION_DONE, ceremony=ceremony)
+        feeder.add(JournalEvent.EXECUTION_DONE, ceremony=ceremony)
     assert labels(feeder) == [("aaaaaaaa", number) for number in (1, 1, 2, 2)]
 
 
 @pytest.mark.parametrize(
     ("act", "label"),
     [
-        (Act.FILES_ADDED, ("11111111", 2)),
-        (Act.EXECUTION_BEGUN, ("11111111", 2)),
-        (Act.TOKEN_VOID, ("11111111", 2)),
-        (Act.EXECUTION_DONE, ("22222222", 1)),
-        (Act.EXECUTION_UNKNOWN, ("22222222", 1)),
-        (Act.EXECUTION_UNPROVEN, ("22222222", 1)),
+        (JournalEvent.FILES_ADDED, ("11111111", 2)),
+        (JournalEvent.EXECUTION_BEGUN, ("11111111", 2)),
+        (JournalEvent.TOKEN_VOID, ("11111111", 2)),
+        (JournalEvent.EXECUTION_DONE, ("22222222", 1)),
+        (JournalEvent.EXECUTION_UNKNOWN, ("22222222", 1)),
+        (JournalEvent.EXECUTION_UNPROVEN, ("22222222", 1)),
     ],
 )
 def test_content_without_a_request_gets_a_new_id_if_it_may_have_been_executed(
@@ -78,12 +80,12 @@ def test_content_without_a_request_gets_a_new_id_if_it_may_have_been_executed(
     assert labels(feeder) == [("11111111", 1), label]
     assert feeder.summary.operation_id_of(second) == label[0]
     tokens = feeder.summary.record("content").tokens
-    assert [it.is_executed for it in tokens] == [act == Act.EXECUTION_DONE, False]
+    assert [it.is_executed for it in tokens] == [act == JournalEvent.EXECUTION_DONE, False]
 
 
 def test_ceremony_without_a_token_has_the_id_of_its_request(feeder):
-    ceremony = feeder.add(Act.OPERATION_FIXED, review_request=REQUEST).seal[:12]
-    feeder.add(Act.TOKEN_VOID, ceremony=ceremony)
+    ceremony = feeder.add(JournalEvent.OPERATION_FIXED, review_request=REQUEST).seal[:12]
+    feeder.add(JournalEvent.TOKEN_VOID, ceremony=ceremony)
     assert [feeder.summary.operation_id_of(it) for it in (ceremony, "x")] == ["aaaaaaaa", ""]
 
 
@@ -92,27 +94,31 @@ def test_executed_token_is_undelivered_until_a_receipt_is_saved_in_its_folder(
     feeder, is_request
 ):
     index, ceremony = feeder.summary, issue(feeder, "1", review_request=REQUEST)
-    feeder.add(Act.EXECUTION_DONE, ceremony=ceremony)
-    feeder.add(Act.TOKEN_HANDED_OUT, ceremony=ceremony, file="loose/a.json")
-    feeder.add(Act.TOKEN_HANDED_OUT, ceremony="unknown", file=str(FOLDER / "a.json"))
+    feeder.add(JournalEvent.EXECUTION_DONE, ceremony=ceremony)
+    feeder.add(JournalEvent.TOKEN_HANDED_OUT, ceremony=ceremony, file="loose/a.json")
+    feeder.add(JournalEvent.TOKEN_HANDED_OUT, ceremony="unknown", file=str(FOLDER / "a.json"))
     assert (index.undelivered, index.folder_of("aaaaaaaa"), index.folder_of("")) == (
         (),
         None,
         None,
     )
     if is_request:
-        feeder.add(Act.REVIEW_HANDED_OUT, review_request=REQUEST, file=str(FOLDER / "a.json"))
+        feeder.add(
+            JournalEvent.REVIEW_HANDED_OUT, review_request=REQUEST, file=str(FOLDER / "a.json")
+        )
     else:
-        feeder.add(Act.TOKEN_HANDED_OUT, ceremony=ceremony, file=str(FOLDER / "a.json"))
+        feeder.add(
+            JournalEvent.TOKEN_HANDED_OUT, ceremony=ceremony, file=str(FOLDER / "a.json")
+        )
     assert index.folder_of("aaaaaaaa") == FOLDER
     for folder, left in ((Path("loose"), [ceremony]), (FOLDER, []), (FOLDER, [])):
-        feeder.add(Act.RECEIPT_SAVED, ceremony=ceremony, file=str(folder / "a.json"))
+        feeder.add(JournalEvent.RECEIPT_SAVED, ceremony=ceremony, file=str(folder / "a.json"))
         assert [token.ceremony for token in index.undelivered] == left
 
 
 def reject(feeder, name="r1", **facts):
     facts = {"username": "Ann", "reason": "No", "content": "content", **facts}
-    feeder.add(Act.REJECTION_ADDED, rejection=name, **facts)
+    feeder.add(JournalEvent.REJECTION_ADDED, rejection=name, **facts)
 
 
 def standing(feeder, *ceremony):
@@ -133,13 +139,15 @@ def test_rejection_ends_only_if_its_user_approves_the_sheet_of_a_later_token(fee
     earlier = issue(feeder, "1")
     reject(feeder)
     later = issue(feeder, "2")
-    feeder.add(Act.FILES_ADDED, ceremony=earlier, approvers=("ann",))
-    feeder.add(Act.FILES_ADDED, ceremony=later, approvers=("bob",))
-    feeder.add(Act.FILES_ADDED, ceremony=later, approvers=("ann",), token_only=("ANN",))
-    feeder.add(Act.EXECUTION_BEGUN, ceremony=later, approvers=("ann",))
+    feeder.add(JournalEvent.FILES_ADDED, ceremony=earlier, approvers=("ann",))
+    feeder.add(JournalEvent.FILES_ADDED, ceremony=later, approvers=("bob",))
+    feeder.add(
+        JournalEvent.FILES_ADDED, ceremony=later, approvers=("ann",), token_only=("ANN",)
+    )
+    feeder.add(JournalEvent.EXECUTION_BEGUN, ceremony=later, approvers=("ann",))
     assert standing(feeder) == ["r1"]
-    first = feeder.add(Act.FILES_ADDED, ceremony=later, approvers=("ANN",))
-    feeder.add(Act.FILES_ADDED, ceremony=later, approvers=("ANN",))
+    first = feeder.add(JournalEvent.FILES_ADDED, ceremony=later, approvers=("ANN",))
+    feeder.add(JournalEvent.FILES_ADDED, ceremony=later, approvers=("ANN",))
     assert standing(feeder) == []
     assert feeder.summary.record("content").rejections[0].approved == first
 
@@ -148,8 +156,8 @@ def test_override_ends_a_rejection_only_for_tokens_issued_after_the_execution(fe
     first, second = issue(feeder, "1"), issue(feeder, "2")
     reject(feeder)
     reject(feeder, "r2")
-    feeder.add(Act.EXECUTION_BEGUN, ceremony=first, overridden=("r1",))
+    feeder.add(JournalEvent.EXECUTION_BEGUN, ceremony=first, overridden=("r1",))
     assert standing(feeder) == ["r1", "r2"]
-    feeder.add(Act.EXECUTION_DONE, ceremony=first)
+    feeder.add(JournalEvent.EXECUTION_DONE, ceremony=first)
     assert standing(feeder) == standing(feeder, issue(feeder, "3")) == ["r2"]
     assert standing(feeder, second) == ["r1", "r2"]

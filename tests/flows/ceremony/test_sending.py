@@ -6,7 +6,7 @@ from contextlib import suppress
 import pytest
 
 from approver_gui.errors import HsmRefusedError
-from approver_gui.flows.ceremony.ceremony import ReadyToExecute
+from approver_gui.flows.ceremony.model import ReadyToExecute
 from approver_gui.hsm.executor_protocol import executor_refusal
 from approver_gui.hsm.requests import DeleteUser, ListTokens, ListUsers, Sign
 from approver_gui.hsm.types import Role

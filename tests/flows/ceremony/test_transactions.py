@@ -9,9 +9,9 @@ import pytest
 from approver_gui.coins.secp256k1 import ORDER, public_key_of
 from approver_gui.errors import HsmRefusedError, HsmSessionLostError, RefusedError
 from approver_gui.flows.ceremony.batch import Batch, BatchFile, save_transaction
-from approver_gui.flows.ceremony.ceremony import TokenUnusable, VoidReason
-from approver_gui.flows.ceremony.objections import acknowledge, rejected_by
-from approver_gui.flows.ceremony.payload import of_bytes, read_source
+from approver_gui.flows.ceremony.model import TokenUnusable, VoidReason
+from approver_gui.flows.ceremony.operations.payload import of_bytes, read_source
+from approver_gui.flows.ceremony.rejections.objections import acknowledge, rejected_by
 from approver_gui.flows.ceremony.returned_files import ReturnedFile, add_returned
 from approver_gui.flows.ceremony.transactions import (
     finished_transaction,
@@ -208,7 +208,7 @@ def test_signature_is_padded_if_its_leading_zero_byte_was_dropped(harness):
 def test_secp256k1_is_recognised_by_its_public_point_if_the_curve_name_is_unknown(
     harness, label, kind
 ):
-    key = harness.coordinator.state.survey.key(harness.coordinator.key(label))
+    key = harness.coordinator.state.cluster_state.key(harness.coordinator.key(label))
     assert kind_of("ec", {**dict(key.attributes), "curve": '"K-256"'}) is kind
 
 

@@ -3,7 +3,7 @@
 
 from dataclasses import replace
 
-from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.coordinator import CoordinatorFlow
 from approver_gui.flows.ceremony.session import CeremonySession
 from approver_gui.flows.cluster.cluster_connection import Local
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
@@ -31,28 +31,28 @@ class IdentityHarness(CoordinatorHarness):
         self.places = AppFolders.under(folder / "home")
         super().__init__(folder)
 
-    def new_flow(self) -> CoordinateFlow:
-        self.meeting = ClusterRecognition(self.places, self.clock)
-        return CoordinateFlow(
+    def new_flow(self) -> CoordinatorFlow:
+        self.recognition = ClusterRecognition(self.places, self.clock)
+        return CoordinatorFlow(
             CeremonySession(
                 self._connect,
-                self.meeting.journal,
+                self.recognition.journal,
                 self.clock,
-                self.meeting.keeper,
-                self.meeting,
+                self.recognition.keeper,
+                self.recognition,
             )
         )
 
     def go_to(self, way: Local, letter: str):
         self.flow.session.close()
-        self.meeting.approach(way)
+        self.recognition.approach(way)
         self.faults[DescribeHsms] = as_cluster(letter)
         return self.log_in()
 
     def trust(self, *names: str) -> None:
-        roster = self.meeting.keeper.load()
+        roster = self.recognition.keeper.load()
         known = {
-            member.ident: member for member in a_roster().members if member.username in names
+            member.user_id: member for member in a_roster().members if member.username in names
         }
-        members = {member.ident: member for member in roster.members} | known
-        self.meeting.keeper.save(replace(roster, members=tuple(members.values())), known)
+        members = {member.user_id: member for member in roster.members} | known
+        self.recognition.keeper.save(replace(roster, members=tuple(members.values())), known)

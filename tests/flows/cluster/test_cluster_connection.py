@@ -20,7 +20,7 @@ from approver_gui.flows.cluster.cluster_connection import (
     over_ssh,
     parse,
     parse_connection,
-    require_there,
+    require_existing,
     to_text,
     tool,
 )
@@ -98,11 +98,11 @@ def test_each_connection_type_has_its_own_host():
 def test_embedded_connection_requires_existing_cluster_file(tmp_path):
     path = tmp_path / "a.cluster"
     with pytest.raises(FileAccessError) as caught:
-        require_there(Embedded(path))
+        require_existing(Embedded(path))
     assert str(path) in str(caught.value.detail)
     path.touch()
-    require_there(Embedded(path))
-    require_there(Local())
+    require_existing(Embedded(path))
+    require_existing(Local())
 
 
 def test_mfa_required_error_is_distinguished_from_other_login_errors():

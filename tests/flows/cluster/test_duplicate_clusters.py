@@ -17,7 +17,7 @@ from approver_gui.flows.cluster.cluster_identity import (
 )
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.hsm.embedded.cluster import Cluster
-from approver_gui.journal import Act, examine
+from approver_gui.journal import JournalEvent, examine
 from approver_gui.keys.roster import Roster, RosterUser, dump
 from approver_gui.settings import AppFolders
 from tests.hsm.embedded.owned import fast_certificates
@@ -50,10 +50,12 @@ def store_duplicates(
     Earlier versions created such duplicates if the user chose Connect and then Set up. Only the
     second record has the cluster's identity.
     """
-    anonymous, _ = recognition.book.meet(connection, ClusterIdentity(), NOW)
-    recognition.journal.record(Act.CLUSTER_MET, cluster=anonymous.ident, name=anonymous.name)
-    recognition.book.part(connection)
-    identified, _ = recognition.book.meet(connection, IDENTITY, NOW + 5 * MINUTE)
+    anonymous, _ = recognition.known_clusters.meet(connection, ClusterIdentity(), NOW)
+    recognition.journal.record(
+        JournalEvent.CLUSTER_MET, cluster=anonymous.id, name=anonymous.name
+    )
+    recognition.known_clusters.part(connection)
+    identified, _ = recognition.known_clusters.meet(connection, IDENTITY, NOW + 5 * MINUTE)
     return anonymous, identified
 
 
@@ -87,9 +89,9 @@ def test_cluster_gets_a_new_record_if_its_file_is_recreated_after_use(
 def test_duplicates_are_merged_without_loss(recognition, tmp_path):
     connection = create_cluster(tmp_path / "a.cluster")
     anonymous, identified = store_duplicates(recognition, connection)
-    recognition.book.name(anonymous.ident, "Training", Colour.TEAL, ClusterPurpose.TEST)
-    recognition.book.remember_key(anonymous.ident, SEEN_KEY)
-    recognition.book.remember_key(identified.ident, replace(SEEN_KEY, reference="0x2"))
+    recognition.book.name(anonymous.id, "Training", Colour.TEAL, ClusterPurpose.TEST)
+    recognition.book.remember_key(anonymous.id, SEEN_KEY)
+    recognition.book.remember_key(identified.id, replace(SEEN_KEY, reference="0x2"))
     old_roster = store_roster(
         recognition.roster_of(anonymous),
         RosterUser("user1", "crypto-user", "Ada", OTHER_KEY),
@@ -106,7 +108,7 @@ def test_duplicates_are_merged_without_loss(recognition, tmp_path):
 
     assert recognition.book.faces() == (cluster,)
     assert (cluster.name, cluster.colour, cluster.purpose) == ("Training", "teal", "test")
-    assert cluster.idents == {anonymous.ident, identified.ident}
+    assert cluster.idents == {anonymous.id, identified.id}
     assert {key.reference for key in cluster.keys} == {"0x1", "0x2"}
     users = [(user.person, user.key) for user in recognition.keeper.load().members]
     assert users == [("Ada", KEY), ("Bo", OTHER_KEY), ("Cy", None)]

@@ -7,8 +7,8 @@ import pytest
 
 from approver_gui.cluster.aws_answers import cluster_of, no_network
 from approver_gui.flows.cluster.joining_hsms import HsmWatch
-from approver_gui.flows.setup import stops
-from approver_gui.flows.setup.plan_store import PlanStore
+from approver_gui.flows.setup.planning.store import PlanStore
+from approver_gui.flows.setup.running import stops
 from tests.cluster.aws_stand_in import a_cluster
 from tests.flows.setup.runs import CLUSTER, SUBNETS, Run
 

@@ -15,7 +15,7 @@ from approver_gui.flows.cluster.known_keys import (
     KnownKeys,
     KnownKeysStore,
 )
-from approver_gui.journal import Act, Journal, Task, TaskOutcome, act_of
+from approver_gui.journal import Journal, JournalEvent, Task, TaskOutcome, task_event
 from tests.builders import NOW
 from tests.flows.ceremony.cluster_states import a_user
 from tests.flows.cluster_harness import a_key
@@ -178,7 +178,7 @@ def test_deleted_crypto_user_is_removed_from_every_key():
 
 # --- The file ---
 
-GENERATED = act_of(Task.KEY_MAKING, TaskOutcome.DONE)
+GENERATED = task_event(Task.KEY_MAKING, TaskOutcome.DONE)
 FACTS = {"owner": "Ann", "share_with": ("bob", "CY"), "use": 2, "manage": 3, "cluster": "ours"}
 
 
@@ -245,7 +245,7 @@ def test_exclusive_holds_its_own_lock_so_that_the_record_can_be_updated(store):
 
 def test_record_is_rebuilt_from_the_keys_that_were_set_up_on_this_cluster(store, journal):
     note(journal, 1, label="replaced")
-    note(journal, 2, Act.CLUSTER_KEY_NOTED, owner="ann, Dan", cluster="old")
+    note(journal, 2, JournalEvent.CLUSTER_KEY_NOTED, owner="ann, Dan", cluster="old")
     note(journal, 3, cluster="another")
     note(journal, 4, owner="")
     note(journal, 5, key="")
@@ -258,10 +258,12 @@ def test_record_is_rebuilt_from_executed_operations_only(store, tmp_path):
     journal = Journal(tmp_path / "journal.jsonl", clock)
 
     def request(**facts):
-        return journal.record(Act.OPERATION_FIXED, **{"cluster": "ours", **facts}).seal[:12]
+        return journal.record(
+            JournalEvent.OPERATION_FIXED, **{"cluster": "ours", **facts}
+        ).seal[:12]
 
     def execute(ceremony, **facts):
-        journal.record(Act.EXECUTION_DONE, cluster="ours", ceremony=ceremony, **facts)
+        journal.record(JournalEvent.EXECUTION_DONE, cluster="ours", ceremony=ceremony, **facts)
 
     generation = request(operation="make-key", label="key1", **FACTS)
     clock.move(hours=1)
@@ -277,18 +279,18 @@ def test_record_is_rebuilt_from_executed_operations_only(store, tmp_path):
 @pytest.mark.parametrize(
     ("act", "facts", "expected"),
     [
-        (Act.SESSION_OPENED, {}, 0),
-        (Act.SESSION_OPENED, {"admin_quorum": 3}, 3),
-        (Act.SESSION_OPENED, {"cluster": "another", "admin_quorum": 5}, 4),
-        (Act.SESSION_CLOSED, {}, 4),
-        (Act.SESSION_CLOSED, {"admin_quorum": 3}, 3),
-        (Act.LOGGED_OUT, {}, 4),
-        (Act.LOGGED_OUT, {"admin_quorum": 5}, 5),
+        (JournalEvent.SESSION_OPENED, {}, 0),
+        (JournalEvent.SESSION_OPENED, {"admin_quorum": 3}, 3),
+        (JournalEvent.SESSION_OPENED, {"cluster": "another", "admin_quorum": 5}, 4),
+        (JournalEvent.SESSION_CLOSED, {}, 4),
+        (JournalEvent.SESSION_CLOSED, {"admin_quorum": 3}, 3),
+        (JournalEvent.LOGGED_OUT, {}, 4),
+        (JournalEvent.LOGGED_OUT, {"admin_quorum": 5}, 5),
     ],
 )
 def test_admin_quorum_is_the_last_value_of_the_last_session(
     store, journal, act, facts, expected
 ):
-    journal.record(Act.SESSION_OPENED, cluster="ours", admin_quorum=4)
+    journal.record(JournalEvent.SESSION_OPENED, cluster="ours", admin_quorum=4)
     journal.record(act, **{"cluster": "ours", **facts})
     assert store.highest_quorum() == expected

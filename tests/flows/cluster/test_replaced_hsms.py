@@ -7,14 +7,14 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.errors import OtherClusterError, UnknownHsmsError
-from approver_gui.flows.ceremony.ceremony import Executed, SignedOut
-from approver_gui.flows.ceremony.operations import CreateUserOperation
+from approver_gui.flows.ceremony.model import Executed, SignedOut
+from approver_gui.flows.ceremony.operations.admin import CreateUserOperation
 from approver_gui.flows.cluster.cluster_connection import Local, OverSsh
-from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy
+from approver_gui.flows.people.policy import PolicyEditor, WantedPolicy
 from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.requests import DescribeHsms, ExportPublicKey
 from approver_gui.hsm.types import Role
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from approver_gui.tokens.voters import Policy
 from tests.flows.cluster.identity_harness import IdentityHarness
 from tests.flows.cluster_harness import alter_response, password_of, public_key_of
@@ -29,9 +29,9 @@ class Team(IdentityHarness):
 
     def __init__(self, folder) -> None:
         super().__init__(folder)
-        self.ident = self.reach("AB").face.ident
+        self.ident = self.reach("AB").known_cluster.ident
         self.trust("user1", "user2", "user3")
-        policies = PolicyChanging(self.meeting.keeper, self.meeting.journal, self.clock)
+        policies = PolicyEditor(self.recognition.keeper, self.recognition.journal, self.clock)
         policies.create_first(WantedPolicy(Policy(rejection_blocks=True), "user1"))
         self.first_sheet = self.request().sheet.sheet
 
@@ -39,9 +39,9 @@ class Team(IdentityHarness):
         """Restart, and log in. The cluster lists one HSM for each letter."""
         self.flow.session.close()
         self.flow = self.new_flow()
-        self.meeting.approach(way)
+        self.recognition.approach(way)
         if are_new:
-            self.meeting.expect_new_hsms()
+            self.recognition.expect_new_hsms()
         self.faults[DescribeHsms] = alter_response(
             lambda hsms: tuple(replace(hsms[0], serial_number=it) for it in serials)
         )
@@ -58,11 +58,11 @@ class Team(IdentityHarness):
         self.cluster.state = replace(self.cluster.state, accounts=accounts)
 
     def is_same(self, state) -> bool:
-        return (state.face.ident, state.roster.policy_number) == (self.ident, 1)
+        return (state.known_cluster.ident, state.roster.policy_number) == (self.ident, 1)
 
     @property
     def stored_hsms(self):
-        return [sorted(cluster.hsms) for cluster in self.meeting.book.faces()]
+        return [sorted(cluster.hsms) for cluster in self.recognition.known_clusters.faces()]
 
 
 @pytest.fixture
@@ -77,7 +77,10 @@ def test_routine_replacements_need_no_confirmation(team, name):
         assert (team.is_same(state), len(state.notices)) == (True, name == "admin")
     assert team.stored_hsms == [["D", "E"]]
     assert team.reach("DE").notices == team.reach("DE", name).notices == ()
-    assert team.meeting.journal.find(Act.HSMS_CHANGED)[0].texts("new") == ("A", "C")
+    assert team.recognition.journal.find(JournalEvent.HSMS_CHANGED)[0].texts("new") == (
+        "A",
+        "C",
+    )
 
 
 def test_remembered_key_outweighs_users_that_another_computer_changed(team):
@@ -131,8 +134,8 @@ def test_admin_can_confirm_a_new_hsm_after_another_computer_changed_the_users(te
 def test_twin_on_another_connection_gets_its_own_record_and_both_stay_usable(team):
     team.become_twin()
     twin = team.reach("AX", way=OTHER_WAY)
-    assert (twin.face.ident != team.ident, twin.roster.policy_number) == (True, 0)
-    assert team.reach("AX", "admin", OTHER_WAY).face.ident == twin.face.ident
+    assert (twin.known_cluster.ident != team.ident, twin.roster.policy_number) == (True, 0)
+    assert team.reach("AX", "admin", OTHER_WAY).known_cluster.ident == twin.known_cluster.ident
     assert team.is_same(team.reach("AB", "admin"))
     with pytest.raises(OtherClusterError):
         team.reach("AX", "admin")
@@ -164,12 +167,12 @@ def test_sheets_keep_a_link_to_the_first_and_the_previous_hsms(team):
 
 def test_keys_are_followed_to_their_new_references(team):
     team.cluster.set_fault(Fault(FaultKind.REFERENCES_CHANGE))
-    (key,) = team.reach("XY", are_new=True).face.keys
+    (key,) = team.reach("XY", are_new=True).known_cluster.keys
     assert key.reference == team.key("release-key").short != team.first_sheet.key.reference
 
 
 def test_cluster_that_was_accepted_as_another_keeps_its_policy_if_it_has_the_keys(team):
-    team.meeting.mean_other(WAY)
+    team.recognition.mean_other(WAY)
     state = team.reach("XY")
     assert (team.is_same(state), team.stored_hsms) == (True, [["X", "Y"]])
     assert "policy still apply" in str(state.notices[0])

@@ -11,8 +11,8 @@ import pytest
 
 from approver_gui.errors import ApproverError, FileAccessError, JournalError, RefusedError
 from approver_gui.flows.cluster.roster_keeper import (
-    FileRosterKeeper,
     PolicyMemory,
+    RosterFile,
     SeenPolicy,
     earlier_rosters_folder,
     keep_roster_version,
@@ -20,7 +20,7 @@ from approver_gui.flows.cluster.roster_keeper import (
     policy_facts,
     require_lawful,
 )
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from approver_gui.keys.roster import Roster, RosterError, RosterUser, dump, present_terms
 from approver_gui.tokens.policy import predicate
 from approver_gui.tokens.sheet import SheetCluster
@@ -99,7 +99,7 @@ def memory(env):
 
 # --- The latest policy ---
 
-SEEN, RESET = Act.RULES_SEEN, Act.POLICY_RESET
+SEEN, RESET = JournalEvent.RULES_SEEN, JournalEvent.POLICY_RESET
 OURS, THEIRS = {"cluster": "cluster-abc234"}, {"cluster": "cluster-other"}
 NEW_FORMAT = {"terms_sha256": "terms", **OURS}
 
@@ -119,7 +119,7 @@ NEW_FORMAT = {"terms_sha256": "terms", **OURS}
         ([(SEEN, 5, OURS), (RESET, 1, NEW_FORMAT)], 1),
         ([(SEEN, 5, OURS), (RESET, 1, THEIRS)], 0),
         ([(SEEN, 5, OURS), (RESET, 0, OURS)], None),
-        ([(Act.KEY_CHANGED, 1, OURS)], None),
+        ([(JournalEvent.KEY_CHANGED, 1, OURS)], None),
     ],
 )
 def test_latest_policy_follows_successors_and_resets(env, memory, entries, expected):
@@ -136,7 +136,9 @@ def test_roster_file_belongs_to_the_cluster_that_it_was_last_saved_for(env, memo
     assert memory.whose(b"roster") is None
     for data, cluster in zip(["roster"] * 4 + ["other"], ["a", "b", "c", "", "d"], strict=True):
         env.journal.record(
-            Act.ROSTER_CHANGED, sha256=sha256(data.encode()).hexdigest(), cluster=cluster
+            JournalEvent.ROSTER_CHANGED,
+            sha256=sha256(data.encode()).hexdigest(),
+            cluster=cluster,
         )
     assert memory.whose(b"roster") == SheetCluster("", "c")
 
@@ -344,10 +346,10 @@ def test_saving_records_every_difference_and_keeps_both_versions(env):
         "old_sha256": hex_of(old),
         "sha256": hex_of(new),
     }
-    assert facts_of(env, Act.ROSTER_CHANGE_DECIDED) == [facts]
-    assert facts_of(env, Act.ROSTER_CHANGED) == [facts]
+    assert facts_of(env, JournalEvent.ROSTER_CHANGE_DECIDED) == [facts]
+    assert facts_of(env, JournalEvent.ROSTER_CHANGED) == [facts]
     marks = {name: key_of(name).public.fingerprint().hex() for name in (*NAMES, "new")}
-    assert facts_of(env, Act.KEY_CHANGED) == [
+    assert facts_of(env, JournalEvent.KEY_CHANGED) == [
         {"user": f"crypto-user/{name}", "old_fingerprint": before, "new_fingerprint": after}
         for name, before, after in (
             ("new", "", marks["user2"]),
@@ -490,7 +492,7 @@ def reset(env, roster) -> Path:
         (None, lambda: version(1), {}),
         (None, lambda: version(3), {}),  # The reset is recorded even if nothing changes.
         (replace(PAYMENTS, hsms=("new",)), fork, {"hsms": ("new",)}),
-        (replace(PAYMENTS, ident=""), fork, {"cluster": "Payments"}),
+        (replace(PAYMENTS, id=""), fork, {"cluster": "Payments"}),
     ],
 )
 def test_reset_starts_the_history_again_and_records_why(env, cluster, roster, facts):
@@ -498,7 +500,7 @@ def test_reset_starts_the_history_again_and_records_why(env, cluster, roster, fa
     env.keeper.cluster = cluster
     path = reset(env, roster())
     assert facts_of(env, RESET) == [seen(roster(), reason="Keys lost", **facts)]
-    assert [it["file"] for it in facts_of(env, Act.ROSTER_IMPORTED)] == [str(path)]
+    assert [it["file"] for it in facts_of(env, JournalEvent.ROSTER_IMPORTED)] == [str(path)]
     assert env.keeper.load() == roster()
 
 
@@ -526,27 +528,27 @@ def test_reset_refuses_the_roster_of_another_cluster(env):
         ([(RESET, OURS, "a")], True),
         ([(RESET, THEIRS, ""), (RESET, THEIRS, ""), (SEEN, OURS, "a")], True),
         ([(SEEN, OURS, "a"), (RESET, OURS, "")], False),
-        ([(SEEN, OURS, "a"), (Act.KEY_CHANGED, OURS, "")], True),
+        ([(SEEN, OURS, "a"), (JournalEvent.KEY_CHANGED, OURS, "")], True),
     ],
 )
 def test_only_roster_belongs_to_the_cluster_of_the_last_policy(env, entries, is_refused):
     for act, cluster, rules in entries:
         env.journal.record(act, rules_number=len(rules), rules_sha256=rules, **cluster)
     path = env.write_file(fork(OTHER))
-    only = FileRosterKeeper(path, env.journal, is_only=True)
+    only = RosterFile(path, env.journal, is_only=True)
     if is_refused:
         assert "this cluster is cluster-abc234 (P9)" in refusal(only.load)
     else:
         assert only.load() == fork(OTHER)
-    assert FileRosterKeeper(path, env.journal).load() == fork(OTHER)
+    assert RosterFile(path, env.journal).load() == fork(OTHER)
 
 
 def test_import_and_export_are_recorded_with_their_files(env):
     path, out = env.write_file(version(0)), env.folder / "out.json"
     assert env.keeper.take(env.keeper.review(path), IDENTS, path) == version(0)
-    (imported,) = facts_of(env, Act.ROSTER_IMPORTED)
+    (imported,) = facts_of(env, JournalEvent.ROSTER_IMPORTED)
     assert (imported["file"], imported["old_sha256"]) == (str(path), "")
     env.keeper.export(out)
-    assert facts_of(env, Act.ROSTER_EXPORTED) == [
+    assert facts_of(env, JournalEvent.ROSTER_EXPORTED) == [
         {"file": str(out), "sha256": hex_of(version(0))}
     ]

@@ -7,8 +7,8 @@ from functools import cache
 from hashlib import sha256
 
 from approver_gui.flows.receipts.receipt_file import ReceiptFile, RejectedFile
-from approver_gui.keys.operation_approvals import signature_of, signature_over
 from approver_gui.keys.roster import Roster, RosterUser
+from approver_gui.keys.signers import signature_of, signature_over
 from approver_gui.signing.rsa_key import PrivateKey
 from approver_gui.tokens import rejection, request_file
 from approver_gui.tokens.operation_file import new

@@ -4,7 +4,7 @@
 import tarfile
 from pathlib import Path
 
-from tests.headless.console import ROOT
+from tests.cli.console import ROOT
 
 REPLACED_KEY_ARCHIVE = "released-replaced-key-0.4.0.tar.xz"
 

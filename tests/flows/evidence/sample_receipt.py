@@ -3,9 +3,9 @@
 
 from pathlib import Path
 
+from approver_gui.cli.coordinator.roster_command import read_roster
 from approver_gui.flows.receipts.receipt import CheckedReceipt
 from approver_gui.flows.receipts.receipt_file import parse
-from approver_gui.headless.roster_command import read_roster
 
 ROOT = Path(__file__).parents[3]
 SAMPLE_FOLDER = ROOT / "resources" / "samples" / "operation"

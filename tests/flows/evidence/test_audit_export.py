@@ -9,22 +9,24 @@ from pathlib import Path
 
 import pytest
 
+from approver_gui.cli.coordinator.roster_command import GivenRoster
 from approver_gui.errors import RefusedError
-from approver_gui.flows.ceremony._late_rejections import close_late_rejections, late_rejections
-from approver_gui.flows.ceremony.coordinator import CoordinateFlow
-from approver_gui.flows.ceremony.request_store import RequestStore
+from approver_gui.flows.ceremony.coordinator import CoordinatorFlow
+from approver_gui.flows.ceremony.late_rejections import close_late_rejections, late_rejections
+from approver_gui.flows.ceremony.operations.signatures import SignatureStore
+from approver_gui.flows.ceremony.reviews.store import RequestStore
 from approver_gui.flows.ceremony.session import CeremonySession
-from approver_gui.flows.ceremony.signatures import SignatureStore
 from approver_gui.flows.cluster.cluster_connection import Local
 from approver_gui.flows.cluster.cluster_identity import KnownClusters
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.flows.evidence.past_rosters import RosterHistory
 from approver_gui.flows.evidence.period import usual_periods
 from approver_gui.flows.receipts.receipt_file import parse as parse_receipt
-from approver_gui.headless.roster_command import GivenRoster
 from approver_gui.keys.roster import dump
 from approver_gui.settings import AppFolders
 from approver_gui.tokens.voters import Policy
+from tests.cli.codes import DONE, FILE, REFUSED, USAGE
+from tests.cli.console import Console, everything_below
 from tests.flows.backup.homes import RecordsHome
 from tests.flows.ceremony.replies import rejection_of
 from tests.flows.cluster_harness import a_roster
@@ -36,8 +38,6 @@ from tests.flows.evidence.exports import (
     row_warnings,
     update_checksums,
 )
-from tests.headless.codes import DONE, FILE, REFUSED, USAGE
-from tests.headless.console import Console, everything_below
 from tests.hsm.approvers import approved_sheet
 
 pytestmark = pytest.mark.long
@@ -241,7 +241,7 @@ def test_roster_from_the_command_line_is_kept_for_its_execution(tmp_path):
         dump(replace(roster, members=roster.members[-3:]))
     )
     archive = home.places.rosters_folder / "earlier"
-    home.flow.session.keep = GivenRoster(given, "crypto-user", archive=archive)
+    home.flow.session.roster_store = GivenRoster(given, "crypto-user", archive=archive)
     home.flow.reload_roster()
     ceremony_id = home.sign(1, "user2", "user3")
     assert RosterHistory(home.places).of_ceremony(ceremony_id).data == given.read_bytes()
@@ -250,12 +250,12 @@ def test_roster_from_the_command_line_is_kept_for_its_execution(tmp_path):
 def test_unrecorded_roster_is_found_among_the_kept_ones(tmp_path, auditor, export_folder):
     home = StoringCoordinator(tmp_path / "home", has_roster=False)
     (given := tmp_path / "given.json").write_bytes(dump(a_roster()))
-    home.flow.session.keep = GivenRoster(
+    home.flow.session.roster_store = GivenRoster(
         given, "crypto-user"
     )  # Like 0.3.0, it records no digest.
     home.flow.reload_roster()
     home.sign(1, "user1", "user3")
-    home.flow.session.keep = GivenRoster(
+    home.flow.session.roster_store = GivenRoster(
         given, "crypto-user", archive=home.places.rosters_folder / "earlier"
     )
     home.flow.reload_roster()
@@ -301,8 +301,8 @@ def test_first_meeting_with_a_given_roster_mentions_the_missing_rejections_once(
         recognition = ClusterRecognition(AppFolders.under(tmp_path / "new"), home.clock)
         recognition.approach(Local())
         given = GivenRoster(home.places.roster_file, "crypto-user")
-        means = home._connect, recognition.journal, home.clock, given, recognition
-        home.flow = CoordinateFlow(CeremonySession(*means, on_notice=notices.append))
+        services = home._connect, recognition.journal, home.clock, given, recognition
+        home.flow = CoordinatorFlow(CeremonySession(*services, on_notice=notices.append))
         home.log_in()
         home.flow.session.close()
     assert ["no earlier rejections" in str(notice) for notice in notices] == [True]

@@ -10,7 +10,7 @@ import pytest
 from approver_gui.flows.cluster.cluster_connection import Embedded
 from approver_gui.flows.cluster.cluster_identity import ClusterIdentity, KnownClusters
 from approver_gui.flows.evidence.past_rosters import PastRoster, RosterHistory, journal_files
-from approver_gui.journal import Act, Journal
+from approver_gui.journal import Journal, JournalEvent
 from approver_gui.keys.roster import dump
 from approver_gui.settings import AppFolders
 from tests.builders import NOW
@@ -45,11 +45,11 @@ class Home:
         for needed in earlier:
             (self.earlier / f"{digest(needed)}.json").write_bytes(data(needed))
 
-    def change(self, old, new, act=Act.ROSTER_CHANGED, **facts):
+    def change(self, old, new, act=JournalEvent.ROSTER_CHANGED, **facts):
         self.record(act, old_sha256=digest(old), sha256=digest(new), **facts)
 
     def execute(self, ceremony_id="c1", **facts):
-        self.record(Act.EXECUTION_BEGUN, ceremony=ceremony_id, **facts)
+        self.record(JournalEvent.EXECUTION_BEGUN, ceremony=ceremony_id, **facts)
 
     def find(self, ceremony_id="c1", receipt=None):
         return RosterHistory(self.places).of_ceremony(ceremony_id, receipt)
@@ -78,13 +78,13 @@ def test_execution_has_its_recorded_roster_or_else_the_one_of_that_time(home):
     home.change(LOOSE, FITTING)
     home.execute("between")
     home.execute("given", roster_sha256=digest(STRICTER))
-    home.change(FITTING, STRICT, Act.ROSTER_IMPORTED)
+    home.change(FITTING, STRICT, JournalEvent.ROSTER_IMPORTED)
     home.execute("after")
     expected = {"before": LOOSE, "between": FITTING, "given": STRICTER, "after": STRICT}
     assert {name: home.find(name) for name in expected} == {
         name: home.past(needed) for name, needed in expected.items()
     }
-    home.record(Act.TOKEN_ISSUED, ceremony="never begun")
+    home.record(JournalEvent.TOKEN_ISSUED, ceremony="never begun")
     assert home.find("never begun") is None
     assert home.find("before").file == home.earlier / f"{digest(LOOSE)}.json"
     assert home.find("after").file == home.places.roster_file
@@ -111,15 +111,15 @@ def test_other_roster_is_not_used_in_place_of_a_missing_or_damaged_one(home, con
 def test_each_cluster_has_its_own_roster_under_any_of_its_ids(home, tmp_path):
     clusters, identity = KnownClusters(home.places.clusters_file), ClusterIdentity("cluster-a")
     cluster, _is_new = clusters.meet(Embedded(tmp_path), identity, NOW)
-    (file := home.places.rosters_folder / f"{cluster.ident}.json").write_bytes(data(STRICT))
+    (file := home.places.rosters_folder / f"{cluster.id}.json").write_bytes(data(STRICT))
     home.store(FITTING, LOOSE)
     home.change(LOOSE, FITTING)
-    for name in (cluster.ident, "cluster-a", "forgotten"):
+    for name in (cluster.id, "cluster-a", "forgotten"):
         home.execute(name, cluster=name)
     home.execute("before any cluster")
     assert home.find("before any cluster") == home.past(FITTING)
     expected = replace(home.past(STRICT), current_file=file)
-    assert home.find(cluster.ident) == home.find("cluster-a") == expected
+    assert home.find(cluster.id) == home.find("cluster-a") == expected
     assert home.find("forgotten") == PastRoster(home.places.rosters_folder / "unknown cluster")
 
 
@@ -127,8 +127,10 @@ def test_each_cluster_has_its_own_roster_under_any_of_its_ids(home, tmp_path):
 def test_unrecorded_roster_is_the_oldest_stored_one_that_verifies_the_receipt(home, fact):
     home.store(STRICT, LOOSE, FITTING, STRICTER)
     home.execute()
-    home.record(Act.ROSTER_CHANGED, old_sha256="0" * 64, sha256=digest(STRICTER))
-    act = Act.EXECUTION_BEGUN if fact == "roster_sha256" else Act.ROSTER_CHANGED
+    home.record(JournalEvent.ROSTER_CHANGED, old_sha256="0" * 64, sha256=digest(STRICTER))
+    act = (
+        JournalEvent.EXECUTION_BEGUN if fact == "roster_sha256" else JournalEvent.ROSTER_CHANGED
+    )
     home.record(act, **{fact: digest(FITTING)})
     home.change(LOOSE, STRICT)
     past = home.find(receipt=a_receipt())
@@ -159,8 +161,8 @@ def test_recorded_roster_is_used_even_if_only_another_one_verifies_the_receipt(h
 def test_receipt_has_a_past_roster_only_if_its_exact_sheet_was_issued(home, tmp_path):
     home.store(STRICT, FITTING)
     sheet = sha256(a_receipt().sheet.body).hexdigest()
-    home.record(Act.FILES_ADDED, ceremony="other", sheet=sheet)
-    home.record(Act.TOKEN_ISSUED, ceremony="c1", sheet=sheet)
+    home.record(JournalEvent.FILES_ADDED, ceremony="other", sheet=sheet)
+    home.record(JournalEvent.TOKEN_ISSUED, ceremony="c1", sheet=sheet)
     home.execute()
     home.places.journal_file.rename(home.places.state / "journal.set-aside-1.jsonl")
     Home(tmp_path).change(STRICT, FITTING)

@@ -11,8 +11,10 @@ from approver_gui.flows.evidence.audit_export import export_period
 from approver_gui.flows.evidence.history import settle
 from approver_gui.flows.evidence.period import ExportPeriod
 from approver_gui.flows.files import spreadsheet
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from approver_gui.settings import AppFolders
+from tests.cli.codes import DONE, FILE, REFUSED
+from tests.cli.console import Console
 from tests.flows.backup.homes import RecordsHome
 from tests.flows.ceremony.replies import rejection_of
 from tests.flows.evidence.exports import (
@@ -21,8 +23,6 @@ from tests.flows.evidence.exports import (
     row_warnings,
     update_checksums,
 )
-from tests.headless.codes import DONE, FILE, REFUSED
-from tests.headless.console import Console
 
 pytestmark = pytest.mark.long
 
@@ -139,14 +139,14 @@ def test_changed_or_deleted_coverage_fails_despite_new_checksums(home, change):
 
 
 def test_direct_operation_without_a_result_is_unproven(home):
-    fixed = home.journal.record(Act.OPERATION_FIXED, needed=0, words="Create a user.")
-    home.journal.record(Act.EXECUTION_BEGUN, ceremony=fixed.seal[:12])
+    fixed = home.journal.record(JournalEvent.OPERATION_FIXED, needed=0, words="Create a user.")
+    home.journal.record(JournalEvent.EXECUTION_BEGUN, ceremony=fixed.seal[:12])
     assert home.export(0, 0).code == REFUSED
 
 
 def test_execution_without_a_result_is_unproven_and_its_settlement_is_mentioned_later(home):
     ceremony = home.request(home.payment(1))
-    home.journal.record(Act.EXECUTION_BEGUN, ceremony=ceremony.id)
+    home.journal.record(JournalEvent.EXECUTION_BEGUN, ceremony=ceremony.id)
     assert home.export(0, 0).code == REFUSED
     home.clock.move(seconds=DAY)
     settle(home.journal, ceremony.id, "Asked the bank", was_done=False)

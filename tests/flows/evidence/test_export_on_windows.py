@@ -3,9 +3,9 @@
 
 import pytest
 
+from tests.cli.codes import DONE, FILE, REFUSED, USAGE
+from tests.cli.console import Console
 from tests.flows.evidence.released_exports import REPLACED_KEY_ARCHIVE, extract_team_files
-from tests.headless.codes import DONE, FILE, REFUSED, USAGE
-from tests.headless.console import Console
 
 
 @pytest.fixture

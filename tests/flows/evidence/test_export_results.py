@@ -12,15 +12,16 @@ import pytest
 
 from approver_gui import __version__
 from approver_gui.errors import ApproverError, FileAccessError, RefusedError, UsageError
-from approver_gui.flows.ceremony.signatures import SignatureStore
-from approver_gui.flows.evidence._coverage import ExportCoverage, Gap
+from approver_gui.flows.ceremony.operations.signatures import SignatureStore
 from approver_gui.flows.evidence.audit_export import export_period, verify_export
+from approver_gui.flows.evidence.coverage import ExportCoverage, Gap
 from approver_gui.flows.evidence.past_rosters import RosterHistory
 from approver_gui.flows.evidence.period import ExportPeriod, PeriodJournals, usual_periods
 from approver_gui.flows.receipts import receipt_file
-from approver_gui.journal import Act, summarise
+from approver_gui.journal import JournalEvent, summarise
 from approver_gui.text import say, utc
 from approver_gui.tokens.voters import Policy
+from tests.cli.console import Console
 from tests.flows.backup.homes import RecordsHome
 from tests.flows.evidence.exports import (
     PAYMENTS_TEMPLATE,
@@ -28,7 +29,6 @@ from tests.flows.evidence.exports import (
     index_rows,
     update_checksums,
 )
-from tests.headless.console import Console
 from tests.hsm.approvers import key_of
 
 pytestmark = pytest.mark.long
@@ -62,7 +62,7 @@ def texts(messages):
 
 
 def rendered(template, **values):
-    return str(say(template).put(**values))
+    return str(say(template).format(**values))
 
 
 def gap(reason, since, until, template, **values):
@@ -76,12 +76,12 @@ class DatedHome(RecordsHome):
     def __init__(self, folder, start):
         super().__init__(folder / "home")
         self.out, self.now = folder / "export", start
-        self.journal.record(Act.TOKEN_OPENED)
+        self.journal.record(JournalEvent.TOKEN_OPENED)
         self.journal_id = json.loads(self.journal.path.read_bytes().splitlines()[0])["seal"][
             :12
         ]
 
-    def add(self, day, act=Act.TOKEN_OPENED, **facts):
+    def add(self, day, act=JournalEvent.TOKEN_OPENED, **facts):
         self.now = at(day)
         return self.journal.record(act, **facts)
 
@@ -212,10 +212,10 @@ def test_gap_overlaps_a_span_that_it_touches(since, until, overlaps):
 
 
 def test_executor_is_a_gap_once_and_only_in_the_period_of_its_requests(home):
-    home.add(3, Act.TOKEN_ASKED)
+    home.add(3, JournalEvent.TOKEN_ASKED)
     home.add(3, coordinator="ada")
-    home.add(4, Act.TOKEN_ASKED, coordinator="ada")
-    home.add(4, Act.TOKEN_ASKED, coordinator="ada")
+    home.add(4, JournalEvent.TOKEN_ASKED, coordinator="ada")
+    home.add(4, JournalEvent.TOKEN_ASKED, coordinator="ada")
     words = (
         "This computer ran an executor. Its signatures are only in the journal; the export of"
         " the coordinator ada lists them."
@@ -248,7 +248,7 @@ def test_gap_of_a_restore_spans_its_backup_and_the_decisions_set_aside(
     home, facts, since, more
 ):
     made = at(4).isoformat()
-    home.add(6, Act.RECORDS_RESTORED, made_at=made, **facts)
+    home.add(6, JournalEvent.RECORDS_RESTORED, made_at=made, **facts)
     words = (
         "At {time}, journal.jsonl was restored from a backup of {made}. Any operations between"
         " these times are missing."
@@ -304,10 +304,10 @@ def test_shortened_archive_is_damage(home):
 def test_ceremony_has_its_row_in_the_period_of_its_last_attempt(home):
     facts = ("count=2", "sum:EUR=1.50", "sum:-=7", "sum:a=b=3", "sum:Amount=2 USD")
     cells = {"cluster": "c", "key": "k", "file": "f", "sha256": "ab", "requester": "ada"}
-    ceremony = home.add(2, Act.OPERATION_FIXED, payload_facts=facts, **cells).seal[:12]
+    ceremony = home.add(2, JournalEvent.OPERATION_FIXED, payload_facts=facts, **cells).seal[:12]
     for day in (4, 5):
-        home.add(day, Act.EXECUTION_BEGUN, ceremony=ceremony)
-    home.add(6, Act.CEREMONY_PUT_AWAY, ceremony=ceremony)
+        home.add(day, JournalEvent.EXECUTION_BEGUN, ceremony=ceremony)
+    home.add(6, JournalEvent.CEREMONY_PUT_AWAY, ceremony=ceremony)
     (row,) = home.read(5, 5).rows
     outcome = row.subject.exported_outcome
     assert row.cells() == cells | {
@@ -412,7 +412,7 @@ def test_verification_names_each_changed_and_added_file(home):
 
 
 def test_short_line_of_the_index_counts_as_empty_cells(home):
-    ceremony = home.add(2, Act.OPERATION_FIXED).seal[:12]
+    ceremony = home.add(2, JournalEvent.OPERATION_FIXED).seal[:12]
     home.export(2, 2)
     index = home.out / "index.csv"
     index.write_bytes(index.read_bytes().rstrip(b",\r\n"))
@@ -472,8 +472,8 @@ def test_year_has_the_files_and_fingerprints_of_each_operation(
 
 
 def test_copy_from_an_interrupted_archiving_adds_no_row(home):
-    ceremony = home.add(2, Act.OPERATION_FIXED).seal[:12]
-    home.add(3, Act.EXECUTION_BEGUN, ceremony=ceremony)
+    ceremony = home.add(2, JournalEvent.OPERATION_FIXED).seal[:12]
+    home.add(3, JournalEvent.EXECUTION_BEGUN, ceremony=ceremony)
     copy = home.journal.path.with_name("journal.set-aside-20260303T120000Z.jsonl")
     copy.write_bytes(home.journal.path.read_bytes())
     journals = home.read(2, 3)
@@ -490,7 +490,7 @@ def test_notes_explain_an_unknown_file_and_total_of_a_request(tmp_path, export_f
     other = RecordsHome(tmp_path / "other")
     for entry in (it for it in entries if it.text("review_request")):
         facts = {name: it for name, it in entry.facts.items() if name != "payload_facts"}
-        other.journal.record(Act(entry.act), **facts)
+        other.journal.record(JournalEvent(entry.act), **facts)
     notes = export_period(other.places, WHOLE_YEAR, export_folder, home.clock).notes
     assert texts(notes[2:]) == [
         f"{stored.id}: The request is no longer stored, so its file is unknown.",

@@ -12,14 +12,13 @@ from datetime import datetime, timedelta
 import pytest
 
 from approver_gui.errors import FileAccessError, HsmRefusedError
-from approver_gui.flows.ceremony.operations import (
-    ChangeKeyAttribute,
+from approver_gui.flows.ceremony.operations.admin import (
     ChangePasswordOperation,
     CreateUserOperation,
     DeleteUserOperation,
     SetQuorum,
-    UnshareKeyFrom,
 )
+from approver_gui.flows.ceremony.operations.kinds import ChangeKeyAttribute, UnshareKeyFrom
 from approver_gui.flows.evidence.hsm_log import (
     KIND_WORDS,
     EventTexts,
@@ -55,7 +54,7 @@ from approver_gui.hsm.requests import CreateUser as CreateUserRequest
 from approver_gui.hsm.types import Role, Service
 from approver_gui.journal import Journal, examine
 from approver_gui.journal.entry import NO_SEAL, Entry, Fact, with_hash
-from approver_gui.keys.cluster_keys import ClusterKeys
+from approver_gui.keys.simulated_keys import ClusterKeys
 from approver_gui.signing.key_file import Secret
 from tests.cases import cases
 from tests.flows.cluster_harness import (
@@ -133,7 +132,7 @@ def shown(line: Timeline) -> list[tuple[str, str, str]]:
     Rows for actions that the HSM is not required to log are omitted.
     """
     return [
-        (row.kind.name, row.opcode, row.entry.act if row.entry else "")
+        (row.kind.name, row.opcode, row.entry.event if row.entry else "")
         for row in rows(line)
         if row.kind is not MatchKind.NOT_LOGGED
     ]
@@ -270,7 +269,7 @@ def test_filter_requires_every_word_in_either_the_log_event_or_the_journal_entry
 
     def search(text: str, *kinds: MatchKind) -> list[str]:
         picked = [line.row(number) for number in line.filter(text, kinds)]
-        return [row.opcode or (row.entry.act if row.entry else "") for row in picked]
+        return [row.opcode or (row.entry.event if row.entry else "") for row in picked]
 
     assert len(search("")) == len(line) == 4
     assert search("cn_login") == ["CN_LOGIN"]
@@ -398,7 +397,7 @@ def test_report_is_saved_as_new_file_and_journalled_with_digest(archive):
     assert target.read_bytes() == b"<html>"
     last = examine(archive.journal.path).entries[-1]
     digest = hashlib.sha256(b"<html>").hexdigest()
-    assert last.act == "report_saved"
+    assert last.event == "report_saved"
     assert last.facts == {"ceremony": "ab12", "file": str(target), "sha256": digest}
     with pytest.raises(FileAccessError, match="Cannot write"):
         save_report(b"other", target, "ab12", archive.journal)

@@ -15,7 +15,7 @@ import pytest
 from approver_gui.errors import ApproverError
 from approver_gui.flows.receipts.receipt import check_receipt, claims_of
 from approver_gui.flows.receipts.receipt_file import ReceiptFile, dump, parse
-from approver_gui.keys.operation_approvals import signature_over
+from approver_gui.keys.signers import signature_over
 from approver_gui.signing.checks import Verdict, worst_verdict
 from approver_gui.text import utc
 from approver_gui.tokens import rejection

@@ -10,10 +10,10 @@ from approver_gui.flows.cluster.cluster_identity import (
     Colour,
     KnownClusters,
 )
-from approver_gui.journal import Act, Journal
+from approver_gui.journal import Journal, JournalEvent
 from approver_gui.settings import AppFolders
 from tests.builders import NOW
-from tests.headless.console import Console
+from tests.cli.console import Console
 
 NOTICE = "for rehearsals, not an HSM"
 EMBEDDED, REAL = "cluster-embedded-abcdefgh", "cluster-abc234"
@@ -26,11 +26,11 @@ class Home:
         self.folder, places = folder, AppFolders.under(folder)
         self.clusters = KnownClusters(places.clusters_file)
         self.journal = Journal(places.journal_file, lambda: NOW)
-        self.journal.record(Act.REHEARSAL_WRITTEN, cluster=EMBEDDED, sha256="ab" * 32)
+        self.journal.record(JournalEvent.REHEARSAL_WRITTEN, cluster=EMBEDDED, sha256="ab" * 32)
 
     def has_notice(self, **facts):
         """Record a ceremony, and return whether every form of its report has the notice."""
-        fixed = self.journal.record(Act.OPERATION_FIXED, operation="sign", **facts)
+        fixed = self.journal.record(JournalEvent.OPERATION_FIXED, operation="sign", **facts)
         console, html = Console(self.folder), self.folder / f"{fixed.number}.html"
         assert console.run("report", fixed.seal[:12], "--out", html).code == 0
         (answer,) = {
@@ -56,7 +56,7 @@ def test_only_report_on_embedded_cluster_has_notice(home):
     ("serial", "expected"), [("EMBEDDED-ABCDEFGH-0001", True), ("5.3G1941-ICM000123", False)]
 )
 def test_cluster_without_id_is_recognised_by_serial_numbers(home, serial, expected):
-    home.journal.record(Act.CLUSTER_MET, cluster="cluster-here-1", hsms=(serial,))
+    home.journal.record(JournalEvent.CLUSTER_MET, cluster="cluster-here-1", hsms=(serial,))
     assert home.has_notice(cluster="cluster-here-1") is expected
 
 

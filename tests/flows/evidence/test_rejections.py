@@ -3,13 +3,14 @@
 
 import pytest
 
-from approver_gui.flows.ceremony._late_rejections import close_late_rejections, late_rejections
+from approver_gui.flows.ceremony.late_rejections import close_late_rejections, late_rejections
 from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.evidence.history import History
-from approver_gui.flows.evidence.report import ReportContext, report_html, report_of
-from approver_gui.journal import Act, Journal
-from approver_gui.keys.operation_approvals import signature_of
+from approver_gui.flows.evidence.report import ReportContext, report_of
+from approver_gui.flows.evidence.report_html import report_html
+from approver_gui.journal import Journal, JournalEvent
 from approver_gui.keys.roster import Roster
+from approver_gui.keys.signers import signature_of
 from approver_gui.signing.checks import Verdict
 from approver_gui.tokens import operation_file
 from tests.flows.ceremony.replies import acceptance_of, rejection_of
@@ -128,9 +129,11 @@ def test_rejection_of_a_request_is_reported_after_the_execution(coordinator, evi
 
 def test_rejected_request_from_version_0_2_is_listed(coordinator, evidence):
     digest = "ab" * 32
-    coordinator.journal.record(Act.REVIEW_REQUESTED, review_request=digest, words="Sign a.txt")
     coordinator.journal.record(
-        Act.REVIEW_REPLY_ADDED, review_request=digest, rejections=("user3: forged",)
+        JournalEvent.REVIEW_REQUESTED, review_request=digest, words="Sign a.txt"
+    )
+    coordinator.journal.record(
+        JournalEvent.REVIEW_REPLY_ADDED, review_request=digest, rejections=("user3: forged",)
     )
     status, _verdict, html = evidence()[digest[:12]]
     assert (status, "user3: forged" in html) == ("request rejected", True)

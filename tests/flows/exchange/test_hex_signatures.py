@@ -6,10 +6,10 @@ import json
 
 import pytest
 
-from approver_gui.flows.exchange._returned import signature_damage
-from approver_gui.keys._loose_files import hex_signature
+from approver_gui.flows.exchange.returned import signature_damage
+from approver_gui.keys.loose_signatures import hex_signature
 from tests.builders import a_file, a_service_token
-from tests.headless.console import Console
+from tests.cli.console import Console
 
 SIGNATURE = hashlib.shake_128(b"signature").digest(256)
 HEX = SIGNATURE.hex()

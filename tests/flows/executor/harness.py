@@ -14,26 +14,26 @@ from functools import partial
 from pathlib import Path
 
 from approver_gui import dependencies
+from approver_gui.cli.cluster import executor_command
+from approver_gui.cli.exit_codes import fail
 from approver_gui.errors import ApproverError, HsmRefusedError
-from approver_gui.flows.ceremony import operations
-from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
+from approver_gui.flows.ceremony.operations import kinds
+from approver_gui.flows.cluster.roster_keeper import RosterFile
 from approver_gui.flows.executor.folder import ExecutorFolder
-from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy
-from approver_gui.headless import executor_command
-from approver_gui.headless.exit_codes import fail
+from approver_gui.flows.people.policy import PolicyEditor, WantedPolicy
 from approver_gui.hsm import requests
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.types import Role, Service
 from approver_gui.journal import Journal
 from approver_gui.keys.algorithms import KeyKind
-from approver_gui.keys.cluster_keys import ClusterKeys
 from approver_gui.keys.roster import Roster, RosterUser
+from approver_gui.keys.simulated_keys import ClusterKeys
 from approver_gui.settings import AppFolders
 from approver_gui.signing.messages import Secret
 from approver_gui.tokens.sheet import SheetCluster
 from approver_gui.tokens.voters import Policy
+from tests.cli.console import CommandResult, fail_on_prompt, piped, run_directly
 from tests.flows.cluster_harness import FaultyHsm
-from tests.headless.console import CommandResult, fail_on_prompt, piped, run_directly
 from tests.hsm.approvers import approved, key_of
 from tests.hsm.embedded.in_file import FileHsm
 from tests.hsm.embedded.owned import owned_cluster
@@ -109,11 +109,9 @@ class ExecutorHost:
         quorum: int = 2,
     ) -> str:
         """Generate a key that the first user owns, before locking. Returns its reference."""
-        config = operations.NewKeyConfig(
-            users[0], label, kind, tuple(users[1:]), quorum, quorum
-        )
+        config = kinds.NewKeyConfig(users[0], label, kind, tuple(users[1:]), quorum, quorum)
         with closing(as_user(self, users[0])) as hsm:
-            return str(hsm.ask(operations.request(config)).private.reference)
+            return str(hsm.ask(kinds.request(config)).private.reference)
 
     def write_roster(
         self,
@@ -124,14 +122,14 @@ class ExecutorHost:
     ) -> Path:
         """Write a roster with a numbered policy, as a coordinator's computer would."""
         journal = Journal(self.base / f"{name}.journal", now)
-        keeper = FileRosterKeeper(self.base / name, journal)
+        keeper = RosterFile(self.base / name, journal)
         keeper.cluster = cluster or self.identity
         members = tuple(
             RosterUser(user, "crypto-user", f"Person {user}", key_of(user).public)
             for user in users
         )
-        keeper.save(Roster(members), {member.ident for member in members})
-        PolicyChanging(keeper, journal, now).create_first(WantedPolicy(policy, OWNER))
+        keeper.save(Roster(members), {member.user_id for member in members})
+        PolicyEditor(keeper, journal, now).create_first(WantedPolicy(policy, OWNER))
         return keeper.path
 
     def init_arguments(self, roster: Path | None = None) -> list[object]:

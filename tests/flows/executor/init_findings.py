@@ -2,7 +2,7 @@
 """Reads the stops and warnings that ``executor init`` prints."""
 
 from approver_gui.hsm import requests
-from tests.headless.codes import REFUSED
+from tests.cli.codes import REFUSED
 
 
 def stop_lines(ended) -> list[str]:

@@ -6,7 +6,7 @@ from contextlib import closing
 
 import pytest
 
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from tests.flows.executor.served import (
     OTHER_PAYLOAD,
     QUORUM,
@@ -24,15 +24,20 @@ def host(tmp_path):
         yield host
 
 
-@pytest.mark.parametrize("damaged", [Act.SESSION_OPENED, Act.REJECTION_ADDED, None])
+@pytest.mark.parametrize(
+    "damaged", [JournalEvent.SESSION_OPENED, JournalEvent.REJECTION_ADDED, None]
+)
 def test_rejection_still_applies_and_can_be_ended(host, damaged):
     deliver_rejections(host.connect(), "user3")
     if damaged is None:
         host.close()
         host.journal.path.unlink()
-    result = damage_and_archive(host, damaged or Act.SESSION_OPENED)
-    assert (result.standing, len(result.warnings)) == (1, damaged != Act.SESSION_OPENED)
-    entry = host.last(Act.JOURNAL_ARCHIVED)
+    result = damage_and_archive(host, damaged or JournalEvent.SESSION_OPENED)
+    assert (result.standing, len(result.warnings)) == (
+        1,
+        damaged != JournalEvent.SESSION_OPENED,
+    )
+    entry = host.last(JournalEvent.JOURNAL_ARCHIVED)
     digest = hashlib.sha256(result.archive.read_bytes()).hexdigest() if damaged else ""
     assert (entry.text("reason"), entry.text("sha256")) == ("Disk fault", digest)
     session = host.connect()
@@ -42,7 +47,7 @@ def test_rejection_still_applies_and_can_be_ended(host, damaged):
 
 
 @pytest.mark.parametrize(
-    ("damaged", "standing"), [(Act.SESSION_OPENED, 0), (Act.FILES_ADDED, 1)]
+    ("damaged", "standing"), [(JournalEvent.SESSION_OPENED, 0), (JournalEvent.FILES_ADDED, 1)]
 )
 def test_rejection_stays_ended_only_if_the_approval_is_intact(host, damaged, standing):
     session = host.connect()
@@ -55,11 +60,11 @@ def test_rejection_without_entry_and_file_content_is_reported(host):
     deliver_rejections(host.connect(), "user3")
     (path,) = host.journal.path.parent.glob("operations/*.rejected.json")
     path.write_text("damaged")
-    (warning,) = damage_and_archive(host, Act.REJECTION_ADDED).warnings
+    (warning,) = damage_and_archive(host, JournalEvent.REJECTION_ADDED).warnings
     assert "cannot be recovered" in str(warning)
 
 
-@pytest.mark.parametrize("damaged", [Act.SESSION_OPENED, Act.RULES_SEEN])
+@pytest.mark.parametrize("damaged", [JournalEvent.SESSION_OPENED, JournalEvent.RULES_SEEN])
 def test_older_policy_is_still_refused(host, damaged):
     older = host.roster
     host.change_policy(needed=3)

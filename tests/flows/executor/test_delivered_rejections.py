@@ -7,10 +7,10 @@ from dataclasses import replace
 
 import pytest
 
-from approver_gui.flows.ceremony.payload import of_data
+from approver_gui.flows.ceremony.operations.payload import of_data
 from approver_gui.hsm.executor_protocol import ExecutorRequest, FailureKind
 from approver_gui.hsm.types import Hash, Mechanism
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from approver_gui.tokens import request_file
 from tests.flows.executor.served import (
     DOCUMENT,
@@ -93,7 +93,7 @@ def test_repeated_delivery_is_recorded_once(host, session, delivery):
     assert [session.ask(message), host.connect("dave").ask(message), session.ask(unscoped)] == [
         True
     ] * 3
-    assert host.acts().count(Act.REJECTION_ADDED) == 1
+    assert host.acts().count(JournalEvent.REJECTION_ADDED) == 1
 
 
 @both_kinds
@@ -105,7 +105,7 @@ def test_replay_does_not_restart_a_rejection_that_has_ended(host, session, deliv
     wider = replace(message, scope=scope(proposal, bytes(32)))
     assert (session.ask(message), host.connect("dave").ask(wider)) == (False, False)
     session.sign(session.propose().approved(rejections=message.rejections))
-    assert host.acts().count(Act.REJECTION_ADDED) == 1
+    assert host.acts().count(JournalEvent.REJECTION_ADDED) == 1
 
 
 def test_user_can_reject_again_after_their_rejection_has_ended(session):
@@ -155,13 +155,13 @@ def test_incomplete_delivery_is_refused_and_keeps_the_session(host, session):
     ):
         assert reason in session.refusal("E1", replace(message, **fields))
     session.refusal("E1", "rejections")
-    assert Act.REJECTION_ADDED not in host.acts()
+    assert JournalEvent.REJECTION_ADDED not in host.acts()
     session.sign(proposal.approved())
 
 
 def test_delivery_that_cannot_be_recorded_is_not_confirmed(session):
     message = of_sheet(session.propose())
-    session.journal.fails_at = (Act.REJECTION_ADDED,)
+    session.journal.fails_at = (JournalEvent.REJECTION_ADDED,)
     assert session.ask(message).kind is FailureKind.LOST
 
 
@@ -169,7 +169,7 @@ def test_largest_scope_is_recorded_completely_and_a_larger_one_is_refused(host, 
     proposal = session.propose()
     digests = [number.to_bytes(128) for number in range(199)]
     assert session.ask(replace(of_sheet(proposal), scope=scope(proposal, *digests))) is True
-    assert len(host.last(Act.REJECTION_ADDED).texts("scope")) == 202
+    assert len(host.last(JournalEvent.REJECTION_ADDED).texts("scope")) == 202
     larger = replace(of_sheet(proposal), scope=scope(proposal, *digests, b"1"))
     assert session.ask(larger).code == "E1"
     later = host.connect()
@@ -254,7 +254,7 @@ def test_false_sheet_does_not_replace_the_one_from_which_a_rejection_is_recovere
     proposal = session.propose()
     session.ask(of_sheet(proposal))
     session.ask(false_claims(proposal)["other sheet"])
-    damage_and_archive(host, Act.REJECTION_ADDED)
+    damage_and_archive(host, JournalEvent.REJECTION_ADDED)
     later = host.connect()
     later.refusal("E4", later.propose().approved())
 
@@ -274,7 +274,7 @@ def test_user_whose_approval_does_not_count_can_end_their_rejection(host, name):
     proposal = session.propose()
     session.refusal("E5", proposal.approved("user1", name))
     session.sign(proposal.approved(*QUORUM, name))
-    assert host.last(Act.EXECUTION_BEGUN).texts("approvers") == QUORUM
+    assert host.last(JournalEvent.EXECUTION_BEGUN).texts("approvers") == QUORUM
 
 
 def test_rejection_outlasts_its_users_key_and_an_approval_with_the_new_one(host, session):
@@ -317,7 +317,7 @@ def test_archive_keeps_standing_and_ended_rejections(host, session, delivery):
 def test_archive_recovers_a_rejection_whose_entry_is_damaged(host, session, delivery):
     message = delivery(proposal := session.propose())
     session.ask(message)
-    assert damage_and_archive(host, Act.REJECTION_ADDED).standing == 1
+    assert damage_and_archive(host, JournalEvent.REJECTION_ADDED).standing == 1
     later = host.connect()
     assert standing(later, proposal) == message.rejections
     later.sign(later.propose().approved("user1", "user3"))

@@ -18,6 +18,8 @@ from approver_gui.signing.messages import Secret
 from approver_gui.text import first_words
 from approver_gui.tokens.sheet import SheetCluster
 from approver_gui.tokens.voters import Policy
+from tests.cli.codes import DONE, FILE, REFUSED, USAGE
+from tests.cli.console import everything_below
 from tests.flows.cluster_harness import alter_response
 from tests.flows.executor.harness import (
     APPROVERS,
@@ -30,8 +32,6 @@ from tests.flows.executor.harness import (
 )
 from tests.flows.executor.init_findings import assert_init_refused, stop_lines, warning_lines
 from tests.flows.people.rosters import EMPTY_POLICY, with_last_steps, with_policy_step
-from tests.headless.codes import DONE, FILE, REFUSED, USAGE
-from tests.headless.console import everything_below
 from tests.hsm.approvers import key_of, public_pem, signed
 from tests.hsm.harness import as_user, password
 

@@ -10,11 +10,11 @@ import pytest
 from approver_gui.flows.executor.folder import FORMAT, ExecutorConfig
 from approver_gui.flows.executor.readiness import users_of
 from approver_gui.flows.files import changing
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from approver_gui.keys.roster import Roster, RosterUser, dump
+from tests.cli.codes import DONE, REFUSED, USAGE
 from tests.flows.executor.harness import OWNER, SHEETS, USERS, secrets_of
 from tests.flows.executor.init_findings import assert_init_refused, stop_lines, warning_lines
-from tests.headless.codes import DONE, REFUSED, USAGE
 from tests.hsm.approvers import key_of
 
 pytestmark = pytest.mark.long
@@ -77,7 +77,7 @@ def test_unknown_coordinator_is_refused_if_the_policy_excludes_the_requester(mak
 def test_update_reports_coordinator_of_an_earlier_version_until_declared(executor):
     old = {"format": FORMAT, "connect": executor.connect, "username": OWNER, "locked": USERS}
     executor.folder.write("executor.json", json.dumps(old).encode())
-    executor.journal.record(Act.SESSION_OPENED, coordinator="dave")
+    executor.journal.record(JournalEvent.SESSION_OPENED, coordinator="dave")
     ended = executor.run("update", "--roster", executor.roster)
     assert (ended.code, "dave is neither" in warning_lines(ended)[0]) == (DONE, True)
     assert executor.run("update", "--not-an-approver", "dave").code == DONE
@@ -106,7 +106,7 @@ def test_required_approver_who_leaves_is_reported_and_the_policy_can_be_reset(ma
     ended = host.run(*fresh, "--reset-policy", "user3 has left")
     assert (ended.code, warning_lines(ended)) == (DONE, [])
     assert host.folder.keeper.load().policy == SHEETS
-    assert host.journal.find(Act.POLICY_RESET, reason="user3 has left")
+    assert host.journal.find(JournalEvent.POLICY_RESET, reason="user3 has left")
 
 
 @pytest.mark.parametrize("leaves_first", [False, True])

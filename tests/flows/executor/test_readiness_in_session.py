@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.hsm import requests
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from tests.flows.cluster_harness import alter_response
 from tests.flows.executor.served import MEMBERS, QUORUM, USERS, ServedExecutor
 from tests.hsm.approvers import key_of
@@ -37,7 +37,7 @@ def test_coordinator_named_as_a_person_cannot_approve_their_own_request(host):
 def test_unknown_coordinator_is_reported_and_only_an_earlier_versions_may_continue(host):
     host.pin(excludes_requester=True)
     session = host.connect("dave")
-    assert "dave is neither" in host.last(Act.SESSION_OPENED).text("warning")
+    assert "dave is neither" in host.last(JournalEvent.SESSION_OPENED).text("warning")
     assert len(session.warnings) == 1
     session.propose()
     configure(host, coordinators=frozenset({"dave"}))
@@ -52,7 +52,7 @@ def test_mistyped_coordinator_is_refused_unless_an_earlier_version_served_that_n
     configure(host, coordinators=frozenset({"carol"}))
     for _ in range(2):
         assert "karol is neither" in host.connect("karol").refusal("E2", "token", host.key())
-    host.journal.record(Act.SESSION_OPENED, coordinator="desk")
+    host.journal.record(JournalEvent.SESSION_OPENED, coordinator="desk")
     host.connect("desk").propose()
 
 

@@ -6,11 +6,11 @@ from dataclasses import replace
 
 import pytest
 
-from approver_gui.flows.ceremony.payload import of_data
-from approver_gui.flows.ceremony.rejection_store import RejectionStore
+from approver_gui.flows.ceremony.operations.payload import of_data
+from approver_gui.flows.ceremony.rejections.store import RejectionStore
 from approver_gui.hsm.executor_protocol import FailureKind
 from approver_gui.hsm.types import Hash, Mechanism
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from approver_gui.tokens.content import json_digest
 from approver_gui.tokens.rejection import parse_rejection
 from approver_gui.tokens.sheet import SheetCluster
@@ -45,9 +45,9 @@ def test_rejection_discards_approved_token_and_is_recorded(host, session):
     assert session.refusal("E4", request) == "The operation was rejected by user3."
 
     added, void, refusal = host.entries()[-3:]
-    assert (added.act, added.text("username")) == (Act.REJECTION_ADDED, "user3")
-    assert host.acts().count(Act.REJECTION_ADDED) == 1
-    assert (void.act, void.text("reason")) == (Act.TOKEN_VOID, "rejected")
+    assert (added.act, added.text("username")) == (JournalEvent.REJECTION_ADDED, "user3")
+    assert host.acts().count(JournalEvent.REJECTION_ADDED) == 1
+    assert (void.act, void.text("reason")) == (JournalEvent.TOKEN_VOID, "rejected")
     assert {e.text("token") for e in (added, void, refusal)} == {
         proposal.sheet.sheet.token.hex()
     }
@@ -68,7 +68,7 @@ def test_rejection_that_version_0_3_0_recorded_still_applies_and_can_end(host, s
         *(["", ""], [PAYLOAD.sha256.hex(), str(PAYLOAD.size)]),
     ]
     facts = {"rejection": "ab" * 32, "username": "user3", "token": "cd" * 32}
-    host.journal.record(Act.REJECTION_ADDED, content=json_digest(content), **facts)
+    host.journal.record(JournalEvent.REJECTION_ADDED, content=json_digest(content), **facts)
     session.refusal("E4", proposal.approved())
     session.sign(session.propose().approved("user1", "user3"))
 
@@ -198,7 +198,7 @@ def test_forged_rejection_has_no_effect(host, session, name, signer):
     proposal = session.propose()
     session.sign(proposal.approved(rejections=(proposal.rejection(name, signer),)))
     session.sign(session.propose().approved())
-    assert Act.REJECTION_ADDED not in host.acts()
+    assert JournalEvent.REJECTION_ADDED not in host.acts()
 
 
 def test_forged_rejections_do_not_hide_a_real_one(session):
@@ -233,7 +233,7 @@ def test_rejection_of_expired_token_is_recorded(host, session):
 
 def test_rejection_that_cannot_be_recorded_ends_the_session(session):
     proposal = session.propose()
-    session.journal.fails_at = (Act.REJECTION_ADDED,)
+    session.journal.fails_at = (JournalEvent.REJECTION_ADDED,)
     failure = session.ask(proposal.approved(rejections=(proposal.rejection("user3"),)))
     assert failure.kind is FailureKind.LOST
     assert session.has_ended()

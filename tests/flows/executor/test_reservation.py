@@ -10,7 +10,7 @@ from approver_gui.flows.receipts import receipt_file
 from approver_gui.hsm import requests
 from approver_gui.hsm.answers import Signature
 from approver_gui.hsm.executor_protocol import UnrecordedSignature
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from tests.flows.cluster_harness import fail_after, fail_before, hsm_refusal, unknown_outcome
 from tests.flows.executor.served import APPROVERS, ServedExecutor
 
@@ -70,7 +70,7 @@ def test_nothing_is_signed_without_space_and_the_token_stays_usable(host, sessio
     with files_limited_to(32 * 1024):
         why = session.refusal("E2", request)
     assert why.startswith("The executor could not store a receipt, so it did not sign.")
-    assert Act.EXECUTION_BEGUN not in host.acts()
+    assert JournalEvent.EXECUTION_BEGUN not in host.acts()
     assert {path.suffix for path in set(host.folder.path.iterdir()) - files} <= {".lock"}
     session.sign(request)
 
@@ -109,7 +109,7 @@ def test_disk_that_fills_while_signing_gives_a_receipt_and_a_warning(host, sessi
         size = host.journal.path.stat
         while_signing(host, lambda: stack.enter_context(files_limited_to(size().st_size)))
         answer = session.ask(proposal.approved())
-    assert host.acts()[-1] == Act.EXECUTION_BEGUN
+    assert host.acts()[-1] == JournalEvent.EXECUTION_BEGUN
     assert answer.signature == receipt_file.parse(host.receipts()[0].read_bytes()).signature
     token = proposal.sheet.sheet.token.hex()[:16]
     assert f"signed with token {token}, but could not record" in str(answer.warning)
@@ -121,6 +121,6 @@ def test_signature_is_recorded_and_has_a_warning_if_its_receipt_cannot_be_stored
     proposal = session.propose()
     (host.folder.path / f"{proposal.sheet.sheet.token.hex()[:16]}.receipt.json").mkdir()
     assert isinstance(session.ask(proposal.approved()), UnrecordedSignature)
-    assert (host.last(Act.EXECUTION_DONE).text("receipt"), reserves(host)) == ("", [])
+    assert (host.last(JournalEvent.EXECUTION_DONE).text("receipt"), reserves(host)) == ("", [])
     assert [type(warning) for warning in session.warnings] == [FileAccessError]
     session.refusal("E3", proposal.approved())

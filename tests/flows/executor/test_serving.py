@@ -8,7 +8,7 @@ import pytest
 
 from approver_gui import dependencies
 from approver_gui.errors import FileAccessError, HsmRefusedError, JournalError
-from approver_gui.flows.ceremony.operations import SignPayload
+from approver_gui.flows.ceremony.operations.kinds import SignPayload
 from approver_gui.flows.cluster.cluster_state import ClusterState, KeyName
 from approver_gui.flows.executor.folder import (
     CONFIG,
@@ -22,7 +22,7 @@ from approver_gui.hsm import requests
 from approver_gui.hsm.embedded.state import Fault, FaultKind
 from approver_gui.hsm.executor_protocol import FailureKind, Greeting
 from approver_gui.hsm.types import Role
-from approver_gui.journal import Act, examine
+from approver_gui.journal import JournalEvent, examine
 from tests.flows.cluster_harness import fail_before, hsm_refusal
 from tests.flows.executor.harness import now
 from tests.flows.executor.served import (
@@ -66,7 +66,7 @@ def test_session_greets_and_ends_its_tokens_when_the_input_ends(host, session):
     assert len(host.cluster.state.tokens) == 1
     session.close()
     assert (session.error, session.has_ended(), host.cluster.state.tokens) == (None, True, {})
-    for act in (Act.SESSION_OPENED, Act.SESSION_CLOSED):
+    for act in (JournalEvent.SESSION_OPENED, JournalEvent.SESSION_CLOSED):
         assert host.last(act).text("coordinator") == "carol"
     assert password(OWNER).reveal() not in host.journal.path.read_bytes()
 
@@ -104,13 +104,13 @@ def test_list_that_the_cluster_lacks_is_refused_without_journal_entry(host):
     host.faults = {requests.ListTokens: fail_before(hsm_refusal())}
     tokens = host.connect().ask("tokens")
     assert (tokens.kind, tokens.code) == (FailureKind.REFUSED, "full")
-    assert host.acts()[-1] == Act.SESSION_OPENED
+    assert host.acts()[-1] == JournalEvent.SESSION_OPENED
 
 
 def test_missing_public_key_is_refused_without_check_id(host, session):
     failure = session.ask("public-key", KeyName("0x1"))
     assert (failure.kind, failure.code) == (FailureKind.REFUSED, "")
-    assert host.acts()[-1] == Act.EXECUTION_REFUSED
+    assert host.acts()[-1] == JournalEvent.EXECUTION_REFUSED
 
 
 def test_signals_are_deferred_from_signing_until_the_receipt_is_stored(host):
@@ -132,7 +132,7 @@ def test_signals_are_deferred_from_signing_until_the_receipt_is_stored(host):
 
 def test_features_name_the_pinned_cluster_without_a_journal_entry(host, session):
     assert session.ask("features") == protocol.ExecutorFeatures("Production")
-    assert Act.EXECUTION_REFUSED not in host.acts()
+    assert JournalEvent.EXECUTION_REFUSED not in host.acts()
 
 
 def test_features_are_answered_even_if_the_roster_is_damaged(host, session):
@@ -171,7 +171,7 @@ def test_e1_ends_session_of_version_0_3_0_with_advice_to_update_the_coordinator(
     assert json.loads(session.last_line)["error"].keys() == {"kind", "code", "text"}
     assert session.has_ended()
     assert host.sent(requests.GenerateToken) == host.sent(requests.Sign) == []
-    assert host.last(Act.EXECUTION_REFUSED).text("check") == "E1"
+    assert host.last(JournalEvent.EXECUTION_REFUSED).text("check") == "E1"
 
 
 @pytest.mark.long
@@ -205,7 +205,7 @@ def test_e1_ends_session_after_invalid_message(host, session, line, problem):
     assert isinstance(session.error, ExecutorRefusalError)
     assert session.read_limits == {protocol.MAX_LINE_BYTES + 1}
     assert (len(host.asked), host.connections[0].is_closed) == (asked, True)
-    assert host.last(Act.EXECUTION_REFUSED).text("check") == "E1"
+    assert host.last(JournalEvent.EXECUTION_REFUSED).text("check") == "E1"
 
 
 @pytest.mark.parametrize("command", ["ls", ""])
@@ -213,7 +213,7 @@ def test_e1_refuses_any_command_before_connecting(host, command):
     why = failure_at_start(host, "E1", environ={"SSH_ORIGINAL_COMMAND": command})
     assert why == "The executor runs no commands. (E1) Nothing was executed."
     entry = host.entries()[-1]
-    assert (entry.act, entry.text("check")) == (Act.EXECUTION_REFUSED, "E1")
+    assert (entry.act, entry.text("check")) == (JournalEvent.EXECUTION_REFUSED, "E1")
     assert (entry.text("coordinator"), host.connections) == ("carol", [])
 
 
@@ -278,7 +278,7 @@ def test_unreadable_file_ends_the_session(host, name):
     assert str(path) in (why := failure_at_start(host, ""))
     assert ("executor update --lock" in why) == (name == PASSWORD)
     assert isinstance(host.sessions[0].error, FileAccessError)
-    assert host.acts()[-1] == Act.SESSION_LOST
+    assert host.acts()[-1] == JournalEvent.SESSION_LOST
 
 
 def test_missing_embedded_cluster_is_not_created(host, tmp_path):
@@ -297,7 +297,7 @@ def test_altered_journal_ends_the_session_before_connecting(host):
 
 
 def test_unwritable_journal_ends_the_session_before_greeting(host):
-    host.journal.fails_at = tuple(Act)
+    host.journal.fails_at = tuple(JournalEvent)
     failure_at_start(host, "")
     assert isinstance(host.sessions[0].error, JournalError)
 
@@ -320,7 +320,10 @@ def test_reset_password_ends_the_session_with_a_warning(executor):
     assert (session.greeting.kind, session.greeting.code) == (FailureKind.LOST, error.code)
     assert f"password of {OWNER}: {error.__cause__.sentence}" in session.greeting.text
     assert "someone else may be able to use the keys" in session.greeting.text
-    assert (entry.act, entry.text("refusal")) == (Act.SESSION_LOST, error.__cause__.code)
+    assert (entry.event, entry.text("refusal")) == (
+        JournalEvent.SESSION_LOST,
+        error.__cause__.code,
+    )
     assert entry.text("sentence") == error.__cause__.sentence
     assert entry.text("why").startswith("The executor cannot log in")
 
@@ -343,8 +346,14 @@ def test_fault_while_signing_has_unknown_outcome_and_ends_the_token(executor, ki
         assert session.ask(proposal.approved()).kind is FailureKind.UNKNOWN
         assert session.has_ended()
     begun, *rest = examine(executor.journal.path).entries[-3:]
-    assert [entry.act for entry in rest] == [Act.EXECUTION_UNKNOWN, Act.SESSION_LOST]
-    assert (begun.act, begun.text("token")) == (Act.EXECUTION_BEGUN, rest[0].text("token"))
+    assert [entry.event for entry in rest] == [
+        JournalEvent.EXECUTION_UNKNOWN,
+        JournalEvent.SESSION_LOST,
+    ]
+    assert (begun.event, begun.text("token")) == (
+        JournalEvent.EXECUTION_BEGUN,
+        rest[0].text("token"),
+    )
 
     with connect(lambda _: executor.session()) as session:
         assert session.ask(proposal.approved()).code == "E3"

@@ -7,7 +7,7 @@ from contextlib import closing
 
 import pytest
 
-from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.coordinator import CoordinatorFlow
 from approver_gui.flows.ceremony.session import CeremonySession
 from approver_gui.hsm.executor_protocol import read_request
 from approver_gui.hsm.executor_session import ExecutorSession
@@ -25,12 +25,12 @@ def test_check_session_asks_for_one_key(make_executor, tmp_path):
     serve = shlex.join((*program, "executor", "serve", "--coordinator", COORDINATOR))
     sent, journal = tmp_path / "sent", Journal(tmp_path / "journal.jsonl", now)
     command = ("sh", "-c", f'tee "$0" | {serve}', str(sent))
-    flow = CoordinateFlow(
+    flow = CoordinatorFlow(
         CeremonySession(lambda: ExecutorSession(command), journal, now, MemoryKeeper(Roster()))
     )
     with closing(flow):
         flow.session.open_session()
-        keys = flow.session.log_in("", Role.CRYPTO_USER, None).survey.keys
+        keys = flow.session.log_in("", Role.CRYPTO_USER, None).cluster_state.keys
         flow.check_session()
     request = read_request(sent.read_bytes().splitlines(keepends=True)[-1])
     assert (request.ask, request.key) == ("keys", keys[0].reference)

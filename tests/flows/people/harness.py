@@ -6,11 +6,11 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
-from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy
+from approver_gui.flows.cluster.roster_keeper import RosterFile
+from approver_gui.flows.people.policy import PolicyEditor, WantedPolicy
 from approver_gui.flows.people.roster import RosterChanges, shown
-from approver_gui.keys.operation_approvals import signature_of
 from approver_gui.keys.roster import Roster, RosterUser, dump
+from approver_gui.keys.signers import signature_of
 from approver_gui.tokens.voters import Policy
 from tests.flows.cluster_harness import CoordinatorHarness, a_roster
 from tests.flows.harness import FailingJournal
@@ -28,12 +28,12 @@ class CoordinatorEnv:
         self.path = folder / "data" / "roster.json"
         self.keeper = self.another_keeper()
 
-    def another_keeper(self) -> FileRosterKeeper:
-        return FileRosterKeeper(self.path, self.journal)
+    def another_keeper(self) -> RosterFile:
+        return RosterFile(self.path, self.journal)
 
     def keep(self, roster: Roster) -> None:
         self.keeper.load()
-        self.keeper.save(roster, [member.ident for member in roster.members])
+        self.keeper.save(roster, [member.user_id for member in roster.members])
 
     def write_file(self, content: Roster | bytes, name: str = "other.json"):
         path = self.folder / name
@@ -57,7 +57,7 @@ class PolicyEnv(CoordinatorEnv):
         folder.mkdir(exist_ok=True)
         super().__init__(folder)
         self.keeper.cluster = cluster
-        self.changing = PolicyChanging(self.keeper, self.journal, self.clock)
+        self.changing = PolicyEditor(self.keeper, self.journal, self.clock)
         self.keep(a_roster())
 
     def change(self, policy: Policy, *names: str, **more) -> Roster:
@@ -84,4 +84,4 @@ class RosterEnv(CoordinatorEnv):
 
     def member(self, ident: str) -> RosterUser:
         roster = shown(self.flow.session.state, self.keeper.load())
-        return next(member for member in roster.members if member.ident == ident)
+        return next(member for member in roster.members if member.user_id == ident)

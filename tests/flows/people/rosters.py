@@ -3,9 +3,9 @@
 
 from dataclasses import replace
 
-from approver_gui.keys.operation_approvals import signature_of
 from approver_gui.keys.policy import PolicyStep
 from approver_gui.keys.roster import Roster
+from approver_gui.keys.signers import signature_of
 from approver_gui.tokens.policy import NO_POLICY, QuorumPolicy
 from approver_gui.tokens.voters import Policy
 from tests.hsm.approvers import key_of
@@ -20,7 +20,7 @@ SHEET_POLICY, STRICTER_POLICY = (
     Policy(requires_sheet=True),
     Policy(needed=3, requires_sheet=True),
 )
-OTHER_CLUSTER = replace(PAYMENTS, name="Test", ident="cluster-b", hsms=("3.0B1",))
+OTHER_CLUSTER = replace(PAYMENTS, name="Test", id="cluster-b", hsms=("3.0B1",))
 
 
 def with_policy_step(roster, before, after, signers=(), **fields) -> Roster:

@@ -12,13 +12,13 @@ from hypothesis import strategies as st
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.cluster.roster_keeper import (
-    FileRosterKeeper,
     PolicyMemory,
+    RosterFile,
     policy_facts,
     read_roster,
 )
 from approver_gui.flows.people.policy import policy_warnings
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from approver_gui.keys.policy import MOST_STEPS
 from approver_gui.keys.roster import Roster, RosterError, dump, present_terms
 from tests.flows.cluster_harness import a_roster
@@ -45,7 +45,7 @@ def in_effect(folder, kind) -> PolicyEnv:
     if kind != "recorded":
         env.journal.set_aside()
     if kind == "recorded by 0.3.0":
-        env.journal.record(Act.RULES_SEEN, **policy_facts(roster.steps[-1]))
+        env.journal.record(JournalEvent.RULES_SEEN, **policy_facts(roster.steps[-1]))
     return env
 
 
@@ -144,7 +144,7 @@ def test_full_history_that_starts_after_the_known_policy_is_accepted(tmp_path, k
 def test_policy_seen_under_a_new_hsm_does_not_replace_the_one_in_effect(tmp_path):
     env = in_effect(tmp_path, "recorded")
     env.keeper.cluster = replace(PAYMENTS, hsms=(*PAYMENTS.hsms, "new"))
-    alias = replace(PAYMENTS, name="Other", ident="", hsms=("new",))
+    alias = replace(PAYMENTS, name="Other", id="", hsms=("new",))
     forged = with_policy_step(
         a_roster(), EMPTY_POLICY, terms(SHEET_POLICY), number=9, cluster=alias
     )
@@ -156,9 +156,9 @@ def test_policy_seen_under_a_new_hsm_does_not_replace_the_one_in_effect(tmp_path
 
 def test_only_roster_of_a_journal_cannot_escape_by_naming_another_cluster(tmp_path):
     env = in_effect(tmp_path, "recorded")
-    env.keeper = FileRosterKeeper(env.path, env.journal, is_only=True)
+    env.keeper = RosterFile(env.path, env.journal, is_only=True)
     assert env.keeper.load().policy == STRICTER_POLICY
-    other = replace(PAYMENTS, ident="other", hsms=())
+    other = replace(PAYMENTS, id="other", hsms=())
     with pytest.raises(RefusedError, match="P9"):
         edited_in_place(
             env, with_policy_step(a_roster(), EMPTY_POLICY, terms(SHEET_POLICY), cluster=other)
@@ -170,6 +170,6 @@ def test_forged_policy_that_an_earlier_version_accepted_is_reported(tmp_path):
     forged = with_last_steps(
         with_policy_step(env.keeper.stored(), EMPTY_POLICY, terms(SHEET_POLICY))
     )
-    env.journal.record(Act.RULES_SEEN, **policy_facts(forged.steps[-1]))
+    env.journal.record(JournalEvent.RULES_SEEN, **policy_facts(forged.steps[-1]))
     warning = next(policy_warnings(edited_in_place(env, forged), has_cluster=True))
     assert str(warning).startswith("The policy history starts at number 2")

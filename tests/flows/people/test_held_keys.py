@@ -6,13 +6,16 @@ import json
 import pytest
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.ceremony.operations import CreateUserOperation, DeleteUserOperation
+from approver_gui.flows.ceremony.operations.admin import (
+    CreateUserOperation,
+    DeleteUserOperation,
+)
 from approver_gui.flows.cluster.cluster_selection import ClusterJournal
-from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
-from approver_gui.flows.people._held_keys import held_key_error
-from approver_gui.flows.people._public_keys import KeyFile, review_keys
+from approver_gui.flows.cluster.roster_keeper import RosterFile
+from approver_gui.flows.people.held_keys import held_key_error
+from approver_gui.flows.people.public_keys import KeyFile, review_keys
 from approver_gui.hsm.types import Role
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from approver_gui.keys.roster import Roster, RosterUser, dump
 from approver_gui.tokens.sheet import SheetCluster
 from approver_gui.tokens.voters import Policy
@@ -95,7 +98,7 @@ def test_deleted_users_key_is_refused_for_a_new_user_of_the_same_name(env):
 def test_key_that_was_held_on_another_cluster_is_accepted(env, tmp_path):
     journal = ClusterJournal(tmp_path / "shared.jsonl", env.clock)
     journal.cluster_id = "test"
-    keeper = FileRosterKeeper(tmp_path / "test.json", journal)
+    keeper = RosterFile(tmp_path / "test.json", journal)
     keeper.save(Roster((RosterUser("ann", "admin", key=KEY),)), {"admin/ann"})
     keeper.save(Roster())
     env.keep(a_roster().with_key(USER3_ID, None))
@@ -106,8 +109,12 @@ def test_key_that_was_held_on_another_cluster_is_accepted(env, tmp_path):
 
 def test_disowned_key_is_refused_for_that_user_until_they_confirm_it(env):
     fingerprint = KEY.fingerprint().hex()
-    env.journal.record(Act.REGISTRATION_DISOWNED, user=USER3_ID, fingerprint=fingerprint)
-    env.journal.record(Act.REGISTRATION_CONFIRMED, user=USER2, fingerprint=fingerprint)
+    env.journal.record(
+        JournalEvent.REGISTRATION_DISOWNED, user=USER3_ID, fingerprint=fingerprint
+    )
+    env.journal.record(JournalEvent.REGISTRATION_CONFIRMED, user=USER2, fingerprint=fingerprint)
     assert "not theirs" in str(error_for(env, USER3_ID))
-    env.journal.record(Act.REGISTRATION_CONFIRMED, user=USER3_ID, fingerprint=fingerprint)
+    env.journal.record(
+        JournalEvent.REGISTRATION_CONFIRMED, user=USER3_ID, fingerprint=fingerprint
+    )
     assert error_for(env, USER3_ID) is None

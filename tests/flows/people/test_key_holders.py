@@ -6,8 +6,8 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.flows.ceremony.record import ID_DIGITS
-from approver_gui.flows.people._held_keys import held_key_error
-from approver_gui.journal import Act, Task, TaskOutcome, act_of
+from approver_gui.flows.people.held_keys import held_key_error
+from approver_gui.journal import JournalEvent, Task, TaskOutcome, task_event
 from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.text import first_words
 from approver_gui.tokens.policy import QuorumPolicy
@@ -28,38 +28,45 @@ ADMIN, USER = (
 
 
 def registration(outcome, fingerprint):
-    return act_of(Task.REGISTRATION, outcome), {"user": ANN, "fingerprint": fingerprint}
+    return task_event(Task.REGISTRATION, outcome), {"user": ANN, "fingerprint": fingerprint}
 
 
 def operation(kind, username="Ann"):
-    return Act.OPERATION_FIXED, {"operation": kind, "role": "crypto-user", "username": username}
+    return JournalEvent.OPERATION_FIXED, {
+        "operation": kind,
+        "role": "crypto-user",
+        "username": username,
+    }
 
 
 EVENTS = {
-    "add": (Act.KEY_CHANGED, {"user": ANN, "new_fingerprint": OWN}),
-    "add-plain": (Act.KEY_CHANGED, {"user": "/ann", "new_fingerprint": OWN}),
-    "remove": (Act.KEY_CHANGED, {"user": ANN, "old_fingerprint": OWN}),
+    "add": (JournalEvent.KEY_CHANGED, {"user": ANN, "new_fingerprint": OWN}),
+    "add-plain": (JournalEvent.KEY_CHANGED, {"user": "/ann", "new_fingerprint": OWN}),
+    "remove": (JournalEvent.KEY_CHANGED, {"user": ANN, "old_fingerprint": OWN}),
     "replace": (
-        Act.KEY_CHANGED,
+        JournalEvent.KEY_CHANGED,
         {"user": ANN, "old_fingerprint": OWN, "new_fingerprint": OTHER},
     ),
-    "prove": (Act.ROSTER_CHANGED, {"proved": (ANN, BOB)}),
-    "leave": (Act.ROSTER_IMPORTED, {"changes": (f"user removed {ANN}", "user removed /ann")}),
+    "prove": (JournalEvent.ROSTER_CHANGED, {"proved": (ANN, BOB)}),
+    "leave": (
+        JournalEvent.ROSTER_IMPORTED,
+        {"changes": (f"user removed {ANN}", "user removed /ann")},
+    ),
     "begin": registration(TaskOutcome.BEGUN, OWN),
     "register": registration(TaskOutcome.DONE, OWN),
     "refuse": registration(TaskOutcome.REFUSED, OWN),
     "begin-other": registration(TaskOutcome.BEGUN, OTHER),
     "refuse-other": registration(TaskOutcome.REFUSED, OTHER),
-    "created": (act_of(Task.USER_CREATION, TaskOutcome.DONE), {"user": ANN}),
+    "created": (task_event(Task.USER_CREATION, TaskOutcome.DONE), {"user": ANN}),
     "create": operation("create-user"),
     "delete": operation("delete-user"),
     "delete-bob": operation("delete-user", "bob"),
-    "leaving": (Act.PEOPLE_CHANGE_STARTED, {"leaving": (ANN,)}),
-    "lost": (Act.PEOPLE_CHANGE_STARTED, {"lost_keys": (OWN,)}),
-    "abandon": (Act.PEOPLE_CHANGE_ENDED, {"outcome": "abandoned"}),
-    "done": (Act.EXECUTION_DONE, {}),
-    "was-done": (Act.EXECUTION_BEGUN, {"was_done": True}),
-    "not-done": (Act.EXECUTION_BEGUN, {"was_done": False}),
+    "leaving": (JournalEvent.PEOPLE_CHANGE_STARTED, {"leaving": (ANN,)}),
+    "lost": (JournalEvent.PEOPLE_CHANGE_STARTED, {"lost_keys": (OWN,)}),
+    "abandon": (JournalEvent.PEOPLE_CHANGE_ENDED, {"outcome": "abandoned"}),
+    "done": (JournalEvent.EXECUTION_DONE, {}),
+    "was-done": (JournalEvent.EXECUTION_BEGUN, {"was_done": True}),
+    "not-done": (JournalEvent.EXECUTION_BEGUN, {"was_done": False}),
 }
 
 
@@ -73,7 +80,9 @@ def record(journal, history):
     for name in history.split():
         act, facts = EVENTS[name]
         entry = journal.record(act, **facts, **ceremony)
-        ceremony = {"ceremony": entry.seal[:ID_DIGITS]} if act == Act.OPERATION_FIXED else {}
+        ceremony = (
+            {"ceremony": entry.seal[:ID_DIGITS]} if act == JournalEvent.OPERATION_FIXED else {}
+        )
 
 
 def holders(journal, old, user):
@@ -181,8 +190,10 @@ def test_key_that_left_the_policy_cannot_be_added_again(journal):
 
 def test_deleted_user_without_a_role_is_a_holder(journal):
     record(journal, "add-plain")
-    entry = journal.record(Act.OPERATION_FIXED, operation="delete-user", username="ann")
-    journal.record(Act.EXECUTION_DONE, ceremony=entry.seal[:ID_DIGITS])
+    entry = journal.record(
+        JournalEvent.OPERATION_FIXED, operation="delete-user", username="ann"
+    )
+    journal.record(JournalEvent.EXECUTION_DONE, ceremony=entry.seal[:ID_DIGITS])
     assert holders(journal, Roster((USER,)), USER) == "ann"
 
 

@@ -7,12 +7,15 @@ from hashlib import sha256
 import pytest
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.approving.record_checks import asked_facts, check_policy_is_current
-from approver_gui.flows.ceremony.checks import overview
+from approver_gui.flows.approving.checks.record_checks import (
+    asked_facts,
+    check_policy_is_current,
+)
+from approver_gui.flows.ceremony.operations.checks import overview
 from approver_gui.flows.cluster.cluster_state import ClusterState
-from approver_gui.flows.people._persons import person_warnings, require_assignable
+from approver_gui.flows.people.persons import person_warnings, require_assignable
 from approver_gui.flows.people.policy import WantedPolicy
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from approver_gui.tokens import codec
 from approver_gui.tokens.approval_count import count
 from approver_gui.tokens.policy import change_of, differences, new, question
@@ -128,7 +131,7 @@ def check_ids(env, change):
         (
             {
                 "after": terms(ONE_VOTE_EACH),
-                "cluster": replace(PAYMENTS, name="", ident="other"),
+                "cluster": replace(PAYMENTS, name="", id="other"),
             },
             ["P14"],
         ),
@@ -140,7 +143,7 @@ def check_ids(env, change):
 def test_approver_is_warned_of_a_different_policy_with_the_same_number(env, fields, expected):
     token = new(a_change())
     digests = tuple(digest.hex() for digest in codec.digests(token))
-    env.journal.record(Act.TOKEN_SIGNED, digests=digests, **asked_facts(token))
+    env.journal.record(JournalEvent.TOKEN_SIGNED, digests=digests, **asked_facts(token))
     assert check_ids(env, a_change(**fields)) == expected
 
 
@@ -159,7 +162,7 @@ def test_lower_number_is_a_stop_unless_it_joins_the_latest_policy(
 ):
     token = new(a_change())
     digests = tuple(digest.hex() for digest in codec.digests(token))
-    env.journal.record(Act.TOKEN_SIGNED, digests=digests, **asked_facts(token))
+    env.journal.record(JournalEvent.TOKEN_SIGNED, digests=digests, **asked_facts(token))
     reason = f"Joins policy {sha256(token.body if is_named else b'').hexdigest()}"
     after = change_of(token).after if is_same else terms(ONE_VOTE_EACH)
     assert check_ids(env, a_change(number=2, reason=reason, after=after)) == [expected]

@@ -8,9 +8,9 @@ import pytest
 from approver_gui.errors import RefusedError
 from approver_gui.flows.cluster.roster_keeper import PolicyMemory
 from approver_gui.flows.people.policy import WantedPolicy, policy_warnings
-from approver_gui.keys.operation_approvals import signature_of
 from approver_gui.keys.policy import MOST_STEPS
 from approver_gui.keys.roster import RosterError, dump, parse
+from approver_gui.keys.signers import signature_of
 from approver_gui.tokens.policy import change_of, new
 from approver_gui.tokens.policy import dump as dump_change
 from approver_gui.tokens.voters import Policy
@@ -149,8 +149,8 @@ def test_last_policy_of_cluster_is_found_by_its_hsms(coordinator):
     coordinator.change(SHEET_POLICY)
     coordinator.change(STRICTER_POLICY, "user1", "user2")
     memory = PolicyMemory(coordinator.journal)
-    assert memory.last(replace(PAYMENTS, ident="elsewhere")).number == 2
-    assert memory.last(replace(PAYMENTS, ident="another", hsms=())) is None
+    assert memory.last(replace(PAYMENTS, id="elsewhere")).number == 2
+    assert memory.last(replace(PAYMENTS, id="another", hsms=())) is None
 
 
 def test_policy_warnings_report_new_and_missing_approvers(coordinator):

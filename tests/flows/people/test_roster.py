@@ -7,15 +7,15 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.errors import KeyStoreError, RefusedError
-from approver_gui.flows.ceremony.ceremony import SignedOut
-from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy, policy_request
+from approver_gui.flows.ceremony.model import SignedOut
+from approver_gui.flows.people.policy import PolicyEditor, WantedPolicy, policy_request
 from approver_gui.flows.people.roster import (
     MAX_PERSON_CHARACTERS,
     shown,
     user_status,
     warnings,
 )
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from approver_gui.keys.roster import ChangeKind, Roster, RosterUser, dump
 from approver_gui.signing.checks import Verdict
 from approver_gui.tokens.voters import Policy
@@ -112,7 +112,7 @@ def test_user_status_depends_on_registration_and_roster_key(
 
 
 def test_cluster_user_missing_from_the_roster_is_listed_with_a_warning(coordinator):
-    members = tuple(member for member in a_roster().members if member.ident != USER3_ID)
+    members = tuple(member for member in a_roster().members if member.user_id != USER3_ID)
     coordinator.keep(replace(a_roster(), members=members))
     assert shown(SignedOut(), coordinator.keeper.load()).members == members
     coordinator.desk.log_in()
@@ -184,7 +184,7 @@ def test_import_is_recorded_and_refused_if_the_roster_changed_after_the_review(c
     assert (review.old, review.source) == (Roster(), path)
     named = review.proposed.to_be_named
     assert people.accept(review, named, coordinator.flow) == people.load() == a_roster()
-    assert len(coordinator.journal.find(Act.ROSTER_IMPORTED)) == 1
+    assert len(coordinator.journal.find(JournalEvent.ROSTER_IMPORTED)) == 1
     assert refusal(people.accept, review, named, coordinator.flow)[0] == str(
         coordinator.keeper.changed_meanwhile().title
     )
@@ -219,7 +219,9 @@ def test_policy_request_has_the_user_and_quorum_of_the_session(coordinator):
     coordinator.desk.log_in()
     state = coordinator.flow.session.state
     assert policy_request(policy, state, "Why") == WantedPolicy(policy, "user1", "Why", 2)
-    state = replace(state, survey=replace(state.survey, quorum_values=(("user", 3),)))
+    state = replace(
+        state, cluster_state=replace(state.cluster_state, quorum_values=(("user", 3),))
+    )
     assert policy_request(policy, state) == WantedPolicy(policy, "user1", "", 3)
 
 
@@ -239,11 +241,11 @@ def test_adoption_lists_the_clusters_users_and_its_roster_can_be_exported(coordi
     coordinator.desk.log_in()
     coordinator.keeper.cluster = PAYMENTS
     people, wanted = coordinator.people, WantedPolicy(Policy(requires_sheet=True), "user1")
-    changing = PolicyChanging(coordinator.keeper, coordinator.journal, coordinator.clock)
+    changing = PolicyEditor(coordinator.keeper, coordinator.journal, coordinator.clock)
     with pytest.raises(RefusedError, match="names user77"):
         people.put_into_force(changing, changing.draft(wanted), coordinator.flow)
     roster = people.put_into_force(
-        changing, changing.draft(wanted, [absent.ident]), coordinator.flow
+        changing, changing.draft(wanted, [absent.user_id]), coordinator.flow
     )
     assert roster.policy == coordinator.flow.session.state.roster.policy == wanted.policy
     people.export(path := coordinator.folder / "exported.json")

@@ -5,8 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from approver_gui.flows.people._persons import person_warnings, person_words, require_assignable
-from approver_gui.flows.people._roster_check import OutdatedRosterError, check_roster
+from approver_gui.flows.people.persons import person_warnings, person_words, require_assignable
 from approver_gui.flows.people.policy import (
     WantedPolicy,
     has_rules,
@@ -14,10 +13,10 @@ from approver_gui.flows.people.policy import (
     renewed_policy,
     require_changeable,
 )
+from approver_gui.flows.people.roster_check import OutdatedRosterError, check_roster
 from approver_gui.hsm.answers import User
 from approver_gui.keys.roster import Roster, RosterUser, terms_of
-from approver_gui.tokens._persons import same_person_name
-from approver_gui.tokens.voters import Approver, Policy
+from approver_gui.tokens.voters import Approver, Policy, same_person_name
 from tests.flows.people.harness import PolicyEnv, refusal, texts_of
 from tests.flows.people.rosters import (
     EMPTY_POLICY,

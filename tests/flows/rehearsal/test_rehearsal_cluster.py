@@ -3,14 +3,14 @@
 
 import pytest
 
-from approver_gui.cluster.certificates import ROOT_FILE_NAMES, Root
+from approver_gui.cluster.certificates import ROOT_FILE_NAMES, RootOwner
 from approver_gui.errors import HsmRefusedError, RefusedError
 from approver_gui.flows.rehearsal import rehearsal_cluster
 from approver_gui.flows.rehearsal.rehearsal_cluster import RehearsalCluster, easy_secret
 from approver_gui.hsm import requests
 from approver_gui.hsm.refusals import Refusal
 from approver_gui.hsm.types import KeyFilter, Role, Service
-from approver_gui.keys.cluster_keys import ClusterKeys
+from approver_gui.keys.simulated_keys import ClusterKeys
 from tests.flows.cluster_harness import password_of
 from tests.flows.rehearsal.signers import registration_signer
 from tests.hsm.approvers import approved, key_of
@@ -90,9 +90,9 @@ def test_verification_fails_with_root_of_another_cluster(tmp_path):
     ground.read_papers()
     other = tmp_path / "other"
     other.mkdir()
-    root = ground.setup.folder / ROOT_FILE_NAMES[Root.AWS]
+    root = ground.setup.folder / ROOT_FILE_NAMES[RootOwner.AWS]
     strange = RehearsalCluster(other, cost=FAST_ARGON2)
     strange.read_papers()
-    ground.setup.take_root(Root.AWS, strange.setup.folder / root.name)
+    ground.setup.take_root(RootOwner.AWS, strange.setup.folder / root.name)
     with pytest.raises(RefusedError):
         ground.verify()

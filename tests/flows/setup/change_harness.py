@@ -6,19 +6,23 @@ from dataclasses import replace
 from hashlib import sha256
 from pathlib import Path
 
-from approver_gui.flows.ceremony.operations import KeyKind, MakeKey, NewKeyConfig
-from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy
-from approver_gui.flows.setup import stops
+from approver_gui.flows.ceremony.operations.kinds import (
+    GenerateKeyOperation,
+    KeyKind,
+    NewKeyConfig,
+)
+from approver_gui.flows.people.policy import PolicyEditor, WantedPolicy
 from approver_gui.flows.setup.config import UserConfig
-from approver_gui.flows.setup.people_change import (
+from approver_gui.flows.setup.people.change import (
     LostKey,
     Newcomer,
     PeopleChange,
     pending_change,
-    preview,
 )
-from approver_gui.flows.setup.people_runner import PeopleRunner
-from approver_gui.flows.setup.stops import ChangeStep
+from approver_gui.flows.setup.people.runner import PeopleRunner
+from approver_gui.flows.setup.people.steps import preview
+from approver_gui.flows.setup.running import stops
+from approver_gui.flows.setup.running.stops import ChangeStep
 from approver_gui.hsm import requests
 from approver_gui.hsm.types import Role
 from approver_gui.keys.roster import Roster
@@ -42,16 +46,16 @@ class ChangeHarness:
         self.setup.restart(rehearse=False)
         self.setup.until(stops.FinishedStop)
         self.flow, self.drive = self.setup.runner.flow, self.setup.drive
-        self.key = self.flow.look().key.reference
+        self.key = self.flow.read_facts().key.reference
         self.keys: dict[str, str] = {}  # the names of replaced approval keys
         self.seen: list[stops.Stop] = []
 
     @property
     def roster(self) -> Roster:
-        return self.flow.means.keeper.load()
+        return self.flow.services.keeper.load()
 
     def users(self) -> set[str]:
-        return {it.username for it in self.flow.look().survey.users} - {"app_user"}
+        return {it.username for it in self.flow.read_facts().cluster_state.users} - {"app_user"}
 
     def session(self, name: str):
         session = self.flow.at_tool.ceremonies()
@@ -61,7 +65,7 @@ class ChangeHarness:
 
     def shares(self, name: str) -> dict[str, set[str]]:
         session = self.session(name)
-        keys = session.state.survey.keys
+        keys = session.state.cluster_state.keys
         session.close()
         return {key.label: set(key.shared_with) for key in keys if key.use_quorum}
 
@@ -70,15 +74,17 @@ class ChangeHarness:
         key_config = NewKeyConfig(
             "user2", "second", KeyKind("ec-secp256r1"), ("user1", "user3")
         )
-        reference = session.run(MakeKey(key_config)).survey.keys[-1].reference
+        reference = (
+            session.run(GenerateKeyOperation(key_config)).cluster_state.keys[-1].reference
+        )
         session.close()
         return reference
 
     def set_policy(self, policy: Policy) -> None:
-        means, roster = self.flow.means, self.roster
+        services, roster = self.flow.services, self.roster
         members = tuple(replace(it, person=it.username.title()) for it in roster.members)
-        means.keeper.save(replace(roster, members=members))
-        PolicyChanging(means.keeper, means.journal, means.clock).create_first(
+        services.keeper.save(replace(roster, members=members))
+        PolicyEditor(services.keeper, services.journal, services.clock).create_first(
             WantedPolicy(policy)
         )
 
@@ -99,7 +105,7 @@ class ChangeHarness:
             if restarts and place not in killed:
                 killed.add(place)
                 self.runner.cancel_token()
-                self.open(pending_change(self.flow.means.journal) or self.runner.change)
+                self.open(pending_change(self.flow.services.journal) or self.runner.change)
                 continue
             self.seen.append(stop)
             self.answer(stop)
@@ -162,8 +168,8 @@ def enable_mfa(session, name: str) -> None:
 
 
 def preview_change(team: ChangeHarness, change: PeopleChange):
-    known = team.flow.means.meeting.known_keys.load()
-    return preview(change, team.flow.look().survey, known, team.roster)
+    known = team.flow.services.recognition.known_keys.load()
+    return preview(change, team.flow.read_facts().cluster_state, known, team.roster)
 
 
 def lost_key_of(name: str) -> tuple[LostKey, ...]:

@@ -8,10 +8,10 @@ from functools import partial
 
 from approver_gui.cluster.port import (
     AwsClusterState,
-    Description,
-    HsmOfCluster,
+    ClusterDescription,
+    ControlPlaneRefusal,
+    HsmDescription,
     NewCluster,
-    PlaneRefusal,
 )
 from approver_gui.errors import ApproverError, HsmRefusedError, HsmUnreachableError
 from approver_gui.text import say
@@ -25,7 +25,7 @@ def unreachable() -> HsmUnreachableError:
     return HsmUnreachableError(say("No network"), say("None."), say("Wait."))
 
 
-def no(code: PlaneRefusal) -> HsmRefusedError:
+def no(code: ControlPlaneRefusal) -> HsmRefusedError:
     return HsmRefusedError(say("No"), say("It says no."), say("Look."), code=code)
 
 
@@ -34,9 +34,9 @@ class MemoryPlane:
 
     def __init__(self, *hsms: str, state: str = AwsClusterState.ACTIVE, steps: int = 2) -> None:
         active_hsms = tuple(
-            HsmOfCluster(hsm_id, "ACTIVE", "zone", "10.0.0.1") for hsm_id in hsms
+            HsmDescription(hsm_id, "ACTIVE", "zone", "10.0.0.1") for hsm_id in hsms
         )
-        self.now: Description | None = Description(
+        self.now: ClusterDescription | None = ClusterDescription(
             CLUSTER, state, hsm_type="hsm2m.medium", created_at=CREATED, hsms=active_hsms
         )
         self.steps = steps
@@ -46,27 +46,27 @@ class MemoryPlane:
         self._going_on: list[Callable[[], None]] = []
 
     @property
-    def described(self) -> Description:
+    def described(self) -> ClusterDescription:
         """The cluster's current description. Reading it does not advance pending changes."""
         assert self.now is not None
         return self.now
 
-    def clusters(self) -> tuple[Description, ...]:
+    def clusters(self) -> tuple[ClusterDescription, ...]:
         return (self.now,) if self.now else ()
 
-    def describe(self, cluster_id: str) -> Description:
+    def describe(self, cluster_id: str) -> ClusterDescription:
         if error := self.breaks.pop("describe", None):
             raise error
         if self._going_on:
             self._going_on.pop(0)()
         if self.now is None or self.now.cluster_id != cluster_id:
-            raise no(PlaneRefusal.NOT_FOUND)
+            raise no(ControlPlaneRefusal.NOT_FOUND)
         return self.now
 
-    def create(self, wish: NewCluster) -> Description:
+    def create(self, wish: NewCluster) -> ClusterDescription:
         return replace(self.described, hsm_type=wish.hsm_type)
 
-    def create_hsm(self, cluster_id: str, zone: str) -> HsmOfCluster:
+    def create_hsm(self, cluster_id: str, zone: str) -> HsmDescription:
         raise NotImplementedError(cluster_id, zone)
 
     def initialise(self, cluster_id: str, signed: bytes, anchor: bytes) -> None:
@@ -82,7 +82,7 @@ class MemoryPlane:
     def delete_cluster(self, cluster_id: str) -> None:
         self._begin(cluster_id, cluster_id)
         if self.described.hsms:
-            raise no(PlaneRefusal.WRONG_STATE)
+            raise no(ControlPlaneRefusal.WRONG_STATE)
         self._state(AwsClusterState.DELETING)
         self._after_steps(partial(self._state, AwsClusterState.DELETED))
         self._end(cluster_id)
@@ -93,7 +93,7 @@ class MemoryPlane:
         self.asked.append(what)
         busy = (AwsClusterState.UPDATING, AwsClusterState.DELETING)
         if self.now is None or cluster_id != self.now.cluster_id or self.now.state in busy:
-            raise no(PlaneRefusal.WRONG_STATE)
+            raise no(ControlPlaneRefusal.WRONG_STATE)
 
     def _end(self, what: str) -> None:
         if self.loses_answer_of == what:
@@ -137,5 +137,5 @@ class FakeWaiter:
         self.now_s += seconds
         return self.cancel_after is not None and len(self.pauses) >= self.cancel_after
 
-    def tell(self, described: Description, waited_s: float) -> None:
+    def tell(self, described: ClusterDescription, waited_s: float) -> None:
         self.told.append((described.state, waited_s))

@@ -6,11 +6,11 @@ from datetime import UTC, datetime
 from pathlib import Path
 from random import Random
 
-from approver_gui.cluster.certificates import Root
-from approver_gui.flows.ceremony.operations import KeyKind, NewKeyConfig
+from approver_gui.cluster.certificates import RootOwner
+from approver_gui.flows.ceremony.operations.kinds import KeyKind, NewKeyConfig
 from approver_gui.flows.cluster.cluster_connection import TOOL, Embedded, Local, OverSsh
 from approver_gui.flows.setup.config import ClusterConfig, UserConfig
-from approver_gui.flows.setup.flow import SetupPorts
+from approver_gui.flows.setup.flow import SetupDependencies
 from approver_gui.flows.setup.plan import (
     PURPOSES,
     AuthorityConfig,
@@ -18,7 +18,7 @@ from approver_gui.flows.setup.plan import (
     SetupPlan,
     TrustedRootConfig,
 )
-from approver_gui.flows.setup.plan_draft import PlanDraft, Where, new_draft
+from approver_gui.flows.setup.planning.draft import ClusterLocation, PlanDraft, new_draft
 from approver_gui.flows.setup.target import AwsChoice, ByHandChoice, EmbeddedChoice, SetupTarget
 from approver_gui.hsm.types import Role
 from approver_gui.keys.algorithms import ClusterMode
@@ -45,15 +45,21 @@ def a_draft(folder: Path, users: int = 3, admins: int = 1, **values: object) -> 
 
 
 def an_aws_draft(folder: Path, **values: object) -> PlanDraft:
-    where = {"where": Where.NEW_AWS, "region": "eu-central-1", "subnets": "subnet-1, subnet-2"}
+    where = {
+        "where": ClusterLocation.NEW_AWS,
+        "region": "eu-central-1",
+        "subnets": "subnet-1, subnet-2",
+    }
     return a_draft(folder, **(where | values))
 
 
-def ports_of(harness: SetupHarness, aws=None) -> SetupPorts:
+def ports_of(harness: SetupHarness, aws=None) -> SetupDependencies:
     def store(folder):
         return KeyStore(folder, lambda: harness.keyring, harness.clock, FAST_ARGON2, AUTHORITY)
 
-    return SetupPorts(harness.places, harness.clock, lambda _: harness.connect(), store, aws)
+    return SetupDependencies(
+        harness.places, harness.clock, lambda _: harness.connect(), store, aws
+    )
 
 
 def random_plan(dice: Random, folder: Path) -> SetupPlan:
@@ -93,8 +99,8 @@ def random_plan(dice: Random, folder: Path) -> SetupPlan:
     key = NewKeyConfig(owner, label, kind, tuple(others), manage, use, destroyable)
     subject = text(), maybe(text(), ""), maybe("DE", "")
     roots = (
-        TrustedRootConfig(Root.MANUFACTURER, maybe(path()), dice.randbytes(32)),
-        TrustedRootConfig(Root.AWS, path()),
+        TrustedRootConfig(RootOwner.MANUFACTURER, maybe(path()), dice.randbytes(32)),
+        TrustedRootConfig(RootOwner.AWS, path()),
     )
     host = HostConfig(prefix=maybe(("sudo", text()), ()), address=maybe("10.0.0.7", ""))
     has_subnets = plane == new or (isinstance(plane, AwsChoice) and maybe(True))

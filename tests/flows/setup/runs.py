@@ -11,24 +11,24 @@ from pathlib import Path
 
 import pytest
 
-from approver_gui.cluster.certificates import Root
-from approver_gui.cluster.port import Description, HsmOfCluster, NewCluster
+from approver_gui.cluster.certificates import RootOwner
+from approver_gui.cluster.port import ClusterDescription, HsmDescription, NewCluster
 from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.cluster import cluster_connection
 from approver_gui.flows.cluster.cluster_connection import Embedded
 from approver_gui.flows.cluster.embedded_cluster import EmbeddedPlane
-from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.flow import SetupFlow, open_setup
 from approver_gui.flows.setup.plan import SetupPlan, parse_plan
-from approver_gui.flows.setup.runner import SetupRunner
-from approver_gui.flows.setup.stops import Progress, Stop
+from approver_gui.flows.setup.running import stops
+from approver_gui.flows.setup.running.runner import SetupRunner
+from approver_gui.flows.setup.running.stops import Progress, Stop
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.host import Host, Layout
 from approver_gui.hsm.types import Role
 from approver_gui.signing.messages import Secret
+from tests.cli.setup_site import DECLINED, InProcessSite, now
 from tests.flows.cluster_harness import unknown_outcome
-from tests.headless.setup_site import DECLINED, InProcessSite, now
 from tests.hsm.approvers import approved, public_pem, signed
 from tests.hsm.embedded.owned import fast_certificates
 from tests.keys.stand_ins import PASSPHRASE
@@ -59,10 +59,10 @@ class SlowPlane:
         self.is_joining = False  # whether AWS is adding an HSM that cloudhsm-cli cannot see
         self.is_lagging = False  # whether an activated cluster is still INITIALIZED
 
-    def clusters(self) -> tuple[Description, ...]:
+    def clusters(self) -> tuple[ClusterDescription, ...]:
         return (self.describe(CLUSTER),) if self.created else ()
 
-    def describe(self, cluster_id: str) -> Description:
+    def describe(self, cluster_id: str) -> ClusterDescription:
         described = self._embedded.describe(self._own_id)
         hsms = [replace(h, zone=z) for h, z in zip(described.hsms, self.zones, strict=True)]
         hsms = [replace(hsm, address=f"192.0.2.{11 + n}") for n, hsm in enumerate(hsms)]
@@ -76,7 +76,7 @@ class SlowPlane:
         elif self.is_degraded:
             hsms[-1] = replace(hsms[-1], state="DEGRADED")
         if self.is_joining:
-            hsms.append(HsmOfCluster("hsm-joining", "CREATE_IN_PROGRESS", "zone-a"))
+            hsms.append(HsmDescription("hsm-joining", "CREATE_IN_PROGRESS", "zone-a"))
         return replace(
             described,
             cluster_id=cluster_id,
@@ -85,12 +85,12 @@ class SlowPlane:
             certificates=described.certificates if hsms and hsms[0].state == "ACTIVE" else {},
         )
 
-    def create(self, wish: NewCluster) -> Description:
+    def create(self, wish: NewCluster) -> ClusterDescription:
         self.created.append(wish)
         self._answer("create")
         return self.describe(CLUSTER)
 
-    def create_hsm(self, _cluster_id: str, zone: str) -> HsmOfCluster:
+    def create_hsm(self, _cluster_id: str, zone: str) -> HsmDescription:
         hsm = self._embedded.create_hsm(self._own_id, zone)
         self.zones.append(zone)
         self.delay = DELAY
@@ -100,7 +100,7 @@ class SlowPlane:
     def initialise(self, _cluster_id: str, signed: bytes, anchor: bytes) -> None:
         self._embedded.initialise(self._own_id, signed, anchor)
 
-    def roots(self, _cluster_id: str) -> Mapping[Root, bytes]:
+    def roots(self, _cluster_id: str) -> Mapping[RootOwner, bytes]:
         return self._embedded.roots(self._own_id)
 
     def _answer(self, request: str) -> None:
@@ -162,7 +162,7 @@ class Run:
         host = partial(cluster_connection.host, Embedded(self.site.state))
         if self.layout:
             host = partial(Host, self.layout)
-        flow = SetupFlow(target, replace(open_setup(target, ports).means, host=host))
+        flow = SetupFlow(target, replace(open_setup(target, ports).services, host=host))
         runner = SetupRunner(self.plan, ports, self.save_plan, flow=flow)
         runner.use_folder(self.drive)
         return runner

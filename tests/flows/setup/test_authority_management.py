@@ -43,7 +43,7 @@ def ours(ca_manager):
 
 
 def acts(journal: Journal, **facts: Fact) -> list[str]:
-    return [entry.act for entry in journal.find(**facts)]
+    return [entry.event for entry in journal.find(**facts)]
 
 
 def test_ca_is_created_only_if_its_creation_can_be_journalled(ca_env, ca_manager, journal):

@@ -7,7 +7,7 @@ from decimal import Decimal
 
 import pytest
 
-from approver_gui.cluster.port import Description, HsmOfCluster
+from approver_gui.cluster.port import ClusterDescription, HsmDescription
 from approver_gui.flows.setup.cost import (
     Price,
     StartTimeBasis,
@@ -26,8 +26,8 @@ PRICE = price_of(Settings())
 
 
 def described(*hsms, created_at=CREATED, state="ACTIVE"):
-    hsm_list = tuple(HsmOfCluster(hsm_id, state) for hsm_id in hsms)
-    return Description(CLUSTER, "ACTIVE", created_at=created_at, hsms=hsm_list)
+    hsm_list = tuple(HsmDescription(hsm_id, state) for hsm_id in hsms)
+    return ClusterDescription(CLUSTER, "ACTIVE", created_at=created_at, hsms=hsm_list)
 
 
 def at(hours=0.0, **other):

@@ -5,11 +5,15 @@ from collections.abc import Iterator
 
 import pytest
 
-from approver_gui.cluster.certificates import Root, TrustedRoots, fingerprint
+from approver_gui.cluster.certificates import RootOwner, TrustedRoots, fingerprint
 from approver_gui.cluster.chains import Proof
 from approver_gui.errors import RefusedError
-from approver_gui.flows.setup.authority_management import AuthorityManager, record_csr_written
-from approver_gui.flows.setup.csr_signing import review_csr, sign_and_save
+from approver_gui.flows.setup.authority_management import (
+    AuthorityManager,
+    record_csr_written,
+    review_csr,
+    sign_and_save,
+)
 from tests.flows.setup.harness import SetupHarness
 from tests.keys.stand_ins import secret
 
@@ -18,7 +22,7 @@ class KnownRootsManager(AuthorityManager):
     """A manager for which the test cluster's roots are known, as AWS's are in production."""
 
     def judge_origin(self, csr_pem, papers, trust):
-        roots = TrustedRoots({root: fingerprint(papers.root(root)) for root in Root})
+        roots = TrustedRoots({root: fingerprint(papers.root(root)) for root in RootOwner})
         return super().judge_origin(csr_pem, papers, roots)
 
 
@@ -33,8 +37,8 @@ def harness(tmp_path) -> Iterator[SetupHarness]:
 
 
 def review(harness: SetupHarness, kind: type[AuthorityManager]):
-    means = harness.means()
-    manager = kind(means.authorities, means.journal)
+    services = harness.services()
+    manager = kind(services.authorities, services.journal)
     return manager, review_csr(manager, harness.folder / "drive/request.csr")
 
 
@@ -59,5 +63,5 @@ def test_certificate_warning_requires_comparison_words(harness):
 def test_unknown_roots_prove_nothing_unless_the_csr_is_from_a_local_rehearsal(harness):
     _manager, csr = review(harness, AuthorityManager)
     assert csr.proof is None
-    record_csr_written(harness.means().journal, harness.cluster_id, csr.pem)
+    record_csr_written(harness.services().journal, harness.cluster_id, csr.pem)
     assert review(harness, AuthorityManager)[1].proof is Proof.REHEARSAL

@@ -3,7 +3,7 @@
 
 import pytest
 
-from approver_gui.cluster.certificates import ClusterCertificates, Root, fingerprint
+from approver_gui.cluster.certificates import ClusterCertificates, RootOwner, fingerprint
 from approver_gui.errors import CertificateError
 from approver_gui.flows.cluster.cluster_selection import ClusterJournal
 from approver_gui.flows.setup.facts import (
@@ -64,7 +64,7 @@ def test_confirmed_roots_and_accepted_warnings_are_read_from_journal(journal):
     facts = summarise_entries(of(journal))
     assert facts.confirmed_roots == (("aws", "ab"),)
     (acceptance,) = facts.acceptances
-    assert (acceptance.check_ids, acceptance.papers, acceptance.reason) == (
+    assert (acceptance.check_ids, acceptance.certificates_digest, acceptance.reason) == (
         ("C8",),
         "dd",
         "It is known.",
@@ -131,7 +131,7 @@ def test_root_is_trusted_only_if_its_fingerprint_was_confirmed():
     mark = fingerprint(issuer("Root"))
     noted = JournalFacts(confirmed_roots=(("aws", mark.hex()),))
     for certificates, own in (
-        (ClusterCertificates(aws_root=issuer("Root")), {Root.AWS: mark}),
+        (ClusterCertificates(aws_root=issuer("Root")), {RootOwner.AWS: mark}),
         (ClusterCertificates(manufacturer_root=issuer("Root")), {}),
         (ClusterCertificates(aws_root=issuer("Root", key="another")), {}),
     ):

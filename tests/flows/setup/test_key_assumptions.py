@@ -6,9 +6,9 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.approving.setup_test_file import is_setup_test
-from approver_gui.flows.ceremony.operations import KeyKind
-from approver_gui.flows.setup import stops
+from approver_gui.flows.approving.profiles.setup_test_file import is_setup_test
+from approver_gui.flows.ceremony.operations.kinds import KeyKind
+from approver_gui.flows.setup.running import stops
 from approver_gui.flows.setup.steps import SetupStep, StepStatus, view
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.state import Fault, FaultKind
@@ -30,8 +30,8 @@ def env(tmp_path):
 
 def wallet_run(tmp_path, fault: FaultKind) -> Run:
     run = Run(tmp_path)
-    key = replace(run.plan.wishes.key, kind=KeyKind.K256, destroyable=False)
-    run.restart(wishes=replace(run.plan.wishes, key=key))
+    key = replace(run.plan.cluster_config.key, kind=KeyKind.K256, destroyable=False)
+    run.restart(cluster_config=replace(run.plan.cluster_config, key=key))
     with Cluster.open(run.site.state) as cluster:
         cluster.set_fault(Fault(fault))
     return run
@@ -85,5 +85,5 @@ def test_key_that_was_extractable_keeps_a_warning(env):
     ):
         env.refreshed_flow().take_keys("user1", [replace(key, is_extractable=is_extractable)])
         facts = env.flow().look()
-        hsm2m = replace(facts.survey, quorum_values=(("cluster", 1),))
-        assert words in str(view(replace(facts, survey=hsm2m), SetupStep.KEY).warning)
+        hsm2m = replace(facts.cluster_state, quorum_values=(("cluster", 1),))
+        assert words in str(view(replace(facts, cluster_state=hsm2m), SetupStep.KEY).warning)

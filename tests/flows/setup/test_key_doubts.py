@@ -5,18 +5,18 @@ from functools import partial
 
 import pytest
 
+from approver_gui.cli.coordinator import execute_command
 from approver_gui.errors import RefusedError
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
-from approver_gui.flows.setup._key_doubts import KeyDoubt
-from approver_gui.flows.setup.people_change import Newcomer, PeopleChange
-from approver_gui.flows.setup.stops import FinishedStop, RegistrationStop
-from approver_gui.headless import execute_command
+from approver_gui.flows.setup.key_doubts import KeyDoubt
+from approver_gui.flows.setup.people.change import Newcomer, PeopleChange
+from approver_gui.flows.setup.running.stops import FinishedStop, RegistrationStop
 from approver_gui.tokens.voters import Policy
+from tests.cli.codes import DONE, REFUSED, USAGE
+from tests.cli.console import run_directly
+from tests.cli.setup_site import USERS, InProcessSite
 from tests.flows.setup.change_harness import ChangeHarness, user_config
 from tests.flows.setup.runs import Run
-from tests.headless.codes import DONE, REFUSED, USAGE
-from tests.headless.console import run_directly
-from tests.headless.setup_site import USERS, InProcessSite
 from tests.hsm.approvers import approved, key_of, public_pem, signed
 
 pytestmark = [pytest.mark.linux_only("coordinators need Linux"), pytest.mark.long]
@@ -104,7 +104,7 @@ def execute(run, label, *approvers):
         run.clock,
         run.site.places.roster_file,
         approve,
-        meeting=recognition,
+        recognition=recognition,
     )
     ended = run_directly(
         partial(execute_command.run, office=context),

@@ -12,9 +12,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from approver_gui.cluster.certificates import Root
+from approver_gui.cluster.certificates import RootOwner
 from approver_gui.errors import RefusedError
-from approver_gui.flows.ceremony.operations import KeyKind, NewKeyConfig
+from approver_gui.flows.ceremony.operations.kinds import KeyKind, NewKeyConfig
 from approver_gui.flows.cluster.cluster_connection import Embedded, Local, OverSsh
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.plan import (
@@ -30,7 +30,7 @@ from approver_gui.flows.setup.plan import (
 )
 from approver_gui.flows.setup.target import AwsChoice, ByHandChoice, EmbeddedChoice
 from approver_gui.hsm.types import Role
-from approver_gui.incoming.toml import toml_text
+from approver_gui.parsing.toml import toml_text
 from approver_gui.signing.key_file import Secret
 
 # --- Reading TOML ---
@@ -222,11 +222,11 @@ def test_minimal_plan_is_parsed_with_defaults():
     assert parsed.target.plane == EmbeddedChoice()
     assert parsed.target.connection == Embedded(Path("/plans/bare.cluster"))
     users = (UserConfig("user1", Role.CRYPTO_USER), UserConfig("user2", Role.CRYPTO_USER))
-    assert parsed.wishes.users == users
-    assert parsed.wishes.key == NewKeyConfig(
+    assert parsed.cluster_config.users == users
+    assert parsed.cluster_config.key == NewKeyConfig(
         "user1", "release-key", KeyKind.RSA_2048, ("user2",)
     )
-    assert parsed.wishes.admin_quorum is None
+    assert parsed.cluster_config.admin_quorum is None
     assert parsed.signers == {"user2": "second"}
     assert (parsed.authority.name, parsed.authority.years) == ("issuing", 10)
     assert parsed.registrations == Path("/plans/registrations")
@@ -237,8 +237,8 @@ def test_minimal_plan_is_parsed_with_defaults():
 
 
 def test_key_is_destroyable_unless_the_plan_says_otherwise():
-    assert plan().wishes.key.destroyable
-    assert not plan(LEAST + "destroyable = false\n").wishes.key.destroyable
+    assert plan().cluster_config.key.destroyable
+    assert not plan(LEAST + "destroyable = false\n").cluster_config.key.destroyable
     assert "true or false" in refused_plan(LEAST + 'destroyable = "no"\n')
 
 
@@ -254,7 +254,7 @@ def test_manual_plan_has_certificate_folder():
     parsed = plan(real(BY_HAND))
     assert parsed.target.plane == ByHandChoice("cluster-abc234")
     assert parsed.target.connection == OverSsh(("ssh", "a@b"))
-    assert parsed.papers == Path("/plans/papers")
+    assert parsed.certificate_files == Path("/plans/papers")
     target = plan(real(BY_HAND + '\nregion = "eu-central-1"')).target
     assert target.plane == ByHandChoice("cluster-abc234", "eu-central-1")
 
@@ -283,8 +283,8 @@ def test_plan_can_specify_roots_accepted_warnings_and_a_registration_folder():
         + '[[roots]]\nroot = "aws"\nfile = "/roots/aws.crt"\n'
     )
     own, known = parsed.roots
-    assert (own.root, own.file) == (Root.MANUFACTURER, Path("/plans/own.crt"))
-    assert (known.root, known.file) == (Root.AWS, Path("/roots/aws.crt"))
+    assert (own.root, own.file) == (RootOwner.MANUFACTURER, Path("/plans/own.crt"))
+    assert (known.root, known.file) == (RootOwner.AWS, Path("/roots/aws.crt"))
     assert known.fingerprint is None  # a built-in root needs no fingerprint
     assert own.fingerprint.hex() == FINGERPRINT.replace(" ", "")
     assert parsed.accepted == {"C7": "the renewed twin was compared"}
@@ -302,9 +302,9 @@ def example_of(page: str) -> SetupPlan:
 def test_example_plans_in_guides_parse_in_both_languages(language):
     guide = example_of(f"setup{language}.md")
     assert guide.target.plane == AwsChoice("eu-central-1", "cluster-abc234", "ceremony")
-    assert guide.wishes.admin_quorum == 2
-    assert len(guide.wishes.admins) >= 2 + 2  # two spare approvers
-    key = guide.wishes.key
+    assert guide.cluster_config.admin_quorum == 2
+    assert len(guide.cluster_config.admins) >= 2 + 2  # two spare approvers
+    key = guide.cluster_config.key
     assert 1 + len(key.share_with) >= max(key.manage, key.use) + 2
     assert key.use
     rehearsal = example_of(f"cluster{language}.md")

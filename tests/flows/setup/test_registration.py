@@ -20,8 +20,8 @@ from approver_gui.errors import (
     RefusedError,
     TokenFileError,
 )
-from approver_gui.flows.ceremony.ceremony import DeadlineSource
-from approver_gui.flows.ceremony.operations import KeyKind
+from approver_gui.flows.ceremony.model import DeadlineSource
+from approver_gui.flows.ceremony.operations.kinds import KeyKind
 from approver_gui.flows.setup.facts import KnownKey
 from approver_gui.flows.setup.login import Login
 from approver_gui.flows.setup.registration import (

@@ -7,8 +7,8 @@ import pytest
 
 from approver_gui.errors import FileAccessError
 from approver_gui.flows.cluster.cluster_connection import Local
-from approver_gui.flows.evidence.report import report_html
-from approver_gui.flows.setup.facts import AcceptedDoubts, Facts, JournalFacts
+from approver_gui.flows.evidence.report_html import report_html
+from approver_gui.flows.setup.facts import AcceptedDoubts, JournalFacts, SetupFacts
 from approver_gui.flows.setup.report import of_setup
 from approver_gui.flows.setup.target import SetupTarget, choice_by_hand
 from approver_gui.journal import FullJournalCheck
@@ -22,7 +22,7 @@ TARGET = SetupTarget(choice_by_hand("cluster-abc234"), Local())
 JOURNAL = FullJournalCheck((), (), (), "ab" * 32)
 
 
-def report(facts: Facts, examination: FullJournalCheck = JOURNAL):
+def report(facts: SetupFacts, examination: FullJournalCheck = JOURNAL):
     return of_setup(facts, TARGET, examination, NOW)
 
 
@@ -30,7 +30,7 @@ def text_of(*facts) -> str:
     return report_html(report(*facts))
 
 
-UNPROVEN = replace(FINISHED, papers=(), missing=("a.csr",), findings=())
+UNPROVEN = replace(FINISHED, certificate_files=(), missing=("a.csr",), findings=())
 EXTRACTABLE = replace(FINISHED, extractable=("release-key (0x220d)",))
 
 

@@ -6,16 +6,18 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from approver_gui.flows.ceremony.operations import NewKeyConfig
+from approver_gui.flows.ceremony.operations.kinds import NewKeyConfig
 from approver_gui.flows.cluster.known_keys import KeyListing, KeyRecord, KnownKeys
-from approver_gui.flows.setup._signing_key import checked_key, signing_key
+from approver_gui.flows.setup.cluster_info import checked_key, signing_key
 from approver_gui.flows.setup.facts import KnownKey
-from approver_gui.journal import Act, Entry, Task, TaskOutcome, act_of
+from approver_gui.journal import Entry, JournalEvent, Task, TaskOutcome, task_event
 
 NOW = datetime(2026, 3, 14, 12, tzinfo=UTC)
 EARLIER, LATER = NOW - timedelta(seconds=1), NOW + timedelta(seconds=1)
-BEGUN, DONE = (act_of(Task.KEY_MAKING, end) for end in (TaskOutcome.BEGUN, TaskOutcome.DONE))
-NOTED = Act.CLUSTER_KEY_NOTED
+BEGUN, DONE = (
+    task_event(Task.KEY_MAKING, end) for end in (TaskOutcome.BEGUN, TaskOutcome.DONE)
+)
+NOTED = JournalEvent.CLUSTER_KEY_NOTED
 CONFIG = NewKeyConfig("ann", "release")
 CHECKED = KnownKey("release", "0x00000000000000a1", "ann", ("Cy", "bob"), 2, 3, NOW)
 RECORD = KeyRecord("0xa1", "release", frozenset({"ann"}), frozenset({"bob", "cy"}), 3, 2, NOW)
@@ -32,7 +34,7 @@ RECORD = KeyRecord("0xa1", "release", frozenset({"ann"}), frozenset({"bob", "cy"
         ([(BEGUN, "release", ""), (DONE, "changed", "0x1")], ("changed", "0x1")),
         ([(BEGUN, "release", ""), (NOTED, "other", "0x1")], None),
         ([(BEGUN, "release", ""), (BEGUN, "other", ""), (DONE, "other", "0x1")], None),
-        ([(Act.OPERATION_FIXED, "release", "0x1"), (DONE, "other", "0x1")], None),
+        ([(JournalEvent.OPERATION_FIXED, "release", "0x1"), (DONE, "other", "0x1")], None),
         ([(DONE, "release", "0x1"), (NOTED, "renamed", "0x1")], ("renamed", "0x1")),
         (
             [(DONE, "release", "0x1"), (DONE, "release", "0x2"), (NOTED, "renamed", "0x1")],

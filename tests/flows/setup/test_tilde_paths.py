@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from approver_gui.flows.setup import plan_review
-from approver_gui.flows.setup.plan_draft import AuthoritySource, Where, draft_of
-from approver_gui.flows.setup.plan_store import PlanStore
-from approver_gui.flows.setup.plan_writer import open_plan, save_plan
+from approver_gui.flows.setup.planning import review
+from approver_gui.flows.setup.planning.draft import AuthoritySource, ClusterLocation, draft_of
+from approver_gui.flows.setup.planning.store import PlanStore
+from approver_gui.flows.setup.planning.writer import open_plan, save_plan
 from approver_gui.settings import AppFolders
 from tests.flows.setup.plans import a_draft
 
@@ -92,8 +92,8 @@ def test_form_expands_each_path(tmp_path):
         signed_file="~/signed.pem",
     )
     assert parent_folders(draft.plan()) == {Path.home()}
-    assert plan_review.advice(draft) == plan_review.advice(a_draft(tmp_path))
-    existing = replace(draft, where=Where.EXISTING, existing_file="~/cluster")
+    assert review.advice(draft) == review.advice(a_draft(tmp_path))
+    existing = replace(draft, where=ClusterLocation.EXISTING, existing_file="~/cluster")
     assert existing.embedded_file == Path.home() / "cluster"
 
 
@@ -102,5 +102,5 @@ def test_unfinished_set_up_resumes_in_its_folder_called_tilde(tmp_path):
     store = PlanStore(AppFolders.under(tmp_path / "home"))
     store.save(draft.plan())
     assert store.load().registrations == draft.folder / "~/tokens"
-    titles = [str(it.title) for it in plan_review.advice(draft_of(store.load(), draft))]
+    titles = [str(it.title) for it in review.advice(draft_of(store.load(), draft))]
     assert "A folder called ~ is used" in titles

@@ -10,7 +10,7 @@ from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.state import Session
 from approver_gui.hsm.requests import GenerateToken
 from approver_gui.hsm.types import KeyFilter, Service
-from approver_gui.keys.cluster_keys import ClusterKeys
+from approver_gui.keys.simulated_keys import ClusterKeys
 from tests.builders import DATA
 from tests.hsm.embedded.memory import START, EmbeddedHsm
 from tests.hsm.embedded.owned import owned_cluster

@@ -13,8 +13,8 @@ from cryptography.hazmat.primitives.asymmetric.rsa import RSAPrivateKey, generat
 from approver_gui.files import write_atomically
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.ownership import issuer_place
-from approver_gui.keys import hardware
-from approver_gui.keys.hardware import HsmCertificates
+from approver_gui.keys import simulated_hardware
+from approver_gui.keys.simulated_hardware import HsmCertificates
 from tests.cluster import certificate_builders
 
 YEARS = timedelta(days=3652)
@@ -30,7 +30,7 @@ def _now() -> datetime:
 def fast_certificates(serial: str, now: datetime) -> HsmCertificates:
     """Create HSM certificates with keys that are cached per process."""
     numbers = iter(range(4))
-    return hardware.make(serial, now, lambda: a_key(next(numbers)))
+    return simulated_hardware.make(serial, now, lambda: a_key(next(numbers)))
 
 
 WEAK = "weak"
@@ -39,7 +39,7 @@ WEAK = "weak"
 @cache
 def a_key(number: int | str) -> RSAPrivateKey:
     """Return a cached key for this name. ``WEAK`` gives a 1024-bit key."""
-    return generate_private_key(65537, 1024) if number == WEAK else hardware.new_key()
+    return generate_private_key(65537, 1024) if number == WEAK else simulated_hardware.new_key()
 
 
 def issuer(

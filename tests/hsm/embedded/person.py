@@ -8,7 +8,7 @@ import pytest
 
 from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.embedded.console import PROMPT, Console
-from approver_gui.keys.cluster_keys import ClusterKeys
+from approver_gui.keys.simulated_keys import ClusterKeys
 from tests.hsm.embedded.owned import owned_cluster
 from tests.keys.stand_ins import FAST_ARGON2
 

@@ -20,8 +20,8 @@ from approver_gui.hsm.types import (
     Service,
 )
 from approver_gui.keys.algorithms import KeyKind, kind_of
-from approver_gui.keys.cluster_keys import ClusterKeys
 from approver_gui.keys.signatures import digest_info, digester, verifies
+from approver_gui.keys.simulated_keys import ClusterKeys
 from tests.hsm.embedded.fake_crypto import FakeClusterKeys, approved
 from tests.hsm.embedded.memory import SERIALS, MemoryCluster
 from tests.hsm.embedded.stage import ADMIN, KEY, PUBLIC, Stage, a_pair, a_sign, create
@@ -398,7 +398,7 @@ def test_available_key_types_depend_on_hsm_type_and_mode(cluster_type):
 
 
 @pytest.mark.parametrize(
-    "kind", [kind for kind in KeyKind if kind.told not in ("3072", "4096")]
+    "kind", [kind for kind in KeyKind if kind.attribute_value not in ("3072", "4096")]
 )
 def test_every_mechanism_signs_raw_data_and_digests(kind):
     hsm = user_at(CLUSTER_TYPES[-1], ClusterKeys(FAST_ARGON2))

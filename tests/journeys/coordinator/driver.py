@@ -3,8 +3,8 @@
 
 from pathlib import Path
 
-from approver_gui.flows.ceremony.ceremony import Ceremony
-from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import HandOutDialog
+from approver_gui.flows.ceremony.model import Ceremony
+from approver_gui.ui.coordinator.ceremony.dialogs import HandOutDialog
 from approver_gui.ui.coordinator.ceremony.operation_page import OperationPage
 from tests.flows.cluster_harness import DOCUMENT
 from tests.ui.coordinator.shown_pages import CoordinatorEnv
@@ -74,11 +74,11 @@ class CeremonyDriver(CoordinatorEnv):
         (text,) = (label.text() for label in shown if label.isVisible())
         return text
 
-    def seat(self, name: str) -> str:
+    def approver_status(self, name: str) -> str:
         """Return the status text on a user's card."""
         (text,) = (
             visible_text(card)
-            for card in self.page.view.seats.cards
+            for card in self.page.view.approver_statuses.cards
             if card.accessibleName().startswith((f"{name}:", f"{name} "))
         )
         return text

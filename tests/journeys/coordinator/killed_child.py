@@ -12,8 +12,13 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import TypeVar
 
-from approver_gui.flows.ceremony.coordinator import CoordinateFlow
-from approver_gui.flows.ceremony.operations import KeyName, Operation, ShareKeyWith, SignPayload
+from approver_gui.flows.ceremony.coordinator import CoordinatorFlow
+from approver_gui.flows.ceremony.operations.kinds import (
+    KeyName,
+    Operation,
+    ShareKeyWith,
+    SignPayload,
+)
 from approver_gui.flows.ceremony.session import CeremonySession
 from approver_gui.flows.cluster.cluster_connection import Embedded, tool
 from approver_gui.hsm.cloudhsm_cli import CloudhsmCli
@@ -21,7 +26,7 @@ from approver_gui.hsm.embedded.cluster import Cluster
 from approver_gui.hsm.requests import Activate, CreateUser, GenerateToken, Request
 from approver_gui.hsm.types import KeyClass, Role
 from approver_gui.journal import Entry, Fact, Journal
-from approver_gui.keys.cluster_keys import ClusterKeys
+from approver_gui.keys.simulated_keys import ClusterKeys
 from tests.flows.cluster_harness import USERS, MemoryKeeper, a_roster, ecdsa
 from tests.hsm.approvers import approved
 from tests.hsm.embedded.in_file import FileCluster, FileHsm
@@ -110,14 +115,14 @@ class ApprovedHsm:
 def coordinate(order: Order) -> None:
     """Run a complete ceremony, from opening the session to logging out."""
     keeper = MemoryKeeper(a_roster())
-    flow = CoordinateFlow(
+    flow = CoordinatorFlow(
         CeremonySession(lambda: ApprovedHsm(order), FatalJournal(order), now, keeper)
     )
     flow.session.open_session()
     state = flow.session.log_in("user1", Role.CRYPTO_USER, password("user1"))
     (key,) = (
         KeyName(key_info.reference, key_info.label)
-        for key_info in state.survey.keys
+        for key_info in state.cluster_state.keys
         if (key_info.label, key_info.key_class) == (KEY, KeyClass.PRIVATE)
     )
     operation: Operation = ShareKeyWith(key, SHARED_LATER)

@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """Writes approvers' replies to a folder, as files or as images of QR codes."""
 
-from approver_gui.codes.pictures import encode_grid, png
-from approver_gui.codes.series import split
 from approver_gui.flows.approving.code_exchange import pack_files
+from approver_gui.qr.pictures import encode_grid, png
+from approver_gui.qr.series import split
 from tests.builders import a_file, an_approval
 from tests.flows.evidence.receipt_builders import a_rejection
 from tests.hsm.approvers import key_of

@@ -13,14 +13,14 @@ from pathlib import Path
 
 import pytest
 
-from approver_gui.flows.ceremony.ceremony import Collecting
+from approver_gui.flows.ceremony.model import Collecting
 from approver_gui.hsm.requests import Sign
 from approver_gui.keys.signatures import verifies
 from approver_gui.signing.token_file import Approval
 from approver_gui.tokens.codec import dump as dump_token
 from approver_gui.tokens.codec import parse as parse_token
 from approver_gui.tokens.operation_file import dump, encoding, parse_operation
-from approver_gui.ui.approver.approve_dialogs import RejectDialog
+from approver_gui.ui.approver.review.dialogs import RejectDialog
 from approver_gui.ui.coordinator.evidence.evidence_page import ReceiptDialog
 from tests.builders import a_login_token
 from tests.flows.cluster_harness import DOCUMENT, fail_after, unknown_outcome
@@ -44,7 +44,7 @@ def test_two_approvals_sign_file_and_produce_verifiable_receipt(ceremony_ui, ope
     stage.pass_time(150)
     ceremony_ui.look()
     assert ceremony_ui.headline == "1 of 2 approvals"
-    assert "Approved 12:02:30" in ceremony_ui.seat("user2")
+    assert "Approved 12:02:30" in ceremony_ui.approver_status("user2")
     assert not view.act.isEnabled()
     announcements: list[str] = []
     ceremony_ui.page.said.connect(announcements.append)
@@ -144,7 +144,9 @@ def test_signed_rejection_shows_reason_on_approver_card(ceremony_ui, open_approv
     user2.settle()
     assert "Return your signed reason" in visible_text(user2.page.trouble)
     ceremony_ui.look()
-    assert {"Rejected", "the amount is wrong"} <= set(ceremony_ui.seat("user2").splitlines())
+    assert {"Rejected", "the amount is wrong"} <= set(
+        ceremony_ui.approver_status("user2").splitlines()
+    )
     assert_not_executable(ceremony_ui)
 
 
@@ -253,7 +255,7 @@ def test_missing_signed_sheet_is_requested_by_file_name(strict, open_approver):
     signed = [approve(open_approver(name), name, token) for name in ("user2", "user3")]
     strict.add(*signed)
     assert_not_executable(strict, "M24")
-    assert "a file ending in .signed.sheet.json" in strict.seat("user2")
+    assert "a file ending in .signed.sheet.json" in strict.approver_status("user2")
     assert "but their signed sheet is missing" in strict.happened[0]
     assert not any("and counts" in line for line in strict.happened)
     strict.add(*(path.with_suffix(".sheet.json") for path in signed))

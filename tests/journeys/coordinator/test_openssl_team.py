@@ -11,11 +11,12 @@ from approver_gui import dependencies
 from approver_gui.flows.ceremony.receipts import receipt_of
 from approver_gui.flows.cluster.cluster_connection import Embedded
 from approver_gui.flows.evidence.history import entries_about
-from approver_gui.flows.evidence.report import ReportContext, report_html, report_of
+from approver_gui.flows.evidence.report import ReportContext, report_of
+from approver_gui.flows.evidence.report_html import report_html
 from approver_gui.hsm.types import Role
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from approver_gui.signing.messages import Secret
-from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
+from approver_gui.ui.coordinator.ceremony.dialogs import ConfirmExecutionDialog
 from tests.journeys.coordinator.driver import CeremonyDriver
 from tests.journeys.manual_team import APPROVERS, PASSWORD, ManualTeam
 from tests.journeys.window_user import Effort, WindowUser
@@ -63,7 +64,9 @@ def test_first_login_and_ceremony_with_openssl_signatures(qtbot, tmp_path):
         ceremony = table.ceremony
         assert team.verify(ceremony.stage.receipt.forms.raw) == b"Verified OK\n"
         assert tuple(it.username for it in receipt_of(ceremony).token.approvals) == APPROVERS
-        assert stage.journal.find(Act.EXECUTION_BEGUN)[0].texts("token_only") == APPROVERS
+        assert (
+            stage.journal.find(JournalEvent.EXECUTION_BEGUN)[0].texts("token_only") == APPROVERS
+        )
         entries = entries_about(stage.context.journal, ceremony.id)
         context = ReportContext("", True, stage.state.roster, entries, "", stage.clock())
         report = report_html(report_of(ceremony, context))

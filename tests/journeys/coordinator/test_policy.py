@@ -7,11 +7,11 @@ from types import SimpleNamespace
 import pytest
 from PySide6.QtWidgets import QLineEdit
 
-from approver_gui.flows.ceremony.ceremony import LoggedIn
+from approver_gui.flows.ceremony.model import LoggedIn
 from approver_gui.hsm.requests import GenerateToken, Sign
-from approver_gui.journal import Act
-from approver_gui.keys.operation_approvals import signature_of
+from approver_gui.journal import JournalEvent
 from approver_gui.keys.roster import Roster, parse
+from approver_gui.keys.signers import signature_of
 from approver_gui.text import first_words
 from approver_gui.tokens.codec import comparison_digest
 from approver_gui.tokens.policy import dump as dump_change
@@ -53,7 +53,7 @@ class PolicyStage(CoordinatorStage):
         def step(flow):
             keeper = self.context.keeper
             keeper.load()
-            keeper.save(roster, [member.ident for member in roster.members])
+            keeper.save(roster, [member.user_id for member in roster.members])
             return flow.reload_roster()
 
         self.context.do(step)
@@ -190,7 +190,7 @@ def test_rejection_that_arrives_while_the_dialog_is_open_needs_a_reason(policy_u
     assert (policy_ui.kept.policy_number, dialog.primary.isEnabled()) == (1, False)
     dialog.findChild(QLineEdit).setText("Agreed by telephone")
     policy_ui.press(dialog.primary)
-    (*_earlier, changed) = policy_ui.journal.find(Act.RULES_CHANGED)
+    (*_earlier, changed) = policy_ui.journal.find(JournalEvent.RULES_CHANGED)
     assert changed.text("override_reason") == "Agreed by telephone"
 
 

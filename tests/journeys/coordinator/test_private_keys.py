@@ -6,11 +6,11 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.flows.ceremony.returned_files import ReturnedFile, add_returned
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from approver_gui.signing.key_file import UnlockFactors, dump, encrypt_key
+from tests.cli.codes import DONE
+from tests.cli.execute_harness import ExecuteHarness, both_approve
 from tests.flows.cluster_harness import CoordinatorHarness, a_roster, ecdsa
-from tests.headless.codes import DONE
-from tests.headless.execute_harness import ExecuteHarness, both_approve
 from tests.hsm.approvers import key_of, private_pem
 from tests.keys.stand_ins import FAST_ARGON2, secret
 from tests.signing.key_headers import FACTOR, KEY_FILE_HEADER
@@ -98,7 +98,9 @@ def test_key_of_the_coordinators_other_account_is_not_named(tmp_path, evidence):
     coordinator = CoordinatorHarness(tmp_path)
     if evidence == "journal":
         fingerprint = key_of("user2").public.fingerprint().hex()
-        coordinator.journal.record(Act.KEY_IMPORTED, key="own", fingerprint=fingerprint)
+        coordinator.journal.record(
+            JournalEvent.KEY_IMPORTED, key="own", fingerprint=fingerprint
+        )
     else:
         members = (
             replace(it, person="Person user1") if it.username == "user2" else it

@@ -13,7 +13,7 @@ import pytest
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony.sheets import attached_files, write_token_files
-from approver_gui.flows.setup.stops import FinishedStop
+from approver_gui.flows.setup.running.stops import FinishedStop
 from approver_gui.tokens.operation_file import dump, new
 from approver_gui.tokens.voters import Policy
 from tests.flows.cluster_harness import password_of

@@ -14,7 +14,7 @@ import pytest
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 
-from tests.headless.console import start
+from tests.cli.console import start
 from tests.hsm.embedded.owned import a_key
 from tests.journeys.honest_life.payload_files import payroll_csv, write_text_file
 from tests.journeys.honest_life.team import (

@@ -17,7 +17,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.serialization import Encoding
 
-from approver_gui.incoming.der import element, whole_elements
+from approver_gui.parsing.der import element, whole_elements
 from approver_gui.payloads.certificates.x509 import MAX_BLOCKS
 from approver_gui.payloads.preview import CheckOutcome, Coverage, full_text
 from approver_gui.payloads.readers import build_preview
@@ -189,7 +189,7 @@ def test_changing_any_byte_changes_the_preview_or_is_reported(original):
 
 
 def test_changing_any_word_of_a_zone_file_changes_the_preview_or_is_reported():
-    assert build_preview(ZONE).traits.kind == "dnskey"
+    assert build_preview(ZONE).comparable_facts.kind == "dnskey"
     message = list(re.finditer(rb"[\w.]+", ZONE))
     mutants = (
         ZONE[: word.start()] + replacement + ZONE[word.end() :]
@@ -239,7 +239,7 @@ def test_generic_x509_fields_are_shown_as_text_instead_of_python_repr():
     for value in ("sesame", "Test use only", "root.example", "4711", "UPN:ren\u00e9e@corp"):
         assert value in text
     preview = build_preview(DER["CSR"])
-    facts = " ".join(value for _name, value in preview.traits.facts)
+    facts = " ".join(value for _name, value in preview.comparable_facts.facts)
     assert not re.search(r"\bb'|<[A-Z]\w+\(", f"{text} {preview.summary} {facts}")
     assert "Comment: hello" in shown(pem(DER["certificate"], headers="Comment: hello\n\n"))
 
@@ -277,7 +277,9 @@ def test_duplicate_cms_digest_attribute_gives_a_warning_and_shows_both_values():
 
 def test_preview_of_a_pem_bundle_has_facts_for_every_certificate():
     preview = build_preview(real_life.a_request() * 24 + pem(DER["certificate"]))
-    assert [facts.is_ca for facts in preview.traits.certificates] == [False] * 24 + [True]
+    assert [facts.is_ca for facts in preview.comparable_facts.certificates] == [False] * 24 + [
+        True
+    ]
     assert (preview.coverage, preview.doubts) == (Coverage.COMPLETE, ())
 
 
@@ -306,7 +308,7 @@ def openssl(command, der):
 @pytest.mark.parametrize(("command", "name"), [("x509", "certificate"), ("req", "CSR")])
 def test_certificate_facts_agree_with_openssl(command, name):
     text = openssl(command, DER[name])
-    (facts,) = build_preview(DER[name]).traits.certificates
+    (facts,) = build_preview(DER[name]).comparable_facts.certificates
     assert facts.subject == re.search(r"Subject: (.*)", text)[1].strip()
     assert (facts.is_ca, facts.path_length) == ("CA:TRUE, pathlen:1" in text, 1)
     names = re.search(r"Subject Alternative Name: *\s+(.*)", text)[1]

@@ -79,8 +79,11 @@ def with_headings(headings):
 def test_payment_list_is_read_without_warnings(text):
     preview = preview_of(text)
     assert preview.doubts == ()
-    assert preview.traits.payees == PAYEES
-    assert [payment.amount for payment in preview.traits.payments] == [1200, Decimal("34.5")]
+    assert preview.comparable_facts.payees == PAYEES
+    assert [payment.amount for payment in preview.comparable_facts.payments] == [
+        1200,
+        Decimal("34.5"),
+    ]
     assert str(preview.summary).startswith("2 lines, ")
     assert "1,234.50" in str(preview.summary)
     assert preview.coverage is Coverage.COMPLETE
@@ -157,7 +160,11 @@ def test_misleading_payment_list_raises_warning(text, expected):
 )
 def test_table_without_payments_is_not_treated_as_a_payment_list(text, summary):
     preview = preview_of(text)
-    assert (str(preview.summary), preview.doubts, preview.traits.payments) == (summary, (), ())
+    assert (str(preview.summary), preview.doubts, preview.comparable_facts.payments) == (
+        summary,
+        (),
+        (),
+    )
 
 
 @cases(
@@ -173,7 +180,7 @@ def test_table_without_payments_is_not_treated_as_a_payment_list(text, summary):
 )
 def test_ordinary_text_that_contains_separators_is_not_read_as_a_table(text):
     preview = preview_of(text)
-    assert (preview.traits.kind, preview.doubts) == ("text", ())
+    assert (preview.comparable_facts.kind, preview.doubts) == ("text", ())
 
 
 @cases(
@@ -188,7 +195,10 @@ def test_ordinary_text_that_contains_separators_is_not_read_as_a_table(text):
 )
 def test_currencies_are_summed_separately(text):
     preview = preview_of(text)
-    assert format_sums(sums_by_currency(preview.traits.payments)) == "5.00 EUR + 7.00 CHF"
+    assert (
+        format_sums(sums_by_currency(preview.comparable_facts.payments))
+        == "5.00 EUR + 7.00 CHF"
+    )
     assert preview.doubts == ()
 
 
@@ -197,7 +207,7 @@ def test_all_payment_fields_are_extracted_and_payee_columns_are_shown_first():
         "Nr;Von IBAN;Betrag;Vorname;Name;Abteilung;IBAN;BIC;Zweck;F\u00e4llig\n"
         f"1;{OWN};10,00;Anna;Kern;Acme;DE02 1203 0000 0000 2020 51;BYLADEM1001;R-7;4.1.2027\n"
     )
-    (payment,) = preview.traits.payments
+    (payment,) = preview.comparable_facts.payments
     assert preview.parts[0].columns[:4] == ("Vorname", "Name", "IBAN", "Nr")
     assert payment.payee == Payee("Anna Kern", A)
     assert (payment.own_account, payment.reference, payment.due) == (OWN, "R-7", "4.1.2027")
@@ -207,7 +217,7 @@ def test_all_payment_fields_are_extracted_and_payee_columns_are_shown_first():
 def test_payee_includes_the_bank_if_the_account_is_not_an_iban():
     text = f"name;account no;bic\nanna;000123;CHASUS33\nbela;{B};ABNANL2A\n"
     expected = (Payee("anna", "000123", "CHASUS33"), Payee("bela", B))
-    assert preview_of(text).traits.payees == expected
+    assert preview_of(text).comparable_facts.payees == expected
 
 
 def test_total_row_with_an_account_is_a_payment():
@@ -289,7 +299,7 @@ def test_payments_agree_with_the_csv_module(payments, separator, order, has_head
     text = written([headings, *rows] if has_headings else rows, separator)
     names = None if has_headings else headings
     expected = [*csv.DictReader(io.StringIO(text, newline=""), names, delimiter=separator)]
-    actual = preview_of(text).traits.payments
+    actual = preview_of(text).comparable_facts.payments
     assert [p.payee for p in actual] == [Payee(row["Name"], row["IBAN"]) for row in expected]
     assert sums_by_currency(actual) == {"": sum(Decimal(row["Amount"]) for row in expected)}
 

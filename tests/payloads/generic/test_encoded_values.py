@@ -78,7 +78,9 @@ CONTAINERS = {
 @pytest.mark.parametrize("encoding", ENCODINGS)
 def test_encoded_payment_file_is_read_as_payments(container, encoding):
     preview = build_preview(CONTAINERS[container](ENCODINGS[encoding](PAYMENTS)))
-    assert preview.traits.payments == build_preview(PAYMENTS).traits.payments
+    assert (
+        preview.comparable_facts.payments == build_preview(PAYMENTS).comparable_facts.payments
+    )
     assert (purpose_of(preview), preview.coverage) == (Purpose.PAYMENTS, Coverage.COMPLETE)
     assert (str(preview.summary), preview.doubts) == ("2 payments, 35.50 in total", ())
 
@@ -214,4 +216,4 @@ HONEST = {
 def test_honest_file_stays_complete_and_quiet(name):
     preview = build_preview(HONEST[name])
     assert (preview.coverage, preview.doubts) == (Coverage.COMPLETE, ())
-    assert preview.traits.certificates == ()
+    assert preview.comparable_facts.certificates == ()

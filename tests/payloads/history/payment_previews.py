@@ -16,8 +16,8 @@ def a_salary(amount="2000", payee=ANNA, **changes):
     return replace(Payment(1, payee, Decimal(amount), "EUR", "Salary", "DE001"), **changes)
 
 
-def preview_of(traits):
-    return PayloadPreview(say("text"), None, (), traits=traits)
+def preview_of(comparable_facts):
+    return PayloadPreview(say("text"), None, (), comparable_facts=comparable_facts)
 
 
 def payment_preview(*payments, kind="pain.001"):

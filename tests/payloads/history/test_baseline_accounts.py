@@ -6,9 +6,9 @@ from datetime import date
 
 import pytest
 
-from approver_gui.payloads.history import _accounts as accounts
-from approver_gui.payloads.history._listed_accounts import ListedAccounts
+from approver_gui.payloads.history import accounts
 from approver_gui.payloads.history.baseline_tables import read_baseline
+from approver_gui.payloads.history.payee_names import ListedAccounts
 from approver_gui.payloads.history.payment_runs import PaymentRun, RunDetails
 from approver_gui.payloads.preview import Payee
 from tests.payloads.history.payment_cases import SALT, hashed, pay

@@ -32,14 +32,17 @@ SALT = bytes(range(16))
 
 def stored_facts(payload: bytes) -> StoredFacts:
     return keep(
-        build_preview(payload).traits, len(payload), hashlib.sha256(payload).digest(), SALT
+        build_preview(payload).comparable_facts,
+        len(payload),
+        hashlib.sha256(payload).digest(),
+        SALT,
     )
 
 
 def changes(before: bytes, now: bytes) -> list[str]:
     """Return the differences between two payloads as displayed text."""
-    traits, digest = build_preview(now).traits, hashlib.sha256(now).digest()
-    result = differences(traits, len(now), digest, stored_facts(before))
+    comparable_facts, digest = build_preview(now).comparable_facts, hashlib.sha256(now).digest()
+    result = differences(comparable_facts, len(now), digest, stored_facts(before))
     return [
         f"{difference.what}: {difference.now} / {difference.before}" for difference in result
     ]
@@ -140,14 +143,14 @@ def test_differences_from_previous_payload_are_listed(row):
 def test_payloads_have_no_differences_only_if_they_are_identical():
     for payload in EVERY.values():
         assert changes(payload, payload) == []
-        for name, _value in build_preview(payload).traits.facts:
+        for name, _value in build_preview(payload).comparable_facts.facts:
             assert name.partition(":")[0] in FACTS
     assert changes(b'{"a": 1, "b": 2}', b'{"b": 2, "a": 1}')[0].startswith("SHA-256")
 
 
 def test_only_totals_are_compared_if_payload_has_too_many_items():
     assert compared(Item("", "", "") for _ in range(MOST_COMPARED + 1)) is None
-    now, before = build_preview(salaries(5)).traits, stored_facts(salaries())
+    now, before = build_preview(salaries(5)).comparable_facts, stored_facts(salaries())
     result = differences(replace(now, items=None), 1, b"", before)
     assert [str(difference.what) for difference in result] == [
         "Lines",

@@ -139,7 +139,7 @@ def test_changed_account_warns_with_current_and_older_runs(name, kind, is_older,
         runs = (replace(history.payments.runs[0], cut_names=None, endings=None),)
         history = replace(history, payments=replace(history.payments, runs=runs))
     preview = payment_preview(a_payment(800, Payee(name, "999666")))
-    preview = replace(preview, traits=replace(preview.traits, kind=kind))
+    preview = replace(preview, comparable_facts=replace(preview.comparable_facts, kind=kind))
     warnings = compare_payload(
         preview, b"2", [history], (), FIRST_RUN_DAY, options=NEW_PAYEE_PROFILE
     ).warnings

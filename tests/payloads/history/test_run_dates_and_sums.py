@@ -6,10 +6,13 @@ from decimal import Decimal
 
 import pytest
 
-from approver_gui.payloads.history import _dated_runs as dated
-from approver_gui.payloads.history._currency_scale import currency_scale
-from approver_gui.payloads.history._unverified import shared_sums, unverified_money
+from approver_gui.payloads.history import dated_runs as dated
 from approver_gui.payloads.history.payment_runs import PaymentRun, by_payee
+from approver_gui.payloads.history.thresholds import (
+    currency_scale,
+    shared_sums,
+    unverified_money,
+)
 from approver_gui.payloads.preview import Payee
 from tests.payloads.history.payment_cases import pay
 

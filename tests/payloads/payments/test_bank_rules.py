@@ -30,7 +30,7 @@ TOWN, COUNTRY = "<TwnNm>Leeds</TwnNm>", "<Ctry>GB</Ctry>"
 
 def notes(data: bytes) -> list[str]:
     preview = build_preview(data)
-    assert preview.traits.payees
+    assert preview.comparable_facts.payees
     assert not preview.doubts
     return [*map(str, preview.bank_notes)]
 
@@ -184,7 +184,10 @@ def test_transmission_line_is_named_and_the_payments_are_read(end):
     plain = ach_file(batch(entry("ACME", 1000)))
     data = (TRANSMISSION_LINE.encode() + b"\n" + plain).replace(b"\n", end.encode())
     assert has_only(data, f"not a NACHA record: {TRANSMISSION_LINE}")
-    assert build_preview(data).traits.payments == build_preview(plain).traits.payments
+    assert (
+        build_preview(data).comparable_facts.payments
+        == build_preview(plain).comparable_facts.payments
+    )
 
 
 @pytest.mark.parametrize("lines", ["$$A\n$$B\n", f"{entry('MULE', 5)[0]}\n"])

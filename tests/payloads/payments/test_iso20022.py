@@ -51,7 +51,7 @@ def test_order_variant_is_read_and_its_totals_are_checked(wrap):
 def test_cbi_body_may_have_several_orders_but_no_other_content():
     orders = content(), content(payment("Cole"), total="100")
     preview = build_preview(cbi_body(*orders).encode())
-    assert (len(preview.traits.payments), preview.doubts) == (3, ())
+    assert (len(preview.comparable_facts.payments), preview.doubts) == (3, ())
     (warning,) = build_preview(cbi_body(*orders, more="<Pay>5</Pay>").encode()).doubts
     assert "embedded in another document" in str(warning)
 
@@ -62,7 +62,9 @@ def test_domestic_account_of_version_2_is_read_with_its_bank(path):
     agent = f"<CdtrAgt><FinInstnId>{bank}</FinInstnId></CdtrAgt>"
     transfer = payment(account=path.format("55779911"), more=agent)
     preview = build_preview(version_2(content(transfer, total="100")).encode())
-    assert [payee.whole for payee in preview.traits.payees] == ["55779911 GBDSC200000"]
+    assert [payee.whole for payee in preview.comparable_facts.payees] == [
+        "55779911 GBDSC200000"
+    ]
     both = payment(account=path.format("55779911") + "<UPIC>12345678</UPIC>")
     (warning,) = build_preview(version_2(content(both, total="100")).encode()).doubts
     assert "Duplicate fields" in str(warning)
@@ -72,4 +74,4 @@ def test_domestic_account_of_version_2_is_read_with_its_bank(path):
 def test_every_form_of_a_decimal_is_an_amount(text):
     transfer = payment(amount=f'<InstdAmt Ccy="EUR">{text}</InstdAmt>')
     preview = build_preview(cbi(content(transfer, total=text)).encode())
-    assert (preview.traits.payments[0].amount, preview.doubts) == (Decimal(text), ())
+    assert (preview.comparable_facts.payments[0].amount, preview.doubts) == (Decimal(text), ())

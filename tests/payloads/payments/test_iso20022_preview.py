@@ -136,15 +136,15 @@ def test_preview_of_transfers_lists_payments_blocks_and_the_header():
 
 def test_facts_for_the_history_describe_every_transfer():
     preview = two_blocks()
-    traits, acme, unnamed = (
-        preview.traits,
+    comparable_facts, acme, unnamed = (
+        preview.comparable_facts,
         Payee("Acme", OTHER_IBAN),
         Payee("", "77", "NWBKGB2L"),
     )
     ultimate = (("UltmtCdtr/Nm", "Acme Group"),)
     cheque = (("CdtrAgt/FinInstnId/BIC", "NWBKGB2L"), ("PmtMtd", "CHK"))
     assert (
-        traits.payments
+        comparable_facts.payments
         == preview.parts[0].payments
         == (
             Payment(
@@ -161,12 +161,12 @@ def test_facts_for_the_history_describe_every_transfer():
             Payment(3, unnamed, Decimal(7), "GBP", "", "4001", cheque, due="2026-03-17"),
         )
     )
-    assert (traits.kind, traits.payees) == ("pain.001", (acme, unnamed))
-    assert traits.facts == (
+    assert (comparable_facts.kind, comparable_facts.payees) == ("pain.001", (acme, unnamed))
+    assert comparable_facts.facts == (
         *(("payments", "3"), ("sum:EUR", "1,239.50"), ("sum:GBP", "7.00")),
         *(("who pays", "Rowan, Larch"), ("from account", f"{OWN_IBAN}, 4001")),
     )
-    assert [(it.name, it.value, str(it.place)) for it in traits.items] == [
+    assert [(it.name, it.value, str(it.place)) for it in comparable_facts.items] == [
         ("Acme", OTHER_IBAN, "account of Acme"),
         ("", "77 NWBKGB2L", "account of -"),
     ]
@@ -192,8 +192,12 @@ def test_direct_debit_exchanges_the_roles_of_the_parties():
             f"{OWN_IBAN}|Club|2026-03-16|1|5.00 EUR|direct debit",
         ],
     }
-    (payment,) = preview.traits.payments
-    assert (preview.traits.kind, payment.is_debit, preview.doubts) == ("pain.008", True, ())
+    (payment,) = preview.comparable_facts.payments
+    assert (preview.comparable_facts.kind, payment.is_debit, preview.doubts) == (
+        "pain.008",
+        True,
+        (),
+    )
 
 
 def test_essential_columns_are_shown_even_if_empty():
@@ -203,12 +207,12 @@ def test_essential_columns_are_shown_even_if_empty():
     assert table_text(preview.parts[1]) == [
         *("Payer's account|Payer|Execution date|Payments|Sum", "|||1|-", "|||0|-")
     ]
-    assert preview.traits.facts == (("payments", "1"),)
+    assert preview.comparable_facts.facts == (("payments", "1"),)
 
 
 def test_block_without_an_owner_adds_nothing_to_the_facts():
     preview = transfers(block(transfer()), block(xml("Dbtr/Nm", "Rowan"), transfer()))
-    assert dict(preview.traits.facts)["who pays"] == "Rowan"
+    assert dict(preview.comparable_facts.facts)["who pays"] == "Rowan"
 
 
 @pytest.mark.parametrize(
@@ -223,7 +227,10 @@ def test_block_without_an_owner_adds_nothing_to_the_facts():
 )
 def test_name_of_the_order_decides_between_transfers_and_debits(path, is_debit):
     preview = read_xml(xml(path, block(debit() if is_debit else transfer())))
-    assert ([it.is_debit for it in preview.traits.payments], preview.doubts) == ([is_debit], ())
+    assert ([it.is_debit for it in preview.comparable_facts.payments], preview.doubts) == (
+        [is_debit],
+        (),
+    )
 
 
 def test_order_without_payments_is_an_ordinary_document():
@@ -246,7 +253,7 @@ def test_every_kind_of_account_is_read(path):
     preview = transfers(
         block(xml(f"DbtrAcct/Id/{path}", "4001"), transfer(xml(f"CdtrAcct/Id/{path}", "77")))
     )
-    (payment,) = preview.traits.payments
+    (payment,) = preview.comparable_facts.payments
     assert (payment.own_account, payment.payee.account) == ("4001", "77")
 
 
@@ -473,7 +480,7 @@ def test_alternative_fields_that_occur_together_are_a_warning():
             " Amt/InstdAmt, Amt/EqvtAmt/Amt"
         )
     ]
-    assert preview.traits.payments[0].amount == 5
+    assert preview.comparable_facts.payments[0].amount == 5
 
 
 @pytest.mark.parametrize(
@@ -547,7 +554,7 @@ def test_transfers_and_debits_in_one_file_are_a_warning():
         "The file contains both transfers and direct debits.",
         EMBEDDED,
     ]
-    assert preview.traits.kind == "pain.001"
+    assert preview.comparable_facts.kind == "pain.001"
 
 
 @pytest.mark.parametrize(

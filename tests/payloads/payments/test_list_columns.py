@@ -5,9 +5,8 @@ from datetime import date
 
 import pytest
 
-from approver_gui.payloads.payments import _bank_columns as banks
-from approver_gui.payloads.payments._validity import BLOCKED, Validity, validity_kind
-from approver_gui.payloads.payments.headings import classify
+from approver_gui.payloads.payments import payment_columns as banks
+from approver_gui.payloads.payments.headings import BLOCKED, Validity, classify, validity_kind
 
 TODAY, OPEN = date(2026, 6, 30), date.max
 

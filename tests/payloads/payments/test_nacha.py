@@ -59,7 +59,7 @@ def test_payments_are_read_however_the_file_was_saved(data):
     preview = build_preview(data)
     assert str(preview.summary) == "2 payments, 1,510.40 USD in total"
     assert (preview.doubts, preview.notes, preview.coverage) == ((), (), Coverage.COMPLETE)
-    first, second = preview.traits.payments
+    first, second = preview.comparable_facts.payments
     assert (first.payee, first.due) == (Payee("ANN LEE", "4001", BANK), "2036-04-15")
     assert (second.amount, second.reference) == (Decimal("10.40"), "Invoice 4711 PAYROLL")
     assert purpose_of(preview) is Purpose.PAYMENTS
@@ -70,14 +70,14 @@ def test_credits_and_debits_have_separate_totals():
     assert str(preview.summary) == (
         "3 payments, 1,510.49 USD in total, and one direct debit, 48.00 USD"
     )
-    names = [payee.name for payee in preview.traits.payees]
+    names = [payee.name for payee in preview.comparable_facts.payees]
     assert names == ["ANN LEE", "BOB RAY", "MEMBER", "LARCH PRINT"]
     assert preview.doubts == ()
 
 
 def test_prenote_is_shown_but_does_not_make_its_account_known():
     preview = build_preview(ach_file(batch(entry("NEW HIRE", 0, 23))))
-    assert (preview.traits.payees, preview.doubts) == ((), ())
+    assert (preview.comparable_facts.payees, preview.doubts) == ((), ())
     assert "NEW HIRE" in section_text(preview)
 
 
@@ -98,7 +98,9 @@ def offset(name, cents=151_040, code=27, bank=BANK):
 def test_offset_is_the_payers_account_and_is_not_added_to_the_total(batches):
     preview = build_preview(ach_file(*batches))
     assert (str(preview.summary), preview.doubts) == ("2 payments, 1,510.40 USD in total", ())
-    assert {payment.own_account.split()[0] for payment in preview.traits.payments} == {"77"}
+    assert {
+        payment.own_account.split()[0] for payment in preview.comparable_facts.payments
+    } == {"77"}
     assert "takes 1,510.40 USD from 77" in str(preview.notes[0])
 
 
@@ -106,7 +108,7 @@ def test_offset_of_direct_debits_is_the_collecting_account():
     preview = build_preview(
         ach_file(batch(entry("MEMBER", 500, 27), offset("OFFSET", 500, 22)))
     )
-    (debit,) = preview.traits.payments
+    (debit,) = preview.comparable_facts.payments
     assert (debit.is_debit, debit.own_account) == (True, f"77 {BANK}")
 
 
@@ -124,7 +126,7 @@ def test_credit_from_the_companys_account_is_a_payment_even_if_labelled_as_an_of
     },
 )
 def test_entry_that_only_resembles_an_offset_is_a_payment(extra):
-    assert len(build_preview(ach_file(batch(ANN, BOB, extra))).traits.payments) == 3
+    assert len(build_preview(ach_file(batch(ANN, BOB, extra))).comparable_facts.payments) == 3
 
 
 @cases(
@@ -170,7 +172,7 @@ def test_inconsistent_file_raises_warning(data, warning):
     },
 )
 def test_damaged_file_warns_that_payments_were_not_checked(data):
-    assert build_preview(data).traits.payments == ()
+    assert build_preview(data).comparable_facts.payments == ()
     assert "Payees and totals were not checked" in "\n".join(preview_warnings(data))
 
 
@@ -190,7 +192,7 @@ def test_unreadable_entries_are_shown_with_a_warning(unread):
 @pytest.mark.parametrize("day", ["", "000000", "360231"])
 def test_invalid_effective_date_is_a_note(day):
     preview = build_preview(ach_file(batch(ANN, day=day)))
-    assert preview.traits.payments[0].due == ""
+    assert preview.comparable_facts.payments[0].due == ""
     assert "may pay immediately" in str(preview.notes[0])
 
 
@@ -218,7 +220,9 @@ def test_any_change_alters_the_preview_or_causes_a_warning(end, data):
     # Moving a value within its padding changes nothing.
     if joined(records, end).replace(b" ", b"") != joined(MIXED, end).replace(b" ", b""):
         assert section_text(after) != section_text(before) or after.doubts
-    assert after.traits.kind == "nacha" or (after.looks_like_payments and after.doubts)
+    assert after.comparable_facts.kind == "nacha" or (
+        after.looks_like_payments and after.doubts
+    )
 
 
 @pytest.mark.long
@@ -241,7 +245,10 @@ ROWS = st.tuples(
 def test_payments_equal_those_that_were_written(batches, end):
     records = records_of(*(batch(*(entry(*row) for row in rows)) for rows in batches))
     preview = build_preview(joined(records, end))
-    read = [(it.payee.name, it.amount * 100, it.is_debit) for it in preview.traits.payments]
+    read = [
+        (it.payee.name, it.amount * 100, it.is_debit)
+        for it in preview.comparable_facts.payments
+    ]
     assert read == [
         (name, cents, code in (27, 37, 47, 55))
         for rows in batches

@@ -119,9 +119,9 @@ def test_facts_for_the_history_describe_every_payment():
         Payee("BOB", "4002", OTHER_BANK),
         Payee("", "6", BANK),
     )
-    own, due, traits = f"77 {BANK}", "2036-04-15", preview.traits
+    own, due, comparable_facts = f"77 {BANK}", "2036-04-15", preview.comparable_facts
     assert (
-        traits.payments
+        comparable_facts.payments
         == preview.parts[0].payments
         == (
             Payment(1, ann, Decimal(1500), "USD", "E17 PAYROLL", own, due=due),
@@ -129,14 +129,14 @@ def test_facts_for_the_history_describe_every_payment():
             Payment(3, unnamed, Decimal("0.05"), "USD", "PAYROLL", COMPANY, due=due),
         )
     )
-    assert (traits.kind, traits.payees) == ("nacha", (ann, bob, unnamed))
-    assert traits.facts == (
+    assert (comparable_facts.kind, comparable_facts.payees) == ("nacha", (ann, bob, unnamed))
+    assert comparable_facts.facts == (
         ("payments", "3"),
         ("sum:USD", "1,510.45"),
         ("who pays", "ROWAN WORKS"),
         ("from account", f"{own}, {COMPANY}"),
     )
-    assert [(it.name, it.value, str(it.place)) for it in traits.items] == [
+    assert [(it.name, it.value, str(it.place)) for it in comparable_facts.items] == [
         ("ANN", f"4001 {BANK}", "account of ANN"),
         ("BOB", f"4002 {OTHER_BANK}", "account of BOB"),
         ("", f"6 {BANK}", "account of -"),
@@ -171,19 +171,19 @@ def test_file_with_one_direction_has_one_total(entries, kind, summary, title, to
         summary,
         title,
     ]
-    assert (dict(preview.traits.facts).get("sum:USD"), preview.notes) == (total, ())
+    assert (dict(preview.comparable_facts.facts).get("sum:USD"), preview.notes) == (total, ())
 
 
 def test_file_with_both_directions_has_no_total():
     preview = read(batch(ANN, MEMBER))
-    assert "sum:USD" not in dict(preview.traits.facts)
-    assert [payment.is_debit for payment in preview.traits.payments] == [False, True]
+    assert "sum:USD" not in dict(preview.comparable_facts.facts)
+    assert [payment.is_debit for payment in preview.comparable_facts.payments] == [False, True]
     assert texts(preview.notes) == ["The file contains both transfers and direct debits."]
 
 
 def test_blank_company_name_is_not_a_fact():
     text = "\n".join(records_of(batch(ANN), overwritten(batch(BOB), 0, 5, " " * 16)))
-    assert dict(read_nacha(text).traits.facts)["who pays"] == "ROWAN WORKS"
+    assert dict(read_nacha(text).comparable_facts.facts)["who pays"] == "ROWAN WORKS"
 
 
 PAY = credit("A", 500)
@@ -249,7 +249,7 @@ def test_offset_must_balance_and_be_recognisable(batches, accounts):
     """``accounts`` names the payments, each followed by the account of any offset."""
     assert accounts == " ".join(
         it.payee.name + ("" if it.own_account == COMPANY else f":{it.own_account.split()[0]}")
-        for it in read(*batches).traits.payments
+        for it in read(*batches).comparable_facts.payments
     )
 
 
@@ -264,7 +264,11 @@ def test_offsets_are_added_up_for_each_account_and_direction():
 
 def test_invalid_dates_are_shown_as_stated_and_noted_together():
     preview = read(batch(ANN, day="360231"), batch(BOB), batch(PAY, day=""))
-    assert [payment.due for payment in preview.traits.payments] == ["", "2036-04-15", ""]
+    assert [payment.due for payment in preview.comparable_facts.payments] == [
+        "",
+        "2036-04-15",
+        "",
+    ]
     assert [line[4] for line in preview.parts[1].lines] == ["360231", "2036-04-15", ""]
     assert texts(preview.notes) == [
         "Batch 1, 3: The effective date is not valid, so the bank may pay immediately."

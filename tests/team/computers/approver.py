@@ -8,11 +8,11 @@ from itertools import count
 from pathlib import Path
 
 from approver_gui import settings
+from approver_gui.cli.exit_codes import ExitCode
+from approver_gui.flows.approving.checks.judging import TokenOpened
 from approver_gui.flows.approving.code_exchange import content_of, keep_received, pack_files
-from approver_gui.flows.approving.flow import ApproveFlow
-from approver_gui.flows.approving.inbox import InboxNote, InboxState
-from approver_gui.flows.approving.judging import TokenOpened
-from approver_gui.headless.exit_codes import ExitCode
+from approver_gui.flows.approving.flow import ApproverFlow
+from approver_gui.flows.approving.inbox.rows import InboxNote, InboxState
 from approver_gui.journal import Journal
 from approver_gui.keys.store import no_keyring
 from approver_gui.signing.approval import Decision
@@ -20,7 +20,7 @@ from approver_gui.signing.checks import Verdict
 from approver_gui.signing.messages import Secret
 from approver_gui.ui.approver.approve_page import ApprovePage
 from approver_gui.ui.approver.context import ApproverContext
-from approver_gui.ui.approver.inbox_dialogs import ReplyCodeDialog
+from approver_gui.ui.approver.inbox.dialogs import ReplyCodeDialog
 from approver_gui.ui.controls.dialogs import TaskDialog
 from tests.flows.operation_computers import PreloadedKeyStore, key_file, write_files
 from tests.keys.stand_ins import FAST_ARGON2, PASSPHRASE
@@ -207,10 +207,10 @@ class ApproverComputer:
         assert self.window.page.match, text_of(self.window.page.trouble)
         self._return_to_inbox()
 
-    def _flow(self) -> ApproveFlow:
+    def _flow(self) -> ApproverFlow:
         clock, places = self.home.clock, self._places
         journal = Journal(places.journal_file, clock)
-        return ApproveFlow(self._store, journal, clock, received=places.received_folder)
+        return ApproverFlow(self._store, journal, clock, received=places.received_folder)
 
     def verdicts(self, files: dict[str, Path]) -> Verdicts:
         """Return the inbox, the profiles, and every finding about some requests and tokens."""

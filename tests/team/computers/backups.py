@@ -5,8 +5,8 @@ import re
 from dataclasses import dataclass
 from pathlib import Path
 
-from approver_gui.headless.exit_codes import ExitCode
-from tests.headless.console import CommandResult, piped
+from approver_gui.cli.exit_codes import ExitCode
+from tests.cli.console import CommandResult, piped
 from tests.team.computers.front_ends import Home
 
 Verdicts = dict[str, object]

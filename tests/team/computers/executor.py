@@ -11,27 +11,27 @@ from pathlib import Path
 from threading import Thread
 
 from approver_gui import dependencies
+from approver_gui.cli.cluster import executor_command
+from approver_gui.cli.exit_codes import ExitCode
 from approver_gui.errors import ApproverError, HsmRefusedError
-from approver_gui.flows.cluster.roster_keeper import FileRosterKeeper
+from approver_gui.flows.cluster.roster_keeper import RosterFile
 from approver_gui.flows.executor.folder import ExecutorFolder
 from approver_gui.flows.executor.serving import ServingPorts, serve
-from approver_gui.flows.people.policy import PolicyChanging, WantedPolicy
-from approver_gui.headless import executor_command
-from approver_gui.headless.exit_codes import ExitCode
+from approver_gui.flows.people.policy import PolicyEditor, WantedPolicy
 from approver_gui.hsm import requests
 from approver_gui.hsm.executor_session import ExecutorSession
 from approver_gui.hsm.types import Hash, KeyFilter, Mechanism, Role, Service
 from approver_gui.journal import Journal
 from approver_gui.keys import roster as roster_file
-from approver_gui.keys.operation_approvals import signature_of
 from approver_gui.keys.policy import PolicyStep
+from approver_gui.keys.signers import signature_of
 from approver_gui.signing.messages import Secret
 from approver_gui.tokens import policy as policy_file
 from approver_gui.tokens.content import rejection_scope
 from approver_gui.tokens.operation_file import parse_operation
 from approver_gui.tokens.request_file import is_request, parse_request
 from approver_gui.tokens.voters import Policy
-from tests.headless.console import piped
+from tests.cli.console import piped
 from tests.hsm.approvers import approved, key_of
 from tests.hsm.harness import register
 from tests.keys.stand_ins import PASSPHRASE
@@ -240,12 +240,12 @@ def _merged(documents: Sequence[dict]) -> bytes:
 class PolicyOffice:
     """A computer with the latest roster. Its methods return a new roster file."""
 
-    def __init__(self, home: Home, first: FileRosterKeeper) -> None:
+    def __init__(self, home: Home, first: RosterFile) -> None:
         self._folder, self._numbers = home.folder, count(1)
         self._folder.mkdir()
         journal = Journal(self._folder / "journal.jsonl", home.clock)
-        self._keeper = FileRosterKeeper(self._folder / "roster.json", journal)
-        self._policies = PolicyChanging(self._keeper, journal, home.clock)
+        self._keeper = RosterFile(self._folder / "roster.json", journal)
+        self._policies = PolicyEditor(self._keeper, journal, home.clock)
         roster = first.stored()
         members = tuple(replace(user, person=user.username) for user in roster.members)
         self._keeper.path.write_bytes(roster_file.dump(replace(roster, members=members)))

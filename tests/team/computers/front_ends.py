@@ -28,17 +28,17 @@ from PySide6.QtWidgets import (
 )
 
 from approver_gui.app import main
-from approver_gui.dependencies import Ports
+from approver_gui.cli.command_line import parse_arguments
+from approver_gui.cli.exit_codes import ExitCode, exit_code
+from approver_gui.cli.signals import StoppedError
+from approver_gui.cli.terminal import Terminal
+from approver_gui.dependencies import Dependencies
 from approver_gui.errors import ApproverError
-from approver_gui.headless.command_line import parse_arguments
-from approver_gui.headless.exit_codes import ExitCode, exit_code
-from approver_gui.headless.signals import StoppedError
-from approver_gui.headless.terminal import Terminal
 from approver_gui.keys.store import no_keyring
 from approver_gui.settings import AppFolders
 from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.controls.worker import Timer, workers_of
-from tests.headless.console import CommandResult
+from tests.cli.console import CommandResult
 from tests.journeys.window_user import plain
 from tests.keys.stand_ins import FAST_ARGON2, PASSPHRASE, Clock
 
@@ -65,7 +65,7 @@ class Home:
         """Run a command that needs no cluster. Every prompt is answered with the passphrase."""
         out, err = io.StringIO(), io.StringIO()
         terminal = Terminal(out, err, _passphrase, _passphrase)
-        ports = Ports(
+        ports = Dependencies(
             terminal, {}, self.clock, no_keyring, FAST_ARGON2, RELEASED_AT, drives=self.drives
         )
         code = main(["--home", str(self.folder), *map(str, argv)], ports)

@@ -6,15 +6,22 @@ from dataclasses import replace
 from io import StringIO
 from pathlib import Path
 
+from approver_gui.cli.exit_codes import ExitCode, exit_code
 from approver_gui.errors import ApproverError
-from approver_gui.flows.ceremony import operations
-from approver_gui.flows.ceremony.checks import needed
-from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.coordinator import CoordinatorFlow
+from approver_gui.flows.ceremony.operations import kinds
+from approver_gui.flows.ceremony.operations.admin import (
+    ChangePasswordOperation,
+    CreateUserOperation,
+    DeleteUserOperation,
+    SetQuorum,
+)
+from approver_gui.flows.ceremony.operations.checks import approvals_needed
 from approver_gui.flows.ceremony.sheets import attached_files
 from approver_gui.flows.setup.config import UserConfig
-from approver_gui.flows.setup.people_change import Newcomer, PeopleChange
-from approver_gui.flows.setup.people_runner import PeopleRunner
-from approver_gui.flows.setup.stops import (
+from approver_gui.flows.setup.people.change import Newcomer, PeopleChange
+from approver_gui.flows.setup.people.runner import PeopleRunner
+from approver_gui.flows.setup.running.stops import (
     ApprovalsStop,
     ChangeStep,
     FailureStop,
@@ -24,9 +31,8 @@ from approver_gui.flows.setup.stops import (
     ReviewStop,
     VisitStop,
 )
-from approver_gui.headless.exit_codes import ExitCode, exit_code
 from approver_gui.hsm.types import Role, Service
-from approver_gui.keys.operation_approvals import signature_of
+from approver_gui.keys.signers import signature_of
 from approver_gui.signing.messages import Secret
 from approver_gui.signing.token_file import Approval
 from approver_gui.tokens import codec
@@ -80,20 +86,18 @@ def _save_next_to(token: Path, files: dict[str, bytes]) -> list[Path]:
 # --- A single operation ---
 
 
-def operation_of(change: Change, references: dict[str, str]) -> operations.Operation:
+def operation_of(change: Change, references: dict[str, str]) -> kinds.Operation:
     user, role = change.target, Role(role_of(change.target))
     name, _, value = change.target.partition("=")
-    key = change.key and operations.KeyName(references[change.key], change.key)
+    key = change.key and kinds.KeyName(references[change.key], change.key)
     return {
-        Verb.DELETE: lambda: operations.DeleteUserOperation(user, role),
-        Verb.CREATE: lambda: operations.CreateUserOperation(user, role, Secret(PASSPHRASE)),
-        Verb.PASSWORD: lambda: operations.ChangePasswordOperation(
-            user, role, Secret(PASSPHRASE)
-        ),
-        Verb.SHARE: lambda: operations.ShareKeyWith(key, user),
-        Verb.UNSHARE: lambda: operations.UnshareKeyFrom(key, user),
-        Verb.ATTRIBUTE: lambda: operations.ChangeKeyAttribute(key, name, value),
-        Verb.QUORUM: lambda: operations.SetQuorum(Service(name), int(value)),
+        Verb.DELETE: lambda: DeleteUserOperation(user, role),
+        Verb.CREATE: lambda: CreateUserOperation(user, role, Secret(PASSPHRASE)),
+        Verb.PASSWORD: lambda: ChangePasswordOperation(user, role, Secret(PASSPHRASE)),
+        Verb.SHARE: lambda: kinds.ShareKeyWith(key, user),
+        Verb.UNSHARE: lambda: kinds.UnshareKeyFrom(key, user),
+        Verb.ATTRIBUTE: lambda: kinds.ChangeKeyAttribute(key, name, value),
+        Verb.QUORUM: lambda: SetQuorum(Service(name), int(value)),
     }[change.verb]()
 
 
@@ -105,8 +109,8 @@ class RunningOperation:
 
     def __init__(
         self,
-        flow: CoordinateFlow,
-        operation: operations.Operation,
+        flow: CoordinatorFlow,
+        operation: kinds.Operation,
         token: Path,
         abandoned: Collection[str],
         screen: StringIO,
@@ -122,15 +126,15 @@ class RunningOperation:
             print(error.title, error.detail, file=self._screen)
             self.code = exit_code(error)
 
-    def _begin(self, operation: operations.Operation, abandoned: Collection[str]) -> None:
+    def _begin(self, operation: kinds.Operation, abandoned: Collection[str]) -> None:
         flow = self._flow
         if (preview := preview_of(operation, flow.session.state)).refusal:
-            preview = preview_of(operation, flow.session.survey())
+            preview = preview_of(operation, flow.session.read_cluster_state())
         if preview.refusal and not abandoned:
             raise preview.refusal
         print(preview.sentence, *preview.cautions, sep="\n", file=self._screen)
-        state = flow.prepared(operation, abandoned)
-        if not needed(operation, state.survey, state.who):
+        state = flow.refresh_and_check(operation, abandoned)
+        if not approvals_needed(operation, state.cluster_state, state.user):
             flow.run(operation, abandon=abandoned)
             self.code = ExitCode.DONE
             return

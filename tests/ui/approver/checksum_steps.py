@@ -5,7 +5,7 @@ from hashlib import sha256
 
 from PySide6.QtWidgets import QApplication
 
-from approver_gui.flows.approving.checksums import ChecksumOutcome
+from approver_gui.flows.approving.checks.checksums import ChecksumOutcome
 from tests.flows.approving.operation import RSA_ARGUMENTS, Request
 from tests.ui.stage import Stage
 

@@ -10,7 +10,7 @@ from approver_gui.flows.exchange.operation_names import folder_name, operation_i
 from approver_gui.signing.token_file import ServiceToken
 from approver_gui.tokens import request_file
 from approver_gui.tokens.sheet import OperationRequest, SheetPayload
-from approver_gui.ui.approver.approve_dialogs import SignAllDialog
+from approver_gui.ui.approver.review.dialogs import SignAllDialog
 from tests.builders import a_registration_token
 from tests.flows.approving.operation import a_sheet, key_token, write_token
 from tests.keys.stand_ins import PASSPHRASE

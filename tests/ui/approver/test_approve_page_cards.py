@@ -3,14 +3,14 @@
 
 import pytest
 
-from approver_gui.flows.approving.flow import TokenSaved
-from approver_gui.keys.operation_approvals import votes
+from approver_gui.flows.approving.states import TokenSaved
+from approver_gui.keys.cards.client import SmartCardClient
+from approver_gui.keys.cards.smart_cards import SmartCardKeys
 from approver_gui.keys.roster import RosterUser
-from approver_gui.keys.smart_card_client import SmartCardClient
-from approver_gui.keys.smart_cards import SmartCardKeys
+from approver_gui.keys.signers import votes
 from approver_gui.tokens.operation_file import parse_operation
 from approver_gui.tokens.rejection import parse_rejection
-from approver_gui.ui.approver.approve_dialogs import ApproveDialog
+from approver_gui.ui.approver.review.dialogs import ApproveDialog
 from tests.flows.approving.operation import write_token
 from tests.keys.soft_card import PIN, OddCard, needs_odd_card, take_into_use
 from tests.ui.stage import Stage

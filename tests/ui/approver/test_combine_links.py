@@ -7,10 +7,10 @@ from pathlib import Path
 import pytest
 from PySide6.QtWidgets import QApplication, QFileDialog, QPushButton
 
-from approver_gui.flows.approving.judging import TokenOpened
-from approver_gui.journal import Act
+from approver_gui.flows.approving.checks.judging import TokenOpened
+from approver_gui.journal import JournalEvent
 from approver_gui.tokens import operation_file
-from approver_gui.ui.approver._combine_page import SaveRejectedDialog
+from approver_gui.ui.approver.combine_page import SaveRejectedDialog
 from tests.builders import NOW, a_file, a_login_token, a_service_token, an_approval
 from tests.flows.approving.operation import a_sheet
 from tests.flows.evidence.receipt_builders import a_rejection
@@ -51,7 +51,7 @@ def save_with_reason(custodian):
     dialog.reason.setText("Settled by phone")
     stage.choose(custodian.out)
     stage.click(dialog.primary)
-    (entry,) = stage.book.find(Act.REJECTION_OVERRIDDEN)
+    (entry,) = stage.book.find(JournalEvent.REJECTION_OVERRIDDEN)
     assert entry.text("override_reason") == "Settled by phone"
     assert custodian.out.exists()
     return entry.texts("rejections")
@@ -128,7 +128,7 @@ def test_review_link_opens_the_review_and_signs_nothing(custodian):
 
     assert stage.page.review.approve.isVisible()
     assert stage.page.state.token == BARE_TOKEN
-    assert Act.TOKEN_SIGNED not in stage.acts()
+    assert JournalEvent.TOKEN_SIGNED not in stage.acts()
 
 
 def test_review_link_refuses_a_file_that_was_replaced(custodian):
@@ -200,7 +200,7 @@ def test_rejection_by_another_process_stops_the_save(custodian):
     stage = custodian.stage
     custodian.add("token.json", "ann.sig", "ben.sig")
     stage.book.record(
-        Act.TOKEN_REJECTED, digests=(BARE_TOKEN.digest.hex(),), reason="Wrong key"
+        JournalEvent.TOKEN_REJECTED, digests=(BARE_TOKEN.digest.hex(),), reason="Wrong key"
     )
 
     stage.choose(custodian.out)

@@ -7,7 +7,7 @@ from datetime import timedelta
 import pytest
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows._input_files import MAX_FILES, read_inputs
+from approver_gui.flows.merging.input_files import MAX_FILES, read_inputs
 from tests.builders import NOW, a_service_token, an_approval
 from tests.flows.evidence.receipt_builders import a_rejection
 from tests.hsm.approvers import key_of

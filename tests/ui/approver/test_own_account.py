@@ -7,8 +7,8 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtGui import QKeyEvent
 
-from approver_gui.flows.approving._own_account import account_warning
-from approver_gui.flows.approving.flow import TokenSaved
+from approver_gui.flows.approving.signer import account_warning
+from approver_gui.flows.approving.states import TokenSaved
 from approver_gui.keys.store import Protection
 from approver_gui.signing.messages import Secret
 from tests.builders import a_service_token

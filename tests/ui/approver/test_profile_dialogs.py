@@ -4,7 +4,7 @@
 import pytest
 from PySide6.QtWidgets import QMessageBox
 
-from approver_gui.flows.approving.profiles import read_baseline_files
+from approver_gui.flows.approving.profiles.editing import read_baseline_files
 from approver_gui.payloads.formats import Purpose
 from approver_gui.ui.approver.profile_dialogs import BaselineDialog, KeyProfileDialog
 from tests.flows.approving.operation import write_payload
@@ -181,7 +181,7 @@ def test_table_can_be_read_as_a_list_or_as_payments(approver):
         box.activated.emit(index)
         approver.settle()
         assert box.currentIndex() == index
-        assert len(dialog.files[0].preview.traits.payments) == count
+        assert len(dialog.files[0].preview.comparable_facts.payments) == count
 
 
 def test_bank_column_can_be_chosen(approver):

@@ -6,11 +6,11 @@ They also check that the window states the limits of an approval.
 
 import pytest
 
-from approver_gui.codes.series import split
 from approver_gui.flows.approving.code_exchange import pack_files
 from approver_gui.flows.receipts.receipt_file import dump
+from approver_gui.qr.series import split
 from approver_gui.signing.checks import Verdict
-from approver_gui.ui.controls.codes import ReadCodeDialog
+from approver_gui.ui.controls.qr_codes import ReadCodeDialog
 from approver_gui.ui.journal.page import PendingApprovalsDialog
 from tests.flows.approving.operation import CREATE_USER, PAYLOAD
 from tests.flows.approving.receipts import a_receipt, write_request

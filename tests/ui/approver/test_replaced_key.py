@@ -3,8 +3,8 @@
 
 import pytest
 
-from approver_gui.flows.approving._own_account import past_decisions, replaced_key_note
-from approver_gui.journal import Act
+from approver_gui.flows.approving.signer import past_decisions, replaced_key_note
+from approver_gui.journal import JournalEvent
 from approver_gui.keys.store import Protection
 from approver_gui.settings import LastUser
 from approver_gui.signing.messages import Secret
@@ -67,7 +67,7 @@ def test_note_needs_a_registration_for_the_user_since_the_key_last_signed_on_the
 
     def sign(**more):
         usual = {"digests": ("00" * 32,), "username": "user1", "role": "crypto-user"}
-        journal.record(Act.TOKEN_SIGNED, **{**usual, **more})
+        journal.record(JournalEvent.TOKEN_SIGNED, **{**usual, **more})
 
     sign(fingerprint=old, cluster="a")
     sign(**{"fingerprint": new, "kind": "registration", **facts})

@@ -8,17 +8,17 @@ from contextlib import contextmanager
 import pytest
 from PySide6.QtWidgets import QMessageBox, QPlainTextEdit
 
-from approver_gui.codes.series import split
 from approver_gui.flows.approving.code_exchange import content_of, pack_files
-from approver_gui.flows.approving.flow import NoToken, TokenSaved, TokenSigned
-from approver_gui.ui.approver.approve_dialogs import (
+from approver_gui.flows.approving.states import NoToken, TokenSaved, TokenSigned
+from approver_gui.qr.series import split
+from approver_gui.ui.approver.approve_page import ApprovePage
+from approver_gui.ui.approver.review.dialogs import (
     OldScansDialog,
     RejectDialog,
     SignAllDialog,
     WithdrawAcceptanceDialog,
 )
-from approver_gui.ui.approver.approve_page import ApprovePage
-from approver_gui.ui.controls.codes import ReadCodeDialog
+from approver_gui.ui.controls.qr_codes import ReadCodeDialog
 from tests.builders import a_file
 from tests.keys.stand_ins import PASSPHRASE, Clock
 from tests.ui.approver.requests import (

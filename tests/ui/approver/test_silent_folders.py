@@ -5,8 +5,8 @@ import os
 
 import pytest
 
-from approver_gui.flows.approving.flow import TokenSigned
-from approver_gui.flows.approving.inbox_scan import MAX_SKIPPED_SCANS, InboxScanner
+from approver_gui.flows.approving.inbox.scan import MAX_SKIPPED_SCANS, InboxScanner
+from approver_gui.flows.approving.states import TokenSigned
 from approver_gui.flows.files import media
 from approver_gui.flows.folder_timeout import SilentFolderError, time_limit
 from tests.keys.stand_ins import PASSPHRASE

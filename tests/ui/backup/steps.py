@@ -6,7 +6,7 @@ from pathlib import Path
 
 from PySide6.QtWidgets import QLineEdit, QWidget
 
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from approver_gui.keys.store import KeyStore, no_keyring
 from approver_gui.ui.backup.banner import BackupBanner
 from approver_gui.ui.backup.dialogs import RestoreRecordsDialog
@@ -70,7 +70,7 @@ def every_backup_scene(stage: Stage, size: tuple[int, int]) -> Iterator[tuple[st
     stage.page.other_key_asked.emit()
     yield "backups: existing key", user.front
     stage.click(user.front.cancel)
-    stage.book.record(Act.TOKEN_REJECTED)
+    stage.book.record(JournalEvent.TOKEN_REJECTED)
     stage.drives.append(folder)
     context.change_settings(context.settings.changed(ca_folders=[str(stage.drive / "ca")]))
     context.backup_offered.emit()
@@ -93,7 +93,7 @@ def every_backup_scene(stage: Stage, size: tuple[int, int]) -> Iterator[tuple[st
         key.box.setChecked(True)
     yield "backups: again", user.front
     stage.click(user.front.cancel)
-    stage.book.record(Act.TOKEN_REJECTED)
+    stage.book.record(JournalEvent.TOKEN_REJECTED)
     stage.clock.move(days=8)
     folder.rename(away := stage.drive / "away")
     banner.look()
@@ -137,7 +137,7 @@ def _restore_scenes(stage: Stage, folder: Path, code: str) -> Iterator[tuple[str
     stage.click(dialog.primary)
     yield "backups: wrong code", dialog
     dialog.code.setText(code)
-    stage.book.record(Act.TOKEN_REJECTED)
+    stage.book.record(JournalEvent.TOKEN_REJECTED)
     stage.click(dialog.primary)
     yield "backups: newer records", dialog
     stage.click(dialog.set_aside)

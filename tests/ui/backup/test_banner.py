@@ -21,13 +21,13 @@ from approver_gui.flows.folder_timeout import (
     silent_folder_of,
     time_limit,
 )
-from approver_gui.journal import Act, Journal
+from approver_gui.journal import Journal, JournalEvent
+from approver_gui.keys.cards.smart_cards import SmartCardKey
 from approver_gui.keys.sealed import new_recovery_code
-from approver_gui.keys.smart_cards import SmartCardKey
 from approver_gui.keys.store import Protection
 from approver_gui.settings import AppFolders
 from approver_gui.signing.messages import Secret
-from approver_gui.ui.approver.key_dialogs import RestoreDialog
+from approver_gui.ui.approver.keys.dialogs import RestoreDialog
 from approver_gui.ui.backup.banner import repeat_restore
 from approver_gui.ui.backup.dialogs import RecordsBackupDialog, RestoreRecordsDialog
 from approver_gui.ui.controls.dialogs import TaskDialog
@@ -50,7 +50,9 @@ class Computer:
 
     def decide(self) -> None:
         """Record a decision as a command does, without the window's knowledge."""
-        Journal(self.stage.places.journal_file, self.stage.clock).record(Act.TOKEN_REJECTED)
+        Journal(self.stage.places.journal_file, self.stage.clock).record(
+            JournalEvent.TOKEN_REJECTED
+        )
 
     def wait(self, **step: float) -> None:
         self.stage.clock.move(**step)
@@ -206,7 +208,7 @@ def test_broken_journal_is_reported_and_copied_only_once(computer):
 
 def test_reminder_appears_after_seven_days_if_backups_were_never_set_up(stage):
     user, banner = user_of(with_backups(stage)), banner_of(stage)
-    stage.book.record(Act.TOKEN_REJECTED)
+    stage.book.record(JournalEvent.TOKEN_REJECTED)
     for step, is_shown in (({"days": 7, "seconds": -1}, False), ({"seconds": 1}, True)):
         stage.clock.move(**step)
         banner.look()
@@ -219,7 +221,7 @@ def test_reminder_appears_after_seven_days_if_backups_were_never_set_up(stage):
 
 def test_offer_asks_only_for_a_folder_if_there_is_a_code(stage):
     user = user_of(with_backups(stage))
-    stage.book.record(Act.TOKEN_REJECTED)
+    stage.book.record(JournalEvent.TOKEN_REJECTED)
     create_backup(stage.places, stage.book, stage.clock(), stage.drive, new_recovery_code())
     stage.window.controller.context.backup_offered.emit()
     stage.settle()
@@ -251,7 +253,7 @@ def test_code_and_folder_can_be_changed(computer):
 
 def test_code_is_not_saved_if_the_first_backup_fails(stage):
     user = user_of(with_backups(stage))
-    stage.book.record(Act.TOKEN_REJECTED)
+    stage.book.record(JournalEvent.TOKEN_REJECTED)
     user.choose_from_menu("Back up")
     code = back_up(user, stage.places.data / "inside")
     assert "one of Approver GUI's own folders" in user.text
@@ -354,7 +356,7 @@ def shown(first):
     timer.start()
     QTimer.singleShot(0, lambda: first.controller.context.restore_asked.emit(Path(backup)))
 
-places, ports = AppFolders.under(Path(home)), dependencies.real_ports()
+places, ports = AppFolders.under(Path(home)), dependencies.real_dependencies()
 if role == "approver":
     sys.exit(launcher.open_approver((), places, ports, None, shown))
 sys.exit(launcher.open_coordinator(None, places, ports, None, shown))
@@ -377,7 +379,7 @@ def run_python(*arguments: object) -> subprocess.CompletedProcess[str]:
 @pytest.mark.long
 @pytest.mark.parametrize("role", ROLES)
 def test_application_opens_a_new_window_after_a_restore(keyless_stage, tmp_path, role):
-    keyless_stage.book.record(Act.TOKEN_REJECTED)
+    keyless_stage.book.record(JournalEvent.TOKEN_REJECTED)
     code = new_recovery_code()
     backup = create_backup(
         keyless_stage.places,
@@ -429,7 +431,7 @@ def test_backing_up_a_key_again_asks_for_the_code_and_the_passphrase(computer):
 
 def test_earlier_passphrase_does_not_hide_that_the_backup_is_missing(computer):
     (computer.folder / "user1.key-backup.json").unlink()
-    computer.stage.book.record(Act.PASSPHRASE_CHANGED, key="user1")
+    computer.stage.book.record(JournalEvent.PASSPHRASE_CHANGED, key="user1")
     computer.stage.turn_to(1)
     computer.user.read("no readable backup of key user1")
 
@@ -580,7 +582,7 @@ def test_smart_card_key_is_not_offered(stage):
 @pytest.mark.long
 def test_reminder_is_hidden_only_while_a_review_is_shown(stage):
     banner = banner_of(with_backups(stage))
-    stage.book.record(Act.TOKEN_REJECTED)
+    stage.book.record(JournalEvent.TOKEN_REJECTED)
     stage.open()
     stage.clock.move(days=7)
     banner.look()

@@ -11,14 +11,14 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QPushButton
 
 from approver_gui.errors import HsmRefusedError, RefusedError, WrongPassphraseError
-from approver_gui.flows.setup.secret_holder import SecretHolder
+from approver_gui.flows.setup.running.passwords import SecretHolder
 from approver_gui.hsm.refusals import Refusal
-from approver_gui.keys._lost_accents import TypedSecret
+from approver_gui.keys.lost_accents import TypedSecret
 from approver_gui.keys.passphrase import REASON, refuse_secret_in
 from approver_gui.keys.store import Protection
 from approver_gui.text import say
-from approver_gui.ui.approver.key_dialogs import PassphraseDialog
-from approver_gui.ui.controls._dead_keys import can_compose
+from approver_gui.ui.approver.keys.dialogs import PassphraseDialog
+from approver_gui.ui.controls.dead_keys import can_compose
 from approver_gui.ui.controls.dialogs import SecretField
 from approver_gui.ui.controls.panels import MessagePanel
 from tests.keys.stand_ins import PASSPHRASE, Clock, a_store, secret, wait_left

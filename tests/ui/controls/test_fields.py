@@ -59,12 +59,12 @@ def typed(choice: SearchableComboBox, text: str) -> None:
 
 def test_combo_box_with_few_items_is_not_editable(choice):
     assert choice.thing() is None
-    assert choice.lacks("there is none") == "there is none"
+    assert choice.missing_input("there is none") == "there is none"
     choice.offer(FEW)
     assert not choice.isEditable()
     choice.setCurrentIndex(2)
     choice.offer([*FEW, (3, "key 3")])
-    assert (choice.thing(), choice.lacks("there is none")) == (2, "")
+    assert (choice.thing(), choice.missing_input("there is none")) == (2, "")
 
 
 def test_enter_key_selects_a_search_result_if_it_is_the_only_match(choice):
@@ -76,7 +76,9 @@ def test_enter_key_selects_a_search_result_if_it_is_the_only_match(choice):
     for text, now, after in (("KEY 0017", 17, 17), ("2999", None, 2999), ("299", None, None)):
         typed(choice, text)
         assert choice.thing() == now
-        assert ("Choose one from the list" in choice.lacks("there is none")) == (now is None)
+        assert ("Choose one from the list" in choice.missing_input("there is none")) == (
+            now is None
+        )
         QTest.keyClick(choice.lineEdit(), Qt.Key.Key_Return)
         assert choice.thing() == after
 

@@ -19,9 +19,9 @@ from PySide6.QtWidgets import (
     QToolButton,
 )
 
+from approver_gui.ui.controls.blocks import MoreMenu
 from approver_gui.ui.controls.dialogs import PlainDialog
 from approver_gui.ui.controls.layouts import vbox
-from approver_gui.ui.controls.more_menu import MoreMenu
 from approver_gui.ui.controls.widgets import Label, button
 from approver_gui.ui.controls.worker import Worker, ignore
 from approver_gui.ui.help.window import HelpWindow

@@ -7,8 +7,14 @@ import pytest
 import shiboken6
 from PySide6.QtWidgets import QFormLayout, QLineEdit, QSpacerItem, QWidget, QWidgetItem
 
-from approver_gui.ui.controls._layout_items import form_label
-from approver_gui.ui.controls.layouts import FlowLayout, hbox, reading_order, vbox, widget_of
+from approver_gui.ui.controls.layouts import (
+    FlowLayout,
+    form_label,
+    hbox,
+    reading_order,
+    vbox,
+    widget_of,
+)
 
 
 def test_flow_layout_wraps_items_and_can_right_align_last_one(show):

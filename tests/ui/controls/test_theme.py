@@ -119,7 +119,7 @@ def test_icon_is_tinted_and_rendered_at_device_pixel_ratio():
 
 def test_messages_are_translated_to_current_language(qapp, german):
     assert theme.tr("Technical details") != "Technical details"
-    assert theme.translate(say("{seconds} s").put(seconds=5)).startswith("5")
+    assert theme.translate(say("{seconds} s").format(seconds=5)).startswith("5")
     theme.install_translations(qapp, "en")
     assert theme.tr("Technical details") == "Technical details"
 

@@ -7,7 +7,7 @@ import pytest
 from PySide6.QtWidgets import QApplication, QLabel, QPushButton
 
 from approver_gui.errors import FileAccessError
-from approver_gui.flows.ceremony.signatures import not_saved_error
+from approver_gui.flows.ceremony.operations.signatures import not_saved_error
 from approver_gui.hsm.connection_errors import not_started
 from approver_gui.hsm.ssh import refused
 from approver_gui.keys.signatures import forms
@@ -56,4 +56,4 @@ def test_error_hint_shows_a_long_command_in_full():
 
 
 def test_verbatim_keeps_braces_and_escapes_control_characters():
-    assert str(say("{text}").put(text=verbatim("${HOME}\x1b"))) == "${HOME}\\u{1b}"
+    assert str(say("{text}").format(text=verbatim("${HOME}\x1b"))) == "${HOME}\\u{1b}"

@@ -264,7 +264,7 @@ def test_digest_list_shows_comparison_words_for_each_entry(show):
 
 TROUBLE = FileAccessError(
     say("Cannot read the file"),
-    say("{path}: The medium was removed.").put(path="/media/<b>\u202estick</b>"),
+    say("{path}: The medium was removed.").format(path="/media/<b>\u202estick</b>"),
     say("Check the drive and open the file again."),
 )
 

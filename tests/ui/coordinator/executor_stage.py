@@ -7,9 +7,9 @@ from typing import NoReturn
 from pytestqt.qtbot import QtBot
 
 from approver_gui import dependencies
-from approver_gui.flows.ceremony.ceremony import LoggedIn
+from approver_gui.flows.ceremony.model import LoggedIn
 from approver_gui.flows.cluster.cluster_connection import Connection, parse
-from approver_gui.flows.setup.flow import SetupPorts
+from approver_gui.flows.setup.flow import SetupDependencies
 from approver_gui.hsm.port import HsmSession
 from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.keys.sealed import AUTHORITY
@@ -32,14 +32,14 @@ class ExecutorStage(CoordinatorStage):
         self.sessions.append(dependencies.open_hsm(connection))
         return self.sessions[-1]
 
-    def setup_ports(self) -> SetupPorts:
+    def setup_ports(self) -> SetupDependencies:
         def store(folder: Path) -> KeyStore:
             return KeyStore(folder, no_keyring, now, FAST_ARGON2, AUTHORITY)
 
         def aws(_choice: object) -> NoReturn:
             raise AssertionError("the cluster is embedded")
 
-        return SetupPorts(
+        return SetupDependencies(
             places=self.places, clock=now, open_hsm=self._open_hsm, store=store, aws=aws
         )
 
@@ -50,7 +50,7 @@ class ExecutorStage(CoordinatorStage):
             self.settle()
         members = tuple(RosterUser(u, "crypto-user", u, key_of(u).public) for u in USERS)
         self.context.keeper.load()
-        self.context.keeper.save(Roster(members), {member.ident for member in members})
+        self.context.keeper.save(Roster(members), {member.user_id for member in members})
         self.do(lambda flow: flow.reload_roster())
         return self.state
 

@@ -2,11 +2,11 @@
 """Test drivers for single coordinator pages with a logged-in user."""
 
 from approver_gui.flows.ceremony.batch import Batch, BatchFile
-from approver_gui.flows.ceremony.operations import SignPayload
+from approver_gui.flows.ceremony.operations.kinds import SignPayload
 from approver_gui.hsm.types import Hash
-from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
-from approver_gui.ui.coordinator.ceremony.ceremony_page import CeremonyPage
+from approver_gui.ui.coordinator.ceremony.dialogs import ConfirmExecutionDialog
 from approver_gui.ui.coordinator.ceremony.operation_page import OperationPage
+from approver_gui.ui.coordinator.ceremony.page import CeremonyPage
 from tests.flows.cluster_harness import ecdsa
 from tests.hsm.approvers import approved_sheet
 from tests.ui.base_driver import activate

@@ -10,12 +10,12 @@ from PySide6.QtGui import QAction
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QMessageBox
 
-from approver_gui.flows.ceremony.ceremony import SignedOut
+from approver_gui.flows.ceremony.model import SignedOut
 from approver_gui.flows.cluster.cluster_connection import Local
 from approver_gui.hsm.requests import DeleteTokens, ListUsers
 from approver_gui.text import say
-from approver_gui.ui.coordinator.ceremony._late_banner import LateRejectionBanner
-from approver_gui.ui.coordinator.ceremony.ceremony_words import time_of_day
+from approver_gui.ui.coordinator.ceremony.late_banner import LateRejectionBanner
+from approver_gui.ui.coordinator.ceremony.texts import time_of_day
 from approver_gui.ui.coordinator.cluster.cluster_page import DeleteTokensDialog
 from approver_gui.ui.coordinator.context import LOOK_MS
 from approver_gui.ui.coordinator.controller import (

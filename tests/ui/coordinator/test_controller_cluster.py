@@ -66,11 +66,11 @@ def test_different_cluster_is_accepted_only_after_confirmation(stage):
     assert page.meant.isVisible()
     stage.press(page.meant)
     assert not page.meant.isVisible()
-    assert stage.context.state.face.hsms == {"3.0B0", "3.0B1"}
+    assert stage.context.state.known_cluster.hsms == {"3.0B0", "3.0B1"}
 
 
 def test_same_cluster_with_new_hsms_keeps_its_record(stage):
-    first = stage.open_window().log_in().face
+    first = stage.open_window().log_in().known_cluster
     stage.do(lambda flow: flow.session.close())
     stage.harness.faults[DescribeHsms] = as_cluster("B")
     page = stage.controller.connecting
@@ -78,7 +78,7 @@ def test_same_cluster_with_new_hsms_keeps_its_record(stage):
     stage.settle()
     stage.press(page.same)
     assert not page.same.isVisible()
-    cluster = stage.log_in().face
+    cluster = stage.log_in().known_cluster
     assert (cluster.ident, cluster.hsms) == (first.ident, {"3.0B0", "3.0B1"})
 
 
@@ -122,7 +122,7 @@ def test_changed_public_key_is_trusted_only_after_confirmation(stage):
     stage.settle()
     page = stage.controller.operation
     other = public_key(
-        stage.context.flow.session.ask, stage.a_signing("free-key"), stage.state.survey
+        stage.context.flow.session.ask, stage.a_signing("free-key"), stage.state.cluster_state
     )
     stage.harness.faults[ExportPublicKey] = alter_response(lambda _pem: other)
     stage.controller.new_operation()

@@ -6,13 +6,13 @@ from dataclasses import replace
 import pytest
 from PySide6.QtWidgets import QMessageBox, QPushButton
 
-from approver_gui.flows.ceremony.ceremony import Connected, OutcomeUnknown, SignatureUnverified
-from approver_gui.flows.ceremony.page_state import CeremonyPageState, RequestRow
+from approver_gui.flows.ceremony.model import Connected, OutcomeUnknown, SignatureUnverified
+from approver_gui.flows.ceremony.page.state import CeremonyPageState, RequestRow
 from approver_gui.hsm.requests import ListUsers, Sign
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence
 from approver_gui.ui.backup.banner import BackupBanner
-from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
+from approver_gui.ui.coordinator.ceremony.dialogs import ConfirmExecutionDialog
 from approver_gui.ui.coordinator.controller import CEREMONY, CLUSTER, EVIDENCE
 from tests.flows.ceremony.replies import token_rejection
 from tests.ui.coordinator.shown_pages import BatchPageDriver, CoordinatorEnv
@@ -122,7 +122,7 @@ def test_lost_session_has_one_message_and_one_button_until_the_login(logged_in_u
     elif step == "execute":
         controller.ceremony.view.act.click()
     else:
-        logged_in_ui.do(lambda flow: flow.session.survey())
+        logged_in_ui.do(lambda flow: flow.session.cluster_state())
     logged_in_ui.settle()
     for dialog in logged_in_ui.dialogs(ConfirmExecutionDialog):
         logged_in_ui.press(dialog.primary)

@@ -29,21 +29,21 @@ def shown(window):
     print(window.controller.connecting.isVisible())
     QTimer.singleShot(0, window.close)
 
-places, ports = AppFolders.under(Path(sys.argv[1])), dependencies.real_ports()
+places, ports = AppFolders.under(Path(sys.argv[1])), dependencies.real_dependencies()
 sys.exit(launcher.open_coordinator(None, places, ports, None, shown, opened=opened))
 """
 NOT_FOR_CONNECTING = (
     "Crypto",
     "approver_gui.coins",
     "approver_gui.flows.ceremony.coordinator",
-    "approver_gui.flows.ceremony.operations",
+    "approver_gui.flows.ceremony.operations.kinds",
     "approver_gui.flows.setup",
     "approver_gui.hsm.requests",
     "approver_gui.payloads",
     "approver_gui.tokens.codec",
     "approver_gui.tokens.sheet",
     "approver_gui.ui.payload.content_view",
-    "approver_gui.ui.coordinator.ceremony.ceremony_page",
+    "approver_gui.ui.coordinator.ceremony.page",
     "approver_gui.ui.coordinator.ceremony.operation_page",
     "approver_gui.ui.practice",
     "boto3",

@@ -2,7 +2,12 @@
 """Test driver for signing transactions in the coordinator's window."""
 
 from approver_gui.coins.secp256k1 import public_key_of
-from approver_gui.flows.ceremony.operations import KeyKind, KeyName, MakeKey, NewKeyConfig
+from approver_gui.flows.ceremony.operations.kinds import (
+    GenerateKeyOperation,
+    KeyKind,
+    KeyName,
+    NewKeyConfig,
+)
 from tests.coins.wallet import bitcoin_payment
 from tests.hsm.approvers import approved_sheet
 from tests.ui.base_driver import activate
@@ -14,8 +19,8 @@ class TransactionWindow:
     def __init__(self, stage, quorum=2, label="treasury") -> None:
         self.stage = stage
         config = NewKeyConfig("user1", label, KeyKind.K256, ("user2", "user3"), quorum, quorum)
-        stage.do(lambda flow: flow.run(MakeKey(config)))
-        listed, exported = stage.state.survey.keys[-1], []
+        stage.do(lambda flow: flow.run(GenerateKeyOperation(config)))
+        listed, exported = stage.state.cluster_state.keys[-1], []
         self.key = KeyName(listed.reference, listed.label)
         stage.do(lambda flow: flow.export_public_key(self.key), exported.append)
         self.point = public_key_of(exported[0])
@@ -68,5 +73,8 @@ class TransactionWindow:
         self.stage.settle()
 
     @property
-    def seats(self):
-        return {card.name.text(): card.status.words.text() for card in self.view.seats.cards}
+    def approver_statuses(self):
+        return {
+            card.name.text(): card.status.words.text()
+            for card in self.view.approver_statuses.cards
+        }

@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QApplication, QPushButton
 
 from approver_gui import ui
 from approver_gui.flows.manual import Manual
-from approver_gui.ui.approver.review import WarningBanner
+from approver_gui.ui.approver.review.view import WarningBanner
 from approver_gui.ui.controls.tables import FindingsTable
 from approver_gui.ui.controls.theme import LIGHT
 from approver_gui.ui.help.document import HelpDocument, section_as_pdf

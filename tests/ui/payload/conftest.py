@@ -28,7 +28,7 @@ def review(approver_harness, show):
         warnings = [item for item in opened.findings if item.verdict is Verdict.DOUBT]
         view = show(ContentView())
         view.resize(800, 500)
-        view.show_content(opened.enclosed, warnings)
+        view.show_content(opened.attached_sheet, warnings)
         return view, warnings
 
     return show_last

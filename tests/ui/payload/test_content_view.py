@@ -247,7 +247,7 @@ def test_ticked_rows_are_cleared_when_another_payload_is_shown(review, approver_
     opened = open_next(
         approver_harness, Request(payments([*SUPPLIERS, SUPPLIERS[1], *salary_rows(1)]))
     )
-    view.show_content(opened.enclosed, opened.findings)
+    view.show_content(opened.attached_sheet, opened.findings)
     assert (view.flagged_count, view.ticked_count) == (1, 0)
 
 
@@ -288,7 +288,7 @@ def test_overview_shows_the_total_and_its_difference_from_the_previous_file(appr
     summary = overview(
         open_next(
             approver_harness, Request(due_on(payments(salary_rows(3))), "june.xml")
-        ).enclosed
+        ).attached_sheet
     )
     assert [str(text) for text in (summary.kicker, summary.headline, summary.detail)] == [
         "Sign payment file \u00b7 june.xml",
@@ -300,10 +300,10 @@ def test_overview_shows_the_total_and_its_difference_from_the_previous_file(appr
 
 @pytest.mark.parametrize("operation", sorted(ARGUMENTS.keys() - {"sign", "sign-transaction"}))
 def test_operation_without_a_payload_shows_every_argument(approver_harness, show, operation):
-    attached = open_next(approver_harness, Request(b"text")).enclosed
+    attached = open_next(approver_harness, Request(b"text")).attached_sheet
     arguments = tuple((name, f"x{at}") for at, name in enumerate(ARGUMENTS[operation]))
     sheet = replace(attached.file.sheet, operation=operation, arguments=arguments, payload=None)
-    attached = replace(attached, file=replace(attached.file, sheet=sheet), picture=None)
+    attached = replace(attached, file=replace(attached.file, sheet=sheet), preview=None)
     view = show(ContentView())
     view.show_content(attached)
     assert "x" in str(overview(attached).headline)
@@ -343,7 +343,7 @@ def test_crl_rows_name_the_certificates_approved_on_this_computer(approver_harne
         tbs_certificate(LEAF_CONSTRAINTS, subject="pay.example.com", key=STRANGER_KEY),
     )
     view = show(ContentView())
-    view.show_content(open_draft(approver_harness, tbs_crl(1, [1, 6])).enclosed)
+    view.show_content(open_draft(approver_harness, tbs_crl(1, [1, 6])).attached_sheet)
     assert column_by_title(view, "Subject") == ["pay.example.com", "-"]
 
 

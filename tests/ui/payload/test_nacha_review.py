@@ -34,13 +34,15 @@ def test_direct_debit_among_transfers_is_labelled(review):
 
 
 def test_headline_does_not_add_direct_debits_to_transfers(approver_harness):
-    shown = repr(overview(open_next(approver_harness, Request(MIXED, "current")).enclosed))
+    shown = repr(
+        overview(open_next(approver_harness, Request(MIXED, "current")).attached_sheet)
+    )
     assert "2,490.00" in shown
     assert "2,538.00" not in shown
 
 
 def test_reason_may_state_only_the_transfers():
-    payments = build_preview(MIXED).traits.payments
+    payments = build_preview(MIXED).comparable_facts.payments
     assert not any(contradictions("2 payments, total 2,490.00 USD", payments))
     assert any(contradictions("Total 1,490.00 USD", payments))
 

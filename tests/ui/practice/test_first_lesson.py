@@ -73,7 +73,7 @@ def wait_for_sample(learner: Learner, index: int) -> None:
 
 @pytest.mark.parametrize("is_alone", [True])
 def test_lesson_without_a_coordinator_ends_with_two_verified_signatures(learner, is_alone):
-    assert learner.page.state.enclosed is None
+    assert learner.page.state.attached_sheet is None
     complete(learner, is_alone)
     learner.wait(learner.window.controller.combine.save.isEnabled)
     assert "Matches alex.pem" in learner.text()

@@ -15,11 +15,11 @@ from PySide6.QtWidgets import QApplication
 
 from approver_gui.airgap import detect_airgap
 from approver_gui.errors import RefusedError
-from approver_gui.flows.approving.judging import TokenOpened
+from approver_gui.flows.approving.checks.judging import TokenOpened
 from approver_gui.flows.ceremony.transactions import finished_transaction
 from approver_gui.flows.cluster.cluster_connection import Embedded
 from approver_gui.flows.practice.session import PracticeStage
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from approver_gui.keys.store import Protection
 from approver_gui.settings import Settings
 from approver_gui.signing.approval import Decision
@@ -64,9 +64,9 @@ class Player:
     def wait_for_request(self, name: str = "salaries") -> None:
         def is_open() -> bool:
             state = self.page.state
-            if not isinstance(state, TokenOpened) or state.enclosed is None:
+            if not isinstance(state, TokenOpened) or state.attached_sheet is None:
                 return False
-            return name in state.enclosed.file.sheet.payload.name
+            return name in state.attached_sheet.file.sheet.payload.name
 
         self.wait(is_open)
 
@@ -122,7 +122,7 @@ class Player:
         self.wait(lambda: isinstance(self.page.state, TokenOpened))
         assert self.page.confirming, self.page.state.findings
         self.click(self.page.confirmation.approve)
-        self.wait(lambda: self.practice.session.user.journal.find(Act.TOKEN_SIGNED))
+        self.wait(lambda: self.practice.session.user.journal.find(JournalEvent.TOKEN_SIGNED))
 
 
 @pytest.fixture
@@ -152,7 +152,7 @@ def test_first_sample_takes_at_most_five_clicks_in_approver_only_practice(alone)
 @pytest.mark.long
 def test_practice_records_the_computers_interfaces(alone):
     alone.approve_first_sample()
-    (entry,) = alone.practice.session.user.journal.find(Act.TOKEN_SIGNED)
+    (entry,) = alone.practice.session.user.journal.find(JournalEvent.TOKEN_SIGNED)
     assert detect_airgap().journal_facts.items() <= entry.facts.items()
 
 
@@ -330,7 +330,7 @@ def test_certificate_sample_is_signed_after_a_payment_sample(both):
 
 def test_practice_adds_no_key_by_any_route(alone, tmp_path):
     controller, path = alone.guide.approver.controller, tmp_path / "real.key"
-    manager, protection = controller.context.care, Protection.PASSPHRASE_ONLY
+    manager, protection = controller.context.manager, Protection.PASSPHRASE_ONLY
     path.write_bytes(pem_of(a_key()))
     for add in (
         lambda: manager.create("real", secret(), protection),
@@ -413,7 +413,7 @@ import os, sys
 from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QApplication, QLabel, QMainWindow
 from approver_gui import dependencies, launcher, no_network
-from approver_gui.flows.approving.judging import TokenOpened
+from approver_gui.flows.approving.checks.judging import TokenOpened
 from approver_gui.settings import AppFolders
 from approver_gui.ui.practice.first_lesson import FirstLessonGuide
 
@@ -437,7 +437,7 @@ def shown(window):
     window.controller.approve.state_changed.connect(close)
 
 places = AppFolders.from_environment(os.environ)
-sys.exit(launcher.open_practice(places, dependencies.real_ports(), shown))
+sys.exit(launcher.open_practice(places, dependencies.real_dependencies(), shown))
 """
 
 

@@ -13,10 +13,10 @@ import pytest
 from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QDialog, QWidget
 
+from approver_gui.cli.signals import SignalHandler, StoppedError
 from approver_gui.errors import FileAccessError
 from approver_gui.flows.cluster.cluster_connection import Embedded
 from approver_gui.flows.rehearsal.rehearsal_cluster import RehearsalStep
-from approver_gui.headless.signals import SignalHandler, StoppedError
 from approver_gui.hsm.cloudhsm_cli import CloudhsmCli
 from approver_gui.hsm.tool_host import ToolCommandLine
 from approver_gui.keys.store import KeyStore

@@ -15,15 +15,24 @@ from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from approver_gui.errors import ApproverError
-from approver_gui.flows.ceremony._reply_notes import NoteUpdate
-from approver_gui.flows.ceremony.event_log import CeremonyEvent, CeremonyEventLog, NewEvents
-from approver_gui.flows.ceremony.importing import MAX_FILES, File, FileToImport, import_files
+from approver_gui.flows.ceremony.page.event_log import (
+    CeremonyEvent,
+    CeremonyEventLog,
+    NewEvents,
+)
+from approver_gui.flows.ceremony.page.importing import (
+    MAX_FILES,
+    File,
+    FileToImport,
+    import_files,
+)
+from approver_gui.flows.ceremony.page.reply_notes import NoteUpdate
 from approver_gui.flows.ceremony.returned_files import AddedReply
 from approver_gui.tokens.findings import VERDICT_LABELS
 from approver_gui.ui.controls.layouts import vbox
 from approver_gui.ui.controls.tables import Column, Table, check_column, verdict_column
 from approver_gui.ui.controls.theme import fixed_font, tr, translate
-from approver_gui.ui.coordinator.ceremony.ceremony_words import time_of_day
+from approver_gui.ui.coordinator.ceremony.texts import time_of_day
 from approver_gui.ui.coordinator.context import CoordinatorContext
 
 FIRST_PORTION = 25

@@ -11,20 +11,20 @@ from PySide6.QtWidgets import QCheckBox, QWidget
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.approving.code_exchange import CodeHandOut, left_out_words
-from approver_gui.flows.ceremony.ceremony_status import NextAction
 from approver_gui.flows.ceremony.operation_folders import WrittenFiles
+from approver_gui.flows.ceremony.page.status import NextAction
 from approver_gui.flows.cluster.cluster_state import PASSWORD_REPLACES_KEY
 from approver_gui.text import Sentence, local_time, say
 from approver_gui.ui.controls.blocks import ComparisonPhrase
-from approver_gui.ui.controls.codes import LARGE_PX, CodePanel
 from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.controls.fields import ComboBox
 from approver_gui.ui.controls.layouts import FlowLayout, widget_of
 from approver_gui.ui.controls.panels import MessagePanel
+from approver_gui.ui.controls.qr_codes import LARGE_PX, CodePanel
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import Label, button
-from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import CopyDialog
-from approver_gui.ui.coordinator.ceremony.ceremony_parts import (
+from approver_gui.ui.coordinator.ceremony.dialogs import CopyDialog
+from approver_gui.ui.coordinator.ceremony.widgets import (
     CeremonyStep,
     CeremonyViewState,
     DropBox,
@@ -142,8 +142,8 @@ class RequestTokenDialog(TaskDialog):
             self.password = NewHsmPasswordField(self.refresh)
             self.captioned(tr("New password"), self.password, self.password.first)
 
-    def lacks(self) -> str:
-        return self.password.lacks() if self.password else ""
+    def missing_input(self) -> str:
+        return self.password.missing_input() if self.password else ""
 
     def act(self) -> None:
         password = self.password.take() if self.password else None
@@ -177,7 +177,7 @@ class CopyRequestDialog(CopyDialog):
             message: Sentence = say(
                 "The request was saved in {folder} and checked by reading it back."
             )
-            message = message.put(folder=str(files[0][0].parent))
+            message = message.format(folder=str(files[0][0].parent))
             self.show_copied(translate(message), files[0][0].parent)
             self.result_panel.setFocus()
             self.copied.emit(files, message)

@@ -12,22 +12,24 @@ from pathlib import Path
 
 from PySide6.QtWidgets import QWidget
 
-from approver_gui.flows.ceremony._headlines import deciding_part
 from approver_gui.flows.ceremony.batch import BatchStatus, sentence_of
-from approver_gui.flows.ceremony.ceremony import Ceremony, OutcomeUnknown, status_of
-from approver_gui.flows.ceremony.ceremony_status import NextAction
-from approver_gui.flows.ceremony.execution_steps import signable
+from approver_gui.flows.ceremony.model import Ceremony, OutcomeUnknown, status_of
 from approver_gui.flows.ceremony.operation_folders import send_tokens
-from approver_gui.flows.ceremony.sheets import HandedOutToken
+from approver_gui.flows.ceremony.page.execution_steps import signable
+from approver_gui.flows.ceremony.page.headlines import deciding_part
+from approver_gui.flows.ceremony.page.status import NextAction
+from approver_gui.flows.ceremony.sheets import CopiedToken
 from approver_gui.flows.ceremony.transactions import UnsignedTransaction, comparison_digest
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import say
 from approver_gui.ui.controls.blocks import ComparisonPhrase
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import Label
-from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import CopyDialog, HandedOut
-from approver_gui.ui.coordinator.ceremony.ceremony_outcome import EndedView, outcome_detail
-from approver_gui.ui.coordinator.ceremony.ceremony_parts import (
+from approver_gui.ui.coordinator.ceremony.dialogs import CopyDialog, HandedOut
+from approver_gui.ui.coordinator.ceremony.live_view import CeremonyButtons
+from approver_gui.ui.coordinator.ceremony.outcome_view import EndedView, outcome_detail
+from approver_gui.ui.coordinator.ceremony.texts import verdict_of
+from approver_gui.ui.coordinator.ceremony.widgets import (
     CeremonyStep,
     CeremonyViewState,
     DropBox,
@@ -35,13 +37,15 @@ from approver_gui.ui.coordinator.ceremony.ceremony_parts import (
     ResultRow,
     ScrolledView,
 )
-from approver_gui.ui.coordinator.ceremony.ceremony_view import CeremonyButtons
-from approver_gui.ui.coordinator.ceremony.ceremony_words import verdict_of
 from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch
 
 
 def _ceremonies(status: BatchStatus) -> list[Ceremony]:
-    return [entry.deed for entry in status.places if isinstance(entry.deed, Ceremony)]
+    return [
+        entry.execution
+        for entry in status.file_statuses
+        if isinstance(entry.execution, Ceremony)
+    ]
 
 
 def _show_transaction(
@@ -49,16 +53,18 @@ def _show_transaction(
 ) -> None:
     """Update the widgets that a transaction's live and outcome screens have in common."""
     items = status.batch.items
-    name = items[0].wish.payload.name
+    name = items[0].operation.payload.name
     sentence = translate(sentence_of(items))
     view.show_title(name, sentence, state.content)
     line = tr("Signature {part}: ID in the journal {id}, digest {digest}")
     parts = (
-        line.format(part=part, id=entry.deed.id, digest=entry.item.wish.payload.digest.hex())
-        for part, entry in enumerate(status.places, 1)
-        if entry.deed
+        line.format(
+            part=part, id=entry.execution.id, digest=entry.item.operation.payload.digest.hex()
+        )
+        for part, entry in enumerate(status.file_statuses, 1)
+        if entry.execution
     )
-    sha256 = f"SHA-256 {items[0].wish.payload.sha256.hex()}"
+    sha256 = f"SHA-256 {items[0].operation.payload.sha256.hex()}"
     view.facts.show_text("\n".join((sentence, sha256, *parts)))
 
 
@@ -75,7 +81,7 @@ class TransactionView(LiveView):
         self.lay_out((self.signatures,), self.bar)
 
     def show_scene(self, status: BatchStatus, state: CeremonyViewState, now: datetime) -> None:
-        count = len(status.places)
+        count = len(status.file_statuses)
         has_tokens = status.batch.next is None
         slowest = max(status.live, key=lambda c: (not c.tally.is_complete, c.tally.missing))
         _show_transaction(self, status, state)
@@ -128,7 +134,7 @@ class TransactionOutcomeView(EndedView):
 
     def show_scene(self, status: BatchStatus, state: CeremonyViewState, _now: datetime) -> None:
         batch = status.batch
-        count = len(status.places)
+        count = len(status.file_statuses)
         is_signed = status.signed == count
         saved = batch.items[0].saved
         is_idle = state.is_logged_in and not state.is_acting
@@ -158,7 +164,7 @@ class TransactionOutcomeView(EndedView):
         )
         self.away.setVisible(is_idle and not batch.at_once)
         is_open = batch.items[0].review is None or state.is_request_open
-        stages = (entry.deed.stage for entry in status.places if entry.deed)
+        stages = (entry.execution.stage for entry in status.file_statuses if entry.execution)
         is_unknown = any(isinstance(stage, OutcomeUnknown) for stage in stages)
         self.again.setVisible(is_idle and is_open and bool(status.undone) and not is_unknown)
         label = tr("Request new tokens") if count > 1 else tr("Request new token")
@@ -207,8 +213,8 @@ class HandOutTransactionDialog(CopyDialog):
         self.digest.show_digest(comparison_digest(status.live[0], _ceremonies(status)))
         self.add_results(self.digest)
 
-    def lacks(self) -> str:
-        return super().lacks() if self._is_live else tr("Request a new token.")
+    def missing_input(self) -> str:
+        return super().missing_input() if self._is_live else tr("Request a new token.")
 
     def end(self, ident: str) -> None:
         if self._is_live and any(ceremony.id == ident for ceremony in self._status.live):
@@ -221,9 +227,9 @@ class HandOutTransactionDialog(CopyDialog):
         batch = self._status.batch
         folder = self.folder() or Path()
 
-        def copied(handed_out: Sequence[HandedOutToken]) -> None:
+        def copied(handed_out: Sequence[CopiedToken]) -> None:
             message = say("The transaction was copied to {folder}, read back and compared.")
-            message = message.put(folder=str(handed_out[0].path.parent))
+            message = message.format(folder=str(handed_out[0].path.parent))
             self.show_copied(translate(message), handed_out[0].path.parent)
             self.result_panel.setFocus()
             self._on_success(batch.id, handed_out, message)

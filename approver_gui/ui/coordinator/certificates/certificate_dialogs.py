@@ -13,8 +13,8 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QWidget
 
 from approver_gui.errors import ApproverError
-from approver_gui.flows.ceremony.ceremony import LoggedIn
-from approver_gui.flows.ceremony.coordinator import CoordinateFlow
+from approver_gui.flows.ceremony.coordinator import CoordinatorFlow
+from approver_gui.flows.ceremony.model import LoggedIn
 from approver_gui.flows.certificates import root_ca
 from approver_gui.flows.certificates.root_ca import (
     CaFolder,
@@ -31,7 +31,7 @@ from approver_gui.ui.controls.layouts import vbox
 from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import DigestLabel, Label
-from approver_gui.ui.coordinator.ceremony.operation_forms import KeyChoice, is_secp256k1
+from approver_gui.ui.coordinator.ceremony.forms.operation_forms import KeyChoice, is_secp256k1
 from approver_gui.ui.coordinator.context import CoordinatorContext
 
 ROOT_YEARS = 20
@@ -58,7 +58,7 @@ class OrderDialog(TaskDialog):
         )
         if isinstance(state := context.state, LoggedIn):
             self.key.offer_signing_keys(state)
-            self.key.choose(root_ca.remembered_key(ca, state.survey))
+            self.key.choose(root_ca.remembered_key(ca, state.cluster_state))
         self.key.currentTextChanged.connect(lambda _text: self.refresh())
         self._accepts_risk: Callable[[], bool] = lambda: True
 
@@ -75,7 +75,7 @@ class OrderDialog(TaskDialog):
         field.setToolTip(tr("The root expires in {count} days.").format(count=most))
         return field
 
-    def lacks(self) -> str:
+    def missing_input(self) -> str:
         unticked = "" if self._accepts_risk() else tr("Read the warning above.")
         return self.key.lacks_key() or unticked
 
@@ -89,7 +89,7 @@ class OrderDialog(TaskDialog):
         build = self.order()
         clock = self._context.clock
 
-        def step(flow: CoordinateFlow) -> PreparedDraft:
+        def step(flow: CoordinatorFlow) -> PreparedDraft:
             return root_ca.prepare_draft(flow, ca, build(), key, clock())
 
         def done(draft: PreparedDraft) -> None:
@@ -133,10 +133,10 @@ class CreateRootDialog(OrderDialog):
     def _subject(self) -> tuple[str, str, str]:
         return self.common_name.text(), self.organisation.text(), self.country.text()
 
-    def lacks(self) -> str:
+    def missing_input(self) -> str:
         common_name, organisation, country = self._subject()
         fault = root_ca.subject_fault(common_name, country, organisation)
-        return translate(fault) if fault else super().lacks()
+        return translate(fault) if fault else super().missing_input()
 
     def order(self) -> Callable[[], DraftOrder]:
         return partial(root_ca.root_order, *self._subject(), self.years.value())
@@ -203,7 +203,7 @@ class IssueCertificateDialog(OrderDialog):
         self._on_kind()
 
     def _profile(self) -> CertificateProfile | None:
-        profile = self.kind.thing()
+        profile = self.kind.current_value()
         return profile if isinstance(profile, CertificateProfile) else None
 
     def _on_kind(self) -> None:
@@ -271,7 +271,7 @@ class IssueCertificateDialog(OrderDialog):
             self.fingerprint.show_digest(csr.key_sha256)
         self._suggest_names(replace=replace or bool(csr and csr.names))
 
-    def lacks(self) -> str:
+    def missing_input(self) -> str:
         profile = self._profile()
         if self._csr is None:
             return tr("Choose a CSR file.")
@@ -280,7 +280,7 @@ class IssueCertificateDialog(OrderDialog):
         has_name = root_ca.has_server_name(self.names.toPlainText())
         if profile is CertificateProfile.TLS_SERVER and not has_name:
             return tr("Enter the server's DNS names or IP addresses.")
-        return super().lacks()
+        return super().missing_input()
 
     def order(self) -> Callable[[], DraftOrder]:
         profile = self._profile()
@@ -361,5 +361,5 @@ class PublishCrlDialog(OrderDialog):
         self.field(tr("Reason"), self.reason)
 
     def order(self) -> Callable[[], DraftOrder]:
-        values = (self.days.value(), self._revoked, str(self.reason.thing()))
+        values = (self.days.value(), self._revoked, str(self.reason.current_value()))
         return partial(root_ca.crl_order, self._ca, *values)

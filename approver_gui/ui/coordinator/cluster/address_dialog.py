@@ -17,8 +17,8 @@ from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.theme import fixed_font, tr, translate
 from approver_gui.ui.controls.widgets import Label, button, copy_text, text_view
 from approver_gui.ui.controls.worker import Failed
-from approver_gui.ui.coordinator.ceremony.operation_forms import cosigner_advice
-from approver_gui.ui.coordinator.ceremony.transaction_form import NetworkChoice
+from approver_gui.ui.coordinator.ceremony.forms.operation_forms import cosigner_advice
+from approver_gui.ui.coordinator.ceremony.forms.transaction_form import NetworkChoice
 from approver_gui.ui.coordinator.context import CoordinatorContext
 
 LINES = 2
@@ -85,7 +85,7 @@ class AddressDialog(TaskDialog):
             if network:
                 addresses = key_addresses(self._public_key, network)
                 values = [(_caption(form), address) for form, address in addresses.items()]
-            elif self._is_new and not self.network.list.thing():
+            elif self._is_new and not self.network.list.current_value():
                 bitcoin = key_addresses(self._public_key, "bitcoin")["p2wpkh"]
                 ethereum = key_addresses(self._public_key, "eip155:1")["account"]
                 values = [(tr("Bitcoin address"), bitcoin), (tr("Ethereum address"), ethereum)]

@@ -62,7 +62,7 @@ class ExportPeriodDialog(TaskDialog):
             *(date.fromisoformat(field.text().strip()) for field in (self.first, self.last))
         )
 
-    def lacks(self) -> str:
+    def missing_input(self) -> str:
         try:
             self._period()
         except ValueError:

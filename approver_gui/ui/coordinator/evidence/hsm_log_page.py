@@ -20,7 +20,7 @@ from approver_gui.flows.evidence.hsm_log import (
     KIND_WORDS,
     WHAT_A_LOG_PROVES,
     IsCancelled,
-    LogBesideJournal,
+    LogComparison,
     ProgressCallback,
     ReadingProgress,
     Timeline,
@@ -29,8 +29,8 @@ from approver_gui.flows.evidence.hsm_log import (
     compare_log_files,
 )
 from approver_gui.flows.evidence.hsm_log_matching import MatchKind
-from approver_gui.flows.setup import by_hand
-from approver_gui.flows.setup.by_hand import Instruction
+from approver_gui.flows.setup import aws_commands
+from approver_gui.flows.setup.aws_commands import Instruction
 from approver_gui.flows.setup.target import parse
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, local_time, say, short_time
@@ -168,7 +168,7 @@ def _event(row: TimelineRow) -> str:
 def _entry(row: TimelineRow) -> str:
     if row.entry is None:
         return ""
-    parts = act_words(row.entry.act), fact_words(row.entry.facts)
+    parts = act_words(row.entry.event), fact_words(row.entry.facts)
     return ": ".join(filter(None, parts))
 
 
@@ -180,7 +180,7 @@ SOME_CLUSTER = "CLUSTER-ID"
 """The placeholder used in the command when the cluster ID is unknown."""
 
 
-def notes(beside: LogBesideJournal | None) -> str:
+def notes(beside: LogComparison | None) -> str:
     """Return notes on what the comparison does and does not prove.
 
     The first note is always included.
@@ -192,12 +192,12 @@ def notes(beside: LogBesideJournal | None) -> str:
     return f"{first}\n{' '.join(rest)}".rstrip()
 
 
-def _secondary_notes(comparison: LogBesideJournal) -> Sequence[Sentence]:
+def _secondary_notes(comparison: LogComparison) -> Sequence[Sentence]:
     timeline = comparison.timeline
     return timeline.notes()[1:] if comparison.is_clean else timeline.clock_notes()
 
 
-def _technical_details(comparison: LogBesideJournal) -> str:
+def _technical_details(comparison: LogComparison) -> str:
     secondary = _secondary_notes(comparison)
     shown = " ".join(map(translate, secondary[:MAX_NOTES]))
     if len(secondary) > MAX_NOTES:
@@ -205,7 +205,7 @@ def _technical_details(comparison: LogBesideJournal) -> str:
     return shown
 
 
-def findings(beside: LogBesideJournal | None) -> str:
+def findings(beside: LogComparison | None) -> str:
     """Return the findings that need investigation, or "" if there are none."""
     if beside is None:
         return ""
@@ -274,9 +274,11 @@ def how_to_fetch(connection: Connection | None, set_up: str) -> Instruction:
         known = parse(set_up)
         is_meant = connection in (None, known.connection) and not known.is_rehearsal
         if is_meant and known.cluster_id:
-            return by_hand.fetch_logs(by_hand.AwsLocation(known.region), known.cluster_id)
+            return aws_commands.fetch_logs(
+                aws_commands.AwsLocation(known.region), known.cluster_id
+            )
     cluster = None if isinstance(connection, Embedded | None) else connection.cluster_id
-    return by_hand.fetch_logs(by_hand.AwsLocation(), cluster or SOME_CLUSTER)
+    return aws_commands.fetch_logs(aws_commands.AwsLocation(), cluster or SOME_CLUSTER)
 
 
 # --- Page ---
@@ -287,7 +289,7 @@ LOOK_MS = 100
 DETAIL_PX = 110
 LEAST_TABLE_PX = 220
 RowFilter = tuple[str, frozenset[MatchKind]]
-CompareLogs = Callable[[ProgressCallback, IsCancelled], LogBesideJournal | None]
+CompareLogs = Callable[[ProgressCallback, IsCancelled], LogComparison | None]
 
 
 def _clean_result() -> str:
@@ -306,7 +308,7 @@ class TimelinePage(QWidget):
         super().__init__()
         self._context = context
         self.worker = Worker(self)
-        self.beside: LogBesideJournal | None = None
+        self.beside: LogComparison | None = None
         self._reading: ReadingProgress | None = None
         self._cancelled = threading.Event()
         self._filtering: RowFilter | None = None
@@ -398,7 +400,7 @@ class TimelinePage(QWidget):
         """Store the progress from the worker thread, for the window to poll."""
         self._reading = reading
 
-    def _take(self, comparison: LogBesideJournal | None) -> None:
+    def _take(self, comparison: LogComparison | None) -> None:
         self._end()
         self.beside = comparison
         message = tr("Reading was stopped, so no rows are shown")

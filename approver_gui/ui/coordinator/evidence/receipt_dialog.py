@@ -68,7 +68,7 @@ def _receipt_headline(opened: OpenedReceipt) -> Sentence:
     sheet = opened.receipt.sheet.sheet
     title = opened.title or (sheet.payload and payload_title(sheet.payload.name))
     if isinstance(title, Sentence):
-        return headline(sheet).put(payload=say('"{title}"').put(title=title))
+        return headline(sheet).format(payload=say('"{title}"').format(title=title))
     return headline(sheet)
 
 
@@ -82,7 +82,7 @@ def _for_dialog(finding: Finding) -> Finding:
         " Enter the cluster's quorum value under Approvals needed, or use a roster that"
         " contains that number."
     )
-    return replace(finding, words=message.put(**dict(finding.words.values)))
+    return replace(finding, words=message.format(**dict(finding.words.values)))
 
 
 class ReceiptDialog(TaskDialog):

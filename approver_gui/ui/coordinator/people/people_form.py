@@ -7,21 +7,16 @@ from typing import assert_never
 
 from PySide6.QtWidgets import QLineEdit, QWidget
 
-from approver_gui.flows.ceremony.operations import join_names
+from approver_gui.flows.ceremony.operations.base import join_names
 from approver_gui.flows.cluster.cluster_state import ClusterState
-from approver_gui.flows.people._roster_check import check_roster, names_of
 from approver_gui.flows.people.overview import PeopleOverview
 from approver_gui.flows.people.roster import MAX_PERSON_CHARACTERS
-from approver_gui.flows.setup._after_restore import NO_FINDINGS, RestoreFindings
+from approver_gui.flows.people.roster_check import check_roster, names_of
 from approver_gui.flows.setup.config import UserConfig
-from approver_gui.flows.setup.people_change import (
-    LostKey,
-    Newcomer,
-    PeopleChange,
-    Preview,
-    preview,
-)
-from approver_gui.flows.setup.stops import PartState
+from approver_gui.flows.setup.leftover_accounts import NO_FINDINGS, RestoreFindings
+from approver_gui.flows.setup.people.change import LostKey, Newcomer, PeopleChange
+from approver_gui.flows.setup.people.steps import Preview, preview
+from approver_gui.flows.setup.running.stops import PartState
 from approver_gui.hsm.types import Role
 from approver_gui.keys.roster import RosterUser, present_terms
 from approver_gui.text import Sentence
@@ -116,7 +111,7 @@ class PeopleChangeDialog(TaskDialog):
         self.executor.setToolTip(tr("The steps then include the commands for its host."))
         self._deleted = () if kind is PeopleAction.REGISTER_AGAIN else self._deleted_users()
         text = tr("Also remove {users}, whom the cluster no longer has")
-        names = translate(names_of(user.ident for user in self._deleted))
+        names = translate(names_of(user.user_id for user in self._deleted))
         self.removes_deleted = self.check_box(text.format(users=names), on=False)
         self.form.setRowVisible(self.removes_deleted, bool(self._deleted))
         self.stops = MessagePanel("stop", tr("What would be lost"))
@@ -133,7 +128,7 @@ class PeopleChangeDialog(TaskDialog):
         """Whether the leaver owns a key, so that the account cannot be deleted."""
         owners = {f"crypto-user/{name}" for key in self._keys.values() for name in key.owners}
         is_leaving = self._kind in (PeopleAction.REMOVE, PeopleAction.REPLACE)
-        return is_leaving and self._member is not None and self._member.ident in owners
+        return is_leaving and self._member is not None and self._member.user_id in owners
 
     @property
     def _lacks_name(self) -> bool:
@@ -145,7 +140,7 @@ class PeopleChangeDialog(TaskDialog):
         deleted = check_roster(self._overview.roster, self._cluster_state.users).deleted
         deleted -= self._after_restore.absent
         if self._member and self._kind in (PeopleAction.REMOVE, PeopleAction.REPLACE):
-            deleted -= {self._member.ident}
+            deleted -= {self._member.user_id}
         return tuple(
             UserConfig(it.username, Role(it.role))
             for it in terms.people
@@ -184,12 +179,12 @@ class PeopleChangeDialog(TaskDialog):
         users = (UserConfig(member.username, Role(member.role)),) if member else ()
         joining: tuple[Newcomer, ...] = ()
         if self._has_newcomer:
-            user = UserConfig(self.name.text().strip(), Role(str(self.role.thing())))
+            user = UserConfig(self.name.text().strip(), Role(str(self.role.current_value())))
             ticked = self.keys.ticked() if user.role is Role.CRYPTO_USER else ()
             keys = tuple(self._keys[name].reference for name in ticked)
             joining = (Newcomer(user, keys, self.person.text().strip()),)
         if member and kind is PeopleAction.REGISTER_AGAIN:
-            again = (LostKey.restored(member.ident),)
+            again = (LostKey.restored(member.user_id),)
             return PeopleChange(lost=again, has_executor=self.executor.isChecked())
         old_key = member.key.fingerprint().hex() if member and member.key else ""
         leaving = users if kind in (PeopleAction.REMOVE, PeopleAction.REPLACE) else ()
@@ -209,7 +204,7 @@ class PeopleChangeDialog(TaskDialog):
 
     def refresh(self) -> None:
         if self._has_newcomer:
-            is_shared = self.role.thing() is Role.CRYPTO_USER
+            is_shared = self.role.current_value() is Role.CRYPTO_USER
             self.form.setRowVisible(self.keys, is_shared and bool(self._keys))
             self._no_keys.setVisible(is_shared and not self._keys)
         if not (self._lacks_name or self._is_checking or self._preview()):
@@ -242,7 +237,7 @@ class PeopleChangeDialog(TaskDialog):
         self.primary.setText(tr("Start anyway") if result.warnings else tr("Start"))
         self.refresh()
 
-    def lacks(self) -> str:
+    def missing_input(self) -> str:
         if self._lacks_name:
             return tr("Enter the newcomer's HSM user name.")
         if self._deleted and not self.removes_deleted.isChecked():

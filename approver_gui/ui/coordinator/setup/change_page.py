@@ -10,12 +10,12 @@ from PySide6.QtWidgets import QLineEdit
 
 from approver_gui.flows.cluster.cluster_connection import Connection
 from approver_gui.flows.exchange.places import is_available
-from approver_gui.flows.setup import stops
-from approver_gui.flows.setup.people_change import PeopleChange
-from approver_gui.flows.setup.people_runner import PeopleRunner
+from approver_gui.flows.setup.people.change import PeopleChange
+from approver_gui.flows.setup.people.runner import PeopleRunner
 from approver_gui.flows.setup.plan import SetupPlan
-from approver_gui.flows.setup.plan_draft import plans_folder
-from approver_gui.flows.setup.stops import ChangeRow, PartState, Progress
+from approver_gui.flows.setup.planning.draft import plans_folder
+from approver_gui.flows.setup.running import stops
+from approver_gui.flows.setup.running.stops import ChangeRow, PartState, Progress
 from approver_gui.text import Sentence
 from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
 from approver_gui.ui.controls.blocks import SIDE_WIDTH, StatusLine, Surface
@@ -170,7 +170,7 @@ class _ChangeReviewView(StopView[stops.ReviewStop]):
     def act_words(self) -> str:
         return tr("Continue anyway")
 
-    def lacks(self) -> str:
+    def missing_input(self) -> str:
         is_missing = self.stop.needs_reason and not self.reason.text().strip()
         return tr("Enter a reason.") if is_missing else ""
 

@@ -9,12 +9,12 @@ from threading import Event
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QWidget
 
-from approver_gui.cluster.port import CertificateRole, Description
+from approver_gui.cluster.port import CertificateRole, ClusterDescription
 from approver_gui.errors import ApproverError
 from approver_gui.flows.setup import cost
-from approver_gui.flows.setup.cluster import TearDownPlan
+from approver_gui.flows.setup.cluster_actions import TearDownPlan
 from approver_gui.flows.setup.config import MAX_REASON_CHARACTERS
-from approver_gui.flows.setup.flow import FILE_NAMES, ROOT_FILE_NAMES, Root, SetupFlow
+from approver_gui.flows.setup.flow import FILE_NAMES, ROOT_FILE_NAMES, RootOwner, SetupFlow
 from approver_gui.settings import LONGEST_REMINDER_H, Settings
 from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.controls.fields import ComboBox, FileField, NumberField
@@ -34,7 +34,7 @@ class PasteDialog(TaskDialog):
     def __init__(self, parent: QWidget | None, wanted: str = "") -> None:
         super().__init__(tr("Paste a certificate"), tr("Import"), parent)
         self.note(tr("Paste the whole text, including the BEGIN and END lines."))
-        self._kinds: tuple[CertificateRole | Root, ...] = (*FILE_NAMES, *ROOT_FILE_NAMES)
+        self._kinds: tuple[CertificateRole | RootOwner, ...] = (*FILE_NAMES, *ROOT_FILE_NAMES)
         names = [*FILE_NAMES.values(), *ROOT_FILE_NAMES.values()]
         self.kind = self.field(tr("Certificate type"), ComboBox(items=names))
         matches = (at for at, name in enumerate(names) if wanted.endswith(name))
@@ -44,13 +44,13 @@ class PasteDialog(TaskDialog):
         self.text.setMinimumHeight(220)
         self.text.textChanged.connect(self.refresh)
 
-    def lacks(self) -> str:
+    def missing_input(self) -> str:
         pasted = len(self.text.toPlainText().strip())
         if pasted > MAX_PASTED:
             return tr("The text is too long for a single certificate.")
         return "" if pasted else tr("Paste the text of the certificate.")
 
-    def entered_values(self) -> tuple[CertificateRole | Root, str]:
+    def entered_values(self) -> tuple[CertificateRole | RootOwner, str]:
         return self._kinds[self.kind.currentIndex()], self.text.toPlainText()
 
 
@@ -68,8 +68,8 @@ class ImportSignedDialog(TaskDialog):
         self.issuer = FileField(tr("Issuing certificate (customerCA.crt)"), self)
         self.chain = FileField(tr("Certificate chain (optional)"), self)
 
-    def lacks(self) -> str:
-        return self.signed.lacks() or self.issuer.lacks()
+    def missing_input(self) -> str:
+        return self.signed.missing_input() or self.issuer.missing_input()
 
     def entered_values(self) -> tuple[Path | None, ...]:
         return self.signed.path, self.issuer.path, self.chain.path
@@ -118,7 +118,7 @@ class PriceDialog(TaskDialog):
         self.field(tr("Price date (such as 2026-11-25)"), self.noted_on)
         self.field(tr("Cost reminder interval"), self.every)
 
-    def lacks(self) -> str:
+    def missing_input(self) -> str:
         lacking = tr("Enter the price as a number, such as 1.50.")
         with suppress(ValueError):
             cost.parse_price(self.price.text())
@@ -183,7 +183,7 @@ class TearDownDialog(TaskDialog):
             self.show_below(widget)
         self.told.connect(self.progress.show_text)
 
-    def lacks(self) -> str:
+    def missing_input(self) -> str:
         return cluster_id_hint(self.typed, self._plan.cluster_id)
 
     def act(self) -> None:
@@ -196,7 +196,7 @@ class TearDownDialog(TaskDialog):
         job = partial(self._flow.tear_down, self._plan, typed, pause, self._report_progress)
         self._worker.run(job, self._done, self._failed)
 
-    def _report_progress(self, described: Description, seconds: float) -> None:
+    def _report_progress(self, described: ClusterDescription, seconds: float) -> None:
         template = tr("{cluster}: {state}, {hsms} remaining. Waiting for {seconds} s so far...")
         cluster = described.cluster_id
         hsms = translate(cost.hsm_words(len(described.hsms)))

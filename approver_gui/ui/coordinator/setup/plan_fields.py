@@ -8,10 +8,10 @@ from PySide6.QtCore import QSignalBlocker, Qt, Signal
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QLineEdit, QPushButton, QSizePolicy, QWidget
 
-from approver_gui.flows.setup.plan_choices import Options
+from approver_gui.flows.setup.planning.choices import Options
 from approver_gui.ui.controls.blocks import Disclosure, Surface
 from approver_gui.ui.controls.fields import ComboBox
-from approver_gui.ui.controls.layouts import FlowLayout, TurningRow, hbox, vbox, widget_of
+from approver_gui.ui.controls.layouts import FlowLayout, ResponsiveRow, hbox, vbox, widget_of
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import ElidedLabel, Label, button, with_accessible_name
@@ -49,9 +49,9 @@ def path_cell(
     )
 
 
-def field_row(*cells: QWidget, wide: int | None = None, narrowest: int = 170) -> TurningRow:
+def field_row(*cells: QWidget, wide: int | None = None, narrowest: int = 170) -> ResponsiveRow:
     """Return a row of cells in which the cell at index ``wide`` is twice as wide."""
-    row = TurningRow(*cells, narrowest=narrowest)
+    row = ResponsiveRow(*cells, narrowest=narrowest)
     row.line.setSpacing(12)
     if wide is not None:
         row.line.setStretch(wide, 2)
@@ -99,7 +99,7 @@ class ChoiceField(ComboBox):
             self.setEditText(text)
 
     def value(self) -> object:
-        pair = self.thing()
+        pair = self.current_value()
         return pair[0] if isinstance(pair, tuple) else None
 
 

@@ -10,18 +10,24 @@ from PySide6.QtCore import QLocale, Qt, Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QWidget
 
-from approver_gui.flows.ceremony.ceremony import LoggedIn
+from approver_gui.flows.ceremony.model import LoggedIn
 from approver_gui.flows.cluster.cluster_connection import Connection
-from approver_gui.flows.setup import plan_review
 from approver_gui.flows.setup.cost import hsm_words, price_of
-from approver_gui.flows.setup.facts import Facts
+from approver_gui.flows.setup.facts import SetupFacts
 from approver_gui.flows.setup.flow import CaInfo, authority_manager
 from approver_gui.flows.setup.plan import SetupPlan
-from approver_gui.flows.setup.plan_checks import PlanCheck, list_clusters
-from approver_gui.flows.setup.plan_draft import PLAN_FILE, PlanDraft, Where, draft_of, new_draft
-from approver_gui.flows.setup.plan_review import Need, NeedKind
-from approver_gui.flows.setup.plan_state import PlanCheckResults, PlanState
-from approver_gui.flows.setup.plan_writer import open_plan, save_plan
+from approver_gui.flows.setup.planning import review
+from approver_gui.flows.setup.planning.checks import PlanCheck, list_clusters
+from approver_gui.flows.setup.planning.draft import (
+    PLAN_FILE,
+    ClusterLocation,
+    PlanDraft,
+    draft_of,
+    new_draft,
+)
+from approver_gui.flows.setup.planning.review import Need, NeedKind
+from approver_gui.flows.setup.planning.state import PlanCheckResults, PlanState
+from approver_gui.flows.setup.planning.writer import open_plan, save_plan
 from approver_gui.settings import Settings
 from approver_gui.signing.checks import Verdict
 from approver_gui.ui.controls.blocks import GAP, SIDE_SHARE, SIDE_WIDTH, Rule, Surface
@@ -96,7 +102,7 @@ class CostCard(Surface):
         vbox(self, caption, amount, self._basis, spacing=0, margin=(12, 8, 12, 10))
 
     def show_estimate(self, draft: PlanDraft, settings: Settings) -> None:
-        estimate = plan_review.estimate(draft, price := price_of(settings))
+        estimate = review.estimate(draft, price := price_of(settings))
         locale = QLocale("de" if language_of(settings.language) == "de" else "en")
         amount = f"{price.currency} {locale.toString(int(estimate.per_month))}"
         hourly = price.per_hsm_hour + Decimal("0.00")  # at least two decimal places
@@ -214,7 +220,11 @@ class PlanPage(Page):
         self.headline.begin()
 
     def show_plan(
-        self, plan: SetupPlan | None, facts: Facts | None = None, *, can_leave: bool = False
+        self,
+        plan: SetupPlan | None,
+        facts: SetupFacts | None = None,
+        *,
+        can_leave: bool = False,
     ) -> None:
         """Show the default plan, or the plan of a running set-up.
 
@@ -285,7 +295,7 @@ class PlanPage(Page):
 
     def _authority_lister(self) -> Callable[[], Sequence[CaInfo]]:
         ports = self._context.office
-        return lambda: authority_manager(ports).inventory().cards if ports else ()
+        return lambda: authority_manager(ports).inventory().ca_infos if ports else ()
 
     def read_authorities(self, *, chooses_new: bool = False) -> None:
         def show(authorities: Sequence[CaInfo]) -> None:
@@ -312,7 +322,9 @@ class PlanPage(Page):
         draft = state.draft
         ports = self._context.office
         session = self._context.state
-        lists = draft.where is Where.EXISTING and not (draft.is_rehearsal or state.running)
+        lists = draft.where is ClusterLocation.EXISTING and not (
+            draft.is_rehearsal or state.running
+        )
         if ports and lists and self._listed != (draft.region, draft.profile):
             self._listed = draft.region, draft.profile
             self._checker.run(
@@ -322,7 +334,11 @@ class PlanPage(Page):
             )
         if ports and state.needs_checks and state.inputs != state.pending:
             is_connected = self._context.connection == draft.connection()
-            keys = session.survey.keys if isinstance(session, LoggedIn) and is_connected else ()
+            keys = (
+                session.cluster_state.keys
+                if isinstance(session, LoggedIn) and is_connected
+                else ()
+            )
             self._render(state := replace(state, pending=state.inputs))
             self._checker.run(  # only now, because a running job slows down rendering
                 partial(state.run_checks, ports, keys), self._take, self.error.fail
@@ -366,7 +382,7 @@ class PlanPage(Page):
         self.cost.show_estimate(state.draft, self._context.settings)
         self.remarks.show_items(state.findings(Verdict.STOP, Verdict.DOUBT))
         self._rule.setHidden(not self.remarks.items)
-        self.needs.show_items(plan_review.needs(state.draft))
+        self.needs.show_items(review.needs(state.draft))
         self.results.show_items(state.findings(Verdict.GOOD))
         self._check_status.show_text(translate(state.check_status()))
         self.check_button.setText(tr("Check again") if state.is_checked else tr("Check now"))

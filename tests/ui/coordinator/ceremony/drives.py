@@ -3,7 +3,7 @@
 
 from pathlib import Path
 
-from approver_gui.flows.ceremony.signatures import SignatureStore
+from approver_gui.flows.ceremony.operations.signatures import SignatureStore
 from tests.hsm.approvers import approved_sheet
 from tests.ui.coordinator.ceremony.page_steps import show_request
 from tests.ui.coordinator.ceremony.reply_files import acceptance_file

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Takes an operation's page through its stages, and reads its status."""
 
-from approver_gui.flows.ceremony.ceremony_status import NextAction
-from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
+from approver_gui.flows.ceremony.page.status import NextAction
+from approver_gui.ui.coordinator.ceremony.dialogs import ConfirmExecutionDialog
 
 
 def show_request(window, *operations):

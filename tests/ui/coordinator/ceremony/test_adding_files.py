@@ -7,21 +7,21 @@ from datetime import timedelta
 import pytest
 
 from approver_gui.errors import JournalError, RefusedError
-from approver_gui.flows.ceremony.ceremony import (
+from approver_gui.flows.ceremony.model import (
     Collecting,
     DirectOperation,
     Executed,
     ReadyToExecute,
     Receipt,
 )
-from approver_gui.flows.ceremony.event_log import (
+from approver_gui.flows.ceremony.page.event_log import (
     MAX_EVENTS,
     CeremonyEventLog,
     NewEvents,
     first_events,
     new_events,
 )
-from approver_gui.flows.ceremony.importing import FileToImport, import_files
+from approver_gui.flows.ceremony.page.importing import FileToImport, import_files
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.text import say

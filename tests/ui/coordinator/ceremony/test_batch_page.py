@@ -9,12 +9,12 @@ from PySide6.QtWidgets import QMessageBox
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony.batch import Batch, BatchFile
-from approver_gui.flows.ceremony.ceremony import Collecting, Executed, TokenUnusable
-from approver_gui.flows.ceremony.operations import SignPayload
-from approver_gui.flows.ceremony.signatures import OutputForm
+from approver_gui.flows.ceremony.model import Collecting, Executed, TokenUnusable
+from approver_gui.flows.ceremony.operations.kinds import SignPayload
+from approver_gui.flows.ceremony.operations.signatures import OutputForm
 from approver_gui.hsm.requests import GenerateToken, Sign
 from approver_gui.text import say
-from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import (
+from approver_gui.ui.coordinator.ceremony.dialogs import (
     HandOutBatchDialog,
     SaveBatchDialog,
 )

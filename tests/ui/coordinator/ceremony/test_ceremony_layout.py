@@ -17,7 +17,7 @@ from PySide6.QtWidgets import (
 )
 
 from approver_gui.keys.roster import dump
-from approver_gui.ui.coordinator.ceremony.ceremony_page import CeremonyPage
+from approver_gui.ui.coordinator.ceremony.page import CeremonyPage
 from tests.flows.cluster_harness import a_roster
 from tests.hsm.approvers import approved_sheet
 from tests.ui.findings import visible_text

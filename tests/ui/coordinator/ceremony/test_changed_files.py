@@ -6,13 +6,13 @@ import os
 import pytest
 from PySide6.QtWidgets import QApplication
 
-from approver_gui.flows.ceremony.ceremony import Executed
-from approver_gui.flows.ceremony.payload import MAX_KEPT_BYTES, PayloadSource
-from approver_gui.flows.ceremony.signatures import OutputForm
+from approver_gui.flows.ceremony.model import Executed
+from approver_gui.flows.ceremony.operations.payload import MAX_KEPT_BYTES, PayloadSource
+from approver_gui.flows.ceremony.operations.signatures import OutputForm
 from approver_gui.hsm.requests import ListUsers
 from approver_gui.hsm.types import Hash
 from approver_gui.ui.controls.worker import ignore
-from approver_gui.ui.coordinator.ceremony._recipient_dialog import RecipientDialog
+from approver_gui.ui.coordinator.ceremony.recipient_dialog import RecipientDialog
 from tests.coins.wallet import ETHER, ethereum_payment
 from tests.flows.ceremony.recipients import openssl_succeeds
 from tests.flows.ceremony.replies import REJECTION_REASON, token_rejection
@@ -61,7 +61,7 @@ def test_double_click_sends_nothing_if_the_file_has_changed(window, button):
     control.click()  # The new content has only just appeared.
     window.settle()
     assert f"{CHANGED} Nothing was sent." in window.text
-    assert window.form.approver_preview.preview.enclosed.picture.raw == NEW
+    assert window.form.approver_preview.preview.attached_sheet.picture.raw == NEW
     assert not window.page.board.rows()
     window.press(control)
     assert len(window.page.board.rows()) == 1
@@ -164,7 +164,7 @@ def test_signature_after_a_new_token_verifies_against_the_corrected_file(window,
         window.expire()
     else:
         window.stage.lose_at(ListUsers)
-        window.stage.do(lambda flow: flow.session.survey(), ignore, ignore)
+        window.stage.do(lambda flow: flow.session.cluster_state(), ignore, ignore)
         window.stage.harness.faults.clear()
         window.stage.log_in()
         window.stage.controller.show_ceremony(old.id)

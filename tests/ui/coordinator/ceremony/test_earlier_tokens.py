@@ -7,8 +7,8 @@ import pytest
 from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QApplication, QMessageBox
 
-from approver_gui.flows.ceremony.operations import CreateUserOperation
-from approver_gui.flows.ceremony.page_state import batch_status
+from approver_gui.flows.ceremony.operations.admin import CreateUserOperation
+from approver_gui.flows.ceremony.page.state import batch_status
 from approver_gui.hsm.requests import Sign
 from approver_gui.hsm.types import Role
 from tests.flows.ceremony.replies import REJECTION_REASON, token_rejection
@@ -160,7 +160,7 @@ def test_batch_names_an_unknown_outcome(env):
     env.press(env.bar.act)
     env.stage.log_in()
     assert env.view.headline.text().endswith("outcome unknown: 1")
-    file = batch_status(env.page.board, env.page.board.chosen).places[0]
+    file = batch_status(env.page.board, env.page.board.chosen).file_statuses[0]
     assert str(file.words).startswith("outcome unknown, may have been signed")
 
 

@@ -4,11 +4,11 @@
 import pytest
 
 from approver_gui.errors import RefusedError
-from approver_gui.keys.operation_approvals import signature_over
+from approver_gui.keys.signers import signature_over
 from approver_gui.text import say
 from approver_gui.tokens import rejection
 from approver_gui.ui.controls.worker import Timer
-from approver_gui.ui.coordinator.ceremony._late_banner import CloseWarningDialog
+from approver_gui.ui.coordinator.ceremony.late_banner import CloseWarningDialog
 from tests.hsm.approvers import key_of
 from tests.ui.coordinator.ceremony.drives import TwoDrives, approve_on_drive, scan_drives
 from tests.ui.coordinator.ceremony.reply_files import rejection_file

@@ -8,13 +8,13 @@ from hashlib import sha256, shake_128
 import pytest
 from PySide6.QtGui import QGuiApplication
 
-from approver_gui.flows.ceremony.ceremony import Executed
-from approver_gui.journal import Act
+from approver_gui.flows.ceremony.model import Executed
+from approver_gui.journal import JournalEvent
 from approver_gui.tokens.voters import Policy
-from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
-from approver_gui.ui.coordinator.people._keys_dialog import PublicKeysDialog
+from approver_gui.ui.coordinator.ceremony.dialogs import ConfirmExecutionDialog
+from approver_gui.ui.coordinator.people.keys_dialog import PublicKeysDialog
+from tests.cli.execute_harness import ExecuteHarness
 from tests.flows.cluster_harness import a_roster
-from tests.headless.execute_harness import ExecuteHarness
 from tests.hsm.approvers import approved_sheet, key_of, public_pem
 from tests.journeys.coordinator.driver import CeremonyDriver
 from tests.ui.base_driver import drop_on
@@ -56,7 +56,7 @@ def test_signature_counts_for_its_key_whatever_the_file_name(collecting_ui, form
         collecting_ui.hand_out().with_name("user3.dat").write_bytes(data)
         collecting_ui.look()
     assert (approvers(collecting_ui.ceremony), alarms(collecting_ui)) == (["user2"], [])
-    (added,) = collecting_ui.stage.journal.find(Act.FILES_ADDED)
+    (added,) = collecting_ui.stage.journal.find(JournalEvent.FILES_ADDED)
     assert added.texts("sha256") == (sha256(data).hexdigest(),)
 
 
@@ -124,7 +124,9 @@ def test_signature_counts_once_its_public_key_is_dropped(logged_in_ui, name, way
     dialog.compared.click()
     logged_in_ui.press(dialog.primary)
     assert (approvers(table.ceremony), checks(table.ceremony)) == (["user2"], ["M1"])
-    assert logged_in_ui.journal.find(Act.FILES_ADDED)[-1].texts("approvers") == ("user2",)
+    assert logged_in_ui.journal.find(JournalEvent.FILES_ADDED)[-1].texts("approvers") == (
+        "user2",
+    )
 
 
 @pytest.mark.long
@@ -186,7 +188,7 @@ def test_execute_counts_signatures_and_still_warns_about_missing_sheets(tmp_path
 def token_only_marks(table) -> dict[str, str]:
     rows = (
         row
-        for row in table.page.view.seats.cards
+        for row in table.page.view.approver_statuses.cards
         if "Signed only the token" in visible_text(row)
     )
     return {row.name.text(): row.status.mark for row in rows}
@@ -216,7 +218,7 @@ def test_missing_sheet_is_a_note_until_the_user_has_returned_one(collecting_ui):
 
 @pytest.mark.long
 def test_missing_sheet_is_a_warning_if_the_user_has_accepted_a_request(collecting_ui):
-    collecting_ui.stage.journal.record(Act.REVIEW_REPLY_ADDED, accepted_by=("user3",))
+    collecting_ui.stage.journal.record(JournalEvent.REVIEW_REPLY_ADDED, accepted_by=("user3",))
     approve_without_sheets(collecting_ui)
     assert token_only_marks(collecting_ui) == {"user2": "good", "user3": "doubt"}
 
@@ -305,7 +307,7 @@ def test_signatures_are_reassigned_once_after_swapped_keys_are_corrected(logged_
         logged_in_ui.do(lambda flow: flow.reload_roster())
         assert approvers(table.ceremony) == ["user2", "user3"]
         assert checks(table.ceremony) == ["M1", "M1"]
-        assert len(logged_in_ui.journal.find(Act.FILES_ADDED)) == 2
+        assert len(logged_in_ui.journal.find(JournalEvent.FILES_ADDED)) == 2
 
 
 @pytest.mark.long
@@ -340,7 +342,7 @@ def test_incomplete_journal_excuses_a_user_only_after_one_confirmed_execution(
         logged_in_ui._start()
         logged_in_ui.open_window().log_in()
     else:
-        logged_in_ui.journal.record(Act.FIRST_LOGIN_ANSWERED, used_before=True)
+        logged_in_ui.journal.record(JournalEvent.FIRST_LOGIN_ANSWERED, used_before=True)
     table = CeremonyDriver(logged_in_ui)
     table.ask_to_sign()
     approve_without_sheets(table)

@@ -6,13 +6,14 @@ from hashlib import sha256
 import pytest
 
 from approver_gui.flows.approving.replies import signed_rejection
-from approver_gui.flows.ceremony.ceremony_status import NextAction
 from approver_gui.flows.ceremony.operation_folders import send_tokens
-from approver_gui.flows.ceremony.operations import DeleteUserOperation, SignPayload
+from approver_gui.flows.ceremony.operations.admin import DeleteUserOperation
+from approver_gui.flows.ceremony.operations.kinds import SignPayload
+from approver_gui.flows.ceremony.page.status import NextAction
 from approver_gui.hsm.types import Role
 from approver_gui.signing.token_file import MAX_FILE_BYTES, Approval
 from approver_gui.tokens.codec import dump
-from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ShowCodeDialog
+from approver_gui.ui.coordinator.ceremony.dialogs import ShowCodeDialog
 from tests.builders import NOW
 from tests.flows.ceremony.replies import REJECTION_REASON, token_rejection
 from tests.flows.cluster_harness import ecdsa

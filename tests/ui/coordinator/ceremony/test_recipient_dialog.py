@@ -4,7 +4,7 @@
 import pytest
 from PySide6.QtWidgets import QApplication
 
-from approver_gui.ui.coordinator.ceremony._recipient_dialog import RecipientDialog
+from approver_gui.ui.coordinator.ceremony.recipient_dialog import RecipientDialog
 from tests.flows.ceremony.recipients import openssl_succeeds
 from tests.ui.coordinator.shown_pages import BATCH_FILES, BatchPageDriver
 from tests.ui.findings import visible_text

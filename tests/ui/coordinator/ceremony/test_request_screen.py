@@ -6,14 +6,14 @@ from dataclasses import replace
 import pytest
 from PySide6.QtWidgets import QMessageBox
 
-from approver_gui.codes.parcel import SignedAnswer
 from approver_gui.flows.approving.code_exchange import CodeContent
-from approver_gui.flows.ceremony.operations import CreateUserOperation
+from approver_gui.flows.ceremony.operations.admin import CreateUserOperation
 from approver_gui.hsm.types import Role
+from approver_gui.qr.parcel import SignedAnswer
 from approver_gui.signing.messages import Secret
 from approver_gui.text import to_pgp_words
-from approver_gui.ui.controls.codes import ReadCodeDialog
-from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ShowCodeDialog
+from approver_gui.ui.controls.qr_codes import ReadCodeDialog
+from approver_gui.ui.coordinator.ceremony.dialogs import ShowCodeDialog
 from approver_gui.ui.coordinator.ceremony.request_view import (
     CopyRequestDialog,
     RequestCodeDialog,
@@ -58,7 +58,7 @@ def test_reviews_of_a_request_are_collected_and_kept_after_its_token_expires(win
     assert view.headline.text() == "2 of 2 ready"
     assert not view.problems.isVisible()
     window.press(view.act)
-    assert "Reviewed, not confirmed" in visible_text(page.view.seats)
+    assert "Reviewed, not confirmed" in visible_text(page.view.approver_statuses)
     assert page.board.requests == ()
     window.press(page.view.show_code)
     code = stage.dialog(ShowCodeDialog)
@@ -82,14 +82,14 @@ def test_request_page_shows_rejections_in_rows_and_unusable_files_in_panels(wind
     window.add(rejection_file(stored, "user2", signer="stranger"), ("notes.json", b"{"))
     assert "cannot be verified" in visible_text(view.problems)
     assert "notes.json" in visible_text(view.problems)
-    assert "Rejected" not in visible_text(view.seats)
+    assert "Rejected" not in visible_text(view.approver_statuses)
     window.add(rejection_file(stored, "user2", signer="user2"))
-    assert view.seats.cards[0].accessibleName() == "user2: Rejected. Wrong account"
+    assert view.approver_statuses.cards[0].accessibleName() == "user2: Rejected. Wrong account"
     window.press(view.act)
     dialog = window.stage.dialog(RequestTokenDialog)
     assert "Approvers who are ready: 0 of 2" in visible_text(dialog)
     window.press(dialog.primary)
-    assert "Wrong account" in visible_text(window.page.view.seats)
+    assert "Wrong account" in visible_text(window.page.view.approver_statuses)
 
 
 def test_reply_in_a_qr_code_is_counted(window):
@@ -148,7 +148,7 @@ def test_approver_counts_as_ready_only_after_accepting_every_file_of_a_batch(win
         acceptance_file(first, "user3"),
     )
     assert view.headline.text() == "1 of 2 ready"
-    assert "Reviewed 1 of 2 files" in visible_text(view.seats)
+    assert "Reviewed 1 of 2 files" in visible_text(view.approver_statuses)
     window.add(acceptance_file(second, "user3"))
     window.press(view.act)
     assert window.page.batch_view.headline.text() == "Send the tokens to the approvers"

@@ -11,28 +11,28 @@ from threading import Event
 import pytest
 from PySide6.QtWidgets import QApplication, QMessageBox
 
-from approver_gui.codes.parcel import SignedAnswer
 from approver_gui.coins.transactions import finish_transaction, key_addresses
 from approver_gui.flows.approving.code_exchange import CodeContent
-from approver_gui.flows.ceremony.operations import KeyKind
-from approver_gui.flows.ceremony.payload import looks_like_transaction
+from approver_gui.flows.ceremony.operations.kinds import KeyKind
+from approver_gui.flows.ceremony.operations.payload import looks_like_transaction
 from approver_gui.flows.certificates.root_ca import CaFolder
 from approver_gui.flows.cluster.cluster_state import KeyName
 from approver_gui.hsm.requests import GenerateToken, Sign
-from approver_gui.keys.operation_approvals import signature_of, signature_over
+from approver_gui.keys.signers import signature_of, signature_over
+from approver_gui.qr.parcel import SignedAnswer
 from approver_gui.text import to_pgp_words
 from approver_gui.tokens import codec, rejection
 from approver_gui.ui.controls.blocks import ComparisonPhrase
-from approver_gui.ui.controls.codes import ReadCodeDialog
 from approver_gui.ui.controls.panels import MessagePanel
-from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import (
+from approver_gui.ui.controls.qr_codes import ReadCodeDialog
+from approver_gui.ui.coordinator.ceremony.dialogs import (
     ConfirmExecutionDialog,
     ReadAloudDialog,
     ShowCodeDialog,
 )
-from approver_gui.ui.coordinator.ceremony.operation_forms import KeyChoice
-from approver_gui.ui.coordinator.ceremony.receipt_code_dialog import ReceiptCodeDialog
-from approver_gui.ui.coordinator.ceremony.transaction_form import ConfirmStopDialog
+from approver_gui.ui.coordinator.ceremony.forms.operation_forms import KeyChoice
+from approver_gui.ui.coordinator.ceremony.forms.transaction_form import ConfirmStopDialog
+from approver_gui.ui.coordinator.ceremony.stages.hand_over import ReceiptCodeDialog
 from approver_gui.ui.coordinator.ceremony.transaction_view import HandOutTransactionDialog
 from approver_gui.ui.coordinator.certificates.certificate_dialogs import CreateRootDialog
 from approver_gui.ui.coordinator.cluster.address_dialog import AddressDialog
@@ -197,8 +197,11 @@ def test_psbt_with_three_inputs_is_one_ceremony_with_one_result(window):
     assert view.isVisible()
     window.approve("user2")
     window.approve("user3", parts=slice(2))
-    assert window.seats["user2"].startswith("Approved")
-    assert (view.headline.text(), window.seats["user3"]) == ("1 of 2 approvals", "Incomplete")
+    assert window.approver_statuses["user2"].startswith("Approved")
+    assert (view.headline.text(), window.approver_statuses["user3"]) == (
+        "1 of 2 approvals",
+        "Incomplete",
+    )
     assert not view.act.isEnabled()
     window.approve("user3", parts=slice(2, 3))
     assert view.headline.text() == "2 of 2 approvals"
@@ -277,8 +280,8 @@ def test_rejection_of_one_token_applies_to_the_whole_transaction(window):
     view, parts = window.view, window.begin()
     window.approve("user1", "user2")
     window.add(rejected(parts[1], "user3"))
-    assert view.seats.cards[0].accessibleName() == "user3: Rejected. Wrong payee"
-    assert window.seats["user3"] == "Rejected"
+    assert view.approver_statuses.cards[0].accessibleName() == "user3: Rejected. Wrong payee"
+    assert window.approver_statuses["user3"] == "Rejected"
     window.add(rejected(parts[2], "user3"))
     window.press(view.act)
     dialog = window.stage.dialog(ConfirmExecutionDialog)
@@ -421,7 +424,7 @@ def test_psbt_with_three_inputs_is_reviewed_as_one_request_before_tokens_are_req
     window.add(acceptance_file(stored, "user2"), acceptance_file(stored, "user3"))
     assert request_view.act.text() == "Request tokens"
     window.press(request_view.act)
-    assert window.seats["user2"] == "Reviewed"
+    assert window.approver_statuses["user2"] == "Reviewed"
     window.stage.pass_time(660)
     page.tick()
     window.settle()
@@ -537,7 +540,7 @@ def shown(window):
     print([name for name in sys.modules if name.startswith(("approver_gui.coins", "Crypto"))])
     QTimer.singleShot(0, window.close)
 
-places, ports = AppFolders.under(Path(sys.argv[1])), dependencies.real_ports()
+places, ports = AppFolders.under(Path(sys.argv[1])), dependencies.real_dependencies()
 sys.exit(launcher.open_coordinator(None, places, ports, None, shown))
 """
 
@@ -553,7 +556,7 @@ def test_transaction_key_is_not_the_default_for_ordinary_files(logged_in_ui):
     window = TransactionWindow(logged_in_ui, label="a-wallet")
     choice = KeyChoice()
     logged_in_ui.bot.addWidget(choice)
-    choice.offer_keys(logged_in_ui.state.survey.keys, manage=False)
+    choice.offer_keys(logged_in_ui.state.cluster_state.keys, manage=False)
     assert choice.name() not in (None, window.key)
     choice.choose(window.key)
     assert choice.name() == window.key

@@ -3,7 +3,7 @@
 
 import subprocess
 
-from approver_gui.flows.ceremony.signatures import OutputForm
+from approver_gui.flows.ceremony.operations.signatures import OutputForm
 from approver_gui.ui.coordinator.certificates.certificate_dialogs import OrderDialog
 from approver_gui.ui.coordinator.certificates.certificates_page import CertificatesPage
 from approver_gui.ui.coordinator.controller import CERTIFICATES

@@ -110,7 +110,7 @@ def issue_intermediate(operator: CaOperator, folder: Path) -> None:
         stage.choose(stage.folder / name)
         operator.press(dialog.file.choose)
         assert expected in visible_text(dialog)
-    assert (dialog.kind.thing(), dialog.primary.isEnabled()) == (None, False)
+    assert (dialog.kind.current_value(), dialog.primary.isEnabled()) == (None, False)
     dialog.kind.choose(CertificateProfile.ISSUING_CA)
     assert "can issue certificates without approvals" in visible_text(dialog)
     assert dialog.days.value() == 4 * 365  # not the usual five years

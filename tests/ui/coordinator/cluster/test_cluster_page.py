@@ -6,8 +6,8 @@ from dataclasses import replace
 import pytest
 from PySide6.QtCore import Qt
 
-from approver_gui.flows.ceremony.ceremony import VoidReason
-from approver_gui.flows.ceremony.operations import DeleteUserOperation
+from approver_gui.flows.ceremony.model import VoidReason
+from approver_gui.flows.ceremony.operations.admin import DeleteUserOperation
 from approver_gui.hsm.answers import KeyPage, LiveToken
 from approver_gui.hsm.requests import (
     DeleteTokens,
@@ -77,7 +77,7 @@ def test_page_lists_users_keys_and_lockout_risk(coordinator_ui, page):
     assert coordinator_ui.dialogs(DeleteTokensDialog) == []
     with coordinator_ui.bot.assertNotEmitted(page.users.model.modelReset):
         coordinator_ui.do(lambda flow: flow.tick())  # an unchanged cluster state is not redrawn
-    keys = coordinator_ui.state.survey.keys
+    keys = coordinator_ui.state.cluster_state.keys
     page.keys.show_rows([replace(key, coverage="inconsistent") for key in keys])
     assert rows(page.keys.model)[0][7] == "inconsistent"
     mark = page.keys.model.data(page.keys.model.index(0, 7), Qt.ItemDataRole.DecorationRole)
@@ -149,8 +149,8 @@ def test_long_table_has_limited_height(coordinator_ui, page):
     coordinator_ui.log_in()
     heights, view = [], page.users.view
     for users in (
-        coordinator_ui.state.survey.users[:2],
-        coordinator_ui.state.survey.users * 10,
+        coordinator_ui.state.cluster_state.users[:2],
+        coordinator_ui.state.cluster_state.users * 10,
     ):
         page.users.show_rows(users)
         coordinator_ui.settle()

@@ -8,7 +8,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 
 from approver_gui.errors import HsmRefusedError
-from approver_gui.flows.ceremony.ceremony import Challenged, Connected, SignedOut
+from approver_gui.flows.ceremony.model import Challenged, Connected, SignedOut
 from approver_gui.flows.cluster.cluster_connection import Embedded, Local, OverSsh
 from approver_gui.hsm.answers import Challenge, User, UserRef
 from approver_gui.hsm.requests import AnswerLogIn, ListUsers, LogIn, LogInWithMfa

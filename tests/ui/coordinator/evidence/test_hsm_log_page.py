@@ -11,7 +11,7 @@ from PySide6.QtTest import QTest
 from approver_gui.flows.cluster.cluster_connection import Embedded, Local
 from approver_gui.flows.evidence.hsm_log import ReadingProgress
 from approver_gui.flows.evidence.hsm_log_matching import MatchKind
-from approver_gui.journal import Act, Journal
+from approver_gui.journal import Journal, JournalEvent
 from approver_gui.ui.coordinator.evidence.hsm_log_page import TimelinePage
 from tests.hsm.embedded.owned import owned_cluster
 from tests.hsm.log_text import an_event
@@ -321,8 +321,8 @@ def test_long_log_renders_rows_lazily_and_keeps_selection_visible(coordinator_ui
 @pytest.mark.parametrize("cluster", ["cluster-ours", "cluster-other"])
 def test_only_actions_on_the_logs_cluster_can_be_missing(coordinator_ui, cluster):
     journal = Journal(coordinator_ui.context.places.journal_file, coordinator_ui.clock)
-    journal.record(Act.LOGGED_IN, username="user1", cluster="cluster-ours")
-    journal.record(Act.LOGGED_IN, username="user2", cluster=cluster)
+    journal.record(JournalEvent.LOGGED_IN, username="user1", cluster="cluster-ours")
+    journal.record(JournalEvent.LOGGED_IN, username="user2", cluster=cluster)
     page = coordinator_ui.show(TimelinePage(coordinator_ui.context))
     open_log(coordinator_ui, page, event(coordinator_ui, 0, LOGIN, "user1"))
     assert ("only in the journal: 1." in visible_text(page)) == (cluster == "cluster-ours")

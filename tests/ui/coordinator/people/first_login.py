@@ -1,8 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Logs in on a computer that has no roster."""
 
-from approver_gui.ui.coordinator.people._first_login import FirstLoginDialog
-from approver_gui.ui.coordinator.people.no_roster_dialog import NoRosterDialog
+from approver_gui.ui.coordinator.people.missing_roster import FirstLoginDialog, NoRosterDialog
 
 
 def is_asked_for_roster(stage):

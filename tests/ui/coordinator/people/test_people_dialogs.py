@@ -4,7 +4,7 @@
 import pytest
 
 from approver_gui.text import first_words, grouped_hex
-from approver_gui.ui.coordinator.people._keys_dialog import PublicKeysDialog
+from approver_gui.ui.coordinator.people.keys_dialog import PublicKeysDialog
 from approver_gui.ui.coordinator.people.people_dialogs import (
     PersonDialog,
     RemoveKeyDialog,

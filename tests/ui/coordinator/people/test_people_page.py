@@ -53,7 +53,7 @@ def kept(coordinator_ui: CoordinatorStage) -> Roster:
 
 
 def choose(page: PeoplePage, user_id: str) -> None:
-    at = [row.ident for row in page.rows.rows].index(user_id)
+    at = [row.user_id for row in page.rows.rows].index(user_id)
     page.table.selectRow(at)
 
 
@@ -175,7 +175,7 @@ def test_external_roster_change_is_loaded_when_page_is_shown(coordinator_ui, pag
     forget(coordinator_ui, "user3")
     page.show()
     coordinator_ui.settle()
-    coordinator_ui.do(lambda flow: flow.session.survey())
+    coordinator_ui.do(lambda flow: flow.session.cluster_state())
     assert rows(page.rows)[-1][0] == "key not in roster"
 
 

@@ -6,7 +6,7 @@ from contextlib import closing
 import pytest
 
 from approver_gui.flows.cluster.cluster_connection import parse
-from approver_gui.flows.setup import stops
+from approver_gui.flows.setup.running import stops
 from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.ui.controls.dialogs import SecretField
 from approver_gui.ui.coordinator.controller import PEOPLE
@@ -35,7 +35,7 @@ def add_person(stage: ExecutorStage) -> PeoplePage:
     stage.log_in()
     admins = tuple(RosterUser(name, "admin", name, key_of(name).public) for name in ADMINS)
     members = (*admins, *stage.context.keeper.load().members)
-    stage.context.keeper.save(Roster(members), {admin.ident for admin in admins})
+    stage.context.keeper.save(Roster(members), {admin.user_id for admin in admins})
     stage.do(lambda flow: flow.reload_roster())
     stage.controller.turn_to(PEOPLE)
     stage.settle()
@@ -100,7 +100,7 @@ def test_removal_starts_with_a_listing_through_the_executor(stage):
     stage.do(lambda flow: flow.session.close())
     page = add_person(stage)
     stage.dialog(PeopleChangeDialog).reject()
-    store = stage.context.meeting.known_keys
+    store = stage.context.recognition.known_keys
     store.note_new_hsms()
 
     page.start(PeopleAction.REMOVE, page.roster.members[-1])

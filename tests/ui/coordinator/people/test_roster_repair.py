@@ -8,18 +8,18 @@ from PySide6.QtWidgets import QCheckBox
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.cluster.cluster_identity import cluster_of
-from approver_gui.journal import Act
+from approver_gui.journal import JournalEvent
 from approver_gui.keys.roster import RosterUser, dump, present_terms, terms_of
 from approver_gui.signing.messages import say
 from approver_gui.tokens.policy import change_of, parse
 from approver_gui.tokens.voters import Policy
 from approver_gui.ui.controls.dialogs import TaskDialog
-from approver_gui.ui.coordinator.people._roster_repair import RosterRepairDialog
-from approver_gui.ui.coordinator.people._warnings_panel import WarningAnswers
-from approver_gui.ui.coordinator.people.no_roster_dialog import NoRosterDialog
+from approver_gui.ui.coordinator.people.missing_roster import NoRosterDialog
 from approver_gui.ui.coordinator.people.people_dialogs import PolicyDialog
 from approver_gui.ui.coordinator.people.people_form import PeopleChangeDialog
 from approver_gui.ui.coordinator.people.people_page import PeoplePage
+from approver_gui.ui.coordinator.people.roster_repair import RosterRepairDialog
+from approver_gui.ui.coordinator.people.warnings_panel import WarningAnswers
 from tests.flows.cluster_harness import a_roster
 from tests.flows.people.rosters import EMPTY_POLICY, with_policy_step
 from tests.hsm.approvers import key_of
@@ -40,7 +40,7 @@ def stage(qtbot, tmp_path):
 
 def with_policy(stage, policy, *more):
     roster = replace(a_roster(), members=(*a_roster().members, *more))
-    cluster = cluster_of(stage.state.face)
+    cluster = cluster_of(stage.state.known_cluster)
     return with_policy_step(roster, EMPTY_POLICY, terms_of(policy, roster), cluster=cluster)
 
 
@@ -83,7 +83,7 @@ def test_change_of_people_must_also_remove_a_deleted_user(stage):
     stage.press(page_with(stage, with_policy(stage, Policy(needed=2), LEAVER)).add)
     dialog = stage.dialog(PeopleChangeDialog)
     dialog.name.setText("user5")
-    assert "Import a newer roster" in dialog.lacks()
+    assert "Import a newer roster" in dialog.missing_input()
     dialog.removes_deleted.setChecked(True)
     stage.settle()
     assert [it.username for it in dialog.entered_values()[0].leaving] == ["user9"]
@@ -102,8 +102,8 @@ def test_login_asks_for_a_roster_whose_policy_the_journal_records(stage):
 def test_key_in_doubt_is_shown_until_it_is_confirmed(stage):
     member = a_roster().members[0]
     key = member.key.fingerprint().hex()
-    stage.context.meeting.journal.record(
-        Act.REGISTRATION_DOUBTED, user=member.ident, fingerprint=key
+    stage.context.recognition.journal.record(
+        JournalEvent.REGISTRATION_DOUBTED, user=member.user_id, fingerprint=key
     )
     page = page_with(stage, a_roster())
     assert f"able to approve as {member.username}" in visible_text(page.warnings)
@@ -113,8 +113,12 @@ def test_key_in_doubt_is_shown_until_it_is_confirmed(stage):
 
 def test_recording_that_a_person_stays_ends_only_their_warning(stage):
     accounts = ("left admin/bob  crypto-user/user2", "left admin/eve  crypto-user/user3")
-    stage.context.meeting.journal.record(Act.PEOPLE_CHANGE_STARTED, accounts=accounts)
-    stage.context.meeting.journal.record(Act.PEOPLE_CHANGE_ENDED, outcome="finished")
+    stage.context.recognition.journal.record(
+        JournalEvent.PEOPLE_CHANGE_STARTED, accounts=accounts
+    )
+    stage.context.recognition.journal.record(
+        JournalEvent.PEOPLE_CHANGE_ENDED, outcome="finished"
+    )
     page = page_with(stage, a_roster())
     for name in ("bob", "eve"):
         assert name in visible_text(page.warnings)

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Test driver for changes of people, on a cluster whose set-up is complete."""
 
-from approver_gui.flows.setup import stops
+from approver_gui.flows.setup.running import stops
 from approver_gui.keys.roster import RosterUser
 from approver_gui.ui.coordinator.controller import PEOPLE
 from approver_gui.ui.coordinator.people.people_form import PeopleAction, PeopleChangeDialog

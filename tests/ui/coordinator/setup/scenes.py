@@ -6,12 +6,13 @@ from dataclasses import replace
 from functools import partial
 
 from approver_gui.cluster.authority import Subject
-from approver_gui.cluster.certificates import Root
+from approver_gui.cluster.certificates import RootOwner
 from approver_gui.cluster.issuing import inspect_csr
 from approver_gui.errors import RefusedError
-from approver_gui.flows.cluster._changed_id import IdQuestion
-from approver_gui.flows.setup import by_hand, stops
+from approver_gui.flows.cluster.changed_id import IdQuestion
+from approver_gui.flows.setup import aws_commands
 from approver_gui.flows.setup.flow import authority_manager
+from approver_gui.flows.setup.running import stops
 from approver_gui.flows.setup.steps import SetupStep
 from approver_gui.hsm.host import HostPlan, HostStep
 from approver_gui.keys.store import Protection
@@ -19,8 +20,8 @@ from approver_gui.signing.checks import doubt
 from approver_gui.text import say
 from approver_gui.ui.coordinator.people.people_form import PeopleAction
 from approver_gui.ui.coordinator.setup import dialogs
-from approver_gui.ui.coordinator.setup._id_question import NewIdDialog, SameClusterDialog
 from approver_gui.ui.coordinator.setup.authority_dialogs import AuthoritiesDialog
+from approver_gui.ui.coordinator.setup.id_question import NewIdDialog, SameClusterDialog
 from approver_gui.ui.coordinator.setup.plan_page import StartDialog
 from approver_gui.ui.coordinator.setup.side_card import SetupReportDialog, StepsDialog
 from tests.flows.setup.harness import CLUSTER_CONFIG, USERS
@@ -75,7 +76,7 @@ def _other_stops(stage: SetupStage) -> Iterator[Scene]:
     finished, described = controller.progress, facts.described
     certificate = replace(facts.signed, subject=SUBJECT, issuer=SUBJECT)
     text = say("The certificate of the HSM's manufacturer expired on 2026-03-14. " * 2)
-    fetch = by_hand.fetch_certificates(by_hand.AwsLocation("eu-central-1"), CLUSTER)
+    fetch = aws_commands.fetch_certificates(aws_commands.AwsLocation("eu-central-1"), CLUSTER)
     line = (
         "sudo -n /opt/cloudhsm/bin/configure-cli -a 192.0.2.1 --disable-key-availability-check"
     )
@@ -88,8 +89,8 @@ def _other_stops(stage: SetupStage) -> Iterator[Scene]:
         stops.FailureStop(SetupStep.USERS, RefusedError(say("Cannot continue"), text, text)),
         stops.WaitingStop(stops.AwsWork.FIRST_HSM, described, now),
         stops.EarlierClusterStop(now, (described, described)),
-        stops.FilesStop((f"{CLUSTER}_ClusterCsr.csr",), tuple(Root), fetch),
-        stops.UnknownRootStop(Root.MANUFACTURER, certificate),
+        stops.FilesStop((f"{CLUSTER}_ClusterCsr.csr",), tuple(RootOwner), fetch),
+        stops.UnknownRootStop(RootOwner.MANUFACTURER, certificate),
         stops.WarningsStop((doubt("C7", text), doubt("C8", text))),
         stops.PassphraseStop("ours", SUBJECT, is_new=False, warning=text),
         stops.BackupStop("ours", SUBJECT, needs_passphrase=True),
@@ -98,7 +99,9 @@ def _other_stops(stage: SetupStage) -> Iterator[Scene]:
         stops.IssuerStop(),
         stops.InitialiseStop(CLUSTER, certificate, certificate, is_manual=False),
         stops.ManualStop(SetupStep.INITIALISE, text, (fetch,)),
-        stops.ManualStop(SetupStep.HOST, text, (by_hand.configure_tool(line),), is_advice=True),
+        stops.ManualStop(
+            SetupStep.HOST, text, (aws_commands.configure_tool(line),), is_advice=True
+        ),
         stops.HostStop(host, text, "192.0.2.1", text),
         stops.RaiseQuorumStop(2, CLUSTER_CONFIG.admins, (text,)),
         stops.KeyStop(CLUSTER_CONFIG.key, (text,)),
@@ -146,7 +149,7 @@ def every_change_of_people(stage: PeopleStage, size: tuple[int, int]) -> Iterato
         yield f"people: {type(stop).__name__} {getattr(stop, 'kind', '')}", window
         stage.answer_stop()
     finished, text = controller.progress, say("The policy requires an approval. " * 4)
-    commands = by_hand.configure_tool("approver-gui executor update --roster roster.json")
+    commands = aws_commands.configure_tool("approver-gui executor update --roster roster.json")
     for stop in (
         stops.FailureStop(SetupStep.USERS, RefusedError(say("Cannot continue"), text, text)),
         stops.ReviewStop((text, text), needs_reason=True),

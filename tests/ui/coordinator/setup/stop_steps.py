@@ -5,7 +5,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QPushButton
 
-from approver_gui.cluster.certificates import Root
+from approver_gui.cluster.certificates import RootOwner
 from approver_gui.flows.setup.flow import authority_manager
 from approver_gui.keys.store import Protection
 from approver_gui.ui.coordinator.setup.dialogs import SkipBackupDialog
@@ -48,7 +48,7 @@ def skip_backup(stage: SetupStage) -> None:
 
 
 def trust_roots(stage: SetupStage) -> None:
-    for root in Root:
+    for root in RootOwner:
         assert stage.stop.root is root
         stage.view.typed.setText(stage.stop.certificate.fingerprint.hex(":"))
         stage.press("Trust this root certificate")

@@ -79,7 +79,7 @@ def test_ca_that_lost_its_accents_opens_and_gets_a_new_passphrase(stage, below):
     type_twice(change.passphrase, accented)
     stage.confirm(change)
     assert "Passphrase of key root changed" in visible_text(listed.said)
-    assert listed.care.begin_backup("root", secret(accented), stage.drive / "second.json")
+    assert listed.manager.begin_backup("root", secret(accented), stage.drive / "second.json")
     listed.close()
 
 
@@ -133,7 +133,7 @@ def test_ca_dialog_handles_an_empty_list_a_duplicate_name_and_a_wrong_file(stage
     dialog = stage.dialog(MakeDialog)
     stage.settle()
     dialog.name.setText("issuing")
-    assert dialog.name.lacks()  # CA names must be unique
+    assert dialog.name.missing_input()  # CA names must be unique
     dialog.name.clear()
     dialog.close()
     below.complete.click()
@@ -187,7 +187,7 @@ def test_ca_passphrase_is_never_stored(stage, below):
     assert type_everywhere(stage, making) == ["Local name", *subject]
     assert type_everywhere(stage, lambda: open_import(stage, below)) == ["Local name"]
     assert holding(stage.folder) == []
-    assert below.care.cards() == ()
+    assert below.manager.cards() == ()
 
 
 @pytest.fixture
@@ -264,17 +264,17 @@ def test_subordinate_ca_signs_on_another_computer_after_restoring(stage, filled,
     assert listed.chosen.card.certificate == filled.chosen.card.certificate
     assert listed.chosen.card.above[0].subject == "CN=Root"
     assert backup_cells(listed)["issuing"].startswith("restored")
-    assert b"BEGIN CERTIFICATE" in listed.care.sign_csr("issuing", secret(), a_request())
+    assert b"BEGIN CERTIFICATE" in listed.manager.sign_csr("issuing", secret(), a_request())
 
 
 def test_restore_dialog_reports_a_known_ca_and_a_missing_certificate(stage, filled):
     path = stage.drive / "root.json"
-    filled.care.back_up("root", secret(), path)
+    filled.manager.back_up("root", secret(), path)
     (stage.drive / "root.json.crt").unlink()
     open_backup(stage, filled, path)
     dialog = stage.dialog(RestoreAuthorityDialog)
     assert "already listed as root" in visible_text(dialog)
-    assert dialog.lacks() == "Choose a file: Certificate."
+    assert dialog.missing_input() == "Choose a file: Certificate."
     dialog.close()
 
 

@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 from PySide6.QtWidgets import QApplication, QMessageBox
 
-from approver_gui.flows.setup import stops
+from approver_gui.flows.setup.running import stops
 from approver_gui.hsm.types import Role
 from approver_gui.ui.controls.fields import AT_A_GLANCE
 from approver_gui.ui.coordinator.fields import CommandLines
@@ -83,7 +83,7 @@ def test_newcomer_cannot_approve_until_a_key_is_shared(stage):
     assert statuses(stage)[NEWCOMER] == "can approve"
     assert stage.page.table.isVisible()
     assert not stage.page.unfinished.isVisible()
-    assert stage.context.state.survey.user(NEWCOMER, Role.CRYPTO_USER)
+    assert stage.context.state.cluster_state.user(NEWCOMER, Role.CRYPTO_USER)
     assert not stage.context.settings.setup_target
 
 
@@ -92,7 +92,7 @@ def test_form_can_be_started_if_its_list_of_keys_has_a_filter(stage):
     more = [
         replace(key, reference=hex(at), label=f"key{at}") for at in range(1, AT_A_GLANCE + 1)
     ]
-    stage.context.meeting.known_keys.update(lambda known: replace(known, keys=(key, *more)))
+    stage.context.recognition.known_keys.update(lambda known: replace(known, keys=(key, *more)))
     stage.page.read()
     stage.settle()
 

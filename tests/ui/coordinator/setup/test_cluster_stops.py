@@ -7,13 +7,13 @@ from dataclasses import replace
 import pytest
 from PySide6.QtWidgets import QApplication
 
-from approver_gui.cluster.certificates import ROOT_FILE_NAMES, Root, read_folder
+from approver_gui.cluster.certificates import ROOT_FILE_NAMES, RootOwner, read_folder
 from approver_gui.cluster.port import CertificateRole
 from approver_gui.flows.cluster.cluster_connection import Local
-from approver_gui.flows.setup import stops
-from approver_gui.flows.setup.csr_signing import review_csr, sign_and_save
+from approver_gui.flows.setup.authority_management import review_csr, sign_and_save
 from approver_gui.flows.setup.flow import authority_manager
 from approver_gui.flows.setup.plan import AuthorityConfig
+from approver_gui.flows.setup.running import stops
 from approver_gui.flows.setup.target import AwsChoice, ByHandChoice, SetupTarget
 from approver_gui.keys.store import Protection
 from approver_gui.ui.coordinator.fields import agreement
@@ -73,7 +73,9 @@ def test_new_ca_is_created_and_backed_up_with_one_passphrase(stage):
     assert "authority_backed_up" in stage.acts()
     assert len(list(stage.drive.iterdir())) == 2
     assert stage.stop.use is stops.PasswordUse.ACTIVATION
-    assert authority_manager(stage.context.office).card("ours").protection is Protection.KEYRING
+    assert (
+        authority_manager(stage.context.office).ca_info("ours").protection is Protection.KEYRING
+    )
 
 
 @pytest.mark.parametrize("needs_keyring", [False, True])
@@ -247,10 +249,10 @@ def unknown_root(computer, aws) -> SetupStage:
     start_on_aws(computer, aws)
     aws.finish_work()
     wait_for_aws(computer)
-    assert computer.stop.missing_roots == tuple(Root)
-    computer.choose(aws.root_file(Root.AWS).rename(computer.drive / "any name.pem"))
+    assert computer.stop.missing_roots == tuple(RootOwner)
+    computer.choose(aws.root_file(RootOwner.AWS).rename(computer.drive / "any name.pem"))
     click_button(computer, "Choose the AWS root...")
-    computer.view.drop.dropped.emit([aws.root_file(Root.MANUFACTURER)])
+    computer.view.drop.dropped.emit([aws.root_file(RootOwner.MANUFACTURER)])
     computer.settle()
     return computer
 

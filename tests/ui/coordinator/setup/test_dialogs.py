@@ -19,7 +19,7 @@ from tests.ui.late_results import close_early
 
 
 def confirm(stage: SetupStage, dialog) -> None:
-    assert dialog.primary.isEnabled(), dialog.lacks()
+    assert dialog.primary.isEnabled(), dialog.missing_input()
     dialog.primary.click()
     stage.settle()
 

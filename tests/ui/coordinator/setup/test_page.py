@@ -6,13 +6,13 @@ from dataclasses import replace
 import pytest
 from PySide6.QtWidgets import QDialog
 
-from approver_gui.flows.ceremony.ceremony import SignedOut
-from approver_gui.flows.ceremony.operations import CreateUserOperation
+from approver_gui.flows.ceremony.model import SignedOut
+from approver_gui.flows.ceremony.operations.admin import CreateUserOperation
 from approver_gui.flows.cluster.cluster_connection import parse_connection
-from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.cost import price_of
-from approver_gui.flows.setup.plan_store import PlanStore
-from approver_gui.flows.setup.plan_writer import open_plan
+from approver_gui.flows.setup.planning.store import PlanStore
+from approver_gui.flows.setup.planning.writer import open_plan
+from approver_gui.flows.setup.running import stops
 from approver_gui.flows.setup.target import AwsChoice, SetupTarget
 from approver_gui.hsm.requests import CreateUser
 from approver_gui.hsm.types import Role
@@ -189,7 +189,7 @@ def test_command_line_link_pauses_and_names_usable_plan(visiting):
     (line,) = visiting.dialog(QDialog).findChild(CommandLines).lines
     file = PlanStore(visiting.places).current_file
     assert all(part in line for part in ("cluster setup --plan", str(file), "--home"))
-    assert open_plan(file).wishes == visiting.page.controller.plan.wishes
+    assert open_plan(file).cluster_config == visiting.page.controller.plan.cluster_config
     assert visiting.stop is None
 
 
@@ -261,14 +261,14 @@ def test_user_lists_of_setup_and_session_stay_in_sync(visiting):
     visiting.settle()
     name = visiting.stop.user.username
     visiting.enter_password()
-    assert context.state.survey.user(name, "crypto-user")
+    assert context.state.cluster_state.user(name, "crypto-user")
     visiting.click(visiting.page.progress.pause)
     controller.turn_to(CEREMONY)
     operation = CreateUserOperation("officer7", Role.ADMIN, Secret(PASSWORD))
     context.do(lambda flow: flow.run(operation))
     controller.turn_to(SETUP)
     visiting.settle()
-    assert visiting.facts.survey.user("officer7", "admin")
+    assert visiting.facts.cluster_state.user("officer7", "admin")
 
 
 def test_real_cluster_shows_its_cost_and_causes_reminder(stage):

@@ -10,16 +10,16 @@ from PySide6.QtWidgets import QDialog, QFileDialog, QMenu, QPushButton
 
 from approver_gui.errors import HsmOutcomeUnknownError
 from approver_gui.flows.approving.code_exchange import last_answer
-from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.config import UserConfig
+from approver_gui.flows.setup.running import stops
 from approver_gui.hsm.requests import CreateUser, RegisterQuorumKey
 from approver_gui.hsm.types import Role
 from approver_gui.text import first_words, say
 from approver_gui.tokens.codec import parse
-from approver_gui.ui.controls.codes import CodePanel
 from approver_gui.ui.controls.dialogs import SecretField
-from approver_gui.ui.coordinator.ceremony.ceremony_dialogs import ConfirmExecutionDialog
-from approver_gui.ui.coordinator.ceremony.drive_watch import DriveWatch
+from approver_gui.ui.controls.qr_codes import CodePanel
+from approver_gui.ui.coordinator.ceremony.dialogs import ConfirmExecutionDialog
+from approver_gui.ui.coordinator.ceremony.stages.drive_watch import DriveWatch
 from approver_gui.ui.coordinator.setup.people_stops import KeyView, RaiseQuorumView
 from tests.flows.ceremony.replies import REJECTION_REASON, token_rejection
 from tests.flows.cluster_harness import fail_after, password_of
@@ -319,9 +319,9 @@ def test_admin_quorum_is_raised_once_enough_admins_approve(stage):
     stage.enter_password()
     stage.approve("admin", role="admin")
     assert stage.view.caption.text() == "Approvals: 1 of 2"
-    assert dict(stage.facts.survey.quorum_values)["user"] == 1
+    assert dict(stage.facts.cluster_state.quorum_values)["user"] == 1
     stage.approve("officer1", role="admin")
-    assert dict(stage.facts.survey.quorum_values)["user"] == 2
+    assert dict(stage.facts.cluster_state.quorum_values)["user"] == 2
 
 
 def test_token_and_approval_are_exchanged_as_qr_codes(approving, tmp_path):

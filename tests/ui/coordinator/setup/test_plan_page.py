@@ -15,8 +15,8 @@ from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
 from approver_gui.flows.setup.config import ClusterConfig
 from approver_gui.flows.setup.flow import open_setup
 from approver_gui.flows.setup.plan import HostConfig
-from approver_gui.flows.setup.plan_draft import Where
-from approver_gui.flows.setup.plan_writer import open_plan, save_plan
+from approver_gui.flows.setup.planning.draft import ClusterLocation
+from approver_gui.flows.setup.planning.writer import open_plan, save_plan
 from approver_gui.flows.setup.target import AwsChoice
 from approver_gui.hsm.types import Role
 from approver_gui.keys.algorithms import KeyKind
@@ -160,13 +160,17 @@ def test_defaults_start_after_adding_people_and_create_nothing_before(ui):
     assert ui.started == []
     ui.click(dialog.primary)
     (plan,) = ui.started
-    key = plan.wishes.key
+    key = plan.cluster_config.key
     assert (key.label, key.owner, key.share_with) == (
         "payments-key",
         "casey",
         ("alex", "robin"),
     )
-    assert (key.use, plan.wishes.admin_quorum, plan.target.is_rehearsal) == (2, None, True)
+    assert (key.use, plan.cluster_config.admin_quorum, plan.target.is_rehearsal) == (
+        2,
+        None,
+        True,
+    )
     assert sorted(ui.folder.rglob("*")) == before
 
 
@@ -204,7 +208,7 @@ def test_name_typed_without_enter_is_in_the_started_plan(ui):
     ui.add("casey", "alex")
     ui.press("Add a crypto user")
     QTest.keyClicks(QApplication.focusWidget(), "robin")
-    assert ui.start().wishes.key.share_with == ("alex", "robin")
+    assert ui.start().cluster_config.key.share_with == ("alex", "robin")
 
 
 def test_second_admin_proposes_quorum_and_omitting_it_needs_a_reason(ui):
@@ -215,7 +219,7 @@ def test_second_admin_proposes_quorum_and_omitting_it_needs_a_reason(ui):
     ui.select("Approvals to change users", "None")
     assert not ui.page.start_button.isEnabled()
     ui.enter("Reason for no admin quorum", "Sam is only a deputy")
-    assert ui.start().wishes.declined == "Sam is only a deputy"
+    assert ui.start().cluster_config.declined == "Sam is only a deputy"
 
 
 def test_removing_people_never_lowers_the_quorum_silently(ui):
@@ -242,7 +246,7 @@ def test_key_settings_reach_the_plan(ui):
     ui.press("Finish with a test signature")
     ui.enter("Label", "my-key")
     plan = ui.start()
-    key = plan.wishes.key
+    key = plan.cluster_config.key
     assert (key.label, key.kind, key.owner) == ("my-key", KeyKind.P384, "user2")
     assert (key.share_with, key.use, key.manage) == (("user1", "user3"), 2, 3)
     assert (key.destroyable, plan.rehearse, plan.requires_sheet) == (True, False, True)
@@ -358,21 +362,28 @@ def test_connected_cluster_fills_in_its_users(unopened):
     ui = unopened.show()
     ui.page.use_connection(ui.harness.target.connection)
     ui.settle()
-    assert (ui.page.draft.where, ui.page.draft.crypto_users) == (Where.EXISTING, USERS)
+    assert (ui.page.draft.where, ui.page.draft.crypto_users) == (
+        ClusterLocation.EXISTING,
+        USERS,
+    )
     assert ui.start().target == ui.harness.target
 
 
 def large_cluster_draft(harness, admins, others):
     """Return the draft for a cluster that has a key, and additional admins and crypto users."""
     harness.with_key()
-    facts = open_setup(harness.target, ports_of(harness)).look()
-    model = facts.survey.user(USERS[0], Role.CRYPTO_USER.value)
+    facts = open_setup(harness.target, ports_of(harness)).read_facts()
+    model = facts.cluster_state.user(USERS[0], Role.CRYPTO_USER.value)
     users = (
-        *facts.survey.users,
+        *facts.cluster_state.users,
         *(replace(model, username=f"admin{n}", role=Role.ADMIN.value) for n in range(admins)),
         *(replace(model, username=f"other{n}") for n in range(others)),
     )
-    facts = replace(facts, survey=replace(facts.survey, users=users), wishes=ClusterConfig())
+    facts = replace(
+        facts,
+        cluster_state=replace(facts.cluster_state, users=users),
+        cluster_config=ClusterConfig(),
+    )
     return a_draft(harness.places.data, users=0).with_target(harness.target).prefilled(facts)
 
 
@@ -501,7 +512,7 @@ def test_invalid_file_shows_its_error_and_keeps_the_draft(ui):
 
 
 def test_opened_file_runs_no_cloudhsm_cli_and_shows_its_commands(ui):
-    values = {"where": Where.EXISTING, "cluster_id": CLUSTER, "tool": ui.tool}
+    values = {"where": ClusterLocation.EXISTING, "cluster_id": CLUSTER, "tool": ui.tool}
     draft = an_aws_draft(ui.folder, host=HostConfig(prefix=("sudo", "-u", "hsm")), **values)
     save_plan(draft.plan(), file := ui.folder / "plan.toml")
     ui.choose(file)
@@ -531,8 +542,8 @@ def test_running_plan_locks_completed_parts_and_applies_the_rest(unopened):
     assert "user3 stays on the cluster" in ui.titles("doubt")
     ui.enter("Label", "other-key")
     plan = ui.start()
-    assert (plan.wishes.key.label, plan.target) == ("other-key", ui.harness.target)
-    assert plan.wishes.key.share_with == ("user2", "user4")
+    assert (plan.cluster_config.key.label, plan.target) == ("other-key", ui.harness.target)
+    assert plan.cluster_config.key.share_with == ("user2", "user4")
 
 
 def test_running_plan_locks_the_generated_key(unopened, qtbot):
@@ -577,7 +588,7 @@ def test_keyboard_chooses_where_and_repeating_it_keeps_the_choice(ui):
     chip = ui.find(QAbstractButton, "New AWS cluster")
     for key in (Qt.Key.Key_Space, Qt.Key.Key_Return):
         QTest.keyClick(chip, key)
-        assert (ui.page.draft.where, chip.isChecked()) == (Where.NEW_AWS, True)
+        assert (ui.page.draft.where, chip.isChecked()) == (ClusterLocation.NEW_AWS, True)
     assert not ui.find(QAbstractButton, "Rehearsal").isChecked()
 
 
@@ -599,7 +610,7 @@ def test_nothing_is_clipped_with_twelve_long_names(
         for link in page.form.findChildren(QAbstractButton):
             if link.isCheckable() and link.property("role") == "link":
                 link.click()
-        for where in Where:
+        for where in ClusterLocation:
             page.show_draft(replace(draft, where=where))
             for _pass in range(6):
                 QApplication.processEvents()

@@ -5,10 +5,10 @@ import pytest
 
 from approver_gui.cluster.port import CertificateRole
 from approver_gui.flows.cluster.cluster_connection import Local
-from approver_gui.flows.setup import stops
 from approver_gui.flows.setup.flow import Subject
 from approver_gui.flows.setup.plan import AuthorityConfig
-from approver_gui.flows.setup.plan_store import PlanStore
+from approver_gui.flows.setup.planning.store import PlanStore
+from approver_gui.flows.setup.running import stops
 from approver_gui.flows.setup.target import ByHandChoice, SetupTarget
 from approver_gui.keys.store import Protection
 from approver_gui.ui.controls.check_boxes import CheckBox
@@ -100,6 +100,6 @@ def test_csr_dialog_needs_a_confirmation_for_a_rehearsals_ca(stage):
     stage.choose(path)
     dialog.choose.click()
     stage.settle()
-    assert "Choose another CA" in dialog.lacks()
+    assert "Choose another CA" in dialog.missing_input()
     dialog.findChild(CheckBox).click()
-    assert not dialog.lacks()
+    assert not dialog.missing_input()

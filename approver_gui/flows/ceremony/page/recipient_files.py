@@ -1,0 +1,219 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The public key, signature file and OpenSSL command with which a recipient verifies a file.
+
+OpenSSL reads only binary signatures, and ECDSA signatures only in DER. Sources: openssl-dgst(1)
+and openssl-pkeyutl(1).
+"""
+
+import os
+import shlex
+from collections.abc import Callable, Iterable
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from functools import partial
+from pathlib import Path
+from typing import assert_never
+
+from approver_gui.errors import FileAccessError
+from approver_gui.flows.ceremony.batch import Execution
+from approver_gui.flows.ceremony.model import Executed
+from approver_gui.flows.ceremony.operations.artefacts import public_key_pem
+from approver_gui.flows.ceremony.operations.kinds import SignPayload
+from approver_gui.flows.ceremony.operations.payload import Payload, PayloadSource
+from approver_gui.flows.ceremony.operations.signatures import (
+    OutputForm,
+    SignatureStore,
+    content,
+    propose_name,
+    save,
+)
+from approver_gui.flows.ceremony.sheets import place_for
+from approver_gui.flows.ceremony.transactions import transaction_of
+from approver_gui.flows.files import names_in, portable_file_name, read_file, write_file
+from approver_gui.flows.folder_timeout import require_response, time_limited
+from approver_gui.hsm.types import Mechanism
+from approver_gui.journal import Journal
+from approver_gui.keys.pem import public_der
+from approver_gui.keys.signatures import SignatureEncodings
+from approver_gui.text import Sentence, say
+
+_KEY_ENDING = ".pub.pem"
+_RECENT_MECHANISMS = (Mechanism.ED25519PH, Mechanism.ML_DSA)
+
+
+@dataclass(frozen=True, slots=True)
+class RecipientFiles:
+    """A verified signature and its public key, with the file names that the command uses."""
+
+    execution_id: str
+    payload: Payload
+    encodings: SignatureEncodings = field(repr=False)
+    public_pem: bytes = field(repr=False)
+    key_name: str
+    signature_name: str
+
+    @property
+    def command(self) -> str | None:
+        """The command for a Unix shell, or None if there is none for this kind of signature."""
+        payload = self.payload
+        is_digest = payload.given is PayloadSource.DIGEST
+        file = _shell_word(payload.name)
+        key = _shell_word(self.key_name)
+        signature = _shell_word(self.signature_name)
+        pkeyutl = f"openssl pkeyutl -verify -pubin -inkey {key} -sigfile {signature} -in {file}"
+        match payload.mechanism:
+            case Mechanism.ED25519 | Mechanism.ML_DSA:
+                return None if is_digest else f"{pkeyutl} -rawin"
+            case Mechanism.ED25519PH:
+                return None if is_digest else f"{pkeyutl} -rawin -pkeyopt instance:Ed25519ph"
+            case Mechanism.RSA_PKCS | Mechanism.RSA_PKCS_PSS | Mechanism.ECDSA:
+                if is_digest:
+                    padding = _padding_options(payload, "-pkeyopt")
+                    return f"{pkeyutl} -pkeyopt digest:{payload.hash_function}{padding}"
+                options = f"-{payload.hash_function}{_padding_options(payload, '-sigopt')}"
+                return f"openssl dgst {options} -verify {key} -signature {signature} {file}"
+            case _:
+                assert_never(payload.mechanism)
+
+    @property
+    def limitation(self) -> Sentence | None:
+        """A note on the command's requirements or absence, or None if none is needed."""
+        if self.command is None:
+            return say(
+                "No OpenSSL command is offered for a pre-computed hash with {mechanism}."
+                " Recipients can check the receipt with approver-gui receipt verify."
+            ).format(mechanism=self.payload.mechanism.words)
+        if self.payload.mechanism in _RECENT_MECHANISMS:
+            return say("Use OpenSSL 3.5 or newer.")
+        if self.payload.mechanism is Mechanism.ED25519:
+            return say("Use OpenSSL 3.0 or newer.")
+        if self.payload.given is PayloadSource.DIGEST:
+            return say(
+                "This verifies only the pre-computed hash. Recipients must also compare it"
+                " with the hash of their file."
+            )
+        return None
+
+
+def recipient_files(executions: Iterable[Execution | None]) -> tuple[RecipientFiles, ...]:
+    """Return the files for each execution that created a plain, verified signature.
+
+    Transactions, certificates, CSRs, CRLs and CMS files are omitted.
+    """
+    files = (_files_of(execution) for execution in executions if execution)
+    return tuple(filter(None, files))
+
+
+def _files_of(execution: Execution) -> RecipientFiles | None:
+    operation = execution.operation
+    if not isinstance(execution.stage, Executed) or not isinstance(operation, SignPayload):
+        return None
+    encodings = execution.stage.receipt.forms
+    if encodings is None or execution.public_pem is None:
+        return None
+    if operation.output.is_finished or transaction_of(operation):
+        return None
+    payload = operation.payload
+    return RecipientFiles(
+        execution.id,
+        payload,
+        encodings,
+        execution.public_pem,
+        key_name=portable_file_name(operation.key.label or "key") + _KEY_ENDING,
+        signature_name=propose_name(portable_file_name(payload.name), _form(payload)),
+    )
+
+
+def save_recipient_files(
+    files: RecipientFiles, folder: Path, journal: Journal, store: SignatureStore | None
+) -> RecipientFiles:
+    """Save the public key and the signature, and return them with the names that were used.
+
+    An identical file is reused, and no file is overwritten. Raises FileAccessError.
+    """
+    # The user may have supplied the key in an encoding that OpenSSL does not read.
+    pem = public_key_pem(public_der(files.public_pem))
+    key_stem = files.key_name.removesuffix(_KEY_ENDING)
+    key_paths = names_in(folder, key_stem, _KEY_ENDING)
+    key_path = _write_once(key_paths, pem, partial(write_file, data=pem))
+
+    form = _form(files.payload)
+    stem = portable_file_name(files.payload.name)
+    paths = names_in(folder, stem, propose_name(stem, form).removeprefix(stem))
+    write = partial(save, files.encodings, form, journal=journal, ceremony=files.execution_id)
+    path = _write_once(paths, content(files.encodings, form), write)
+    if store is not None:
+        store.saved(files.execution_id)
+    return replace(files, key_name=key_path.name, signature_name=path.name)
+
+
+def _write_once(paths: Iterable[Path], data: bytes, write: Callable[[Path], object]) -> Path:
+    """Return the first path that already contains ``data``, or write to the first free one."""
+    for path in paths:
+        if not time_limited(path.parent, partial(os.path.lexists, path)):
+            write(path)
+            return path
+        with suppress(FileAccessError):  # a larger or unreadable file
+            if read_file(path, len(data)) == data:
+                return path
+    raise AssertionError("names_in raises an error if it runs out of names")
+
+
+def _form(payload: Payload) -> OutputForm:
+    return OutputForm.DER if payload.mechanism is Mechanism.ECDSA else OutputForm.RAW
+
+
+def _padding_options(payload: Payload, flag: str) -> str:
+    if payload.mechanism is not Mechanism.RSA_PKCS_PSS:
+        return ""
+    hash_function = payload.hash_function
+    salt = hash_function.digest_bytes if payload.salt_bytes is None else payload.salt_bytes
+    values = ("rsa_padding_mode:pss", f"rsa_pss_saltlen:{salt}", f"rsa_mgf1_md:{hash_function}")
+    return "".join(f" {flag} {value}" for value in values)
+
+
+def _shell_word(untrusted_name: str) -> str:
+    """Quote a file name, so that it is never read as an option and has no hidden characters."""
+    name = f"./{untrusted_name}" if untrusted_name.startswith(("-", "=")) else untrusted_name
+    if name.isprintable():
+        return shlex.quote(name)
+    escaped = (
+        chr(byte) if bytes([byte]).isalnum() or byte in b"._-/" else f"\\{byte:03o}"
+        for byte in os.fsencode(name)
+    )
+    return f"$'{''.join(escaped)}'"
+
+
+# The copy of the signed content that recipients get if the chosen file has changed.
+
+
+def with_copy_name(files: RecipientFiles) -> RecipientFiles:
+    """Return the files with the names that the copy and its signature have by default."""
+    stem, ending = _copy_name(files)
+    return _renamed(files, stem + ending)
+
+
+def save_copy(files: RecipientFiles, data: bytes, folder: Path) -> RecipientFiles:
+    """Save the signed content, and return the files with a command that verifies it.
+
+    An identical file is reused, and no file is overwritten. Raises FileAccessError.
+    """
+    stem, ending = _copy_name(files)
+    require_response(folder)
+    path, exists = place_for(folder, stem + ending, data, ending)
+    if not exists:
+        write_file(path, data)
+    return _renamed(files, path.name)
+
+
+def _copy_name(files: RecipientFiles) -> tuple[str, str]:
+    """Return the stem and the ending, such as ``pay-approved`` and ``.csv``."""
+    name = Path(portable_file_name(files.payload.name))
+    stem = name.stem.removesuffix(".tar")
+    return f"{stem}-approved", name.name.removeprefix(stem)
+
+
+def _renamed(files: RecipientFiles, name: str) -> RecipientFiles:
+    ending = files.signature_name.removeprefix(portable_file_name(files.payload.name))
+    payload = replace(files.payload, name=name)
+    return replace(files, payload=payload, signature_name=name + ending)

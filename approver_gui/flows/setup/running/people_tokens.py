@@ -1,0 +1,143 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The policy change and the MFA login within a change of people."""
+
+from collections.abc import Iterable
+from contextlib import suppress
+from datetime import datetime, timedelta
+from pathlib import Path
+
+from approver_gui.errors import TokenFileError
+from approver_gui.flows.ceremony.coordinator import CoordinatorFlow
+from approver_gui.flows.ceremony.rejections.objections import Acknowledgement
+from approver_gui.flows.ceremony.session import require_signed_challenge
+from approver_gui.flows.ceremony.sheets import CopiedToken, write_token_files
+from approver_gui.flows.exchange.returned import without_rejections
+from approver_gui.flows.people.policy import PolicyEditor
+from approver_gui.flows.people.policy_rejections import PolicyObjections
+from approver_gui.flows.setup.config import UserConfig
+from approver_gui.flows.setup.registration import token_of
+from approver_gui.journal import Journal
+from approver_gui.text import Sentence, say
+from approver_gui.tokens.approval_count import FileFinding
+from approver_gui.tokens.codec import digests, parse
+from approver_gui.tokens.policy import change_of, dump
+from approver_gui.tokens.policy_token import PolicyToken
+
+_VERIFIED_REJECTION = "M28"
+
+
+class PolicyRenewal:
+    """A policy change that is waiting for approvals. It needs no session."""
+
+    def __init__(self, changing: PolicyEditor, token: PolicyToken, journal: Journal) -> None:
+        self._changing = changing
+        self.token = token
+        self._journal = journal
+        self.digest = digests(token)[0]
+        self.ends_at = change_of(token).valid_until
+        self.file = dump(token)
+        self._files = [("", self.file)]
+        self.approvals = changing.collect(self._files)
+        self.acknowledgement = Acknowledgement(warnings=frozenset())
+
+    def check_objections(self) -> PolicyObjections:
+        """Return the objections. With enough approvals, the final check runs again first."""
+        if not self.missing:
+            self.recount()
+        return self.approvals.objections
+
+    def recount(self) -> None:
+        self.approvals = self._changing.collect(self._files)
+
+    @property
+    def missing(self) -> int:
+        return self.approvals.votes.missing
+
+    @property
+    def findings(self) -> tuple[FileFinding, ...]:
+        """The findings about returned files, without the one about the unsigned original."""
+        return self.approvals.findings[1:]
+
+    @property
+    def rejections(self) -> tuple[FileFinding, ...]:
+        return tuple(item for item in self.findings if item.check_id == _VERIFIED_REJECTION)
+
+    def hand_out(self, folder: Path) -> CopiedToken:
+        saved = write_token_files(self.file, folder, self._journal, "policy", about="policy")
+        if saved.was_there:
+            with suppress(OSError):  # so that it is listed as the newest file again
+                saved.path.touch()
+        self._changing.record_request(self.token, saved.path)
+        return saved
+
+    def take(self, files: Iterable[tuple[str, bytes]]) -> None:
+        """Count the files that answer this change, and ignore all others."""
+        others, rejections = without_rejections(fresh := tuple(files))
+        names = {name for name, file in rejections if file.rejection.token == self.digest}
+        names |= {name for name, data in others if token_of(data) == self.digest}
+        known = {data for _name, data in self._files}
+        if new := [(name, data) for name, data in fresh if name in names and data not in known]:
+            self._files += new
+            self.recount()
+
+    def tick(self, now: datetime) -> bool:
+        return now < self.ends_at
+
+    def finish(self) -> Sentence:
+        roster = self._changing.put_into_force(self.approvals.token, self.acknowledgement)
+        number = roster.policy_number
+        return say("Approval policy number {number} is now in effect.").format(number=number)
+
+    def cancel(self) -> None:
+        """Do nothing, because there is no session to end."""
+
+    abort = cancel
+
+
+# An MFA login within a change of people. Its challenge is exchanged like any other token.
+
+_LIFE = timedelta(minutes=10)  # the cluster does not report a challenge's lifetime
+
+
+class MfaLogin:
+    """A session that is waiting for a user's signed challenge."""
+
+    def __init__(
+        self, coordinator: CoordinatorFlow, user: UserConfig, challenge: bytes
+    ) -> None:
+        self.coordinator = coordinator
+        self.user = user
+        self._challenge = challenge
+        self.token = parse(challenge)
+        self.signed = b""
+        self.digest = b"".join(digests(self.token))
+        self.ends_at = coordinator.session.clock() + _LIFE
+
+    @property
+    def missing(self) -> int:
+        return int(not self.signed)
+
+    def hand_out(self, folder: Path) -> CopiedToken:
+        name = f"login-{self.user.username}"
+        journal = self.coordinator.session.journal
+        return write_token_files(self._challenge, folder, journal, name, about=name)
+
+    def take(self, files: Iterable[tuple[str, bytes]]) -> None:
+        """Keep a signed copy of the challenge, and ignore all other files."""
+        for _name, data in files:
+            with suppress(TokenFileError):
+                self.check(data)
+                self.signed = data
+
+    def check(self, untrusted: bytes) -> None:
+        """Raise TokenFileError unless a file is a signed copy of the challenge."""
+        require_signed_challenge(self.token, parse(untrusted))
+
+    def tick(self, now: datetime) -> bool:
+        return now < self.ends_at
+
+    def cancel(self) -> None:
+        self.coordinator.session.close()
+
+    def abort(self) -> None:
+        self.coordinator.session.abort()

@@ -1,0 +1,2 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The inbox, which the approver sees when no file is open."""

@@ -1,0 +1,227 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The coordinator's remembered drive or folder, and the other places where replies can be."""
+
+from collections.abc import Callable, Collection
+from dataclasses import replace
+from functools import partial
+from pathlib import Path
+from typing import NamedTuple
+
+from PySide6.QtCore import QObject
+
+from approver_gui.errors import JournalError
+from approver_gui.flows.ceremony.final_check import FinalReader
+from approver_gui.flows.ceremony.operation_folders import (
+    FoundFolders,
+    WrittenFiles,
+    find_folders,
+)
+from approver_gui.flows.ceremony.page.importing import ScannedDrop
+from approver_gui.flows.ceremony.page.unread_replies import (
+    PendingOperations,
+    UnreadEntries,
+    UnreadReplies,
+)
+from approver_gui.flows.ceremony.rejections.store import RejectionStore
+from approver_gui.flows.exchange.operation_names import drive_folder
+from approver_gui.flows.exchange.places import is_available
+from approver_gui.flows.exchange.unread import content_id
+from approver_gui.flows.exchange.watched_folder import (
+    Files,
+    FolderContent,
+    FolderScan,
+    scan_with_timeout,
+)
+from approver_gui.flows.files import drive_name
+from approver_gui.flows.folder_timeout import watching
+from approver_gui.tokens.rejection import is_rejection
+from approver_gui.ui.controls.worker import Worker
+from approver_gui.ui.coordinator.context import LOOK_MS, CoordinatorContext, FolderWatch
+
+_COLLECTING_MS = 1000  # A reply needs two scans, and should appear within two seconds.
+
+
+class _DriveScan(NamedTuple):
+    media: tuple[Path, ...]
+    names: dict[Path, str]
+    found: FoundFolders
+    scans: list[FolderScan]  # the chosen folder's first; empty if no replies are expected
+    unread: UnreadEntries
+    rejections: Files  # the new ones
+
+
+class DriveWatch(FolderWatch):
+    """A watcher for all the places in which a reply to an open operation can be."""
+
+    def __init__(
+        self,
+        context: CoordinatorContext,
+        media: Callable[[], tuple[Path, ...]],
+        parent: QObject,
+    ) -> None:
+        # Scans have their own worker, so that they never delay the session.
+        super().__init__(Worker(parent), media, parent)
+        self._context = context
+        self.found = FoundFolders(None, {}, {})
+        self.others: tuple[FolderContent, ...] = ()  # the folders other than ``watch``
+        self.pending: PendingOperations = {}
+        self.unread: UnreadEntries = {}
+        self._unread_replies = UnreadReplies()  # only for the worker
+        self._reader = FinalReader(None)  # for the scans; each final check has its own
+        self._names: dict[Path, str] = {}
+        self._collecting: frozenset[str] = frozenset()
+        self._ids: frozenset[str] = frozenset()
+        self._is_outdated = False
+        self._seen: dict[str, set[str]] = {}  # file names by destination ID
+        if remembered := context.settings.hand_over_folder:
+            self.watch = FolderContent(Path(remembered))
+        context.settings_changed.connect(self._follow_settings)
+
+    def _follow_settings(self) -> None:
+        """Use the folder that was chosen on another page, such as during the set-up."""
+        remembered = self._context.settings.hand_over_folder
+        if remembered and Path(remembered) != self.folder:
+            self.choose(Path(remembered))
+
+    @property
+    def folder(self) -> Path | None:
+        """The chosen folder, even if it is not available, or None."""
+        return self.watch.folder if self.watch else None
+
+    @property
+    def destination(self) -> Path | None:
+        """The chosen folder unless it is absent, else the only connected drive, or None."""
+        if self.folder and any(map(self.folder.is_relative_to, self.found.places.silent)):
+            return self.folder  # A copy waits longer than a scan.
+        return self.found.root or (self.media[0] if len(self.media) == 1 else None)
+
+    @property
+    def silent(self) -> tuple[Path, ...]:
+        """The folders that did not respond in the last scan."""
+        return *self.found.places.silent, *(it.folder for it in self.others if it.is_silent)
+
+    def name_of(self, root: Path) -> str:
+        """Return the name that the file manager shows for a drive or folder."""
+        return self._names.get(root) or root.name or str(root)
+
+    def new_reader(self, *, is_importing: bool) -> FinalReader:
+        """Create a reader for the final check, from what the scans have found so far."""
+        return FinalReader(
+            self.watch,
+            is_importing=is_importing,
+            others=self.others,
+            drives=self._list_media,
+            names=dict(self._seen),
+        )
+
+    def follow(self, collecting: Collection[str], finished: Collection[str]) -> None:
+        """Set the IDs of the operations that expect replies, and of others to be found."""
+        ids = frozenset((*collecting, *finished))
+        if (frozenset(collecting), ids) != (self._collecting, self._ids):
+            self._collecting = frozenset(collecting)
+            self._ids = ids
+            self._timer.setInterval(_COLLECTING_MS if collecting else LOOK_MS)
+            if ids:
+                self.look_again()
+
+    def choose(self, folder: Path | None) -> None:
+        root = drive_folder(folder) if folder else None
+        if root != self.folder:
+            self.found = replace(self.found, root=None)
+            self._is_outdated = self._is_scanning
+        super().choose(root)
+        settings = self._context.settings.changed(hand_over_folder=str(root or ""))
+        self._context.change_settings(settings)
+
+    def record_drop(self, drop: ScannedDrop, ids: Collection[str] = ()) -> None:
+        """Update ``unread`` after files or folders were added to these operations."""
+        if drop.read or drop.folders:
+
+            def record() -> None:
+                drop.record(self._unread_replies, ids)
+                self._reader.add_scanned(drop.read)
+
+            self._worker.run(record, lambda _none: self.look_again(), self._fail)
+
+    def look_again(self) -> None:
+        """Scan now, or as soon as the current scan has ended."""
+        self._is_outdated = self._is_scanning
+        self.look()
+
+    def look(self) -> None:
+        if not self._is_scanning:
+            self._is_scanning = True
+            watch = self.watch
+            arguments = (self.others, self._collecting, self._ids, self.pending)
+            take = partial(self._take_scan, watch, self._own)
+            # The session's worker writes the files. Queue the result behind it, so that a
+            # half-written copy is not mistaken for a missing one.
+            with watching():
+                self._worker.run(
+                    lambda: self._scan(watch, *arguments),
+                    lambda result: self._context.worker.run(lambda: result, take, self._fail),
+                    self._fail,
+                )
+
+    def _scan(
+        self,
+        watch: FolderContent | None,
+        others: Collection[FolderContent],
+        collecting: Collection[str],
+        ids: Collection[str],
+        pending: PendingOperations,
+    ) -> _DriveScan:
+        media = self._list_media()
+        names = {drive: drive_name(drive) for drive in media}
+        root = watch.folder if watch else None
+        rejections: Files = ()
+        try:
+            located = find_folders(root, media, ids, self._context.journal)
+            store = RejectionStore(self._context.journal)
+            rejections = self._reader.look(
+                store, pending.values() if collecting else (), located.places
+            )
+        except JournalError:  # The next action reports it.
+            located = FoundFolders(root if root and is_available(root) else None, {}, {})
+        known = {it.folder: it for it in filter(None, (*others, watch))}
+        folders = (
+            dict.fromkeys(filter(None, (root, *located.places.folders))) if collecting else ()
+        )
+        scans = [scan_with_timeout(known.get(it) or FolderContent(it)) for it in folders]
+        fresh = (data for _name, data in (*rejections, *(f for it in scans for f in it.fresh)))
+        self._unread_replies.add_read(map(content_id, filter(is_rejection, fresh)))
+        unread = self._unread_replies.look(pending, located.places)
+        return _DriveScan(media, names, located, scans, unread, rejections)
+
+    def _take_scan(
+        self, asked: FolderContent | None, own: WrittenFiles, result: _DriveScan
+    ) -> None:
+        self._is_scanning, self.media = False, result.media
+        self._names |= result.names
+        if result.rejections:  # also if the scan is outdated, as their drive may have left
+            self.fresh.emit([*result.rejections])
+        if own is not self._own:  # Files were written during the scan.
+            self._is_outdated = True
+        elif asked is self.watch:  # otherwise another folder was chosen during the scan
+            self.found, root = result.found, result.found.root
+            if asked and root and root != asked.folder:
+                self.choose(root)
+                return
+            watches = [scan.watch for scan in result.scans]
+            if asked and watches:
+                self.watch = watches.pop(0)
+            self.others = tuple(watches)
+            self.unread = result.unread
+            self._seen |= self.found.places.file_names(scan.watch for scan in result.scans)
+            self._report(result.scans)
+        self.looked.emit()
+        if self._is_outdated:
+            self.look_again()
+
+    def _report(self, scans: Collection[FolderScan]) -> None:
+        if fresh := [(path.name, data) for scan in scans for path, data in scan.fresh]:
+            own = {(path.name, data) for path, data in self._own}
+            if replies := [file for file in self._reader.new(fresh) if file not in own]:
+                self.fresh.emit(replies)
+        if errors := [error for scan in scans for error in scan.watch.troubles]:
+            self.unreadable.emit(errors)

@@ -1,0 +1,161 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The execution stage. A batch runs in the background, one file or signature at a time."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from functools import partial
+from itertools import count
+
+from PySide6.QtCore import Signal
+
+from approver_gui.errors import ApproverError
+from approver_gui.flows.ceremony.batch import Batch, BatchStep
+from approver_gui.flows.ceremony.final_check import FinalFindings, FinalReader
+from approver_gui.flows.ceremony.model import Ceremony
+from approver_gui.flows.ceremony.page.event_log import CeremonyEventLog
+from approver_gui.flows.ceremony.page.execution_steps import (
+    BatchRun,
+    check_before_executing,
+    execute_ceremony,
+    implied_acknowledgement,
+    is_vetoed,
+    needing_confirmation,
+    signable,
+)
+from approver_gui.flows.ceremony.page.state import batch_status, idle_batch
+from approver_gui.flows.ceremony.rejections.objections import Acknowledgement
+from approver_gui.ui.coordinator.ceremony.dialogs import ConfirmExecutionDialog
+from approver_gui.ui.coordinator.ceremony.model import CeremonyModel, PagePart
+
+
+class BatchRunner(PagePart):
+    """Requests or executes the tokens of a batch."""
+
+    ended = Signal(str)  # ID of the batch
+
+    def __init__(self, model: CeremonyModel, new_reader: Callable[[], FinalReader]) -> None:
+        super().__init__(model)
+        self._new_reader = new_reader
+        self._numbers = count(1)
+        self._stopped: set[str] = set()  # batches that the user has asked to stop
+
+    def add(self, batch: Batch) -> None:
+        """Add a batch to the list, and request tokens for its remaining files."""
+        self.begin(replace(batch, id=f"files {next(self._numbers)}"))
+
+    def retry(self) -> None:
+        """Request new tokens for the unsigned files, or for every part of a transaction."""
+        if status := idle_batch(self._state):
+            if (
+                status.batch.transaction
+            ):  # The log would describe approvals that no longer count.
+                self._model.set(self._state.with_event_log(status.batch.id, CeremonyEventLog()))
+            self.begin(status.batch.again(status.undone))
+
+    def stop(self) -> None:
+        self._stopped.add(self._state.chosen)
+
+    def begin(
+        self,
+        batch: Batch,
+        ready: Sequence[int] | None = None,
+        acknowledged: Acknowledgement | None = None,
+    ) -> None:
+        """Execute the items in ``ready``. If ``ready`` is None, request the missing tokens."""
+        self._stopped.discard(batch.id)
+        state = self._state.with_batch(batch)
+        self._model.set(replace(state, stepping=state.stepping | {batch.id}, trouble=None))
+        self._continue(batch.id, BatchRun(self._new_reader(), ready, acknowledged))
+
+    def _continue(self, batch_id: str, previous: BatchRun) -> None:
+        status = batch_status(self._state, batch_id)
+        run = previous.remaining(status)
+        if run is None or batch_id in self._stopped:
+            self._end(batch_id, None)
+            return
+
+        def done(step: BatchStep) -> None:
+            batch = batch_status(self._state, batch_id).batch.after(step)
+            self._model.set(self._state.with_batch(batch))
+            if step.halt:
+                self._end(batch_id, step.halt)
+            else:
+                self._continue(batch_id, run.after_step())
+
+        self._context.do(
+            partial(run.take_step, batch=status.batch), done, partial(self._end, batch_id)
+        )
+
+    def _end(self, batch_id: str, error: ApproverError | None) -> None:
+        state = self._state
+        shown = self._state.trouble or error
+        self._model.set(replace(state, stepping=state.stepping - {batch_id}, trouble=shown))
+        if error and error is not shown:
+            self._model.noticed.emit(error)
+        self.ended.emit(batch_id)
+
+
+class ExecutionStage(PagePart):
+    """The stage that executes the selection, after a confirmation if there are findings.
+
+    The flow refuses to execute if there is a further finding after the confirmation.
+    """
+
+    executed = Signal(object)  # the Ceremony in its final stage
+
+    def __init__(self, model: CeremonyModel, new_reader: Callable[[], FinalReader]) -> None:
+        super().__init__(model)
+        self._new_reader = new_reader
+        self.batches = BatchRunner(model, new_reader)
+
+    def execute(self) -> None:
+        ceremony = self._state.ceremony
+        if ceremony and not self._state.acting:
+            self._confirm([ceremony], partial(self._execute, ceremony))
+
+    def execute_batch(self) -> None:
+        def begin(batch_id: str, acknowledged: Acknowledgement) -> None:
+            status = batch_status(self._state, batch_id)
+            self.batches.begin(
+                status.batch, [at for at in signable(status) if at in ready], acknowledged
+            )
+
+        if (status := idle_batch(self._state)) and not self._state.acting:
+            ready = status.ready
+            self._confirm(status.live, partial(begin, status.batch.id))
+
+    def _confirm(
+        self, ceremonies: Sequence[Ceremony], execute: Callable[[Acknowledgement], None]
+    ) -> None:
+        def checked(findings: FinalFindings) -> None:
+            self._model.set(replace(self._state, acting=""))
+            shown = [ceremony for ceremony in findings.ceremonies if not is_vetoed(ceremony)]
+            if shown and (findings.warnings or needing_confirmation(shown)):
+                ConfirmExecutionDialog(
+                    shown,
+                    execute,
+                    self._page,
+                    findings.warnings,
+                    has_unread=bool(findings.possible),
+                ).open()
+            else:
+                execute(implied_acknowledgement(findings.ceremonies))
+
+        self._model.set(replace(self._state, acting=self._state.chosen, trouble=None))
+        step = partial(check_before_executing, ceremonies=ceremonies, reader=self._new_reader())
+        self._context.do(step, checked, self._model.fail)
+
+    def _execute(self, ceremony: Ceremony, acknowledged: Acknowledgement) -> None:
+        self._model.set(replace(self._state, acting=ceremony.id, trouble=None))
+        reader = self._new_reader()
+
+        def done(_result: object) -> None:
+            self._model.set(replace(self._state, acting=""))
+            if execution := self._state.find(ceremony.id):
+                self.executed.emit(execution)
+
+        self._context.do(
+            lambda flow: execute_ceremony(flow, ceremony, acknowledged, reader),
+            done,
+            self._model.fail,
+        )

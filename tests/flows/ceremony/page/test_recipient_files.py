@@ -1,0 +1,118 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests that run the recipients' commands with OpenSSL."""
+
+import hashlib
+import re
+from dataclasses import replace
+
+import pytest
+
+from approver_gui.flows.ceremony.operations.payload import of_data
+from approver_gui.flows.ceremony.operations.signatures import OutputForm
+from approver_gui.flows.ceremony.page.recipient_files import (
+    recipient_files,
+    save_recipient_files,
+)
+from approver_gui.hsm.types import MAX_PAYLOAD_BYTES, Hash, Mechanism
+from approver_gui.keys.algorithms import KeyKind
+from tests.flows.ceremony.recipients import openssl_succeeds
+from tests.keys.stand_ins import openssl
+
+pytestmark = pytest.mark.linux_only("the commands are for a Unix shell")
+
+DATA = b"release 1.4.2\n"
+DIGEST = hashlib.sha512(DATA).digest()
+LARGE = bytes(MAX_PAYLOAD_BYTES + 1)
+RSA = KeyKind.RSA_2048
+PSS = Mechanism.RSA_PKCS_PSS
+
+
+def execute(coordinator, payload, key="release-key"):
+    ceremony = coordinator.ready(coordinator.a_signing(payload, key))
+    assert recipient_files([ceremony]) == ()
+    return coordinator.flow.execute(ceremony.id).ceremony(ceremony.id)
+
+
+def publish(coordinator, execution, folder):
+    (files,) = recipient_files([execution])
+    (folder / files.payload.name).write_bytes(files.payload.given_bytes)
+    return save_recipient_files(files, folder, coordinator.journal, None)
+
+
+def ecdsa_payload(name="tool.zip", data=DATA):
+    return of_data(name, data, Mechanism.ECDSA, Hash.SHA256)
+
+
+@pytest.mark.parametrize(
+    ("kind", "payload"),
+    [
+        (RSA, of_data("a", DATA, Mechanism.RSA_PKCS, Hash.SHA256)),
+        (RSA, of_data("a", LARGE, Mechanism.RSA_PKCS, Hash.SHA384)),
+        (RSA, of_data("a", DIGEST, Mechanism.RSA_PKCS, Hash.SHA512, is_digest=True)),
+        (RSA, of_data("a", LARGE, PSS, Hash.SHA384)),
+        (RSA, of_data("a", DATA, PSS, Hash.SHA256, salt_bytes=0)),
+        (RSA, of_data("a", DIGEST, PSS, Hash.SHA512, salt_bytes=20, is_digest=True)),
+        (KeyKind.P384, of_data("a", LARGE, Mechanism.ECDSA, Hash.SHA384)),
+        (KeyKind.P521, of_data("a", DIGEST, Mechanism.ECDSA, Hash.SHA512, is_digest=True)),
+        (KeyKind.ED25519, of_data("a", DATA, Mechanism.ED25519, Hash.SHA512)),
+        (KeyKind.ED25519, of_data("a", LARGE, Mechanism.ED25519PH, Hash.SHA512)),
+        (KeyKind.ML_DSA_44, of_data("a", LARGE, Mechanism.ML_DSA, Hash.SHAKE256)),
+    ],
+)
+def test_command_verifies_only_the_signed_file(coordinator, tmp_path, kind, payload):
+    coordinator.make_key("new-key", kind)
+    coordinator.log_in()
+    files = publish(coordinator, execute(coordinator, payload, "new-key"), tmp_path)
+    assert ("-rawin" in str(files.command)) == ("Use OpenSSL 3" in str(files.limitation))
+    version = [int(number) for number in re.findall(rb"\d+", openssl("version"))]
+    if "OpenSSL 3.5" in str(files.limitation) and version < [3, 5]:
+        pytest.skip("needs OpenSSL 3.5")
+    assert openssl_succeeds(files.command, tmp_path)
+    (tmp_path / "a").write_bytes(b"?" + payload.given_bytes[1:])
+    assert not openssl_succeeds(files.command, tmp_path)
+
+
+def test_command_quotes_unusual_file_names(coordinator, tmp_path):
+    coordinator.log_in()
+    (files,) = recipient_files([execute(coordinator, ecdsa_payload())])
+    for name in ("it's $HOME; *.zip", "-help", "-", "gr\xfc\xdfe", "a\n1\xa0'\u202e", "a:b"):
+        (tmp_path / name).write_bytes(DATA)
+        renamed = replace(files, payload=ecdsa_payload(name))
+        command = save_recipient_files(renamed, tmp_path, coordinator.journal, None).command
+        assert command.isprintable()
+        assert openssl_succeeds(command, tmp_path), command
+
+
+def test_identical_files_are_reused_and_others_are_kept(coordinator, tmp_path):
+    coordinator.log_in()
+    execution = execute(coordinator, ecdsa_payload())
+    others = [tmp_path / "release-key.pub.pem", tmp_path / "tool.zip.sig.der"]
+    for path in others:
+        path.write_bytes(bytes(100))
+    files = publish(coordinator, execution, tmp_path)
+    assert openssl_succeeds(files.command, tmp_path)
+    assert publish(coordinator, execution, tmp_path) == files
+    assert {path.read_bytes() for path in others} == {bytes(100)}
+
+
+def test_public_key_in_utf16_is_saved_as_plain_pem(coordinator, tmp_path):
+    coordinator.log_in()
+    execution = execute(coordinator, ecdsa_payload())
+    execution = replace(execution, public_pem=execution.public_pem.decode().encode("utf-16"))
+    assert openssl_succeeds(publish(coordinator, execution, tmp_path).command, tmp_path)
+
+
+def test_cms_signature_has_no_recipient_files(coordinator):
+    coordinator.log_in()
+    execution = execute(coordinator, ecdsa_payload())
+    operation = replace(execution.operation, output=OutputForm.CMS)
+    assert recipient_files([replace(execution, operation=operation)]) == ()
+
+
+def test_ed25519ph_digest_has_an_explanation_instead_of_a_command(coordinator):
+    coordinator.make_key("new-key", KeyKind.ED25519)
+    coordinator.log_in()
+    payload = of_data("a", DIGEST, Mechanism.ED25519PH, Hash.SHA512, is_digest=True)
+    (files,) = recipient_files([execute(coordinator, payload, "new-key")])
+    assert files.command is None
+    assert "No OpenSSL command" in str(files.limitation)
