@@ -22,7 +22,6 @@ from PySide6.QtGui import QWheelEvent
 from PySide6.QtWidgets import QApplication, QDateTimeEdit, QGridLayout, QLineEdit, QWidget
 
 from approver_gui.flows.files import KEYS_ON_STICK
-from approver_gui.ui.controls.check_boxes import CheckBox
 from approver_gui.ui.controls.fields import SearchableComboBox
 from approver_gui.ui.controls.layouts import hbox, set_tab_order, vbox
 from approver_gui.ui.controls.page_stack import ScrollArea
@@ -33,7 +32,7 @@ from approver_gui.ui.controls.theme import (
     new_app,
     tr,
 )
-from approver_gui.ui.controls.widgets import Label, button
+from approver_gui.ui.controls.widgets import CheckBox, Label, button
 
 ZONES = Path("/usr/share/zoneinfo/zone1970.tab")
 LANGUAGES = (("en", "English"), ("de", "Deutsch"))

@@ -53,7 +53,7 @@ _SIGN = (
     *("--out", "{home}/out.json", "--acknowledge", "a published sample"),
 )
 HEADLESS = Journey(
-    "headless",
+    "cli",
     (
         ("keys", "create", "mine", "--passphrase-only", "--passphrase-fd", "0"),
         ("inspect", str(SAMPLE)),

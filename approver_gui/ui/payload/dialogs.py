@@ -6,11 +6,10 @@ from PySide6.QtWidgets import QWidget
 from approver_gui.flows.approving.history_types import Comparison
 from approver_gui.payloads.display import raw_extent
 from approver_gui.payloads.preview import PayloadPreview
-from approver_gui.ui.controls.check_boxes import CheckBox
 from approver_gui.ui.controls.dialogs import PlainDialog
 from approver_gui.ui.controls.layouts import hbox, vbox
 from approver_gui.ui.controls.theme import tr, translate
-from approver_gui.ui.controls.widgets import DigestLabel, Label, button
+from approver_gui.ui.controls.widgets import CheckBox, DigestLabel, Label, button
 from approver_gui.ui.payload.paged_text import PagedText
 from approver_gui.ui.payload.sections import DifferencesView
 

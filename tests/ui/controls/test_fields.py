@@ -9,10 +9,10 @@ from PySide6.QtGui import QDragEnterEvent, QDragLeaveEvent, QDropEvent
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QLabel, QWidget
 
-from approver_gui.ui.controls.check_boxes import CheckBox
 from approver_gui.ui.controls.fields import AT_A_GLANCE, CheckList, ComboBox, SearchableComboBox
 from approver_gui.ui.controls.layouts import vbox
 from approver_gui.ui.controls.panels import DropArea
+from approver_gui.ui.controls.widgets import CheckBox
 
 # --- Check box with wrapping text ---
 

@@ -35,7 +35,6 @@ from approver_gui.ui.approver.token_facts import (
     show_comparison,
 )
 from approver_gui.ui.controls.blocks import GAP, CaptionedValue, ComparisonPhrase, Rule, Surface
-from approver_gui.ui.controls.check_boxes import CheckBox
 from approver_gui.ui.controls.dialogs import SecretField
 from approver_gui.ui.controls.layouts import (
     FlowLayout,
@@ -49,7 +48,7 @@ from approver_gui.ui.controls.layouts import (
 from approver_gui.ui.controls.page_stack import ScrollArea, scaled
 from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.theme import tr, translate
-from approver_gui.ui.controls.widgets import Label, button, is_enter, set_property
+from approver_gui.ui.controls.widgets import CheckBox, Label, button, is_enter, set_property
 from approver_gui.ui.payload.checksum_view import ChecksumSummary, is_checksum_the_content
 from approver_gui.ui.payload.content_view import HeadlineView
 

@@ -29,7 +29,6 @@ from approver_gui.text import SHOWN_WORDS, Sentence, grouped_hex, say, to_pgp_wo
 from approver_gui.tokens.codec import comparison_digest, token_start
 from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
 from approver_gui.ui.controls.blocks import ComparisonPhrase
-from approver_gui.ui.controls.check_boxes import CheckBox
 from approver_gui.ui.controls.dialogs import PlainDialog, TaskDialog, ask_folder, ask_to_discard
 from approver_gui.ui.controls.fields import ComboBox
 from approver_gui.ui.controls.layouts import clear, grid, hbox, vbox
@@ -43,7 +42,14 @@ from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.qr_codes import LARGE_PX, CodePanel
 from approver_gui.ui.controls.tables import Column, Table
 from approver_gui.ui.controls.theme import fixed_font, tr, translate
-from approver_gui.ui.controls.widgets import RIGHT, Label, button, button_words, set_property
+from approver_gui.ui.controls.widgets import (
+    RIGHT,
+    CheckBox,
+    Label,
+    button,
+    button_words,
+    set_property,
+)
 from approver_gui.ui.controls.worker import Timer
 from approver_gui.ui.coordinator.ceremony.forms.signing_form import OutputChoice
 from approver_gui.ui.coordinator.ceremony.texts import (

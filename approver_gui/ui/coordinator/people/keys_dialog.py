@@ -22,7 +22,6 @@ from approver_gui.flows.people.public_keys import (
 )
 from approver_gui.flows.people.roster import RosterChanges, shown
 from approver_gui.text import first_words, grouped_hex, say
-from approver_gui.ui.controls.check_boxes import CheckBox
 from approver_gui.ui.controls.dialogs import TaskDialog, ask_files, if_open
 from approver_gui.ui.controls.fields import ComboBox
 from approver_gui.ui.controls.layouts import clear, hbox, vbox, widget_of
@@ -35,7 +34,7 @@ from approver_gui.ui.controls.panels import (
     take_copies,
 )
 from approver_gui.ui.controls.theme import tr, translate
-from approver_gui.ui.controls.widgets import Icon, Label, button, button_words
+from approver_gui.ui.controls.widgets import CheckBox, Icon, Label, button, button_words
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.people.people_dialogs import TrustedKeyPanel
 from approver_gui.ui.coordinator.setup.change_page import first_lines

@@ -11,12 +11,11 @@ from approver_gui.flows.ceremony.coordinator import CoordinatorFlow
 from approver_gui.flows.ceremony.model import CoordinatorState, LoggedIn
 from approver_gui.flows.ceremony.session import may_be_first_use, record_answer
 from approver_gui.flows.people.roster import RosterReview
-from approver_gui.ui.controls.check_boxes import RadioButton
 from approver_gui.ui.controls.dialogs import TaskDialog, ask_file, if_open
 from approver_gui.ui.controls.layouts import FlowLayout, vbox
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.theme import tr
-from approver_gui.ui.controls.widgets import Label, button
+from approver_gui.ui.controls.widgets import Label, RadioButton, button
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.people.people_page import PeoplePage
 

@@ -203,7 +203,7 @@ def test_plan_without_the_assigned_id_creates_another_cluster_only_on_request(aw
     aws_run.runner.run()
     assert isinstance(other.run().stop, stops.EarlierClusterStop)
     assert len(aws_run.plane.created) == 1
-    other.create_another_cluster()
+    other.cluster.create_another_cluster()
     other.run()
     assert len(aws_run.plane.created) == 2
 

@@ -11,7 +11,7 @@ from approver_gui.flows.setup.planning.store import PlanStore
 from approver_gui.flows.setup.running import stops
 from approver_gui.flows.setup.target import ByHandChoice, SetupTarget
 from approver_gui.keys.store import Protection
-from approver_gui.ui.controls.check_boxes import CheckBox
+from approver_gui.ui.controls.widgets import CheckBox
 from approver_gui.ui.coordinator.setup.authority_dialogs import SignCsrDialog
 from tests.cluster.aws_stand_in import CLUSTER
 from tests.cluster.certificate_builders import hsm_certificates, write_certificates

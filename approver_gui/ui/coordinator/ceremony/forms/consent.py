@@ -8,10 +8,9 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 
 from approver_gui.text import Sentence, safe_text
 from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
-from approver_gui.ui.controls.check_boxes import CheckBox
 from approver_gui.ui.controls.layouts import clear, vbox
 from approver_gui.ui.controls.theme import tr
-from approver_gui.ui.controls.widgets import Label
+from approver_gui.ui.controls.widgets import CheckBox, Label
 
 
 class ConsentFields(QWidget):
