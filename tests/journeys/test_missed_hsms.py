@@ -73,12 +73,13 @@ def flow_of(site):
 
 
 def doubts_after(site, *operations):
-    with closing(flow_of(site).at_tool.ceremonies()) as session:
-        session.open_session()
-        session.log_in("admin", Role.ADMIN, Secret(PASSWORD))
+    flow = flow_of(site).at_tool.ceremonies()
+    with closing(flow.session):
+        flow.session.open_session()
+        flow.session.log_in("admin", Role.ADMIN, Secret(PASSWORD))
         for operation in operations:
-            session.run(operation)
-        return len(session.missed_hsms.warnings())
+            flow.run(operation)
+        return len(flow.session.missed_hsms.warnings())
 
 
 def password(name):
@@ -307,14 +308,15 @@ def test_added_hsm_does_not_confirm_a_missed_deletion(tmp_path, has_credentials)
 def test_repeating_a_change_on_an_added_hsm_keeps_the_doubt(tmp_path):
     site = finished_site(tmp_path)
     hide_an_hsm(site)
-    with closing(flow_of(site).at_tool.ceremonies()) as session:
-        session.open_session()
-        session.log_in("admin", Role.ADMIN, Secret(PASSWORD))
-        session.run(password("user3"))
+    flow = flow_of(site).at_tool.ceremonies()
+    with closing(flow.session):
+        flow.session.open_session()
+        flow.session.log_in("admin", Role.ADMIN, Secret(PASSWORD))
+        flow.run(password("user3"))
         add_an_hsm(site)
         for _ in range(2):
-            session.run(password("user3"))
-            assert "2 of 3" in str(*session.missed_hsms.warnings())
+            flow.run(password("user3"))
+            assert "2 of 3" in str(*flow.session.missed_hsms.warnings())
     disconnect_hsms(site.state, 0)
     assert doubts_after(site, password("user3")) == 0
 

@@ -529,7 +529,7 @@ def test_reviewed_deletion_keeps_the_reason_that_was_given_with_its_request(tmp_
     flow = open_setup(open_plan(site.plan).target, site.context().ports).at_tool.ceremonies()
     reviews = ReviewRequests(RequestStore(tmp_path / "requests"), flow.session.journal, now)
     deletion = DeleteUserOperation("user4", Role.CRYPTO_USER)
-    with closing(flow):
+    with closing(flow.session):
         flow.session.open_session()
         flow.session.log_in("admin", Role.ADMIN, Secret(PASSWORD))
         (plain,) = reviews.create(flow, [deletion], "Leaves")

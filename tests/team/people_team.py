@@ -138,7 +138,7 @@ class PeopleTeam:
             self._console.assume_the_worst()
         for service in ("quorum", "user") if admin_quorum > 1 else ():
             self._console.set_quorum(service, admin_quorum)
-        self.computers["south"].log_in("admin").close()
+        self.computers["south"].log_in("admin").session.close()
         self.give_roster("south")
 
     @property
@@ -437,11 +437,11 @@ class PeopleTeam:
             self.waiting.remove(errand)
             errand.command.interrupt()
         for login in [it for it in self._sessions if is_meant(*it)]:
-            self._sessions.pop(login).close()
+            self._sessions.pop(login).session.close()
 
     def log_in(self, computer: str, user: str) -> None:
         self._begin(f"{computer}: {user} logs in")
-        self._session(computer, user).cluster_state()
+        self._session(computer, user).session.read_cluster_state()
 
     def generate(self, key: TrueKey) -> None:
         self._begin(f"cloudhsm-cli generates {key}")
@@ -469,7 +469,7 @@ class PeopleTeam:
         self._begin("one HSM is replaced")
         self._console.replace_hsms(1)
         for computer in self.computers.values():
-            computer.log_in(min(self.truth.admins), has_new_hsms=True).close()
+            computer.log_in(min(self.truth.admins), has_new_hsms=True).session.close()
 
     # --- Rosters and policies ---
 

@@ -91,7 +91,7 @@ class PersonsTeam:
         north.edit_persons({user: persons.get(user, "") for user in self.ledger.accounts})
         ended = self._draft("north", demands, folder / "unused")
         assert ended.code == 0, ended.err
-        south.log_in(OWNER).close()
+        south.log_in(OWNER).session.close()
         assert not south.take_roster(north)
         (first,) = self._policies("north")
         self.ledger.policies[first.digest] = first
@@ -131,7 +131,7 @@ class PersonsTeam:
 
     def log_in(self, computer: str) -> None:
         self._begin(f"{computer} logs in")
-        self.computers[computer].log_in("admin").close()
+        self.computers[computer].log_in("admin").session.close()
         self._look(computer)
 
     # --- Rosters and policies ---

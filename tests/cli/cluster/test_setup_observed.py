@@ -161,7 +161,7 @@ def test_a_plan_reports_replaced_hsms_and_continues_once_they_are_confirmed(tmp_
 
 
 def session_of(site, name):
-    session = setup_flow_of(site).at_tool.ceremonies()
+    session = setup_flow_of(site).at_tool.ceremonies().session
     session.open_session()
     session.log_in(name, Role.CRYPTO_USER, Secret(PASSWORD))
     return session

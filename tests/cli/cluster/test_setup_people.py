@@ -147,7 +147,7 @@ def test_a_newcomer_cannot_register_the_leavers_key(tmp_path, newcomer):
 def test_a_plan_names_mfa_first_and_finishes_with_the_signed_challenge(tmp_path):
     site = finished_site(tmp_path, more="[rules]\nrequires_sheet = true\n")
     plan = open_plan(site.plan)
-    session = open_setup(plan.target, site.context().ports).at_tool.ceremonies()
+    session = open_setup(plan.target, site.context().ports).at_tool.ceremonies().session
     session.open_session()
     session.log_in("admin", Role.ADMIN, Secret(PASSWORD))
     site.give_keys("admin")

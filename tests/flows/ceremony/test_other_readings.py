@@ -135,6 +135,6 @@ def test_signing_works_after_references_change(coordinator):
     coordinator.log_in()
     old = coordinator.key("release-key")
     coordinator.cluster.set_fault(Fault(FaultKind.REFERENCES_CHANGE))
-    coordinator.flow.session.cluster_state()
+    coordinator.flow.session.read_cluster_state()
     assert coordinator.key("release-key") != old
     assert isinstance(coordinator.execute(coordinator.ready()), Executed)

@@ -58,10 +58,10 @@ class ChangeHarness:
         return {it.username for it in self.flow.read_facts().cluster_state.users} - {"app_user"}
 
     def session(self, name: str):
-        session = self.flow.at_tool.ceremonies()
-        session.open_session()
-        session.log_in(name, user_config(name).role, password_of(name))
-        return session
+        flow = self.flow.at_tool.ceremonies()
+        flow.session.open_session()
+        flow.session.log_in(name, user_config(name).role, password_of(name))
+        return flow
 
     def shares(self, name: str) -> dict[str, set[str]]:
         session = self.session(name)
@@ -70,14 +70,12 @@ class ChangeHarness:
         return {key.label: set(key.shared_with) for key in keys if key.use_quorum}
 
     def second_key(self) -> str:
-        session = self.session("user2")
+        flow = self.session("user2")
         key_config = NewKeyConfig(
             "user2", "second", KeyKind("ec-secp256r1"), ("user1", "user3")
         )
-        reference = (
-            session.run(GenerateKeyOperation(key_config)).cluster_state.keys[-1].reference
-        )
-        session.close()
+        reference = flow.run(GenerateKeyOperation(key_config)).cluster_state.keys[-1].reference
+        flow.session.close()
         return reference
 
     def set_policy(self, policy: Policy) -> None:
@@ -161,10 +159,10 @@ def replacing_user3(team: ChangeHarness, *more: str, **options) -> PeopleChange:
 USER3_LEAVES = PeopleChange(leaving=(user_config("user3"),))
 
 
-def enable_mfa(session, name: str) -> None:
-    with closing(session):
-        challenge = session.ask(requests.StartMfa(name, user_config(name).role))
-        session.ask(requests.FinishMfa(signed(challenge.file, name), public_pem(name)))
+def enable_mfa(flow, name: str) -> None:
+    with closing(flow.session):
+        challenge = flow.session.ask(requests.StartMfa(name, user_config(name).role))
+        flow.session.ask(requests.FinishMfa(signed(challenge.file, name), public_pem(name)))
 
 
 def preview_change(team: ChangeHarness, change: PeopleChange):

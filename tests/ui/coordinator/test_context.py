@@ -23,7 +23,7 @@ def test_state_is_emitted_before_result_or_error_of_each_step(coordinator_ui):
     assert events == [Connected, "done"]
     coordinator_ui.lose_at(ListUsers)
     coordinator_ui.context.do(
-        lambda flow: flow.session.cluster_state(),
+        lambda flow: flow.session.read_cluster_state(),
         None,
         lambda error: events.append(type(error)),
     )
@@ -42,7 +42,7 @@ def test_waiting_signal_is_emitted_even_if_request_fails(coordinator_ui):
     coordinator_ui.lose_at(ListUsers)
     events: list[bool] = []
     coordinator_ui.context.waiting_changed.connect(events.append)
-    coordinator_ui.do(lambda flow: flow.session.cluster_state(), None, lambda _error: None)
+    coordinator_ui.do(lambda flow: flow.session.read_cluster_state(), None, lambda _error: None)
     coordinator_ui.bot.waitUntil(lambda: len(events) >= 4)
     assert events[:2] == [True, False]
     assert events[-1] is False

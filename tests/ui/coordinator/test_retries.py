@@ -122,7 +122,7 @@ def test_lost_session_has_one_message_and_one_button_until_the_login(logged_in_u
     elif step == "execute":
         controller.ceremony.view.act.click()
     else:
-        logged_in_ui.do(lambda flow: flow.session.cluster_state())
+        logged_in_ui.do(lambda flow: flow.session.read_cluster_state())
     logged_in_ui.settle()
     for dialog in logged_in_ui.dialogs(ConfirmExecutionDialog):
         logged_in_ui.press(dialog.primary)

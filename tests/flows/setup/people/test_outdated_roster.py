@@ -21,9 +21,9 @@ pytestmark = pytest.mark.linux_only("coordinators need Linux")
 def test_addition_stops_until_the_deleted_user_is_also_removed(tmp_path):
     team = ChangeHarness(tmp_path)
     team.set_policy(Policy(one_vote_a_person=True))
-    session = team.session("admin")
-    session.run(DeleteUserOperation("user3", Role.CRYPTO_USER))
-    session.close()
+    flow = team.session("admin")
+    flow.run(DeleteUserOperation("user3", Role.CRYPTO_USER))
+    flow.session.close()
     services = team.flow.services
     services.journal.record(
         JournalEvent.ROSTER_IMPORTED

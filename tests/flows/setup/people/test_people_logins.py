@@ -98,7 +98,7 @@ def test_preview_stops_for_locked_owner_and_for_registration_with_mfa(tmp_path):
     assert "user2 uses MFA" in str(
         preview_change(team, PeopleChange(lost=lost_key_of("user2"))).stops[0]
     )
-    with closing(team.flow.at_tool.ceremonies()) as session:
+    with closing(team.flow.at_tool.ceremonies().session) as session:
         session.open_session()
         for _ in range(6):
             with suppress(HsmRefusedError):

@@ -44,10 +44,10 @@ def test_second_runner_and_command_keep_the_open_token_its_payload_and_its_appro
 
 def test_runner_and_command_advise_removing_mfa(run):
     run.until(stops.ApprovalsStop)
-    session = run.runner.flow.at_tool.ceremonies()
-    session.open_session()
-    session.log_in("user1", Role.CRYPTO_USER, password_of("user1"))
-    enable_mfa(session, "user1")
+    flow = run.runner.flow.at_tool.ceremonies()
+    flow.session.open_session()
+    flow.session.log_in("user1", Role.CRYPTO_USER, password_of("user1"))
+    enable_mfa(flow, "user1")
     run.runner.replace_token()
     assert "Remove the user's MFA" in str(run.runner.run().stop.error.hint)
     run.runner.close()

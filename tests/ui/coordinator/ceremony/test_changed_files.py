@@ -164,7 +164,7 @@ def test_signature_after_a_new_token_verifies_against_the_corrected_file(window,
         window.expire()
     else:
         window.stage.lose_at(ListUsers)
-        window.stage.do(lambda flow: flow.session.cluster_state(), ignore, ignore)
+        window.stage.do(lambda flow: flow.session.read_cluster_state(), ignore, ignore)
         window.stage.harness.faults.clear()
         window.stage.log_in()
         window.stage.controller.show_ceremony(old.id)

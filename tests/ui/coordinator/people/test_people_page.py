@@ -175,7 +175,7 @@ def test_external_roster_change_is_loaded_when_page_is_shown(coordinator_ui, pag
     forget(coordinator_ui, "user3")
     page.show()
     coordinator_ui.settle()
-    coordinator_ui.do(lambda flow: flow.session.cluster_state())
+    coordinator_ui.do(lambda flow: flow.session.read_cluster_state())
     assert rows(page.rows)[-1][0] == "key not in roster"
 
 

@@ -365,10 +365,10 @@ def test_second_window_keeps_the_open_token_and_its_approval(approving, qtbot):
 
 def test_user_with_mfa_is_advised_to_remove_it(stage):
     stage.harness.with_key()
-    session = stage.harness.flow().at_tool.ceremonies()
-    session.open_session()
-    session.log_in("user1", Role.CRYPTO_USER, password_of("user1"))
-    enable_mfa(session, "user1")
+    flow = stage.harness.flow().at_tool.ceremonies()
+    flow.session.open_session()
+    flow.session.log_in("user1", Role.CRYPTO_USER, password_of("user1"))
+    enable_mfa(flow, "user1")
     stage.resume()
     stage.enter_password()
     assert "Remove the user's MFA" in visible_text(stage.page)

@@ -197,11 +197,11 @@ def test_crypto_user_changes_own_password_without_approvals(operation_ui, coordi
 def test_forms_show_why_the_cluster_did_not_list_the_keys(operation_ui, coordinator_ui):
     page = operation_ui.page
     coordinator_ui.harness.faults[ListKeys] = fail_before(hsm_refusal())
-    coordinator_ui.context.do(lambda flow: flow.session.cluster_state())
+    coordinator_ui.context.do(lambda flow: flow.session.read_cluster_state())
     coordinator_ui.settle()
     assert page.missing.text() == "The cluster did not list its keys: There is no room"
     coordinator_ui.harness.faults.clear()
-    coordinator_ui.context.do(lambda flow: flow.session.cluster_state())
+    coordinator_ui.context.do(lambda flow: flow.session.read_cluster_state())
     coordinator_ui.settle()
     assert page.missing.text() == "Choose the file to sign."
 
