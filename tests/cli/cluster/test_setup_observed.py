@@ -161,10 +161,10 @@ def test_a_plan_reports_replaced_hsms_and_continues_once_they_are_confirmed(tmp_
 
 
 def session_of(site, name):
-    session = setup_flow_of(site).at_tool.ceremonies().session
-    session.open_session()
-    session.log_in(name, Role.CRYPTO_USER, Secret(PASSWORD))
-    return session
+    flow = setup_flow_of(site).at_tool.ceremonies()
+    flow.session.open_session()
+    flow.session.log_in(name, Role.CRYPTO_USER, Secret(PASSWORD))
+    return flow
 
 
 @pytest.mark.long
@@ -192,7 +192,7 @@ def test_a_plan_uses_the_stored_key_list_if_the_owner_uses_mfa(tmp_path):
 @pytest.mark.long
 def test_a_plan_warns_if_its_key_was_deleted(tmp_path):
     site = finished_site(tmp_path)
-    with closing(session_of(site, "user1")) as session:
+    with closing(session_of(site, "user1").session) as session:
         for key_class in KeyClass.PRIVATE, KeyClass.PUBLIC:
             session.ask(DeleteKey(KeyFilter(label="release-key", key_class=key_class)))
     list_keys_later(site)
