@@ -162,7 +162,7 @@ def warnings_of(opened):
 
     An urgent one ends with an exclamation mark.
     """
-    payments = opened.attached_sheet.picture.comparable_facts.payments
+    payments = opened.attached_sheet.preview.comparable_facts.payments
     return sorted(
         text
         for finding in opened.findings
