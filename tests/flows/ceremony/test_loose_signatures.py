@@ -194,3 +194,10 @@ def test_stray_binary_file_changes_nothing_whatever_its_first_bytes(tmp_path, si
 
     assert watched.watch.unread == ()
     assert add_returned(coordinator.flow, files) == Delivery()
+
+
+def test_entry_next_to_the_empty_list_of_a_token_is_a_loose_signature(live):
+    (entry,) = json.loads(entries(signed(live[0])))
+    file = ParsedFile("a", json.dumps(json.loads(live[0].original) | entry).encode())
+    assert ceremonies_signed(file, live, a_roster()) == [live[0]]
+    assert ParsedFile("a", live[0].original).signatures == ()
