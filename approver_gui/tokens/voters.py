@@ -63,6 +63,15 @@ class Approver:
         object.__setattr__(self, "name", self.username.lower())
 
 
+def same_person_name(voter: Approver) -> str | None:
+    """Return an approver's person or, failing that, the name that awaits approval.
+
+    Use it only for rules that exclude an approval. A name that awaits approval must never
+    satisfy a requirement.
+    """
+    return voter.person or voter.unapproved_person
+
+
 @dataclass(frozen=True, slots=True)
 class Policy:
     """An approval policy: the requirements that a quorum must meet.
@@ -115,15 +124,3 @@ class SigningMistake:
 
 Diagnose = Callable[[Approver, bytes, bytes], SigningMistake | None]
 """A function from the expected signer, digest and signature to the likely mistake, or None."""
-
-
-# The name that decides whether two approvers are the same person.
-
-
-def same_person_name(voter: Approver) -> str | None:
-    """Return an approver's person or, failing that, the name that awaits approval.
-
-    Use it only for rules that exclude an approval. A name that awaits approval must never
-    satisfy a requirement.
-    """
-    return voter.person or voter.unapproved_person

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The JSON form of a late rejection, for ``execute`` and ``report``."""
+"""The exit code and output of the ``execute`` command."""
 
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
@@ -43,54 +43,6 @@ from approver_gui.flows.cluster.missed_hsms import without_advice
 from approver_gui.flows.folder_timeout import ask_quickly
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, safe_text
-
-
-def late_fields(late: LateRejection) -> dict[str, object]:
-    return {
-        "ceremony": late.ceremony,
-        "operation_id": late.operation_id,
-        "username": late.recorded.username,
-        "reason": late.recorded.reason,
-        "verified": late.is_verified,
-        "closed_reason": late.closed.text("reason") if late.closed else None,
-    }
-
-
-# What ``execute`` says about file names that an earlier run has used, or a later one needs.
-#
-# ``Terminal.warn`` is not used, because it would add the warnings to the JSON result.
-
-
-def warn_of_numbered_sheets(terminal: Terminal, tokens: Iterable[CopiedToken]) -> None:
-    """Warn if a sheet got a number, as it does after only the earlier token was deleted."""
-    for token in tokens:
-        usual = sheet_path_for(token.path).name
-        for path, _data in token.beside:
-            if path.name.endswith(".sheet.json") and path.name != usual:
-                terminal.remark(
-                    f"WARNING: An older file had the name {safe_text(usual)}, so the new file"
-                    f" was saved as {safe_text(path.name)}."
-                )
-
-
-def note_used_token_name(
-    terminal: Terminal, path: Path, ceremonies: Sequence[Ceremony]
-) -> None:
-    """Say that the file of an unused token is in the way of another attempt.
-
-    Nothing is said after an unknown outcome, which must not be repeated.
-    """
-    stages = [ceremony.stage for ceremony in ceremonies]
-    is_done = all(isinstance(stage, Executed) for stage in stages)
-    if is_done or any(isinstance(it, OutcomeUnknown | SignatureUnverified) for it in stages):
-        return
-    if ask_quickly(path.parent, path.is_file, default=False):
-        # Approvers get a stop if a folder has two sets of tokens for one transaction.
-        place = ", in a new folder" if len(ceremonies) > 1 else ""
-        terminal.remark(f"Note: Another attempt needs a new name for --out-token{place}.")
-
-
-# The exit code and output of the ``execute`` command.
 
 FORMAT = "approver-gui/execute/1"
 _FINISHED_EARLIER = "Skipped: it was signed earlier, and its result and receipt verify."
@@ -332,6 +284,21 @@ def transaction_objections(ceremonies: Iterable[Ceremony]) -> list[str]:
     return list(dict.fromkeys(line for part in ceremonies for line in objection_lines(part)))
 
 
+# --- JSON output ---
+
+
+def late_fields(late: LateRejection) -> dict[str, object]:
+    """Return the JSON fields of a late rejection, for ``execute`` and ``report``."""
+    return {
+        "ceremony": late.ceremony,
+        "operation_id": late.operation_id,
+        "username": late.recorded.username,
+        "reason": late.recorded.reason,
+        "verified": late.is_verified,
+        "closed_reason": late.closed.text("reason") if late.closed else None,
+    }
+
+
 def _objection_fields(executions: Iterable[batch.Execution | None]) -> dict[str, object]:
     ceremonies = [execution for execution in executions if isinstance(execution, Ceremony)]
     reasons = (ceremony.override_reason for ceremony in ceremonies)
@@ -446,3 +413,36 @@ def _folder_fields(result: FolderResult) -> dict[str, object]:
         "files": files,
         **({"error": error_fields(result.halt)} if result.halt else {}),
     }
+
+
+# --- File names that an earlier run has used, or a later one needs ---
+# ``Terminal.warn`` is not used, because it would add the warnings to the JSON result.
+
+
+def warn_of_numbered_sheets(terminal: Terminal, tokens: Iterable[CopiedToken]) -> None:
+    """Warn if a sheet got a number, as it does after only the earlier token was deleted."""
+    for token in tokens:
+        usual = sheet_path_for(token.path).name
+        for path, _data in token.beside:
+            if path.name.endswith(".sheet.json") and path.name != usual:
+                terminal.remark(
+                    f"WARNING: An older file had the name {safe_text(usual)}, so the new file"
+                    f" was saved as {safe_text(path.name)}."
+                )
+
+
+def note_used_token_name(
+    terminal: Terminal, path: Path, ceremonies: Sequence[Ceremony]
+) -> None:
+    """Say that the file of an unused token is in the way of another attempt.
+
+    Nothing is said after an unknown outcome, which must not be repeated.
+    """
+    stages = [ceremony.stage for ceremony in ceremonies]
+    is_done = all(isinstance(stage, Executed) for stage in stages)
+    if is_done or any(isinstance(it, OutcomeUnknown | SignatureUnverified) for it in stages):
+        return
+    if ask_quickly(path.parent, path.is_file, default=False):
+        # Approvers get a stop if a folder has two sets of tokens for one transaction.
+        place = ", in a new folder" if len(ceremonies) > 1 else ""
+        terminal.remark(f"Note: Another attempt needs a new name for --out-token{place}.")

@@ -42,26 +42,6 @@ from approver_gui.system import IS_WINDOWS
 from approver_gui.text import Sentence, say, utc
 from approver_gui.tokens.request_file import LONGEST_REVIEW
 
-# What a restore reports about the backup's omissions and the recovery code.
-
-
-def backup_notes(opened: OpenedBackup, places: AppFolders) -> Iterator[Sentence]:
-    """Yield the notes for a backup that was just restored."""
-    for path in opened.backup.not_included:
-        message = say("Not included in the backup, so restore it separately: {path}")
-        yield message.format(path=str(path))
-    if BackupConfig.load(places).key == opened.key.hex():
-        yield say(
-            "The recovery code that you entered also opens later backups. After a theft, back"
-            " up with a new code."
-        )
-    else:
-        yield say(
-            "Later backups use this computer's own recovery code, not the one that you entered."
-            " Keep both. If you do not have this computer's code, back up with a new one."
-        )
-
-
 _STAGE = f"{files.TEMPORARY_PREFIX}restore{files.TEMPORARY_SUFFIX}"
 _CONFIG = "config/backup.json"
 _CLUSTERS = "data/clusters.json"
@@ -355,6 +335,23 @@ def _policies(opened: OpenedBackup) -> Iterator[tuple[str, int]]:
             if isinstance(stored, roster.Roster):
                 cluster = stored.steps[-1].change.cluster.name if stored.steps else ""
                 yield cluster or Path(name).name, stored.policy_number
+
+
+def backup_notes(opened: OpenedBackup, places: AppFolders) -> Iterator[Sentence]:
+    """Yield the notes for a backup that was just restored."""
+    for path in opened.backup.not_included:
+        message = say("Not included in the backup, so restore it separately: {path}")
+        yield message.format(path=str(path))
+    if BackupConfig.load(places).key == opened.key.hex():
+        yield say(
+            "The recovery code that you entered also opens later backups. After a theft, back"
+            " up with a new code."
+        )
+    else:
+        yield say(
+            "Later backups use this computer's own recovery code, not the one that you entered."
+            " Keep both. If you do not have this computer's code, back up with a new one."
+        )
 
 
 def _notes(

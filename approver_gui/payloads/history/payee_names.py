@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Finds the known payees whose names an unknown name could be mistaken for.
+"""Finds the known payees that an unknown name resembles, and closed or replaced accounts.
 
 The history has only a salted hash of each word. A typing error is therefore found by hashing
 every correction of the unknown name.
@@ -201,7 +201,7 @@ def _corrections(word: str) -> Iterator[str]:
         yield from (start + letter + end[1:] for letter in letters)
 
 
-# Finds the accounts that the approver's payee lists have closed or replaced.
+# --- The accounts that the approver's payee lists have closed or replaced ---
 
 
 class ListedAccounts:

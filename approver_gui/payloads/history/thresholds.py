@@ -20,11 +20,8 @@ VARIABLE_INCREASE = 1000
 MISSED_RUNS = 13
 CAP_DAYS = 30
 
-
-# The order of magnitude of each currency, so that a fixed threshold has a similar value.
-#
-# These are not exchange rates. A currency that is not listed counts like the euro.
-
+# The order of magnitude of each currency, so that a fixed threshold has a similar value. These
+# are not exchange rates. A currency that is not listed counts like the euro.
 _CODES_BY_EXPONENT = {
     -5: "BTC XBT",
     -3: "ETH",
@@ -46,9 +43,6 @@ _SCALES = {
 def currency_scale(code: str) -> Decimal:
     """Return the units of a currency that are worth very roughly one euro."""
     return _SCALES.get(code, Decimal(1))
-
-
-# The sums that a profile's limit and cap apply to.
 
 
 def shared_sums(

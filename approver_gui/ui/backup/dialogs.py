@@ -60,7 +60,7 @@ from approver_gui.ui.controls.widgets import Icon, Label, button, set_property
 from approver_gui.ui.controls.worker import Timer, Worker, ignore
 from approver_gui.ui.shell.context import WindowContext
 
-# The fields that include one of the approver's keys in a backup or a restore.
+_POLL_MS = 1000
 
 
 class KeyFields:
@@ -89,9 +89,6 @@ class KeyFields:
     def remove(self) -> None:
         self._form.removeRow(self.passphrase)
         self._form.removeRow(self.box)
-
-
-_POLL_MS = 1000
 
 
 def _code_field(dialog: TaskDialog, caption: str) -> QLineEdit:

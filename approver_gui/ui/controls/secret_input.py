@@ -1,9 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What a secret field does beyond hiding its text: Caps Lock, accents and accessibility.
-
-Qt reports the lock only in the native modifiers of a key event. The state is never guessed from
-the typed letters, which fails with Shift, dead keys and scripts without capitals.
-"""
+"""What a secret field does beyond hiding its text: Caps Lock, accents and accessibility."""
 
 import re
 from collections.abc import Callable
@@ -21,6 +17,10 @@ from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.screen_reader import announce
 from approver_gui.ui.controls.theme import tr
 from approver_gui.ui.controls.widgets import Label, button
+
+# --- Caps Lock ---
+# Qt reports the lock only in the native modifiers of a key event. The state is never guessed
+# from the typed letters, which fails with Shift, dead keys and scripts without capitals.
 
 _XKB_LOCK = 0x2  # LockMask in X.h; Wayland uses the same bit
 _WINDOWS_LOCK = 0x100  # CapsLock in Qt's qwindowskeymapper.cpp
@@ -89,7 +89,8 @@ class CapsLockHint(Label):
             announce(self, tr("Caps Lock is on."))
 
 
-# Keeps secrets off the accessibility bus, to which Qt reports both edits and keystrokes.
+# --- Keeping secrets off the accessibility bus ---
+# Qt reports both edits and keystrokes to it.
 
 _READER_MODIFIERS = (Qt.Key.Key_Insert, Qt.Key.Key_CapsLock)
 _BUS_CLASSES = re.compile("AtSpi|QSpiAccessibleBridge|DBus")
@@ -197,7 +198,7 @@ def hide_next_keystroke() -> None:
         app.installEventFilter(_keystroke_filter())
 
 
-# The notice that a key's passphrase lost its accents, with the offer to change it.
+# --- The notice that a key's passphrase lost its accents, with the offer to change it ---
 
 
 class LostAccentsNotice(QObject):

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The admins' operations: on users, quorum values and mutual TLS (mTLS)."""
+"""The admins' operations on users, quorum values and mutual TLS (mTLS), and password rules."""
 
 import re
 from dataclasses import dataclass, field
@@ -19,6 +19,8 @@ from approver_gui.keys.passphrase import (
 )
 from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, say, utc
+
+# --- Passwords ---
 
 SHORTEST_PASSWORD, LONGEST_PASSWORD = 8, 32
 """Length limits for a new password, in characters.
@@ -77,8 +79,7 @@ def _is_secret_typable(password: Secret) -> bool:
     return bool(typed) and not _CONTROL.search(typed)
 
 
-# range of a quorum value. Source: AWS CloudHSM User Guide, quorum authentication
-LEAST_M, MOST_M = 2, 8
+# --- Users ---
 
 
 @dataclass(frozen=True, slots=True)
@@ -191,6 +192,17 @@ class RemoveMfaOperation(_UserOperation):
         )
 
 
+CredentialChange = ChangePasswordOperation | RemoveMfaOperation
+PasswordOperation = CreateUserOperation | CredentialChange
+UserOperation = PasswordOperation | DeleteUserOperation
+
+
+# --- Quorum values ---
+
+# range of a quorum value. Source: AWS CloudHSM User Guide, quorum authentication
+LEAST_M, MOST_M = 2, 8
+
+
 @dataclass(frozen=True, slots=True)
 class SetQuorum(BaseOperation):
     """An operation that sets the number of admin approvals that a service requires."""
@@ -231,6 +243,9 @@ class SetQuorum(BaseOperation):
 
     def request(self, approval: bytes | None) -> Request[object]:
         return requests.SetQuorumValue(self.target, self.value, approval)
+
+
+# --- Mutual TLS ---
 
 
 class _MtlsOperation(BaseOperation):
@@ -314,7 +329,4 @@ class SetEnforcementOperation(_MtlsOperation):
         return requests.SetMtlsEnforcement(self.level, approval)
 
 
-CredentialChange = ChangePasswordOperation | RemoveMfaOperation
-PasswordOperation = CreateUserOperation | CredentialChange
-UserOperation = PasswordOperation | DeleteUserOperation
 MtlsOperation = RegisterAnchorOperation | DeregisterAnchorOperation | SetEnforcementOperation

@@ -11,45 +11,9 @@ from approver_gui.signing.approval import name_fault
 from approver_gui.text import Sentence, is_one_line, say
 
 MOST_NAMED = 8  # maximum number of users named in a message; a cluster may have a thousand
-_HINT = say("Enter the name that the user has, or will have, on the cluster.")
 MAX_VALUE_CHARACTERS = 255
 
-
-def require_name(username: str, hint: Sentence = _HINT) -> None:
-    """Raise RefusedError, with ``hint`` as the advice, if a user name is invalid."""
-    if fault := name_fault(username):
-        raise RefusedError(say("Invalid HSM user name"), fault, hint)
-
-
-def join_names(usernames: Sequence[str]) -> Sentence | str:
-    """Join user names for a message.
-
-    A long list is cut short and ends with the number of names omitted.
-    """
-    shown = ", ".join(usernames[:MOST_NAMED])
-    if len(usernames) <= MOST_NAMED:
-        return shown
-    message = say("{users} and {count} more")
-    return message.format(users=shown, count=len(usernames) - MOST_NAMED)
-
-
-def is_typable(text: str) -> bool:
-    """Return whether text can be passed to cloudhsm-cli as an argument.
-
-    It must be a single line that is not blank or too long and does not look like an option.
-    """
-    is_plain = len(text) <= MAX_VALUE_CHARACTERS and is_one_line(text)
-    return is_plain and bool(text.strip()) and not text.startswith("-")
-
-
-def label_fault(label: str) -> Sentence | None:
-    if not is_typable(label):
-        return say("The label cannot be passed to cloudhsm-cli.")
-    if len(label) > MAX_LABEL_CHARACTERS:
-        return say("A label can have at most {most} characters.").format(
-            most=MAX_LABEL_CHARACTERS
-        )
-    return None
+_HINT = say("Enter the name that the user has, or will have, on the cluster.")
 
 
 class BaseOperation:
@@ -96,3 +60,40 @@ class BaseOperation:
 
     def facts(self) -> Facts:
         return {"operation": self.kind, "service": self.service.value, **self.details()}
+
+
+def require_name(username: str, hint: Sentence = _HINT) -> None:
+    """Raise RefusedError, with ``hint`` as the advice, if a user name is invalid."""
+    if fault := name_fault(username):
+        raise RefusedError(say("Invalid HSM user name"), fault, hint)
+
+
+def join_names(usernames: Sequence[str]) -> Sentence | str:
+    """Join user names for a message.
+
+    A long list is cut short and ends with the number of names omitted.
+    """
+    shown = ", ".join(usernames[:MOST_NAMED])
+    if len(usernames) <= MOST_NAMED:
+        return shown
+    message = say("{users} and {count} more")
+    return message.format(users=shown, count=len(usernames) - MOST_NAMED)
+
+
+def is_typable(text: str) -> bool:
+    """Return whether text can be passed to cloudhsm-cli as an argument.
+
+    It must be a single line that is not blank or too long and does not look like an option.
+    """
+    is_plain = len(text) <= MAX_VALUE_CHARACTERS and is_one_line(text)
+    return is_plain and bool(text.strip()) and not text.startswith("-")
+
+
+def label_fault(label: str) -> Sentence | None:
+    if not is_typable(label):
+        return say("The label cannot be passed to cloudhsm-cli.")
+    if len(label) > MAX_LABEL_CHARACTERS:
+        return say("A label can have at most {most} characters.").format(
+            most=MAX_LABEL_CHARACTERS
+        )
+    return None

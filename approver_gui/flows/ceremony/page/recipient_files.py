@@ -184,7 +184,7 @@ def _shell_word(untrusted_name: str) -> str:
     return f"$'{''.join(escaped)}'"
 
 
-# The copy of the signed content that recipients get if the chosen file has changed.
+# --- The copy of the signed content that recipients get if the chosen file has changed ---
 
 
 def with_copy_name(files: RecipientFiles) -> RecipientFiles:

@@ -45,80 +45,6 @@ from approver_gui.signing.token_file import RegistrationToken
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.codec import comparison_digest, digests, parse, token_start
 
-# Explaining why the files that were returned for a registration token do not count.
-
-_TITLE = say("Cannot verify the signed file")
-
-
-def certificate_error(files: Files, registration: Registration) -> TokenFileError | None:
-    """Return an error if the signer's public key was returned only inside a certificate."""
-    keys = tuple(_certified_keys(files))
-    others = (file for file in files if not is_key_like(file[1]))
-    pair = verified_pair((*others, *keys), registration.check) if keys else None
-    if pair is None:
-        return None
-    _signed, (name, _key) = pair
-    message = say("{file} is a certificate, not a public key.").format(file=name)
-    return TokenFileError(_TITLE, message, EXTRACT_KEY_ADVICE)
-
-
-def _certified_keys(files: Files) -> Iterator[tuple[str, bytes]]:
-    """Yield the name of each certificate's file, and its public key in base64."""
-    for name, data in files:
-        with suppress(ValueError, IndexError):
-            if is_certificate(data):
-                der = data if kind_of(data) else blocks(decode_text(data))[0].der
-                yield name, b64encode(x509.certificate(der).key.spki)
-
-
-def invalid_reply_error(files: Files, registration: Registration) -> TokenFileError | None:
-    """Return why a signed reply does not count, or None if there is none."""
-    if error := certificate_error(files, registration):
-        return error
-    name = next((name for name, data in files if _is_signed(data, registration)), None)
-    if name is None:
-        return None
-    message = say("{file} is signed, but its public key is missing.")
-    if any(is_key_like(data) and not is_certificate(data) for _name, data in files):
-        message = say("None of the public keys verifies the signature in {file}.")
-    # A folder is not searched for certificates in binary form, so there may still be one.
-    hint = Sentence("{hint} {fix}").format(
-        hint=say("Add the signer's public key, or have the token signed again."),
-        fix=EXTRACT_KEY_ADVICE,
-    )
-    return TokenFileError(_TITLE, message.format(file=name), hint)
-
-
-def _is_signed(untrusted: bytes, registration: Registration) -> bool:
-    try:
-        token = parse(untrusted)
-    except TokenFileError:
-        return False
-    return (
-        isinstance(token, RegistrationToken)
-        and digests(token) == registration.digests
-        and any(entry.signature for entry in token.entries)
-    )
-
-
-# Replies that arrive after their registration is complete.
-
-
-def note_late_replies(cluster: ClusterInfo, files: Files) -> bool:
-    """Check files for second answers to completed registrations. Return whether one is new."""
-    if not (cluster.facts and any(is_key_like(data) for _name, data in files)):
-        return False
-    is_new = record_second_keys(cluster.services.journal, cluster.facts.roster, files)
-    if is_new:
-        cluster.read_local_facts()
-    return is_new
-
-
-def find_late_replies(cluster: ClusterInfo, folder: Path) -> bool:
-    """Apply :func:`note_late_replies` to every file in a folder."""
-    return note_late_replies(cluster, WatchedFolder(folder).look(read_all=True))
-
-
 _REGISTERING = task_event(Task.REGISTRATION, TaskOutcome.BEGUN)
 
 
@@ -387,3 +313,77 @@ def _recorded_files(entries: Iterable[Entry]) -> Iterator[tuple[Path, bytes]]:
         for name, digest in zip(entry.texts("files"), entry.texts("digests"), strict=False):
             with suppress(ValueError):
                 yield Path(name), bytes.fromhex(digest)
+
+
+# --- Explaining why the replies to a registration do not count ---
+
+_TITLE = say("Cannot verify the signed file")
+
+
+def invalid_reply_error(files: Files, registration: Registration) -> TokenFileError | None:
+    """Return why a signed reply does not count, or None if there is none."""
+    if error := certificate_error(files, registration):
+        return error
+    name = next((name for name, data in files if _is_signed(data, registration)), None)
+    if name is None:
+        return None
+    message = say("{file} is signed, but its public key is missing.")
+    if any(is_key_like(data) and not is_certificate(data) for _name, data in files):
+        message = say("None of the public keys verifies the signature in {file}.")
+    # A folder is not searched for certificates in binary form, so there may still be one.
+    hint = Sentence("{hint} {fix}").format(
+        hint=say("Add the signer's public key, or have the token signed again."),
+        fix=EXTRACT_KEY_ADVICE,
+    )
+    return TokenFileError(_TITLE, message.format(file=name), hint)
+
+
+def certificate_error(files: Files, registration: Registration) -> TokenFileError | None:
+    """Return an error if the signer's public key was returned only inside a certificate."""
+    keys = tuple(_certified_keys(files))
+    others = (file for file in files if not is_key_like(file[1]))
+    pair = verified_pair((*others, *keys), registration.check) if keys else None
+    if pair is None:
+        return None
+    _signed, (name, _key) = pair
+    message = say("{file} is a certificate, not a public key.").format(file=name)
+    return TokenFileError(_TITLE, message, EXTRACT_KEY_ADVICE)
+
+
+def _certified_keys(files: Files) -> Iterator[tuple[str, bytes]]:
+    """Yield the name of each certificate's file, and its public key in base64."""
+    for name, data in files:
+        with suppress(ValueError, IndexError):
+            if is_certificate(data):
+                der = data if kind_of(data) else blocks(decode_text(data))[0].der
+                yield name, b64encode(x509.certificate(der).key.spki)
+
+
+def _is_signed(untrusted: bytes, registration: Registration) -> bool:
+    try:
+        token = parse(untrusted)
+    except TokenFileError:
+        return False
+    return (
+        isinstance(token, RegistrationToken)
+        and digests(token) == registration.digests
+        and any(entry.signature for entry in token.entries)
+    )
+
+
+# --- Replies that arrive after their registration is complete ---
+
+
+def note_late_replies(cluster: ClusterInfo, files: Files) -> bool:
+    """Check files for second answers to completed registrations. Return whether one is new."""
+    if not (cluster.facts and any(is_key_like(data) for _name, data in files)):
+        return False
+    is_new = record_second_keys(cluster.services.journal, cluster.facts.roster, files)
+    if is_new:
+        cluster.read_local_facts()
+    return is_new
+
+
+def find_late_replies(cluster: ClusterInfo, folder: Path) -> bool:
+    """Apply :func:`note_late_replies` to every file in a folder."""
+    return note_late_replies(cluster, WatchedFolder(folder).look(read_all=True))

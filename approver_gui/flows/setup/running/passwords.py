@@ -1,5 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The passwords and the CA passphrase that a running set-up keeps in memory."""
+"""The passwords and the CA passphrase that a running set-up keeps in memory.
+
+After the set-up, the users are advised to change the passwords that they entered here.
+"""
 
 from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import contextmanager
@@ -113,9 +116,6 @@ def _copy(secret: Secret) -> Secret:
     if isinstance(secret, TypedSecret):
         return secret.copy()
     return Secret(secret.reveal(), had_mark=secret.with_mark() is not None)
-
-
-# The advice to change the passwords that were entered on this computer during a set-up.
 
 
 def password_advice(plan: SetupPlan, entries: Iterable[Entry]) -> Sentence | None:

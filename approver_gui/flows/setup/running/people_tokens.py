@@ -24,6 +24,7 @@ from approver_gui.tokens.policy import change_of, dump
 from approver_gui.tokens.policy_token import PolicyToken
 
 _VERIFIED_REJECTION = "M28"
+_LIFE = timedelta(minutes=10)  # the cluster does not report a challenge's lifetime
 
 
 class PolicyRenewal:
@@ -94,13 +95,11 @@ class PolicyRenewal:
     abort = cancel
 
 
-# An MFA login within a change of people. Its challenge is exchanged like any other token.
-
-_LIFE = timedelta(minutes=10)  # the cluster does not report a challenge's lifetime
-
-
 class MfaLogin:
-    """A session that is waiting for a user's signed challenge."""
+    """A session that is waiting for a user's signed challenge.
+
+    The challenge is exchanged like any other token.
+    """
 
     def __init__(
         self, coordinator: CoordinatorFlow, user: UserConfig, challenge: bytes

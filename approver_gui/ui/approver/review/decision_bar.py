@@ -1,5 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The review's buttons, and the parts that it shares with its dialogs."""
+"""The review's buttons, and the parts that it shares with its dialogs.
+
+The shared parts are here because the dialogs are loaded on first use.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -46,100 +49,7 @@ from approver_gui.ui.controls.widgets import (
     set_property,
 )
 
-# The parts that the review shares with its dialogs, which are loaded on first use.
-
-
-def approving_role(found: Verdict) -> str:
-    """Return the style of the Approve button for a verdict.
-
-    The style is ``primary`` only if all checks passed.
-    """
-    return "primary" if found is Verdict.GOOD else found.value
-
-
-@dataclass(frozen=True, slots=True)
-class TickedWarnings:
-    """The warnings that the approver accepted by ticking their check boxes."""
-
-    findings: tuple[Finding, ...] = ()
-    text: str = ""  # recorded in the journal as the acknowledgement
-
-    @property
-    def summary(self) -> str:
-        rows = tr("You ticked every flagged row.")
-        if not finding_about(self.findings, QUESTION):
-            return rows
-        text = tr("You confirmed that the earlier file was not paid.")
-        return f"{text} {rows}" if self.findings[1:] else text
-
-    def covers(self, opened: TokenOpened) -> bool:
-        """Return whether there are warnings, all of them are ticked, and there is no stop."""
-        warnings = with_verdict(opened.findings, Verdict.DOUBT)
-        return opened.verdict is Verdict.DOUBT and all(map(self.includes, warnings))
-
-    def includes(self, warning: Finding) -> bool:
-        """Return whether a warning is ticked, even if its message has changed since."""
-        subjects = {finding.subject for finding in self.findings} - {""}
-        return warning in self.findings or warning.subject in subjects
-
-
-def format_signed_data(token: Token) -> str:
-    """Format the data that a signature covers, as hex or text. The result is not escaped."""
-    match token:
-        case ServiceToken():
-            return _with_records(token, records(token))
-        case RegistrationToken():
-            title = tr("Entry {number}")
-            return "\n\n".join(
-                f"{title.format(number=read.number)}\n{_with_records(entry, read.records)}"
-                for read, entry in zip(read_entries(token), token.entries, strict=True)
-            )
-        case LoginToken():
-            return tr("A login token contains only digests. Nothing else is signed.")
-        case PolicyToken() | ReviewRequest():
-            return token.body.decode("ascii", "replace")
-
-
-def _with_records(
-    part: ServiceToken | RegistrationEntry, token_records: Sequence[Record]
-) -> str:
-    """Format approval data as hex, with each record's decoded fields above its bytes."""
-    data = part.approval_data
-    parts = []
-    if not digest_matches(part):
-        parts.append(tr("These bytes are in the file, but a signature would not cover them."))
-    template = tr(
-        "HSM {hsm}: service code {code}, key {key}, requester {requester}, issued {issued}"
-    )
-    for at, record in enumerate(token_records):
-        heading = template.format(
-            hsm=record.hsm_number,
-            code=record.service_code,
-            key=f"0x{record.key_handle:x}",
-            requester=record.requester,
-            issued=local_time(record.issued_at) if record.issued_at else record.issued_s,
-        )
-        chunk = data[at * RECORD_BYTES : (at + 1) * RECORD_BYTES]
-        parts.append(f"{heading}\n{grouped_hex(chunk)}")
-    rest = data[len(token_records) * RECORD_BYTES :]
-    return "\n\n".join([*parts, *([grouped_hex(rest)] if rest else [])])
-
-
 _IMPORT_TOPIC = "approver#use-a-key-that-you-already-have"
-
-
-def approving_words(found: Verdict, *, is_request: bool = False) -> str:
-    if is_request:
-        return {
-            Verdict.GOOD: tr("Accept..."),
-            Verdict.DOUBT: tr("Accept with warning..."),
-            Verdict.STOP: tr("Accept anyway..."),
-        }[found]
-    return {
-        Verdict.GOOD: tr("Approve..."),
-        Verdict.DOUBT: tr("Approve with warning..."),
-        Verdict.STOP: tr("Approve anyway..."),
-    }[found]
 
 
 class DecisionBar(EdgeFrame):
@@ -221,3 +131,93 @@ class DecisionBar(EdgeFrame):
             decision.setEnabled(not why)
             decision.setToolTip(plain_tip(why))
             decision.setAccessibleDescription(why)
+
+
+def approving_words(found: Verdict, *, is_request: bool = False) -> str:
+    if is_request:
+        return {
+            Verdict.GOOD: tr("Accept..."),
+            Verdict.DOUBT: tr("Accept with warning..."),
+            Verdict.STOP: tr("Accept anyway..."),
+        }[found]
+    return {
+        Verdict.GOOD: tr("Approve..."),
+        Verdict.DOUBT: tr("Approve with warning..."),
+        Verdict.STOP: tr("Approve anyway..."),
+    }[found]
+
+
+def approving_role(found: Verdict) -> str:
+    """Return the style of the Approve button for a verdict.
+
+    The style is ``primary`` only if all checks passed.
+    """
+    return "primary" if found is Verdict.GOOD else found.value
+
+
+@dataclass(frozen=True, slots=True)
+class TickedWarnings:
+    """The warnings that the approver accepted by ticking their check boxes."""
+
+    findings: tuple[Finding, ...] = ()
+    text: str = ""  # recorded in the journal as the acknowledgement
+
+    @property
+    def summary(self) -> str:
+        rows = tr("You ticked every flagged row.")
+        if not finding_about(self.findings, QUESTION):
+            return rows
+        text = tr("You confirmed that the earlier file was not paid.")
+        return f"{text} {rows}" if self.findings[1:] else text
+
+    def covers(self, opened: TokenOpened) -> bool:
+        """Return whether there are warnings, all of them are ticked, and there is no stop."""
+        warnings = with_verdict(opened.findings, Verdict.DOUBT)
+        return opened.verdict is Verdict.DOUBT and all(map(self.includes, warnings))
+
+    def includes(self, warning: Finding) -> bool:
+        """Return whether a warning is ticked, even if its message has changed since."""
+        subjects = {finding.subject for finding in self.findings} - {""}
+        return warning in self.findings or warning.subject in subjects
+
+
+def format_signed_data(token: Token) -> str:
+    """Format the data that a signature covers, as hex or text. The result is not escaped."""
+    match token:
+        case ServiceToken():
+            return _with_records(token, records(token))
+        case RegistrationToken():
+            title = tr("Entry {number}")
+            return "\n\n".join(
+                f"{title.format(number=read.number)}\n{_with_records(entry, read.records)}"
+                for read, entry in zip(read_entries(token), token.entries, strict=True)
+            )
+        case LoginToken():
+            return tr("A login token contains only digests. Nothing else is signed.")
+        case PolicyToken() | ReviewRequest():
+            return token.body.decode("ascii", "replace")
+
+
+def _with_records(
+    part: ServiceToken | RegistrationEntry, token_records: Sequence[Record]
+) -> str:
+    """Format approval data as hex, with each record's decoded fields above its bytes."""
+    data = part.approval_data
+    parts = []
+    if not digest_matches(part):
+        parts.append(tr("These bytes are in the file, but a signature would not cover them."))
+    template = tr(
+        "HSM {hsm}: service code {code}, key {key}, requester {requester}, issued {issued}"
+    )
+    for at, record in enumerate(token_records):
+        heading = template.format(
+            hsm=record.hsm_number,
+            code=record.service_code,
+            key=f"0x{record.key_handle:x}",
+            requester=record.requester,
+            issued=local_time(record.issued_at) if record.issued_at else record.issued_s,
+        )
+        chunk = data[at * RECORD_BYTES : (at + 1) * RECORD_BYTES]
+        parts.append(f"{heading}\n{grouped_hex(chunk)}")
+    rest = data[len(token_records) * RECORD_BYTES :]
+    return "\n\n".join([*parts, *([grouped_hex(rest)] if rest else [])])

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The question at a login to a cluster whose roster is not on this computer."""
+"""The questions at a login to a cluster whose roster is not on this computer."""
 
 from collections.abc import Callable
 
@@ -19,7 +19,41 @@ from approver_gui.ui.controls.widgets import Label, RadioButton, button
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.people.people_page import PeoplePage
 
-# The choice that a coordinator must make if a cluster's roster is not on this computer.
+INDENT = 26  # the width of a radio button's indicator, in pixels
+
+
+class FirstLoginDialog(TaskDialog):
+    """A dialog that asks whether the team has had a roster. No answer is preselected."""
+
+    def __init__(self, parent: QWidget) -> None:
+        question = tr("Has your team used Approver GUI with this cluster before?")
+        super().__init__(question, tr("Continue"), parent)
+        self.no = self._answer(
+            tr("No, this is the first time"), tr("Next, add the approvers' public keys.")
+        )
+        self.yes = self._answer(
+            tr("Yes, on this or another computer"),
+            tr(
+                "Next, restore the records, so that your approval policy and earlier rejections"
+                " still apply."
+            ),
+        )
+        self.cancel.setText(tr("Log out"))
+
+    def _answer(self, text: str, next_step: str) -> RadioButton:
+        answer = RadioButton(text)
+        answer.setAccessibleDescription(next_step)
+        answer.toggled.connect(lambda _on: self.refresh())
+        remark = Label(next_step, role="muted", wrap=True)
+        remark.setContentsMargins(scaled(INDENT), 0, 0, 0)
+        self.put_above(vbox(None, answer, remark, spacing=2))
+        return answer
+
+    def missing_input(self) -> str:
+        return "" if self.no.isChecked() or self.yes.isChecked() else tr("Choose an answer.")
+
+    def entered_values(self) -> bool:
+        return self.yes.isChecked()
 
 
 class NoRosterDialog(TaskDialog):
@@ -86,47 +120,6 @@ class NoRosterDialog(TaskDialog):
             self.succeed()
 
 
-def needs_roster(state: CoordinatorState) -> bool:
-    return isinstance(state, LoggedIn) and state.needs_roster
-
-
-INDENT = 26  # the width of a radio button's indicator, in pixels
-
-
-class FirstLoginDialog(TaskDialog):
-    """A dialog that asks whether the team has had a roster. No answer is preselected."""
-
-    def __init__(self, parent: QWidget) -> None:
-        question = tr("Has your team used Approver GUI with this cluster before?")
-        super().__init__(question, tr("Continue"), parent)
-        self.no = self._answer(
-            tr("No, this is the first time"), tr("Next, add the approvers' public keys.")
-        )
-        self.yes = self._answer(
-            tr("Yes, on this or another computer"),
-            tr(
-                "Next, restore the records, so that your approval policy and earlier rejections"
-                " still apply."
-            ),
-        )
-        self.cancel.setText(tr("Log out"))
-
-    def _answer(self, text: str, next_step: str) -> RadioButton:
-        answer = RadioButton(text)
-        answer.setAccessibleDescription(next_step)
-        answer.toggled.connect(lambda _on: self.refresh())
-        remark = Label(next_step, role="muted", wrap=True)
-        remark.setContentsMargins(scaled(INDENT), 0, 0, 0)
-        self.put_above(vbox(None, answer, remark, spacing=2))
-        return answer
-
-    def missing_input(self) -> str:
-        return "" if self.no.isChecked() or self.yes.isChecked() else tr("Choose an answer.")
-
-    def entered_values(self) -> bool:
-        return self.yes.isChecked()
-
-
 class FirstLogin(QObject):
     """Asks until there is a roster, it is waived, or the user logs out."""
 
@@ -190,3 +183,7 @@ class FirstLogin(QObject):
                 self._add_keys()
 
         self._context.do(record, done, dialog.fail)
+
+
+def needs_roster(state: CoordinatorState) -> bool:
+    return isinstance(state, LoggedIn) and state.needs_roster
