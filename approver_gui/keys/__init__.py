@@ -3,6 +3,6 @@
 
 This package wraps ``cryptography`` and ``keyring`` (the latter in ``keyring_store``).
 
-To add a type of cluster key, edit ``algorithms``, ``_CURVES`` in ``cluster_keys``,
+To add a type of cluster key, edit ``algorithms``, ``_CURVES`` in ``simulated_keys``,
 ``coordinator-reference.md`` and ``commands.md``.
 """

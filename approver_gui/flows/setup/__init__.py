@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
 """Cluster set-up: its steps, the checks that a step is done, and the actions.
 
-To add a step or stop, edit ``steps``, ``stops``, and ``runner`` or ``cluster_stage``; then its
-view in ``ui/coordinator/setup/*_stops.py`` and its prompt in ``cli/``. For a change of
-people, edit ``people_change``, ``people_runner`` and ``ui/coordinator/setup/change_page.py``.
-``test_setup.py`` and ``test_people.py`` in ``tests/journeys/`` count the clicks.
+To add a step or stop, edit ``steps``, ``running.stops``, and ``running.runner`` or
+``running.cluster_stage``; then its view in ``ui/coordinator/setup/*_stops.py`` and its prompt
+in ``cli/cluster/``. For a change of people, edit ``people.change``, ``people.steps``,
+``people.runner`` and ``ui/coordinator/setup/change_page.py``. ``test_setup.py`` and
+``test_people.py`` in ``tests/journeys/`` count the clicks.
 
-To add a plan setting, edit ``plan``, ``plan_writer``, ``plan_draft`` and ``plan_review``; then
-``ui/coordinator/setup/plan_form.py`` and ``setup.md``.
+To add a plan setting, edit ``plan``, ``planning.writer``, ``planning.draft`` and
+``planning.review``; then ``ui/coordinator/setup/plan_form.py`` and ``setup.md``.
 """

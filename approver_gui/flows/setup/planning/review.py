@@ -2,7 +2,7 @@
 """The problems, warnings, cost and prerequisites of a draft plan.
 
 A problem is anything that a later step would refuse. These functions are fast enough to run
-after every edit. The checks that need the network are in ``plan_checks``.
+after every edit. The checks that need the network are in ``checks``.
 """
 
 from collections import Counter
