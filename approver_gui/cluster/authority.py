@@ -99,9 +99,9 @@ class Subject:
 
     def attributes(self) -> tuple[tuple[str, str], ...]:
         """Return the non-empty fields with their RFC 4514 short names, country first."""
-        where = (("C", self.country), ("ST", self.state), ("L", self.locality))
-        who = (("O", self.organisation), ("OU", self.unit), ("CN", self.common_name))
-        return tuple((kind, text) for kind, text in (*where, *who) if text)
+        location = (("C", self.country), ("ST", self.state), ("L", self.locality))
+        names = (("O", self.organisation), ("OU", self.unit), ("CN", self.common_name))
+        return tuple((kind, text) for kind, text in (*location, *names) if text)
 
 
 def _invalid_subject(part: Sentence, why: Sentence) -> RefusedError:
@@ -453,7 +453,7 @@ class CaStore:
     def inventory(self) -> AuthorityInventory:
         """Return the usable CAs, the unfinished CAs and any unusable files."""
         keys = self._store.inventory()
-        cards = list[CaInfo]()
+        ca_infos = list[CaInfo]()
         unfinished = list[KeyInfo]()
         troubles = list(keys.troubles)
         for key in keys.key_infos:
@@ -462,11 +462,11 @@ class CaStore:
                 if pem is None:
                     unfinished.append(key)
                 else:
-                    cards.append(self._ca_info(key, pem))
+                    ca_infos.append(self._ca_info(key, pem))
             except ApproverError as error:
                 troubles.append(UnusableKeyFile(key.name + CERTIFICATE_SUFFIX, error.detail))
         waiting = tuple(key.name for key in unfinished if self.requests.find(key.name))
-        return AuthorityInventory(tuple(cards), tuple(unfinished), tuple(troubles), waiting)
+        return AuthorityInventory(tuple(ca_infos), tuple(unfinished), tuple(troubles), waiting)
 
     def ca_infos(self) -> tuple[CaInfo, ...]:
         return self.inventory().ca_infos

@@ -317,9 +317,9 @@ def _read(terminal: Terminal, options: _ReadCodeOptions) -> list[Path]:
             is_harmless = isinstance(error, RefusedError) and content != last
             (refusals if is_harmless else errors).append(error)
             reason = f"{error.title}."
-        for picture in result.parcels[content] if reason else ():
+        for image in result.parcels[content] if reason else ():
             if content != last or len(result.parcels) > 1:
-                _report_unused(terminal, picture, reason)
+                _report_unused(terminal, image, reason)
     if errors or (refusals and not paths):
         for path in paths:
             terminal.remark(f"Saved {safe_text(str(path))}.")

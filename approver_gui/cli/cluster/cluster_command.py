@@ -335,8 +335,8 @@ def _user(account: Account) -> str:
         "quorum key registered": account.quorum_key,
         "MFA": account.mfa_key,
     }
-    who = f"{safe_text(account.username)} ({account.role})"
-    return ", ".join((who, *(note for note, applies in notes.items() if applies)))
+    name_and_role = f"{safe_text(account.username)} ({account.role})"
+    return ", ".join((name_and_role, *(note for note, applies in notes.items() if applies)))
 
 
 def _key(key: StoredKey, *, is_ignored: bool) -> str:

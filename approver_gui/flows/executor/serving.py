@@ -105,14 +105,14 @@ def _serve(folder: ExecutorFolder, coordinator: str, ports: ServingPorts) -> Non
     connection = cluster_connection.parse(config.connect)
     cluster_connection.require_existing(connection)
     with closing(ports.open_hsm(connection)) as hsm:
-        who = _log_in(hsm.ask, config.username, folder)
+        user = _log_in(hsm.ask, config.username, folder)
         facts = readiness.start_session(folder, coordinator, ports.warn)
         if recovered := tuple(map(str, recover_rejections(folder.journal))):
             facts["findings"] = recovered  # The journal was replaced.
         folder.journal.record(JournalEvent.SESSION_OPENED, coordinator=coordinator, **facts)
         is_embedded = isinstance(connection, Embedded)
         ports.send(
-            protocol.encode(protocol.Greeting(protocol.FORMAT, who.username, is_embedded))
+            protocol.encode(protocol.Greeting(protocol.FORMAT, user.username, is_embedded))
         )
         has_asked_features = False
         signer = None  # A slow cluster must not delay the greeting.

@@ -300,8 +300,8 @@ class ExecutorSigner:
             raise ExecutorRefusalError("E6", say("The sheet names another cluster."))
         # An unnamed cluster goes by its ID or an HSM, but the sheet can make those up too.
         hsms = tuple({*own.hsms, *pinned.hsms})
-        ident = named.id if _CLUSTER_ID.fullmatch(named.id) else ""
-        if is_other_name(SheetCluster(named.name, ident, hsms), pinned.name):
+        cluster_id = named.id if _CLUSTER_ID.fullmatch(named.id) else ""
+        if is_other_name(SheetCluster(named.name, cluster_id, hsms), pinned.name):
             raise ExecutorRefusalError("E6", other_name_words(named, pinned.name))
 
     def _refuse_earlier_rejections(

@@ -161,15 +161,15 @@ def require_new_keys(
     old: Roster, new: Roster, users: Collection[str], journal: Journal
 ) -> None:
     """Raise RefusedError if ``new`` gives one of these users a key that was held before."""
-    for ident in sorted(users):
-        if error := held_key_error(old, new, ident, journal):
+    for user_id in sorted(users):
+        if error := held_key_error(old, new, user_id, journal):
             raise error
 
 
 def held_key_warnings(old: Roster, new: Roster, journal: Journal) -> Iterator[Sentence]:
     """Yield a warning for each key that an imported roster adds and that was held before."""
-    for ident in sorted(changes(old, new).to_be_named):
-        if error := held_key_error(old, new, ident, journal):
+    for user_id in sorted(changes(old, new).to_be_named):
+        if error := held_key_error(old, new, user_id, journal):
             yield Sentence("{first} {second}").format(first=error.detail, second=error.hint)
 
 

@@ -124,8 +124,8 @@ def review_keys(
             new = new.with_key(user.user_id, file.key)
     review = compare_rosters(old, new, state)
     held = []
-    for ident in sorted(review.proposed.to_be_named):
-        if error := held_key_error(old, new, ident, journal):
+    for user_id in sorted(review.proposed.to_be_named):
+        if error := held_key_error(old, new, user_id, journal):
             obstacle = obstacle or error.title
             held.append(say("{said} {meaning}").format(said=error.detail, meaning=error.hint))
     message = say("The cluster reports that {user} has no registered key.")

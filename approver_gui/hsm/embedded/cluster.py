@@ -285,8 +285,8 @@ class Cluster:
                 self._log(turn, outcome.session.id or session.id, *outcome.log)
                 if outcome.session.id not in (_NO_SESSION, session.id):
                     begun = outcome.session.id
-                    who = outcome.session.who
-                    self._living.begin(begun, place(who.role, who.username) if who else "")
+                    user = outcome.session.who
+                    self._living.begin(begun, place(user.role, user.username) if user else "")
         except BaseException:
             self._living.end(begun)
             raise

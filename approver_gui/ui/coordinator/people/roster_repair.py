@@ -42,8 +42,10 @@ class RosterRepairDialog(TaskDialog):
         self.note(translate(error.detail))
         self.change = MessagePanel("doubt")
         self.put_above(self.change)
-        who = context.state.user.username if isinstance(context.state, LoggedIn) else ""
-        self.asked_by = self.field(tr("Your HSM user name"), QLineEdit(who, readOnly=bool(who)))
+        username = context.state.user.username if isinstance(context.state, LoggedIn) else ""
+        self.asked_by = self.field(
+            tr("Your HSM user name"), QLineEdit(username, readOnly=bool(username))
+        )
         context.do(
             lambda flow: self._drafted(flow, "anyone"),
             if_open(self, self._show),
