@@ -1,0 +1,215 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Tests for ``sign`` with several files."""
+
+import shutil
+from collections import Counter
+from datetime import timedelta
+from types import SimpleNamespace
+
+import pytest
+
+from approver_gui.journal import examine
+from approver_gui.signing import parse
+from approver_gui.tokens import operation_file
+from tests.builders import ISSUED_AT, a_file, a_login_token
+from tests.cli.codes import DONE, LOCKED, REFUSED, USAGE
+from tests.cli.console import AS_USER1, Console, everything_below, output_of
+from tests.flows.approving.operation import key_token
+from tests.flows.approving.payment_attempts import NEW_AMOUNT, SALARIES, send_payments
+from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE, a_store
+from tests.kill_points import killed_at_every_step
+
+
+def write_tokens(folder, count=3):
+    folder.mkdir()
+    paths = [folder / f"token-{number}.json" for number in range(count)]
+    for number, path in enumerate(paths):
+        path.write_bytes(a_file(key_token(issued_at=ISSUED_AT + timedelta(seconds=number))))
+    return paths
+
+
+@pytest.fixture
+def tokens(tmp_path):
+    return write_tokens(tmp_path / "tokens")
+
+
+@pytest.fixture
+def out(tmp_path):
+    return tmp_path / "replies"
+
+
+@pytest.fixture
+def send(keyed_console, tmp_path):
+    """Return a function that writes a token or request for a payment run."""
+    (drive := tmp_path / "drive").mkdir()
+    approver = SimpleNamespace(clock=keyed_console.clock, drive=drive)
+    return lambda rows, **options: send_payments(approver, rows, **options)
+
+
+def sign(console, paths, out, *options, typed=(PASSPHRASE,)):
+    """Run the command. Any prompt beyond ``typed`` makes it fail."""
+    return console.run("sign", *paths, *AS_USER1, "--out", out, *options, typed=typed)
+
+
+def digests_of(paths):
+    return Counter(parse(path.read_bytes()).digest.hex() for path in paths)
+
+
+def saved_approvals(console, out):
+    """Verify the signed tokens in a folder, and count them by digest."""
+    public = a_store(console.places.keys_folder.parent).key_info("mine").public
+    paths = [*out.glob("*.user1.signed*.json")]
+    paths = [path for path in paths if not path.name.endswith(".sheet.json")]
+    for path in paths:
+        token = parse(path.read_bytes())
+        (approval,) = token.approvals
+        assert approval.username == "user1"
+        assert public.verify(token.digest, approval.signature)
+    return digests_of(paths)
+
+
+def recorded(console, event="token_signed"):
+    """Verify the journal, and count its entries for an event by digest."""
+    journal = examine(console.places.journal_file)
+    assert journal.holds
+    return Counter(it.texts("digests")[0] for it in journal.entries if it.event == event)
+
+
+def test_batch_is_signed_with_one_unlocking(keyed_console, tokens, out):
+    keyed_console.asked.clear()
+
+    result = sign(keyed_console, [*tokens, tokens[0]], out)
+
+    assert result.code == DONE, result.err
+    assert len(keyed_console.asked) == 1
+    assert sorted(everything_below(out)) == [f"token-{n}.user1.signed.json" for n in range(3)]
+    assert saved_approvals(keyed_console, out) == recorded(keyed_console) == digests_of(tokens)
+    assert "Signing 1 of" not in result.err  # Progress is only for a terminal.
+
+
+def test_wrong_passphrase_signs_nothing(keyed_console, tokens, out):
+    assert sign(keyed_console, tokens, out, typed=[OTHER_PASSPHRASE]).code == LOCKED
+    assert not recorded(keyed_console, "approval_decided")
+    assert not everything_below(out)
+
+
+@pytest.mark.parametrize(
+    ("content", "reason"),
+    [
+        (a_file(key_token(issued_at=ISSUED_AT - timedelta(hours=1))), "T6"),
+        (a_file(key_token(requester=b"user 9")), "T8"),
+        (a_file(a_login_token()), "must be signed on its own"),
+        (b"{", "Invalid token file"),
+    ],
+    ids=["expired", "warning", "login", "damaged"],
+)
+def test_file_with_a_problem_is_left_out_and_the_others_are_signed(
+    keyed_console, tokens, out, content, reason
+):
+    tokens[1].write_bytes(content)
+
+    result = sign(keyed_console, tokens, out)
+
+    assert result.code == REFUSED
+    assert reason in result.out.partition(f"--- Left out: {tokens[1]}")[2]
+    assert [path.name in result.err for path in tokens] == [False, True, False]
+    expected = digests_of(tokens[::2])
+    assert saved_approvals(keyed_console, out) == recorded(keyed_console) == expected
+
+
+def test_passphrase_is_not_requested_if_every_file_is_left_out(keyed_console, tokens, out):
+    keyed_console.clock.move(hours=1)
+    assert sign(keyed_console, tokens, out, typed=()).code == REFUSED
+    assert not out.exists()
+
+
+def test_only_the_first_of_two_copies_of_a_payment_run_is_signed(keyed_console, send, out):
+    first, copy = send(SALARIES), send(SALARIES[::-1], name="export-2")
+
+    result = sign(keyed_console, [first, copy], out)
+
+    assert result.code == REFUSED
+    assert "Files to sign: 1. Left out: 1." in result.out  # known before the passphrase
+    assert "shares a payment with it" in output_of(result)
+    assert saved_approvals(keyed_console, out) == digests_of([first])
+    (sheet,) = out.glob("*.sheet.json")
+    assert len(operation_file.parse_operation(sheet.read_bytes()).signatures) == 1
+    assert sign(keyed_console, [copy, first], out, typed=()).code == REFUSED
+    assert recorded(keyed_console) == digests_of([first])
+
+
+def test_payment_runs_that_share_some_payments_are_both_left_out(keyed_console, send, out):
+    result = sign(keyed_console, [send(SALARIES), send(NEW_AMOUNT)], out, typed=())
+    assert (result.code, result.out.count("--- Left out")) == (REFUSED, 2)
+    assert not recorded(keyed_console)
+
+
+@pytest.mark.parametrize(
+    "option",
+    [
+        ("--acknowledge", "I asked her"),
+        ("--overrule", "I asked her"),
+        ("--note", "Checked"),
+        ("--expect", "00" * 32),
+        ("--checksum", "00" * 32),
+        ("--payload", "pay.csv"),
+        ("--signature-out", "signature.b64"),
+        ("--replace",),
+    ],
+    ids=lambda option: option[0],
+)
+def test_option_for_one_file_is_refused(keyed_console, tokens, out, option):
+    result = sign(keyed_console, tokens, out, *option)
+    assert result.code == USAGE
+    assert f"{option[0]} cannot be used with several files" in output_of(result)
+    assert not out.exists()
+
+
+def test_rerun_signs_only_the_remaining_tokens(keyed_console, tokens, out):
+    assert sign(keyed_console, tokens[:2], out).code == DONE
+    (out / "token-0.user1.signed.json").unlink()
+
+    result = sign(keyed_console, tokens, out)
+
+    assert (result.code, result.out.count("Signed earlier")) == (DONE, 2)
+    files = everything_below(out)
+    assert sign(keyed_console, tokens, out, typed=()).code == DONE
+    assert everything_below(out) == files
+    assert saved_approvals(keyed_console, out) == recorded(keyed_console) == digests_of(tokens)
+
+
+def sign_in_child(folder, acknowledge):
+    paths = sorted(folder.glob("drive/*/*token*.json"))
+    acknowledge(int(sign(Console(folder / "home"), paths, folder / "replies").code))
+
+
+@pytest.mark.long
+@pytest.mark.linux_only("the process is forked and killed with a signal")
+def test_kill_at_any_point_loses_no_record_and_a_rerun_finishes(tmp_path):
+    template, folder = tmp_path / "template", tmp_path / "run"
+    Console(template / "home").make_key()
+    console, out = Console(folder / "home"), folder / "replies"
+    (drive := template / "drive").mkdir()
+    sender = SimpleNamespace(clock=Console(folder).clock, drive=drive)
+    send_payments(sender, SALARIES)
+    write_tokens(drive / "bare", 1)
+    expected = digests_of(drive.glob("*/*token*.json"))
+    assert len(expected) == 2
+
+    def prepare():
+        shutil.rmtree(folder, ignore_errors=True)
+        shutil.copytree(template, folder)
+
+    progress = set()
+    for run in killed_at_every_step(sign_in_child, folder, prepare):
+        assert run.killed or run.acknowledged == ("0",)
+        saved, signed = saved_approvals(console, out), recorded(console)
+        assert saved <= signed <= recorded(console, "approval_decided"), run.where
+        progress.add((len(signed), len(saved)))
+
+        result = sign(console, sorted(folder.glob("drive/*/*token*.json")), out)
+
+        assert result.code == DONE, (run.where, result.out, result.err)
+        assert saved_approvals(console, out) == recorded(console) == expected, run.where
+        assert len([*out.glob("*.sheet.json")]) == 1, run.where
+    assert progress == {(0, 0), (1, 0), (2, 0), (2, 1), (2, 2)}
