@@ -45,7 +45,7 @@ from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, safe_text
 
 FORMAT = "approver-gui/execute/1"
-_FINISHED_EARLIER = "Skipped: it was signed earlier, and its result and receipt verify."
+_FINISHED_EARLIER = "Skipped: it was signed earlier, and its signature verifies."
 _WORST_FIRST = (
     ExitCode.OUTCOME_UNKNOWN,
     ExitCode.CLUSTER,

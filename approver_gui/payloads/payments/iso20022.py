@@ -12,6 +12,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import lru_cache
 from itertools import compress
+from typing import NamedTuple
 
 from approver_gui.payloads.payments import amounts
 from approver_gui.payloads.payments.account_checks import (
@@ -173,8 +174,11 @@ def read_order(
             own_account = record.get(*scheme.own_accounts)
             due = record.get(*scheme.dates)
             is_cheque = record.get("PmtMtd") == "CHK"
+            varying = ("PmtInfId", "NbOfTxs", "CtrlSum", *scheme.dates)
+            steady = repr([it for it in record.fields.items() if it[0] not in varying])
+            terms = _BlockTerms(own_account, due, steady)
             for transaction in _children(record, scheme.transaction):
-                payment, cells = _read(transaction, scheme, len(payments) + 1, own_account, due)
+                payment, cells = _read(transaction, scheme, len(payments) + 1, terms)
                 if is_cheque:  # A cheque is not paid into the account named in the payment.
                     payment = replace(payment, routing=(*payment.routing, ("PmtMtd", "CHK")))
                 payments.append(payment)
@@ -278,8 +282,16 @@ def _history_paths(scheme: _Scheme, paths: tuple[str, ...]) -> tuple[list[str], 
     )
 
 
+class _BlockTerms(NamedTuple):
+    """What a payment block states for all of its payments."""
+
+    own_account: str
+    due: str
+    fields: str
+
+
 def _read(
-    record: FieldRecord, scheme: _Scheme, number: int, own_account: str, due: str
+    record: FieldRecord, scheme: _Scheme, number: int, terms: _BlockTerms
 ) -> tuple[Payment, tuple[Value, ...]]:
     """Return a transaction's payment, and its cells for ``_payments_table``."""
     fields = record.fields
@@ -320,10 +332,11 @@ def _read(
         amount,
         currency or "?",
         " ".join([fields[path] for path in reference_paths]),
-        own_account,
+        terms.own_account,
         tuple([(path, fields[path]) for path in routing_paths]),
         scheme.is_debit,
-        due,
+        terms.due,
+        block_fields=terms.fields,
     )
     charges = record.claim("ChrgBr")
     return payment, (

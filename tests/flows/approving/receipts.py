@@ -66,7 +66,7 @@ def record_receipt(approver, receipt, payload=None):
     """Match a receipt against the journal, and record the result."""
     path = approver.drive / "receipt.json"
     path.write_bytes(dump(receipt))
-    match = match_receipt(path, approver.journal, approver.store.cards(), payload)
+    match = match_receipt(path, approver.journal, approver.store.key_infos(), payload)
     return record_match(match, approver.journal)
 
 
@@ -82,7 +82,7 @@ def record_with_payloads(approver, received, receipt):
     """Like ``record_receipt``, but with the payloads stored in ``received``."""
     path = approver.drive / "receipt.json"
     path.write_bytes(dump(receipt))
-    match = match_receipt(path, approver.journal, approver.store.cards(), received=received)
+    match = match_receipt(path, approver.journal, approver.store.key_infos(), received=received)
     return record_match(match, approver.journal, received)
 
 

@@ -246,7 +246,7 @@ def run_is_sent_twice_a_month_after_a_correction(approver):
 
 
 def repeat_equal_runs(approver, days, acknowledged=1):
-    for number in range(4):
+    for number in range(5):
         if number < acknowledged:
             approver.approve_file(SALARIES)
         else:
@@ -268,7 +268,7 @@ def equal_weekly_runs(approver):
 
 @situation(None, [])
 def equal_daily_runs(approver):
-    return repeat_equal_runs(approver, 1, acknowledged=2)
+    return repeat_equal_runs(approver, 1, acknowledged=4)
 
 
 @situation(None, [])
@@ -366,7 +366,7 @@ def test_accepting_a_correction_withdraws_the_earlier_acceptance(approver):
     first = approver.accept_file(SALARIES).opened
     approver.accept_file(NEW_AMOUNT, "pay-2")
     assert [it.payload_name for it in approver.flow.awaiting_token()] == ["pay-2.csv"]
-    accepted = [it for it in approver.entries() if it.act == JournalEvent.REQUEST_ACCEPTED]
+    accepted = [it for it in approver.entries() if it.event == JournalEvent.REQUEST_ACCEPTED]
     corrected = content_digest(first.attached_sheet.file.sheet)
     assert [it.texts("corrects") for it in accepted] == [(), (corrected,)]
 
@@ -475,7 +475,7 @@ def test_no_payment_is_the_same_if_an_earlier_release_stored_no_rows(approver):
     assert warnings_of(opened) == ["Account changed: Birch!", "question"]
     text = words_of(approver.review(changed(SALARIES, "Elm", reference="Card 4711")), "S10")
     assert "The payees' totals and accounts are the same." in text
-    assert "All payments are the same" not in text
+    assert "amounts are the same" not in text
 
 
 # --- Trust in earlier files ---

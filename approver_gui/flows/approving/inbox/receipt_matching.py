@@ -46,7 +46,7 @@ SIGNATURE_LIMIT = say(
 )
 
 
-_REPLACED = say("This receipt is for an attempt that was replaced")
+_TWICE = say("This operation may have been signed twice")
 _REJECTED = say("This receipt is for an operation that you rejected")
 _LATER_ATTEMPT = "later attempt"  # the subject of one of the two warnings J5
 
@@ -90,7 +90,7 @@ class ReceiptMatch:
         if self.verdict is Verdict.STOP:
             return say("This receipt does not match what you approved")
         if self.is_despite_later_attempt or self.is_despite_rejection:
-            return _REPLACED if self.is_despite_later_attempt else _REJECTED
+            return _TWICE if self.is_despite_later_attempt else _REJECTED
         if not self.is_match:
             return say("This receipt does not prove how your approval was used")
         if (sheet := self.receipt.sheet.sheet).parts > 1:
@@ -317,6 +317,7 @@ def _later_attempt_findings(
         if start < entry.number and (not recorded or entry.number < recorded[0].number)
     ]
     if not later:
+        yield from _second_receipt_findings(receipt, records, recorded)
         return
     last = max(later, key=lambda entry: entry.number)
     message = say(
@@ -330,6 +331,32 @@ def _later_attempt_findings(
         )
     finding = doubt("J5", message, when=last.at, name=last.text("payload_name"))
     yield replace(finding, subject=_LATER_ATTEMPT)
+
+
+def _second_receipt_findings(
+    receipt: ReceiptFile, records: OperationRecords, recorded: Sequence[Entry]
+) -> Iterator[Finding]:
+    """Warn if another attempt's receipt has arrived since the last decision on this one."""
+    sheet = receipt.sheet.sheet
+    record = records.of(content_digest(sheet))
+    if sheet.is_transaction or not record.decisions:
+        return
+    corrected = (it for entry in record.decisions for it in entry.texts("corrects"))
+    others = [
+        entry
+        for content in {record.content, record.corrected_by, *corrected} - {""}
+        for entry in records.of(content).receipts
+        if receipt.token.digest.hex() not in entry.texts("digests")
+        if entry.number > record.decisions[-1].number
+        if not recorded or entry.number < recorded[0].number
+    ]
+    if others and not any("despite_later_attempt" in entry.facts for entry in others):
+        message = say(
+            "At {when}, you recorded a receipt for another attempt at this operation. Both"
+            " may have been signed."
+        )
+        finding = doubt("J5", message, when=max(entry.at for entry in others))
+        yield replace(finding, subject=_LATER_ATTEMPT)
 
 
 def _rejection_findings(
