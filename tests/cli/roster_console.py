@@ -36,7 +36,7 @@ class RosterConsole:
 
     def keep(self, roster) -> None:
         self.recognition.keeper.load()
-        self.recognition.keeper.save(roster, [member.ident for member in roster.members])
+        self.recognition.keeper.save(roster, [member.user_id for member in roster.members])
 
     def policy(self, *argv):
         return self.console.run("roster", "policy", *argv)

@@ -72,7 +72,7 @@ def test_new_ca_has_trust_anchor_profile_and_unique_name(ca_env):
     assert 0 < read(ca_info.certificate).serial < 2**159
     assert (ca_info.warning, ca_info.bits) == (None, 3072)
     with ca_env.store.unlock("ours", secret()) as key:
-        assert key.card.public.bits == 3072
+        assert key.key_info.public.bits == 3072
 
     refused("already in use", ca_env.made, error=KeyStoreError)
     assert ca_env.names() == {"ours.crt", "ours.key.json"}
@@ -81,7 +81,7 @@ def test_new_ca_has_trust_anchor_profile_and_unique_name(ca_env):
     assert stat.S_IMODE(sealed.stat().st_mode) == 0o600
     assert b"PRIVATE" not in sealed.read_bytes()
     assert b'"approver-gui/authority-key/1"' in sealed.read_bytes()
-    assert ca_env.authorities.cards() == (ca_env.authorities.card("ours"),) == (ca_info,)
+    assert ca_env.authorities.ca_infos() == (ca_env.authorities.ca_info("ours"),) == (ca_info,)
 
 
 def test_ca_is_not_created_if_key_size_or_validity_is_invalid_or_name_is_taken(ca_env):
@@ -133,12 +133,12 @@ def test_ca_key_without_certificate_is_listed_as_unfinished_until_completed_or_d
 
     inventory = ca_env.authorities.inventory()
     assert [key.name for key in inventory.unfinished] == ["other", "ours"]
-    assert (inventory.cards, inventory.troubles) == ((), ())
+    assert (inventory.ca_infos, inventory.troubles) == ((), ())
     refused("no certificate yet", lambda: signed(ca_env), error=KeyStoreError)
     assert ca_env.authorities.delete("other") is None
 
     ca_info = ca_env.authorities.complete("ours", secret(), OURS)
-    assert ca_env.authorities.inventory().cards == (ca_info,)
+    assert ca_env.authorities.inventory().ca_infos == (ca_info,)
     with pytest.raises(KeyStoreError, match="already in use"):
         ca_env.authorities.complete("ours", secret(), OURS)
 
@@ -155,7 +155,7 @@ def test_replaced_ca_certificate_is_reported_and_blocks_signing(ca_env, swap):
 
     inventory = ca_env.authorities.inventory()
 
-    assert (inventory.cards, inventory.unfinished) == ((), ())
+    assert (inventory.ca_infos, inventory.unfinished) == ((), ())
     assert [error.file_name for error in inventory.troubles] == ["ours.crt"]
     assert ("directory" in str(inventory.troubles[0].reason)) is (swap == "folder")
     with pytest.raises((KeyStoreError, CertificateError)):
@@ -205,7 +205,7 @@ def test_ca_created_with_aws_guide_commands_can_be_imported_once(present):
     assert ca_info.key_fingerprint == a_key().public.fingerprint()
     with pytest.raises(KeyStoreError, match="already in use"):
         present.authorities.attach("theirs", a_certificate())
-    assert present.authorities.cards() == (ca_info,)
+    assert present.authorities.ca_infos() == (ca_info,)
 
 
 def custom_ca_certificate(*extensions, units=1, signer=None) -> bytes:
@@ -387,7 +387,7 @@ def test_subordinate_ca_expires_when_its_root_expires(root, below, tmp_path):
     assert (restored.certificate, restored.above) == (chain, ca_info.above)
 
     below.clock.move(days=19 * 365 + 30)
-    assert "Days left" in str(below.authorities.cards()[0].warning)
+    assert "Days left" in str(below.authorities.ca_infos()[0].warning)
     below.clock.move(days=400)
     refused("can no longer sign", lambda: signed(below, name="issuing"))
 
@@ -482,7 +482,7 @@ def test_ca_warns_in_its_last_year_and_refuses_to_sign_outside_validity(ca_env):
     ca_info = ca_env.made()
 
     ca_env.clock.now = ca_info.valid_until - 364 * DAY
-    warning = str(ca_env.authorities.card("ours").warning)
+    warning = str(ca_env.authorities.ca_info("ours").warning)
     assert "expires on 2036-03-13T11:00:00Z. Days left: 364." in warning
     signed(ca_env)
 
@@ -492,7 +492,7 @@ def test_ca_warns_in_its_last_year_and_refuses_to_sign_outside_validity(ca_env):
         (ca_info.valid_from - timedelta(minutes=10), "not valid until"),
     ):
         ca_env.clock.now = now
-        assert why in str(ca_env.authorities.card("ours").warning)
+        assert why in str(ca_env.authorities.ca_info("ours").warning)
         refused(why, lambda: signed(ca_env))
 
 

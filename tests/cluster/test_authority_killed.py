@@ -65,15 +65,15 @@ def recover(place):
     """
     inventory = authorities_in(place).inventory()
     assert inventory.troubles == ()
-    assert len(inventory.cards) + len(inventory.unfinished) <= 1
+    assert len(inventory.ca_infos) + len(inventory.unfinished) <= 1
     authorities = authorities_in(place)
     # a failed attempt counted before the kill would make the test wait
     (place / "authorities" / "theirs.attempts.json").unlink(missing_ok=True)
     if inventory.unfinished:
         authorities.attach("theirs", a_certificate())
-    if inventory.cards or inventory.unfinished:
+    if inventory.ca_infos or inventory.unfinished:
         signed = authorities.sign_csr("theirs", secret(), a_request())
-        issuer = read_certificate(authorities.card("theirs").certificate, "PEM")
+        issuer = read_certificate(authorities.ca_info("theirs").certificate, "PEM")
         assert issuer.key.verifies(read_certificate(signed, "PEM"))
     return inventory
 
@@ -91,8 +91,8 @@ def test_killed_ca_creation_leaves_complete_ca_unfinished_ca_or_nothing(place, a
     seen = set()
     for run in killed_at_every_step(action, place, lambda: reset_folder(place)):
         inventory = recover(place)
-        assert inventory.cards or not run.acknowledged, run.where
-        seen.add((len(inventory.cards), len(inventory.unfinished)))
+        assert inventory.ca_infos or not run.acknowledged, run.where
+        seen.add((len(inventory.ca_infos), len(inventory.unfinished)))
 
     assert seen == left
 
@@ -103,10 +103,12 @@ def test_ca_can_still_be_deleted_after_its_deletion_is_killed(place):
     seen = set()
     for run in killed_at_every_step(delete_one, place, lambda: reset_folder(place)):
         inventory = authorities_in(place).inventory()
-        assert not (run.acknowledged and (inventory.cards or inventory.unfinished)), run.where
-        for name in [info.name for info in (*inventory.cards, *inventory.unfinished)]:
+        assert not (run.acknowledged and (inventory.ca_infos or inventory.unfinished)), (
+            run.where
+        )
+        for name in [info.name for info in (*inventory.ca_infos, *inventory.unfinished)]:
             authorities_in(place).delete(name)
         assert authorities_in(place).inventory() == AuthorityInventory((), (), ())
-        seen.add((len(inventory.cards), len(inventory.unfinished)))
+        seen.add((len(inventory.ca_infos), len(inventory.unfinished)))
 
     assert seen == {(1, 0), (0, 1), (0, 0)}

@@ -193,7 +193,7 @@ def test_tail_reads_only_new_entries_and_restarts_for_new_journal(tmp_path):
     assert tuple(reader.entries) == examine(journal.path).entries
     journal.set_aside()
     list(reader.following.steps())
-    assert (reader.forgot, [entry.act for entry in reader.entries]) == (1, ["journal_begun"])
+    assert (reader.forgot, [entry.event for entry in reader.entries]) == (1, ["journal_begun"])
 
 
 def test_tail_waits_for_partially_written_line(tmp_path):

@@ -48,7 +48,7 @@ def test_new_approver_generates_key_and_signs_first_token(keyless_stage):
     assert keyless_stage.window.key.accessibleName() == "No key yet"
     keyless_stage.page.blank.make_key.click()
     _make_key(keyless_stage)
-    (key_info,) = keyless_stage.store.cards()
+    (key_info,) = keyless_stage.store.key_infos()
     assert key_info.protection is Protection.KEYRING
 
     keyless_stage.turn_to(0)

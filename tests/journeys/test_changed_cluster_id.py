@@ -128,7 +128,7 @@ def test_option_left_in_a_script_accepts_no_later_id(site):
 
 
 def test_option_says_why_it_does_not_apply(site):
-    known = site.recorded().book.update(
+    known = site.recorded().known_clusters.update(
         OLD_ID, lambda it: replace(it, users=it.users | {"zoe"})
     )
     site.change(NEW_ID, "CD")
@@ -159,16 +159,16 @@ def test_key_doubts_and_leavers_accounts_outlast_two_changes(site):
     roster = recorded.keeper.load()
     user = roster.members[-1]
     key = user.key.fingerprint().hex()
-    journal.record(JournalEvent.REGISTRATION_DOUBTED, user=user.ident, fingerprint=key)
+    journal.record(JournalEvent.REGISTRATION_DOUBTED, user=user.user_id, fingerprint=key)
     journal.record(
-        JournalEvent.PEOPLE_CHANGE_STARTED, accounts=(f"left admin/zoe {key} {user.ident}",)
+        JournalEvent.PEOPLE_CHANGE_STARTED, accounts=(f"left admin/zoe {key} {user.user_id}",)
     )
     journal.record(JournalEvent.PEOPLE_CHANGE_ENDED, outcome="finished")
     for former_id, new_id in (OLD_ID, NEW_ID), (NEW_ID, LATER_ID):
         site.change(new_id, "CD")
         assert "Two different keys" in site.run("--same-cluster", former_id).err
     journal.record(
-        JournalEvent.REGISTRATION_CONFIRMED, user=user.ident
+        JournalEvent.REGISTRATION_CONFIRMED, user=user.user_id
     )  # on the original cluster
 
     recorded = site.recorded()

@@ -196,7 +196,7 @@ def test_reset_reaches_both_coordinators_and_keeps_earlier_operations(team):
     # 1. Set the journal and roster aside. The second coordinator forgets to.
     set_records_aside(team, NORTH)
     # 2. Add the keys, persons and policy.
-    team.keeper(NORTH).save(Roster(members), [it.ident for it in members])
+    team.keeper(NORTH).save(Roster(members), [it.user_id for it in members])
     team.propose("--sheet", "required", "--person", "Bob")
     # 3. Distribute the roster.
     with pytest.raises(RefusedError) as refusal:

@@ -76,7 +76,9 @@ def test_approver_moves_key_and_rejection_with_one_code(stage, bare_elsewhere, i
         user = user_of(new)
         user.read("Key user1 is restored too")
         user.click("Done")
-        assert new.store.key_info("user1").fingerprint == stage.store.card("user1").fingerprint
+        assert (
+            new.store.key_info("user1").fingerprint == stage.store.key_info("user1").fingerprint
+        )
         assert open_token(new, stage.folder / "third/request")["T15"] == verdict
         assert new.context.manager.missing_records() is None
 

@@ -196,7 +196,7 @@ def test_typo_is_corrected_and_the_warnings_stay(open_window, site):
     user.change_id(NEW[:-1] + "x")
     user.change_id(NEW)
     user.read("user4 was deleted")
-    assert [it.cluster_id for it in site.recorded().book.faces()] == [NEW]
+    assert [it.cluster_id for it in site.recorded().known_clusters.faces()] == [NEW]
 
 
 def test_drill_has_a_way_back_to_the_original(open_window, tmp_path):

@@ -259,8 +259,8 @@ def test_replacement_finishes_although_the_backup_lacks_the_newcomer(site):
     assert "user4" not in site.user_names()
     assert site.accepts(user1="user1", user2="user2")
     after = site.recorded().keeper.load()
-    assert {(it.ident, it.key) for it in after.members} == {
-        (it.ident, it.key) for it in roster.members
+    assert {(it.user_id, it.key) for it in after.members} == {
+        (it.user_id, it.key) for it in roster.members
     }
     assert after.steps == roster.steps
     assert is_quiet(site.finish())

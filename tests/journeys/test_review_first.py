@@ -149,7 +149,9 @@ def test_approver_enters_the_passphrase_once_to_accept_a_batch_and_once_to_confi
     assert not view.problems.isVisible(), visible_text(view.problems)
     coordinator.press(view.bar.act)
 
-    assert [row.deed.stage.receipt.forms is not None for row in view.rows.rows] == [True] * 2
+    assert [row.execution.stage.receipt.forms is not None for row in view.rows.rows] == [
+        True
+    ] * 2
     assert [person.reviews for person in people] == [1, 1]
 
 

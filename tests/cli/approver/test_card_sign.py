@@ -36,7 +36,7 @@ def test_one_pin_signs_token_and_sheet(console, store, token_with_sheet, tmp_pat
     assert console.asked == ["Smart card PIN for key mine: "]
     assert "Touch it" in ended.err
     sheet = parse_operation((tmp_path / "out.sheet.json").read_bytes())
-    me = RosterUser("user1", "crypto-user", key=store.card("mine").public)
+    me = RosterUser("user1", "crypto-user", key=store.key_info("mine").public)
     assert votes(sheet, [me]).approvers == (me,)
 
 
@@ -61,7 +61,7 @@ def test_use_card_selects_key_by_smart_card_label(console, store, odd_card):
 
     line = ("keys", "use-card", "new", "--module", odd_card.module, "--label", "other card")
     assert console.run(*line).code == DONE
-    assert store.card("new").public == wanted.public
+    assert store.key_info("new").public == wanted.public
     assert odd_card.slots_of_tried_pins() == []
 
 

@@ -33,7 +33,7 @@ class AuthorityConsole(Console):
         return examine(self.places.journal_file).entries[1:]
 
     def acts(self):
-        return [entry.act for entry in self.entries()]
+        return [entry.event for entry in self.entries()]
 
     def certificate(self, name):
         return self.run("authority", "export", name).out.encode()

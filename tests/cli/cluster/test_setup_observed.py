@@ -35,7 +35,7 @@ def move_to_another_computer(site):
     roster, earlier = setup_flow_of(site).services.keeper.load(), site.places
     site.places = AppFolders.under(site.folder / "second")
     shutil.copytree(earlier.keys_folder, site.places.keys_folder)
-    setup_flow_of(site).services.keeper.save(roster, [it.ident for it in roster.members])
+    setup_flow_of(site).services.keeper.save(roster, [it.user_id for it in roster.members])
 
 
 def list_keys_later(site):

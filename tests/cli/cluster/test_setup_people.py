@@ -95,7 +95,7 @@ def test_a_lost_key_is_named_by_its_words_and_replaced_once(tmp_path):
 def test_a_lost_key_is_replaced_although_the_roster_was_edited_first(tmp_path, is_removed):
     site = site_with_lost_key(tmp_path)
     flow = open_setup(open_plan(site.plan).target, site.context().ports)
-    key = None if is_removed else site.store(site.places.keys_folder).card("fresh").public
+    key = None if is_removed else site.store(site.places.keys_folder).key_info("fresh").public
     ident, count = "crypto-user/user2", len(recorded_changes(site))
     flow.read_facts()
     flow.services.keeper.save(flow.services.keeper.load().with_key(ident, key), {ident})
@@ -155,7 +155,7 @@ def test_a_plan_names_mfa_first_and_finishes_with_the_signed_challenge(tmp_path)
     with closing(session), closing(store.unlock("admin", Secret(PASSPHRASE))) as key:
         token = parse(session.ask(StartMfa("admin", Role.ADMIN)).file)
         reply = dump(with_signatures(token, [key.sign(digest) for digest in digests(token)]))
-        session.ask(FinishMfa(reply, store.card("admin").public.pem()))
+        session.ask(FinishMfa(reply, store.key_info("admin").public.pem()))
     table = '[[users]]\nname = "admin"\nrole = "admin"\nkey = "admin"\n'
     site.plan.write_text(site.plan.read_text() + table)
     site.edit_plan(('["user2", "user3"]', '["user2"]'))

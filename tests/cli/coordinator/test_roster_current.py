@@ -59,7 +59,7 @@ def computer(env, name, roster, **options):
     """Return the keeper of another computer that has accepted a roster."""
     journal = Journal(env.folder / f"{name}.jsonl", env.console.clock)
     keeper = RosterFile(env.folder / f"{name}.json", journal, **options)
-    keeper.save(roster, [it.ident for it in roster.members])
+    keeper.save(roster, [it.user_id for it in roster.members])
     return keeper
 
 

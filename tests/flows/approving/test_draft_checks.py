@@ -164,7 +164,7 @@ def test_crl_with_10000_entries_is_shown_and_compared_completely(approver):
     opened = open_draft(approver, tbs_crl(2, [*serials[:-1], 5]))
     assert "lacks 1 of" in concerns(opened)["K4 doubt"]
     assert f"{serials[-1]:x}" in concerns(opened)["K4 doubt"]
-    preview, summary = opened.attached_sheet.picture, overview(opened.attached_sheet)
+    preview, summary = opened.attached_sheet.preview, overview(opened.attached_sheet)
     assert (preview.coverage, len(preview.parts[0].lines)) == (Coverage.COMPLETE, 10_000)
     assert str(summary.headline) == "CRL of Root: 10,000 revoked, 1 new"
     assert str(summary.detail).startswith("CRL number 2 \u00b7 next update 2026-01-31")

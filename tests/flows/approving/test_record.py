@@ -302,7 +302,7 @@ def upgraded(approver):
 def test_acceptance_by_0_2_0_is_confirmed_with_its_payload_and_accepted_warnings(upgraded):
     opened = open_token(upgraded, WRONG_TOTAL, key=SHEET_KEY)
     assert (opened.is_confirmation, opened.review.note) == (True, "Total confirmed")
-    assert opened.attached_sheet.picture.raw == WRONG_TOTAL
+    assert opened.attached_sheet.preview.raw == WRONG_TOTAL
     upgraded.approve(opened, USER1)
     assert upgraded.flow.awaiting_token() == ()
 

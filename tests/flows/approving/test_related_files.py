@@ -75,7 +75,7 @@ def test_one_approval_signs_both_token_and_sheet(approver):
     me = RosterUser("user1", "crypto-user", key=a_key().public)
     assert votes(sheet, [me]).approvers == (me,)
     assert len(parse_token(saved.path.read_bytes()).approvals) == 1
-    noted = next(entry for entry in approver.entries() if entry.act == "token_signed").facts
+    noted = next(entry for entry in approver.entries() if entry.event == "token_signed").facts
     assert noted["work"] == SHEET.work
     assert noted["payload_digest"] == SHEET.payload.sha256.hex()
 
@@ -88,7 +88,7 @@ def test_payload_or_sheet_that_does_not_match_token_is_a_stop(approver):
     (approver.drive / SALARIES).write_bytes(PAYLOAD.replace(b"204.50", b"904.50"))
     swapped = approver.flow.open(path)
     assert marks(swapped)["S3"] == "stop"
-    assert swapped.attached_sheet.picture is None
+    assert swapped.attached_sheet.preview is None
     second = a_sheet(TOKEN, b"something else", work="1e" * 16)
     (approver.drive / "other.json").write_bytes(dump(new(second)))
     assert marks(approver.flow.open(path))["S7"] == "stop"
@@ -134,7 +134,7 @@ def test_large_payload_is_hashed_once_in_chunks_with_progress(approver):
         assert progress[0] == HashingProgress(SALARIES, PIECE_BYTES, len(large))
         assert progress[-1].done == len(large)
         assert opened.attached_sheet.seen is PayloadFacts.SAME
-        assert not opened.attached_sheet.picture.is_understood
+        assert not opened.attached_sheet.preview.is_understood
 
 
 def hand_out(folder: Path, number: int, name: str) -> tuple[Path, Path]:
@@ -243,7 +243,7 @@ def test_payload_resaved_by_editor_is_a_stop_that_names_the_cause(approver, save
     (stop,) = [finding for finding in opened.findings if finding.check_id == "S3"]
     assert stop.verdict.value == "stop"
     assert "different line endings" in str(stop.words)
-    assert opened.attached_sheet.picture is None
+    assert opened.attached_sheet.preview is None
 
 
 def test_changed_line_endings_are_recognised_in_latin_1():

@@ -55,7 +55,7 @@ def test_reviewed_payload_is_used_instead_of_another_file_with_its_name(approver
     path = open_token(approver).path
     path.with_name(PAYMENTS_NAME).write_bytes(INVOICE)
     opened = approver.flow.open(path)
-    assert (opened.attached_sheet.picture.raw, opened.is_confirmation) == (VALID_PAYMENTS, True)
+    assert (opened.attached_sheet.preview.raw, opened.is_confirmation) == (VALID_PAYMENTS, True)
 
 
 def test_scanned_payload_is_used_instead_of_another_file_with_its_name(approver, received):
@@ -63,7 +63,7 @@ def test_scanned_payload_is_used_instead_of_another_file_with_its_name(approver,
     path = open_token(approver, key=SHEET_KEY).path
     path.with_name(PAYMENTS_NAME).write_bytes(INVOICE)
     opened = approver.flow.open(path)
-    assert (opened.attached_sheet.picture.raw, flagged_checks(opened)) == (
+    assert (opened.attached_sheet.preview.raw, flagged_checks(opened)) == (
         VALID_PAYMENTS,
         set(),
     )
@@ -158,7 +158,7 @@ def test_payload_is_kept_while_another_accepted_operation_needs_it(approver):
     accept_request(approver, b"Notes\n", requester="user8")
     approver.flow.withdraw(approver.flow.awaiting_token()[0])
     assert (
-        open_token(approver, b"Notes\n", requester="user8").attached_sheet.picture.raw
+        open_token(approver, b"Notes\n", requester="user8").attached_sheet.preview.raw
         == b"Notes\n"
     )
 

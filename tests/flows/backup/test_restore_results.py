@@ -70,7 +70,7 @@ def test_restore_into_an_empty_home_is_recorded_and_covers_the_journal(old, new)
     assert set(files_in(new.folder)) == {JOURNAL, "data/a", "config/backup.json"}
     assert not list(new.folder.rglob("*.part"))
     entry = new.journal.find()[-1]
-    assert (entry.act, entry.at) == (JournalEvent.RECORDS_RESTORED, NOW)
+    assert (entry.event, entry.at) == (JournalEvent.RECORDS_RESTORED, NOW)
     assert dict(entry.facts) == {
         "made_at": "2026-01-02T03:04:05Z",
         "fingerprint": code_id(key_of(CODE)),

@@ -45,7 +45,7 @@ def test_backup_becomes_the_current_journal_and_other_records_are_set_aside(old,
     assert entries == list(old.journal.find()[:-1])
     replaced = (new.places.state / restored.text("archived")).read_bytes()
     assert restored.text("sha256") == hashlib.sha256(replaced).hexdigest()
-    assert (restored.act, summarise(new.journal.path).holds) == (
+    assert (restored.event, summarise(new.journal.path).holds) == (
         JournalEvent.RECORDS_RESTORED,
         True,
     )

@@ -82,7 +82,7 @@ def test_records_are_restored_before_the_keys_with_one_code(keyed, new):
 
     restore(new)
     acts = [
-        it.act
+        it.event
         for it in new.journal.find(JournalEvent.RECORDS_RESTORED, JournalEvent.KEY_RESTORED)
     ]
     assert acts == [

@@ -63,4 +63,4 @@ class BatchHarness:
         return None
 
     def statuses(self):
-        return [str(row.words) for row in self.summary.places]
+        return [str(row.words) for row in self.summary.file_statuses]

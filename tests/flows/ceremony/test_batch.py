@@ -134,7 +134,7 @@ def test_lost_session_halts_batch_and_nothing_is_signed_twice(harness):
     assert harness.ask() is None
     harness.approve("user2", "user3")
     harness.execute()
-    done = [row.deed.stage.name == "executed" for row in harness.summary.places]
+    done = [row.execution.stage.name == "executed" for row in harness.summary.file_statuses]
     assert done == [False, True, True, True]
 
 

@@ -35,8 +35,8 @@ def coordinator(tmp_path):
 
 
 def execution_ids(coordinator):
-    entries = (it for it in coordinator.entries() if it.act.startswith("execution_"))
-    return [(entry.act, entry.facts.get("operation_id")) for entry in entries]
+    entries = (it for it in coordinator.entries() if it.event.startswith("execution_"))
+    return [(entry.event, entry.facts.get("operation_id")) for entry in entries]
 
 
 def delete(coordinator, name):

@@ -86,7 +86,7 @@ def test_execute_is_refused_until_every_token_has_its_quorum(harness):
 
 
 def test_execute_is_refused_if_a_token_was_never_requested(harness):
-    ceremony = harness.coordinator.ready(harness.batch.items[0].wish)
+    ceremony = harness.coordinator.ready(harness.batch.items[0].operation)
     with pytest.raises(RefusedError, match="do not have enough approvals yet: 2"):
         harness.flow.execute(ceremony.id)
 
@@ -176,7 +176,7 @@ def test_file_that_changes_after_the_request_does_not_change_the_result(harness)
     harness.approve("user2", "user3")
     harness.execute()
     signed = finished_transaction(
-        harness.batch.items[0].wish, harness.flow.session.state.ceremonies
+        harness.batch.items[0].operation, harness.flow.session.state.ceremonies
     )
     assert signed is not None
     assert wallet.PAYEE_SCRIPT in signed.data
@@ -187,7 +187,7 @@ def test_embedded_cluster_returns_both_low_and_high_s(tmp_path):
     harness.ask()
     harness.approve("user2", "user3")
     harness.execute()
-    signatures = (part.receipt.forms.raw for part in harness.summary.places)
+    signatures = (part.receipt.forms.raw for part in harness.summary.file_statuses)
     assert {int.from_bytes(raw[32:]) > ORDER // 2 for raw in signatures} == {False, True}
 
 

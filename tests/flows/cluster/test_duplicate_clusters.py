@@ -71,8 +71,8 @@ def test_cluster_has_one_record_whether_it_is_first_seen_with_or_without_identit
     recognition, tmp_path, identity, order
 ):
     for reported in (ClusterIdentity(), identity)[::order]:
-        recognition.book.meet(Embedded(tmp_path / "a.cluster"), reported, NOW)
-    (cluster,) = recognition.book.faces()
+        recognition.known_clusters.meet(Embedded(tmp_path / "a.cluster"), reported, NOW)
+    (cluster,) = recognition.known_clusters.faces()
     assert (cluster.name, cluster.cluster_id, cluster.hsms) == ("a", CLUSTER_ID, identity.hsms)
 
 
@@ -81,17 +81,17 @@ def test_cluster_gets_a_new_record_if_its_file_is_recreated_after_use(
     recognition, tmp_path, first
 ):
     connection = Embedded(tmp_path / "a.cluster")
-    old, _ = recognition.book.meet(connection, first, NOW)
-    recognition.book.remember_key(old.ident, SEEN_KEY)
-    assert recognition.book.meet(connection, IDENTITY, NOW)[1]
+    old, _ = recognition.known_clusters.meet(connection, first, NOW)
+    recognition.known_clusters.remember_key(old.id, SEEN_KEY)
+    assert recognition.known_clusters.meet(connection, IDENTITY, NOW)[1]
 
 
 def test_duplicates_are_merged_without_loss(recognition, tmp_path):
     connection = create_cluster(tmp_path / "a.cluster")
     anonymous, identified = store_duplicates(recognition, connection)
-    recognition.book.name(anonymous.id, "Training", Colour.TEAL, ClusterPurpose.TEST)
-    recognition.book.remember_key(anonymous.id, SEEN_KEY)
-    recognition.book.remember_key(identified.id, replace(SEEN_KEY, reference="0x2"))
+    recognition.known_clusters.name(anonymous.id, "Training", Colour.TEAL, ClusterPurpose.TEST)
+    recognition.known_clusters.remember_key(anonymous.id, SEEN_KEY)
+    recognition.known_clusters.remember_key(identified.id, replace(SEEN_KEY, reference="0x2"))
     old_roster = store_roster(
         recognition.roster_of(anonymous),
         RosterUser("user1", "crypto-user", "Ada", OTHER_KEY),
@@ -106,7 +106,7 @@ def test_duplicates_are_merged_without_loss(recognition, tmp_path):
 
     cluster = recognition.approach(connection)
 
-    assert recognition.book.faces() == (cluster,)
+    assert recognition.known_clusters.faces() == (cluster,)
     assert (cluster.name, cluster.colour, cluster.purpose) == ("Training", "teal", "test")
     assert cluster.idents == {anonymous.id, identified.id}
     assert {key.reference for key in cluster.keys} == {"0x1", "0x2"}
@@ -136,10 +136,12 @@ def test_records_are_unchanged_if_they_cannot_be_merged_safely(recognition, tmp_
     anonymous, identified = store_duplicates(recognition, connection)
     if reason == "two matches":
         other = create_cluster(tmp_path / "other" / "a.cluster", "zzzzzzzz")
-        recognition.book.meet(other, ClusterIdentity("cluster-embedded-zzzzzzzz"), NOW)
+        recognition.known_clusters.meet(
+            other, ClusterIdentity("cluster-embedded-zzzzzzzz"), NOW
+        )
     if reason == "damaged roster":
         store_roster(recognition.roster_of(anonymous))
         recognition.roster_of(anonymous).write_bytes(b"noise")
-    before = recognition.book.faces()
+    before = recognition.known_clusters.faces()
     assert recognition.approach(connection) == identified
-    assert recognition.book.faces() == before
+    assert recognition.known_clusters.faces() == before

@@ -29,7 +29,7 @@ class Team(IdentityHarness):
 
     def __init__(self, folder) -> None:
         super().__init__(folder)
-        self.ident = self.reach("AB").known_cluster.ident
+        self.ident = self.reach("AB").known_cluster.id
         self.trust("user1", "user2", "user3")
         policies = PolicyEditor(self.recognition.keeper, self.recognition.journal, self.clock)
         policies.create_first(WantedPolicy(Policy(rejection_blocks=True), "user1"))
@@ -58,7 +58,7 @@ class Team(IdentityHarness):
         self.cluster.state = replace(self.cluster.state, accounts=accounts)
 
     def is_same(self, state) -> bool:
-        return (state.known_cluster.ident, state.roster.policy_number) == (self.ident, 1)
+        return (state.known_cluster.id, state.roster.policy_number) == (self.ident, 1)
 
     @property
     def stored_hsms(self):
@@ -134,8 +134,8 @@ def test_admin_can_confirm_a_new_hsm_after_another_computer_changed_the_users(te
 def test_twin_on_another_connection_gets_its_own_record_and_both_stay_usable(team):
     team.become_twin()
     twin = team.reach("AX", way=OTHER_WAY)
-    assert (twin.known_cluster.ident != team.ident, twin.roster.policy_number) == (True, 0)
-    assert team.reach("AX", "admin", OTHER_WAY).known_cluster.ident == twin.known_cluster.ident
+    assert (twin.known_cluster.id != team.ident, twin.roster.policy_number) == (True, 0)
+    assert team.reach("AX", "admin", OTHER_WAY).known_cluster.id == twin.known_cluster.id
     assert team.is_same(team.reach("AB", "admin"))
     with pytest.raises(OtherClusterError):
         team.reach("AX", "admin")
@@ -162,7 +162,7 @@ def test_sheets_keep_a_link_to_the_first_and_the_previous_hsms(team):
         team.reach(serials, are_new=True)
     cluster = team.request().sheet.sheet.cluster
     assert "".join(cluster.hsms) == "ABCDIJKLMN"
-    assert cluster.ident == team.first_sheet.cluster.ident
+    assert cluster.id == team.first_sheet.cluster.id
 
 
 def test_keys_are_followed_to_their_new_references(team):

@@ -418,7 +418,7 @@ def test_key_list_sets_the_key_of_every_user_with_that_name(env):
     key = key_of("user1").public
     (env.folder / "a.pem").write_bytes(key.pem())
     members = env.keeper.review(env.write_file(b'{"ann": "a.pem", "bob": "a.pem"}')).new.members
-    assert [(it.ident, it.key) for it in members] == [
+    assert [(it.user_id, it.key) for it in members] == [
         *(("admin/ann", key), ("crypto-user/ann", key), ("/bob", key)),
         ("crypto-user/new", key_of("new").public),
     ]

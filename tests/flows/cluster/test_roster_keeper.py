@@ -161,7 +161,7 @@ def test_plain_key_list_adds_keys_and_removes_no_users(coordinator):
         json.dumps({"user2": "user2.pem", "User9": "user9.pem"}).encode()
     )
     proposed = coordinator.keeper.review(path)
-    kinds = {(change.kind, change.ident) for change in proposed.items}
+    kinds = {(change.kind, change.user_id) for change in proposed.items}
     assert kinds == {
         (ChangeKind.KEY_ADDED, USER2),
         (ChangeKind.USER_ADDED, "/user9"),

@@ -490,7 +490,7 @@ def test_notes_explain_an_unknown_file_and_total_of_a_request(tmp_path, export_f
     other = RecordsHome(tmp_path / "other")
     for entry in (it for it in entries if it.text("review_request")):
         facts = {name: it for name, it in entry.facts.items() if name != "payload_facts"}
-        other.journal.record(JournalEvent(entry.act), **facts)
+        other.journal.record(JournalEvent(entry.event), **facts)
     notes = export_period(other.places, WHOLE_YEAR, export_folder, home.clock).notes
     assert texts(notes[2:]) == [
         f"{stored.id}: The request is no longer stored, so its file is unknown.",

@@ -63,7 +63,7 @@ def test_cluster_without_id_is_recognised_by_serial_numbers(home, serial, expect
 def test_anonymous_cluster_is_recognised_by_connection_and_not_by_purpose(home, tmp_path):
     embedded, _ = home.clusters.meet(Embedded(tmp_path / "old"), ClusterIdentity(), NOW)
     real, _ = home.clusters.meet(Local(), ClusterIdentity(), NOW)
-    home.clusters.name(embedded.ident, "one", Colour.RED, ClusterPurpose.PRODUCTION)
-    home.clusters.name(real.ident, "two", Colour.GREY, ClusterPurpose.REHEARSAL)
-    assert home.has_notice(cluster=embedded.ident)
-    assert not home.has_notice(cluster=real.ident)
+    home.clusters.name(embedded.id, "one", Colour.RED, ClusterPurpose.PRODUCTION)
+    home.clusters.name(real.id, "two", Colour.GREY, ClusterPurpose.REHEARSAL)
+    assert home.has_notice(cluster=embedded.id)
+    assert not home.has_notice(cluster=real.id)

@@ -93,7 +93,7 @@ def test_rejection_still_applies_after_an_earlier_version_executed_without_a_rea
     coordinator.journal = Journal(coordinator.folder / "earlier.jsonl", coordinator.clock)
     for entry in entries[1:]:  # The new journal writes its own first entry.
         facts = {name: fact for name, fact in entry.facts.items() if "overrid" not in name}
-        coordinator.journal.record(entry.act, **facts)
+        coordinator.journal.record(entry.event, **facts)
     status, _verdict, html = evidence()[ceremony_id]
     assert (status, "still applies" in html) == ("done despite a rejection", True)
 

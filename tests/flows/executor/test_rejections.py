@@ -45,9 +45,9 @@ def test_rejection_discards_approved_token_and_is_recorded(host, session):
     assert session.refusal("E4", request) == "The operation was rejected by user3."
 
     added, void, refusal = host.entries()[-3:]
-    assert (added.act, added.text("username")) == (JournalEvent.REJECTION_ADDED, "user3")
+    assert (added.event, added.text("username")) == (JournalEvent.REJECTION_ADDED, "user3")
     assert host.acts().count(JournalEvent.REJECTION_ADDED) == 1
-    assert (void.act, void.text("reason")) == (JournalEvent.TOKEN_VOID, "rejected")
+    assert (void.event, void.text("reason")) == (JournalEvent.TOKEN_VOID, "rejected")
     assert {e.text("token") for e in (added, void, refusal)} == {
         proposal.sheet.sheet.token.hex()
     }

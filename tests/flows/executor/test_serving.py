@@ -213,7 +213,7 @@ def test_e1_refuses_any_command_before_connecting(host, command):
     why = failure_at_start(host, "E1", environ={"SSH_ORIGINAL_COMMAND": command})
     assert why == "The executor runs no commands. (E1) Nothing was executed."
     entry = host.entries()[-1]
-    assert (entry.act, entry.text("check")) == (JournalEvent.EXECUTION_REFUSED, "E1")
+    assert (entry.event, entry.text("check")) == (JournalEvent.EXECUTION_REFUSED, "E1")
     assert (entry.text("coordinator"), host.connections) == ("carol", [])
 
 

@@ -87,8 +87,8 @@ def record(journal, history):
 
 def holders(journal, old, user):
     """Return the holders that the error names if ``user`` is added to the roster ``old``."""
-    others = (it for it in old.members if it.ident != user.ident)
-    error = held_key_error(old, replace(old, members=(*others, user)), user.ident, journal)
+    others = (it for it in old.members if it.user_id != user.user_id)
+    error = held_key_error(old, replace(old, members=(*others, user)), user.user_id, journal)
     return str(error.detail).partition("belongs to ")[2].partition(", or")[0] if error else ""
 
 

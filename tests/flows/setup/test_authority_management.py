@@ -54,7 +54,7 @@ def test_ca_is_created_only_if_its_creation_can_be_journalled(ca_env, ca_manager
     journal.fails_at = ()
     ours = ca_manager.make("ours", secret(), KEYRING, OURS, bits=2048)
     (begun, created) = journal.find(authority="ours")
-    assert (begun.act, created.act) == ("authority_making_begun", "authority_made")
+    assert (begun.event, created.event) == ("authority_making_begun", "authority_made")
     assert created.facts["fingerprint"] == ours.fingerprint.hex()
     assert created.facts["key_fingerprint"] == ours.key_fingerprint.hex()
     assert created.facts["protection"] == "keyring+passphrase"
@@ -63,7 +63,9 @@ def test_ca_is_created_only_if_its_creation_can_be_journalled(ca_env, ca_manager
 @pytest.mark.usefixtures("ours")
 def test_csr_is_signed_only_if_the_signing_can_be_journalled(ca_manager, journal):
     ca_manager.sign_csr("ours", secret(), a_request())
-    (entry,) = [entry for entry in journal.find(authority="ours") if entry.act == "csr_signed"]
+    (entry,) = [
+        entry for entry in journal.find(authority="ours") if entry.event == "csr_signed"
+    ]
     events = acts(journal, key_fingerprint=entry.facts["key_fingerprint"])
     assert events == ["csr_signing_begun", "csr_signed"]
     assert len(str(entry.facts["request"])) == 64
@@ -136,7 +138,7 @@ def test_incomplete_ca_rejects_a_certificate_for_another_key(
         ca_manager.attach("ours", path)
     ca_info = ca_manager.complete("ours", secret(), OURS)
 
-    assert ca_manager.inventory().cards == (ca_info,)
+    assert ca_manager.inventory().ca_infos == (ca_info,)
     assert acts(journal, authority="ours") == [
         "authority_completion_begun",
         "authority_completion_failed",

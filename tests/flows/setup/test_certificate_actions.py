@@ -181,7 +181,7 @@ def test_accepting_a_warning_needs_a_reason_and_unchanged_certificates(env):
     assert not env.refreshed_flow().accept_doubts(REASON).open_doubts
     env.refreshed_flow().accept_doubts("another reason")
     assert env.acts().count("doubts_accepted") == 1
-    assert REASON in str(view(env.flow().look(), SetupStep.VERIFY).proven)
+    assert REASON in str(view(env.flow().read_facts(), SetupStep.VERIFY).proven)
 
 
 # --- Issuing certificate and CSR signing, on this computer or another ---
@@ -201,7 +201,7 @@ def test_externally_signed_certificate_is_accepted_only_for_csr_key(env, tmp_pat
         "signed certificate does not match",
         lambda: env.refreshed_flow().take_signed(certificate, issuer),
     )
-    assert env.flow().look().issuer is None
+    assert env.flow().read_facts().issuer is None
     certificate.write_bytes(owned.signed(request.read_bytes()))
     facts = env.refreshed_flow().take_signed(certificate, issuer)
     assert next_step(facts) is SetupStep.INITIALISE
@@ -367,7 +367,7 @@ def test_saving_csr_with_certificates_writes_nothing_if_a_file_exists(env, tmp_p
 def test_ca_manager_recognises_csr_verified_during_setup(env):
     env.taken()
     env.with_authority()
-    csr = env.refreshed_flow().held.papers.csr
+    csr = env.refreshed_flow().held.certificates.csr
     services = env.services()
     manager = AuthorityManager(services.authorities, services.journal)
     before = manager.proven_before(inspect_csr(csr))
@@ -416,7 +416,7 @@ def test_failed_initialisation_is_retried_only_after_checking_cluster_state(env)
     env.plane.before["initialise"] = no
     with pytest.raises(HsmRefusedError):
         env.refreshed_flow().initialise(env.cluster_id)
-    facts = env.flow().look()
+    facts = env.flow().read_facts()
     assert facts.noted.attempt is InitialisationAttempt.REFUSED
     assert "You may not." in str(view(facts, SetupStep.INITIALISE).missing)
 
@@ -441,7 +441,7 @@ def test_failed_initialisation_is_retried_only_after_checking_cluster_state(env)
     assert standing(env, SetupStep.INITIALISE) is StepStatus.DONE
     env.refreshed_flow().initialise(env.cluster_id)
     assert env.plane.asked == ["initialise"] * 3
-    assert env.flow().look().noted.attempt is InitialisationAttempt.DONE
+    assert env.flow().read_facts().noted.attempt is InitialisationAttempt.DONE
 
 
 def test_initialisation_is_not_sent_if_journal_cannot_be_written(env):
@@ -469,7 +469,7 @@ def test_manual_initialisation_is_done_once_the_cluster_certificate_is_imported(
     folder = flow.folder
     signed_pem = (folder / f"{env.cluster_id}_CustomerHsmCertificate.crt").read_bytes()
     env.plane.initialise(env.cluster_id, signed_pem, (folder / "customerCA.crt").read_bytes())
-    assert view(env.by_hand().look(), SetupStep.INITIALISE).standing is StepStatus.NEXT
+    assert view(env.by_hand().read_facts(), SetupStep.INITIALISE).standing is StepStatus.NEXT
     facts = env.by_hand().take_pasted(CertificateRole.CLUSTER, signed_pem.decode())
     done = view(facts, SetupStep.INITIALISE)
     assert done.standing is StepStatus.DONE
@@ -484,7 +484,7 @@ def test_setup_reports_a_stop_if_the_cluster_was_initialised_by_another_ca(env):
     other_issuer = owned.issuer("Stranger", key="stranger")
     signed_pem = owned.signed(csr, "Stranger", key="stranger")
     env.plane.initialise(env.cluster_id, signed_pem, other_issuer)
-    facts = env.flow().look()
+    facts = env.flow().read_facts()
     assert view(facts, SetupStep.INITIALISE).standing is StepStatus.STOPPED
     refused("", lambda: env.refreshed_flow().initialise(env.cluster_id))
     assert env.plane.asked == ["initialise"]
@@ -496,7 +496,7 @@ def test_host_preparation_shows_plan_and_backs_up_existing_certificate(env):
     place = env.state_file.with_name("the.cluster.customerCA.crt")
     place.write_bytes(owned.issuer("Another"))
     assert "contains a different certificate" in str(
-        view(env.flow().look(), SetupStep.HOST).missing
+        view(env.flow().read_facts(), SetupStep.HOST).missing
     )
     assert str(place) in env.refreshed_flow().host_plan().steps[0].line
     facts = env.refreshed_flow().place_at_host()
@@ -629,7 +629,7 @@ def test_setup_reports_a_stop_if_the_cluster_certificate_is_for_another_csr(env)
     described = next(iter(env.plane.clusters()))
     others = owned.signed(a_request(), "Our authority")
     env.plane.tells = replace(described, certificates={CertificateRole.CLUSTER: others})
-    known = view(env.flow().look(), SetupStep.INITIALISE)
+    known = view(env.flow().read_facts(), SetupStep.INITIALISE)
     assert known.standing is StepStatus.STOPPED
     assert "does not match its CSR" in str(known.missing)
 

@@ -126,7 +126,7 @@ def test_hsm_with_unknown_outcome_is_not_requested_again_for_15_minutes(tmp_path
 def test_unreachable_control_plane_stops_step_and_adds_no_hsm(env):
     flow = env.refreshed_flow()
     env.plane.silent = unreachable()
-    stopped = view(env.flow().look(), SetupStep.CLUSTER)
+    stopped = view(env.flow().read_facts(), SetupStep.CLUSTER)
     assert stopped.standing is StepStatus.STOPPED
     assert "No network" in str(stopped.missing)
     with pytest.raises(HsmUnreachableError):
@@ -143,7 +143,7 @@ def test_wait_returns_immediately_if_the_cluster_has_no_pending_change(env):
     assert states == ["UNINITIALIZED"]
     assert next_step(facts) is SetupStep.PAPERS
     env.plane.tells = replace(facts.described, cluster_id="../../elsewhere")
-    facts = env.flow().look()
+    facts = env.flow().read_facts()
     assert view(facts, SetupStep.CLUSTER).standing is StepStatus.STOPPED
     assert facts.cluster_id == ""
 
@@ -156,9 +156,9 @@ def test_local_refresh_sends_no_requests_to_the_cluster(env):
     assert flow.read_local_facts() == flow.facts
     assert len(env.asked) == count
     flow.abort()
-    assert view(flow.look(), SetupStep.HOST).standing is StepStatus.DONE
+    assert view(flow.read_facts(), SetupStep.HOST).standing is StepStatus.DONE
     env.faults[ListUsers] = fail_before(unreachable())
-    host = view(env.flow().look(), SetupStep.HOST)
+    host = view(env.flow().read_facts(), SetupStep.HOST)
     assert host.standing is StepStatus.NEXT
     assert "No network" in str(host.missing)
 
@@ -200,7 +200,7 @@ def test_manual_setup_does_not_use_control_plane(env):
     assert flow.clusters() == ()
     with pytest.raises(RefusedError, match="set up manually"):
         flow.create_cluster(NewCluster("hsm2m.medium", ("subnet-1",)))
-    assert view(flow.look(), SetupStep.CLUSTER).standing is StepStatus.PASSED
+    assert view(flow.read_facts(), SetupStep.CLUSTER).standing is StepStatus.PASSED
 
 
 # --- Waiting for a cluster ---------------------------------------------------------------
@@ -353,7 +353,7 @@ class TeardownHarness:
         return examine(self.journal.path).entries[1:] if self.journal.path.exists() else ()
 
     def acts(self):
-        return [entry.act for entry in self.entries()]
+        return [entry.event for entry in self.entries()]
 
 
 @pytest.fixture
@@ -381,7 +381,7 @@ def test_teardown_deletes_hsms_in_order_and_then_cluster(teardown):
     assert teardown.plane.asked == ["hsm-1", "hsm-2", CLUSTER]
     assert teardown.acts() == ALL_EVENTS
     assert [
-        dict(entry.facts) for entry in teardown.entries() if entry.act == "hsm_deleted"
+        dict(entry.facts) for entry in teardown.entries() if entry.event == "hsm_deleted"
     ] == [
         {"cluster": CLUSTER, "hsm": "hsm-1"},
         {"cluster": CLUSTER, "hsm": "hsm-2"},

@@ -247,7 +247,7 @@ def test_key_is_generated_once_by_its_owner_and_found_afterwards(env):
     assert "cannot approve yet: user3" in str(generated.cautions[0])
     assert env.founding.find_key(login("user1"), "no-such-key") is None
     done, *_ = env.journal.find(key=generated.private.reference)
-    assert (done.act, done.facts["label"]) == ("key_making_done", "release-key")
+    assert (done.event, done.facts["label"]) == ("key_making_done", "release-key")
 
     for change, message in (
         ({"kind": KeyKind.RSA_2048}, "Kind: ec instead of rsa."),

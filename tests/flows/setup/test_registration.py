@@ -279,7 +279,7 @@ def test_registered_key_is_confirmed_and_its_proof_of_possession_is_stored(
     member = env.member("user1")
     assert member.key == key_of("user1").public
     assert member.proven_at == env.clock()
-    assert member.ident == "crypto-user/user1"
+    assert member.user_id == "crypto-user/user1"
     assert (registered.cautions, begun.is_over) == ((), True)
     assert "registration_done" in env.acts()
 

@@ -40,7 +40,7 @@ def write(folder, cluster):
 def parent_folders(plan):
     authority = plan.authority
     paths = [plan.registrations, authority.certificate, authority.signed]
-    paths += [plan.papers or plan.target.connection.state_file]
+    paths += [plan.certificate_files or plan.target.connection.state_file]
     return {path.parent for path in (*paths, *(root.file for root in plan.roots))}
 
 

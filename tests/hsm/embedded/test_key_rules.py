@@ -378,11 +378,11 @@ def user_at(cluster_type, safe):
 def a_pair_of(kind):
     match kind.attribute:
         case "modulus-size-bits":
-            return r.GenerateKeyPair("key_pub", "key", rsa_bits=int(kind.told))
+            return r.GenerateKeyPair("key_pub", "key", rsa_bits=int(kind.attribute_value))
         case "curve":
-            return r.GenerateKeyPair("key_pub", "key", curve=Curve(kind.told))
+            return r.GenerateKeyPair("key_pub", "key", curve=Curve(kind.attribute_value))
         case _:
-            return r.GenerateKeyPair("key_pub", "key", mldsa=kind.told)
+            return r.GenerateKeyPair("key_pub", "key", mldsa=kind.attribute_value)
 
 
 @pytest.mark.parametrize("cluster_type", CLUSTER_TYPES, ids=" ".join)
@@ -406,7 +406,7 @@ def test_every_mechanism_signs_raw_data_and_digests(kind):
     pem = hsm.ask(r.ExportPublicKey(PUBLIC))
     for mechanism in kind.mechanisms:
         how, sent = (mechanism, kind.fitting), [(PAYLOAD, False)]
-        if mechanism.ready:
+        if mechanism.prehashed:
             digest = digester(pem, *how)
             digest.update(PAYLOAD)
             ready = digest.digest()

@@ -128,7 +128,7 @@ def test_first_policy_is_saved_as_policy_number_1_without_approvals(policy_ui):
         policy_ui.page.policy_panel
     )
     assert {"rules_seen", "rules_changed"} <= {
-        entry.act for entry in policy_ui.context.journal.find()
+        entry.event for entry in policy_ui.context.journal.find()
     }
 
 

@@ -18,7 +18,7 @@ WRONG = "has wrong check digits"
 
 
 def fault_text(fault):
-    return fault and str(fault.put(place="row 2"))
+    return fault and str(fault.format(place="row 2"))
 
 
 @pytest.mark.parametrize(

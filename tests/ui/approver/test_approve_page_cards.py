@@ -58,7 +58,7 @@ def test_smart_card_prompts_for_touch_and_signs_token_and_sheet(approver, odd_ca
     assert "Touch it each time it blinks" in dialog.waiting.text()
     odd_card.touch()
     approver.settle()
-    me = RosterUser("user1", "crypto-user", key=approver.store.card("mine").public)
+    me = RosterUser("user1", "crypto-user", key=approver.store.key_info("mine").public)
     sheet = parse_operation(approver.page.state.sheet_path.read_bytes())
     assert [user.username for user in votes(sheet, [me]).approvers] == ["user1"]
     assert odd_card.times_asked == 2  # one PIN signs token and sheet
@@ -92,7 +92,9 @@ def test_rejection_waits_until_removed_smart_card_is_reinserted(approver, odd_ca
     (path,) = approver.drive.glob("*.rejected.json")
     parsed = parse_rejection(path.read_bytes())
     assert parsed.rejection.reason == "Not agreed"
-    assert approver.store.card("mine").public.verify_sheet(parsed.encoding, parsed.signature)
+    assert approver.store.key_info("mine").public.verify_sheet(
+        parsed.encoding, parsed.signature
+    )
     odd_card.pull()
     approver.open(name="next.json")
     # without the card, the rejection is unsigned but still recorded

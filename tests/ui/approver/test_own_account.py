@@ -18,7 +18,7 @@ from tests.ui.findings import visible_text
 
 
 def test_role_in_a_keys_name_is_not_taken_for_its_user(approver):
-    key_info = replace(approver.store.card("user1"), name="ben-admin")
+    key_info = replace(approver.store.key_info("user1"), name="ben-admin")
     assert account_warning("admin", key_info, ())
     assert not account_warning("ben", key_info, ())
     assert not account_warning("admin", replace(key_info, name="admin"), ())
@@ -46,7 +46,7 @@ def test_unfamiliar_account_needs_a_tick_and_becomes_the_keys_user(approver):
 
 
 def test_dialog_names_the_cluster_on_which_the_key_keeps_its_user(approver):
-    key = approver.store.card("user1").fingerprint.hex()
+    key = approver.store.key_info("user1").fingerprint.hex()
     settings = approver.context.settings.with_user(key, "user1", "crypto-user", "cluster-a")
     approver.context.change_settings(settings)
     assert "signs as ann, except on cluster-a." in visible_text(
@@ -70,7 +70,7 @@ def test_unused_key_is_preselected_even_if_only_the_journal_knows_the_used_one(a
 
 @pytest.mark.parametrize("user", ["user1", "USER1", "ann"])
 def test_own_registration_needs_no_tick(approver, user):
-    key = approver.store.card("user1").fingerprint.hex()
+    key = approver.store.key_info("user1").fingerprint.hex()
     approver.context.change_settings(approver.context.settings.with_user(key, "ann", "admin"))
     dialog = registration_dialog(approver, user)
     assert dialog.primary.isEnabled()

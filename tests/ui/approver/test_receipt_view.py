@@ -53,7 +53,7 @@ def test_matching_receipt_is_recorded_and_clears_pending_approval(approver, sour
         path = approver.write_file(data, "r.json")
         approver.open_files(path if source == "file" else path.parent)
     assert "The approved key signed what you approved" in visible_text(approver.page.receipt)
-    assert (approver.acts()[-1], approver.page.sitting.waiting) == ("receipt_matched", 0)
+    assert (approver.acts()[-1], approver.page.token_queue.waiting) == ("receipt_matched", 0)
     approver.click(approver.page.receipt.next)
     assert approver.page.blank.isVisible()
     approver.turn_to(2)

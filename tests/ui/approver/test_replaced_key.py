@@ -61,8 +61,10 @@ def test_note_needs_a_registration_for_the_user_since_the_key_last_signed_on_the
     approver, facts, later, has_note
 ):
     add_key(approver)
-    key_infos = approver.context.inventory.cards
-    old, new = (approver.store.card(name).fingerprint.hex() for name in ("user1", "user1-new"))
+    key_infos = approver.context.inventory.key_infos
+    old, new = (
+        approver.store.key_info(name).fingerprint.hex() for name in ("user1", "user1-new")
+    )
     journal = approver.context.journal
 
     def sign(**more):

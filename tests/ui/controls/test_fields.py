@@ -58,13 +58,13 @@ def typed(choice: SearchableComboBox, text: str) -> None:
 
 
 def test_combo_box_with_few_items_is_not_editable(choice):
-    assert choice.thing() is None
+    assert choice.current_value() is None
     assert choice.missing_input("there is none") == "there is none"
     choice.offer(FEW)
     assert not choice.isEditable()
     choice.setCurrentIndex(2)
     choice.offer([*FEW, (3, "key 3")])
-    assert (choice.thing(), choice.missing_input("there is none")) == (2, "")
+    assert (choice.current_value(), choice.missing_input("there is none")) == (2, "")
 
 
 def test_enter_key_selects_a_search_result_if_it_is_the_only_match(choice):
@@ -75,22 +75,22 @@ def test_enter_key_selects_a_search_result_if_it_is_the_only_match(choice):
     assert names == [f"key {at}" for at in range(2300, 2400)]
     for text, now, after in (("KEY 0017", 17, 17), ("2999", None, 2999), ("299", None, None)):
         typed(choice, text)
-        assert choice.thing() == now
+        assert choice.current_value() == now
         assert ("Choose one from the list" in choice.missing_input("there is none")) == (
             now is None
         )
         QTest.keyClick(choice.lineEdit(), Qt.Key.Key_Return)
-        assert choice.thing() == after
+        assert choice.current_value() == after
 
 
 def test_selection_is_kept_when_list_grows_and_shrinks(choice):
     choice.offer(FEW)
     choice.choose(1)
     choice.offer(MANY)
-    assert (choice.lineEdit().accessibleName(), choice.thing()) == ("Key", 1)
+    assert (choice.lineEdit().accessibleName(), choice.current_value()) == ("Key", 1)
     choice.choose("something else")
     choice.offer(FEW)
-    assert (choice.isEditable(), choice.thing()) == (False, 1)
+    assert (choice.isEditable(), choice.current_value()) == (False, 1)
 
 
 def test_ticked_names_stay_ticked_and_visible_when_filtered(show, qtbot):

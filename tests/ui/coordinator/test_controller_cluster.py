@@ -79,7 +79,7 @@ def test_same_cluster_with_new_hsms_keeps_its_record(stage):
     stage.press(page.same)
     assert not page.same.isVisible()
     cluster = stage.log_in().known_cluster
-    assert (cluster.ident, cluster.hsms) == (first.ident, {"3.0B0", "3.0B1"})
+    assert (cluster.id, cluster.hsms) == (first.id, {"3.0B0", "3.0B1"})
 
 
 def test_window_offers_to_save_the_signature_of_a_closed_ceremony_until_it_is_saved(

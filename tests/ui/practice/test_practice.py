@@ -349,7 +349,7 @@ def test_practice_adds_no_key_by_any_route(alone, tmp_path):
         action()
         assert keys.trouble.isVisible()
         assert QApplication.activeModalWidget() is None
-    assert [key.name for key in manager.inventory().cards] == ["alex"]
+    assert [key.name for key in manager.inventory().key_infos] == ["alex"]
 
 
 @pytest.mark.long

@@ -65,7 +65,7 @@ def test_single_read_applies_only_to_its_thread_and_ends_with_an_error(approver,
 
 def test_remember_reads_the_history_again_under_its_lock(approver, history_file):
     history, opened = EarlierPayloads.beside(approver.journal.path), open_payments(approver, 2)
-    fingerprint = approver.store.card("user1").fingerprint
+    fingerprint = approver.store.key_info("user1").fingerprint
     with history.cached_reads():
         assert history.approved_for(REFERENCE)
         with history_file.open("ab") as file:

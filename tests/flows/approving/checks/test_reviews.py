@@ -50,7 +50,7 @@ def test_opening_either_the_request_or_its_payload_loads_both(approver):
     for chosen in (path, path.with_name(PAYMENTS_NAME)):
         opened = approver.flow.open(chosen)
         assert (opened.path, opened.is_request, opened.verdict) == (path, True, Verdict.GOOD)
-        assert opened.attached_sheet.picture.raw == VALID_PAYMENTS
+        assert opened.attached_sheet.preview.raw == VALID_PAYMENTS
 
 
 def test_reply_is_the_signed_request_and_contains_no_token_signature(approver):
@@ -123,7 +123,7 @@ def test_token_is_confirmed_a_day_after_its_review_without_payload_or_acknowledg
 
     assert opened.is_confirmation
     assert (opened.review.at, opened.review.note) == (reviewed_at, "Total confirmed")
-    assert opened.attached_sheet.picture.raw == WRONG_TOTAL
+    assert opened.attached_sheet.preview.raw == WRONG_TOTAL
     assert any("Accepted in your review" in str(f.words) for f in opened.findings)
     assert approver.approve(opened).sheet.signatures
     assert approver.flow.awaiting_token() == ()
@@ -205,7 +205,7 @@ def test_altered_copy_of_the_payload_is_not_shown(approver):
     (copy,) = (approver.folder / "reviewed").iterdir()
     copy.write_bytes(VALID_PAYMENTS.replace(b"1", b"2"))
     opened = open_token(approver)
-    assert (opened.attached_sheet.picture, flagged_checks(opened)) == (None, {"S13"})
+    assert (opened.attached_sheet.preview, flagged_checks(opened)) == (None, {"S13"})
     assert not opened.is_confirmation
 
 

@@ -15,7 +15,7 @@ def approve(approver, opened, unseen: UnseenConsent) -> dict[str, object]:
     """Approve a token and return the journal's facts about the decision."""
     approver.flow.approve(opened, ACKNOWLEDGED, secret(), keep_unlocked=False, unseen=unseen)
     return [
-        entry for entry in approver.entries() if entry.act == JournalEvent.APPROVAL_DECIDED
+        entry for entry in approver.entries() if entry.event == JournalEvent.APPROVAL_DECIDED
     ][-1].facts
 
 

@@ -241,7 +241,7 @@ def test_latest_of_several_acceptances_is_shown():
 
 def test_every_state_and_note_can_be_displayed():
     values = {"when": "today", "drive": "BLUE", "count": 2}
-    assert all(str(item.value.put(**values)) for item in (*InboxState, *InboxNote))
+    assert all(str(item.value.format(**values)) for item in (*InboxState, *InboxNote))
 
 
 def test_finished_operation_stays_finished_when_its_content_is_accepted_again():

@@ -90,7 +90,7 @@ def test_stored_approval_of_a_transaction_gives_its_original_qr_code(approver):
     replies.note_shown(signed.opened.related.all_digests, approver.clock())
     (row,) = approver.inbox().rows
     files = replies.files(row.shown_reply)
-    assert stored_answer(row.shown_reply, files, [signed.card]) == answer_to(signed)
+    assert stored_answer(row.shown_reply, files, [signed.key_info]) == answer_to(signed)
     assert stored_answer(row.shown_reply, files, []) is None
 
 

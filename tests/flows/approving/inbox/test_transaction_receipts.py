@@ -35,13 +35,13 @@ FORMS = {
 
 
 def verify(approver, receipt, payload=THREE_INPUTS.payload):
-    approvers = {"user1": approver.store.card("user1").public}
+    approvers = {"user1": approver.store.key_info("user1").public}
     return verify_receipt(dump(receipt), approvers, need=1, payload=payload)
 
 
 def match(approver, receipt, payload=None):
     (path := approver.folder / "receipt.json").write_bytes(dump(receipt))
-    return match_receipt(path, approver.journal, approver.store.cards(), payload)
+    return match_receipt(path, approver.journal, approver.store.key_infos(), payload)
 
 
 def test_each_receipt_verifies_with_the_unsigned_file_and_states_its_signature_number(approver):

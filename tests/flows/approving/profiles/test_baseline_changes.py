@@ -110,7 +110,7 @@ def test_chosen_columns_apply_to_later_files_and_reviews_in_any_order(approver):
     assert "second.csv was loaded with other columns" in str(again.warnings[0])
     opened = approver.flow.refresh(opened)
     assert alerts(opened) == ACME_CHANGED
-    assert "Name = firm code" in str(opened.attached_sheet.picture.notes[0])
+    assert "Name = firm code" in str(opened.attached_sheet.preview.notes[0])
     assert (
         read_baseline(approver, table("Al Poe", numbered_iban(1)))[0].reading.samples[0][0]
         == "Acme"

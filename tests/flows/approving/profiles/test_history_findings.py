@@ -179,7 +179,7 @@ def test_local_payload_copy_is_previewed_but_not_counted_as_a_request_file(appro
             attach(related, copy)
     copy.write_bytes(PAYLOAD)
     attached = attach(related, copy)
-    assert (attached.attached_sheet.seen, attached.attached_sheet.picture.raw) == (
+    assert (attached.attached_sheet.seen, attached.attached_sheet.preview.raw) == (
         PayloadFacts.SAME,
         PAYLOAD,
     )

@@ -46,7 +46,7 @@ def test_every_entry_point_refuses_a_root_certificate_for_another_key(harness, t
     steps = {
         "request": lambda: flow.request(bad),
         "request_another": lambda: flow.request_another(first.id, bad),
-        "ready": lambda: flow.ready(bad, first.id),
+        "ready": lambda: flow.with_bound_payload(bad, first.id),
         "create": lambda: reviews.create(flow, [good, bad]),
         "run": lambda: flow.run(direct),
     }

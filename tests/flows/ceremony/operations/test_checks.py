@@ -326,7 +326,7 @@ def test_approvers_are_counted_only_for_a_key_with_a_quorum():
 
 def test_overview_lists_quorum_keys_first_and_marks_those_at_risk(custodian):
     state = custodian.state
-    seen = overview(state.cluster_state, state.roster, state.who)
+    seen = overview(state.cluster_state, state.roster, state.user)
     assert [key.label for key in seen.keys[:2]] == ["release-key", "seal-key"]
     marked = {key.label for key in seen.keys if key.reference in seen.verdicts}
     assert marked == {"release-key", "seal-key"}

@@ -246,7 +246,9 @@ def verify_independently(case, pem, signature, folder):
     key = load_pem_public_key(pem)
     match mechanism:
         case Mechanism.ML_DSA:
-            assert LATTICES[kind.told].verify(key.public_bytes_raw(), data, signature.raw)
+            assert LATTICES[kind.attribute_value].verify(
+                key.public_bytes_raw(), data, signature.raw
+            )
         case Mechanism.ED25519 | Mechanism.ED25519PH:
             message = SHA512.new(data) if mechanism is Mechanism.ED25519PH else data
             eddsa.new(ECC.import_key(pem.decode()), "rfc8032").verify(message, signature.raw)
@@ -274,7 +276,7 @@ def test_approved_signature_verifies_with_independent_implementation(
 ):
     coordinator.make_key("new-key", kind)
     coordinator.log_in()
-    coordinator.flow.session.made = SignatureStore(tmp_path / "made")
+    coordinator.flow.session.signature_store = SignatureStore(tmp_path / "made")
     payload = of_data("release.img", data, mechanism, kind.fitting)
     ceremony = coordinator.ready(coordinator.a_signing(payload, "new-key"))
     done = coordinator.flow.execute(ceremony.id).ceremony(ceremony.id)
@@ -283,7 +285,7 @@ def test_approved_signature_verifies_with_independent_implementation(
     verify_independently((kind, mechanism, data), ceremony.public_pem, signature, tmp_path)
     (sent,) = (request for request in coordinator.asked if isinstance(request, Sign))
     assert len(sent.payload) < 100
-    (kept,) = coordinator.flow.session.made.waiting()
+    (kept,) = coordinator.flow.session.signature_store.waiting()
     assert kept.forms() == signature
     receipt = receipt_of(done)
     for content, marks in ((data, "good good"), (data[:-1] + b"?", "stop")):
@@ -327,7 +329,7 @@ def test_key_type_unsupported_by_cluster_is_refused_before_token_request(custodi
 
 @pytest.mark.parametrize("kind", [KeyKind.P256, KeyKind.P384, KeyKind.P521])
 def test_hash_weaker_than_curve_is_refused_before_token_request(coordinator, kind):
-    coordinator.make_pair("curve-key", kind.told)
+    coordinator.make_pair("curve-key", kind.attribute_value)
     coordinator.log_in()
     cluster_state = coordinator.state.cluster_state
     key = cluster_state.key(coordinator.key("curve-key"))

@@ -25,23 +25,25 @@ from tests.kill_points import killed_at_every_step
 
 @pytest.fixture
 def signer(custodian):
-    custodian.flow.session.made = SignatureStore(custodian.journal.path.with_name("signatures"))
+    custodian.flow.session.signature_store = SignatureStore(
+        custodian.journal.path.with_name("signatures")
+    )
     return custodian
 
 
 def test_signature_stays_pending_until_marked_as_saved(signer):
     run = signer.flow.run(signer.a_signing(label="free-key")).runs[-1]
-    (kept,) = signer.flow.session.made.waiting()
+    (kept,) = signer.flow.session.signature_store.waiting()
     assert kept.forms() == run.stage.receipt.forms
     assert (kept.ceremony, kept.file) == (run.id, "payment-0042.json")
-    signer.flow.session.made.saved(run.id)
-    assert signer.flow.session.made.waiting() == ()
-    assert (signer.flow.session.made.folder / "saved" / f"{run.id}.json").exists()
+    signer.flow.session.signature_store.saved(run.id)
+    assert signer.flow.session.signature_store.waiting() == ()
+    assert (signer.flow.session.signature_store.folder / "saved" / f"{run.id}.json").exists()
 
 
 def test_error_includes_signature_if_it_cannot_be_stored(signer):
     ceremony = signer.ready()
-    signer.flow.session.made.folder.write_text("in the way")
+    signer.flow.session.signature_store.folder.write_text("in the way")
     with pytest.raises(FileAccessError, match="was created but not saved") as caught:
         signer.flow.execute(ceremony.id)
     assert signer.stage_of(ceremony).receipt.forms.base64 in str(caught.value.detail)
@@ -49,17 +51,17 @@ def test_error_includes_signature_if_it_cannot_be_stored(signer):
 
 def test_signature_store_skips_unrecognised_files(signer):
     signer.execute(signer.ready())
-    (signer.flow.session.made.folder / "0.json").write_bytes(
+    (signer.flow.session.signature_store.folder / "0.json").write_bytes(
         b'{"format": "approver-gui/made/2"}'
     )
-    (signer.flow.session.made.folder / "1.json").write_bytes(b"\xff")
-    assert len(signer.flow.session.made.waiting()) == 1
+    (signer.flow.session.signature_store.folder / "1.json").write_bytes(b"\xff")
+    assert len(signer.flow.session.signature_store.waiting()) == 1
 
 
 def test_modified_stored_signature_is_not_offered(signer):
     signer.execute(signer.ready())
-    (kept,) = signer.flow.session.made.waiting()
-    path = signer.flow.session.made.place(kept.ceremony)
+    (kept,) = signer.flow.session.signature_store.waiting()
+    path = signer.flow.session.signature_store.place(kept.ceremony)
     whole, digest = path.read_text(), kept.digest.hex()
     for old, new in (
         (digest, "00" * 32),
@@ -67,7 +69,7 @@ def test_modified_stored_signature_is_not_offered(signer):
         ('"hash": "sha256"', '"hash": "md4"'),
     ):
         path.write_text(whole.replace(old, new))
-        assert signer.flow.session.made.waiting()[0].forms() is None, new
+        assert signer.flow.session.signature_store.waiting()[0].forms() is None, new
 
 
 @pytest.mark.long
@@ -124,6 +126,6 @@ def test_saved_signature_is_written_and_journalled(forms, custodian, tmp_path):
     assert save(forms, OutputForm.RAW, path, custodian.journal, "an id") == path
     assert path.read_bytes() == forms.raw
     entry = custodian.entries()[-1]
-    assert entry.act == "signature_saved"
+    assert entry.event == "signature_saved"
     assert entry.facts["ceremony"] == "an id"
     assert entry.facts["sha256"] == hashlib.sha256(forms.raw).hexdigest()

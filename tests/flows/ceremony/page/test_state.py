@@ -62,7 +62,7 @@ def sign(harness: BatchHarness, count: int) -> CeremonyPageState:
 
 def test_replies_go_to_the_selection_then_to_a_live_batch_then_to_a_request(harness):
     state = sign(harness, 1)
-    signed = replace(state, chosen=harness.summary.places[0].deed.id)
+    signed = replace(state, chosen=harness.summary.file_statuses[0].execution.id)
     assert collecting_id(state, ["request"]) == "files"
     assert receiving_id(replace(state, chosen="request"), ["request"]) == "request"
     assert (collecting_id(signed, ["request"]), receiving_id(signed, ["request"])) == (
@@ -75,7 +75,9 @@ def test_replies_go_to_the_selection_then_to_a_live_batch_then_to_a_request(harn
 
 def test_only_live_tokens_are_cancelled(harness):
     state = sign(harness, 1)
-    assert {*ids_to_cancel(state)} == {file.deed.id for file in harness.summary.places[1:]}
+    assert {*ids_to_cancel(state)} == {
+        file.execution.id for file in harness.summary.file_statuses[1:]
+    }
 
 
 def test_batch_is_not_idle_during_a_step(harness):
@@ -92,7 +94,7 @@ def test_approvals_without_a_sheet_need_confirmation_once_the_token_is_ready(har
 
 def test_saved_result_is_recorded_for_its_file_only(harness):
     state = sign(harness, 2)
-    first, second = (file.deed.id for file in harness.summary.places[:2])
+    first, second = (file.execution.id for file in harness.summary.file_statuses[:2])
     state = state.with_saved_result(first, FOLDER)
     assert (state.is_unsaved(first), state.is_unsaved(second)) == (False, True)
     assert [item.saved for item in state.batch.items] == [FOLDER, None, None, None]
@@ -110,7 +112,9 @@ def test_receipt_messages_agree_with_the_number_of_receipts(harness, count, unsa
     before = copies.describe(state, NO_FOLDERS, None)
     assert unsaved in str(before.message)
     assert (before.needs_receipt, before.has_several_receipts) == (True, count > 1)
-    copies.receipts = {file.deed.id: FOLDER for file in harness.summary.places[:count]}
+    copies.receipts = {
+        file.execution.id: FOLDER for file in harness.summary.file_statuses[:count]
+    }
     after = copies.describe(state, NO_FOLDERS, None)
     assert saved in str(after.message)
     assert (after.needs_receipt, after.receipt_drive) == (False, "drive")
@@ -118,7 +122,7 @@ def test_receipt_messages_agree_with_the_number_of_receipts(harness, count, unsa
 
 def test_receipt_is_due_once_whenever_its_folder_appears(harness):
     state, copies = sign(harness, 1), DriveCopies(str)
-    signed = harness.summary.places[0].deed
+    signed = harness.summary.file_statuses[0].execution
     found = FoundFolders(FOLDER.parent, {signed.operation_id: (FOLDER,)}, {})
 
     def due(folders: FoundFolders) -> list:

@@ -48,7 +48,7 @@ def test_existing_password_never_activates_a_cluster_that_was_restored_meanwhile
     run.site.state.write_bytes(unactivated)
     with pytest.raises(HsmRefusedError):
         run.runner.give_password(password_of("admin"))
-    assert not run.runner.flow.look().is_activated
+    assert not run.runner.flow.read_facts().is_activated
 
 
 @pytest.mark.long

@@ -312,7 +312,7 @@ def test_registration_is_listed_but_never_queued_with_other_files(inbox):
     assert inbox_states(inbox) == ["To review", "To review"]
     for index in range(2):
         inbox.click(inbox.page.blank.requests.rows[index].open)
-        assert len(inbox.page.sitting.items) == 1
+        assert len(inbox.page.token_queue.items) == 1
         inbox.page.clear_queue()
         inbox.settle()
     assert registration in [row.file.path for row in inbox.page.finder.inbox.rows]

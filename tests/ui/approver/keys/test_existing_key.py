@@ -50,7 +50,7 @@ def test_key_is_imported_from_the_welcome_page_in_four_clicks_and_a_file_choice(
     assert not re.search(r"(?i)destroy|delete", user.text)
     import_key(user)
 
-    assert [key.name for key in keyless_stage.store.cards()] == ["ann"]
+    assert [key.name for key in keyless_stage.store.key_infos()] == ["ann"]
     assert (keyless_stage.dialogs(TaskDialog), keyless_stage.page.isVisible()) == ([], True)
     assert "Key ann imported" in user.text
     assert "regist" not in user.text
@@ -98,7 +98,7 @@ def test_suggested_name_comes_from_the_file_name(keyless_stage, file, name):
 def test_wrong_file_is_explained_and_a_backup_or_smart_card_can_be_chosen(stage):
     user = user_of(with_backups(stage))
     stage.page.other_key_asked.emit()
-    public = stage.write_file(stage.store.card("user1").public.pem(), "ann.pub")
+    public = stage.write_file(stage.store.key_info("user1").public.pem(), "ann.pub")
     user.click_and_choose("PEM file or backup", public)
     assert "public key" in user.text
     backup = stage.write_file(stage.store.backup("user1", secret()).data, "copy")

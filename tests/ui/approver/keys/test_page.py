@@ -194,7 +194,7 @@ def test_restore_and_import_dialogs_suggest_a_name_and_require_only_relevant_inp
     assert not dialog.primary.isEnabled()
     dialog.code.setText("AAAAA")
     assert dialog.primary.isEnabled()
-    key_info = stage.store.card("user1")
+    key_info = stage.store.key_info("user1")
     backup = KeyBackupFile(
         stage.drive / "b.json", key_info.name, key_info.fingerprint, key_info.made_at
     )
@@ -210,7 +210,7 @@ def test_restore_and_import_dialogs_suggest_a_name_and_require_only_relevant_inp
 
 
 def test_backup_is_discarded_unless_recovery_code_is_confirmed(stage):
-    path, key_info = stage.drive / "backup.json", stage.store.card("user1")
+    path, key_info = stage.drive / "backup.json", stage.store.key_info("user1")
     dialog = BackupDialog(stage.context, key_info, path, None, pytest.fail)
     dialog.show()
     dialog.passphrase.setText(PASSPHRASE)
@@ -231,7 +231,7 @@ def test_backup_is_discarded_unless_recovery_code_is_confirmed(stage):
 
 
 def test_backup_cannot_be_confirmed_after_discarding_it_failed(stage):
-    path, key_info = stage.drive / "backup.json", stage.store.card("user1")
+    path, key_info = stage.drive / "backup.json", stage.store.key_info("user1")
     dialog = BackupDialog(stage.context, key_info, path, None, pytest.fail)
     dialog.show()
     dialog.passphrase.setText(PASSPHRASE)
@@ -373,7 +373,7 @@ def _cards(approver: Stage) -> list[Panel]:
 
 
 def test_key_panel_shows_state_fingerprint_and_backup_status(keys):
-    (key_info,) = keys.context.inventory.cards
+    (key_info,) = keys.context.inventory.key_infos
     (panel,) = _cards(keys)
     words = to_pgp_words(key_info.fingerprint)
     for part in (
@@ -442,7 +442,7 @@ def test_new_key_prompts_for_backup_then_public_key_export(keys):
     assert asked.trouble.isVisible()
     keys.keyring.is_broken = False
     keys.click(asked.primary)  # nothing has to be retyped
-    steps, key_info = keys.dialog(NewKeyStepsDialog), keys.store.card("second")
+    steps, key_info = keys.dialog(NewKeyStepsDialog), keys.store.key_info("second")
     next(b for b in steps.findChildren(QPushButton) if b.text().startswith("Copy")).click()
     copied = QGuiApplication.clipboard().text()
     assert tuple(copied.split()) == to_pgp_words(key_info.fingerprint)[:8]
@@ -486,7 +486,7 @@ def test_imported_openssl_key_can_sign(keys):
     keys.signs_with, keys.signs_as = "imported", "officer1"
     saved = keys.approve()
     public = openssl("pkey", "-passin", "pass:pem pass", "-in", str(pem), "-pubout")
-    assert saved.signed.card.public.pem() == public
+    assert saved.signed.key_info.public.pem() == public
 
 
 def test_wrong_file_type_is_reported_before_dialog_opens(keys):
@@ -544,7 +544,7 @@ def test_backup_shows_recovery_code_once_and_can_be_restored(keys):
     target, code = _back_up(keys)
     assert code.count("-") == 5
     assert code.encode() not in target.read_bytes() + keys.places.journal_file.read_bytes()
-    before = keys.store.card("user1").fingerprint
+    before = keys.store.key_info("user1").fingerprint
     (keys.places.keys_folder / "user1.key.json").unlink()
     keys.keyring.secrets.clear()
     keys.context.look_for_keys()
@@ -558,7 +558,7 @@ def test_backup_shows_recovery_code_once_and_can_be_restored(keys):
     assert (asked.code.text()[:5], asked.name.text()) == ("AAAAA", "user1")
     asked.code.setText(code.lower().replace("-", " "))
     keys.click(asked.primary)
-    assert keys.store.card("user1").fingerprint == before
+    assert keys.store.key_info("user1").fingerprint == before
     assert "Key user1 restored from backup" in visible_text(_page(keys).trouble)
     assert "Restored from its backup 2026-03-14" in visible_text(_cards(keys)[0])
 
@@ -581,7 +581,7 @@ def test_deleting_key_requires_typing_its_name(keys):
     assert not asked.primary.isEnabled()
     asked.typed.setText("user1")
     keys.click(asked.primary)
-    assert keys.store.cards() == ()
+    assert keys.store.key_infos() == ()
     assert "No key yet" in visible_text(_page(keys))
     assert keys.window.key.accessibleName() == "No key yet"
     message = visible_text(_page(keys).trouble)
@@ -605,7 +605,7 @@ def test_deleting_an_unlocked_key_locks_it(keys):
 
 
 def test_delete_dialog_says_that_a_key_remains_on_its_smart_card(keys, show):
-    key_info = replace(keys.store.card("user1"), protection=Protection.CARD)
+    key_info = replace(keys.store.key_info("user1"), protection=Protection.CARD)
     text = visible_text(show(DeleteDialog(keys.context, key_info, lambda _remark: None, None)))
     assert "remains on its smart card" in text
     assert "cannot be undone" not in text

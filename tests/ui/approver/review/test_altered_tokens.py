@@ -78,7 +78,7 @@ def test_altered_token_can_only_be_rejected_and_shows_no_data_or_sheet(approver,
     approver.reject()
 
     facts = approver.entries()[-1].facts
-    assert approver.entries()[-1].act == JournalEvent.TOKEN_REJECTED
+    assert approver.entries()[-1].event == JournalEvent.TOKEN_REJECTED
     assert not {"requester", "hsm_key", "operation", "payload_name", "content"} & facts.keys()
 
 

@@ -193,7 +193,9 @@ def test_entry_and_signature_file_have_the_own_signature_despite_a_false_entry(a
     manual.copy.click()
     entry = json.loads(QApplication.clipboard().text())
     assert entry == json.loads(saved.path.read_bytes())["signatures"][-1]
-    assert saved.signed.card.public.verify(token.digest, base64.b64decode(entry["signature"]))
+    assert saved.signed.key_info.public.verify(
+        token.digest, base64.b64decode(entry["signature"])
+    )
     assert "sheet" not in visible(manual)
     approver.choose(target := approver.folder / "user1.sig.b64")
     approver.click(manual.save)

@@ -45,7 +45,7 @@ def harness(tmp_path) -> Harness:
 
 
 def keys_of(harness, unlocked=""):
-    return OwnKeys(harness.store.cards(), Settings(), unlocked)
+    return OwnKeys(harness.store.key_infos(), Settings(), unlocked)
 
 
 @pytest.fixture

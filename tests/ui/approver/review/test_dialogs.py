@@ -64,7 +64,7 @@ def open_dialog(show, stage):
         keys: OwnKeys | None = None,
         name: str = "a.json",
     ) -> ApproveDialog:
-        cards, settings = stage.store.cards(), Settings(idle_lock_s=300)
+        cards, settings = stage.store.key_infos(), Settings(idle_lock_s=300)
         settings = settings.with_user(cards[0].fingerprint.hex(), "officer1", "crypto-user")
         dialog = ApproveDialog(
             opened=opened(token or a_service_token(service="key-usage"), name=name),
@@ -188,7 +188,7 @@ def test_passphrase_and_unfolded_options_stay_in_view_if_content_scrolls(open_di
 
 
 def test_known_user_is_displayed_and_can_be_changed(open_dialog, show, stage):
-    cards = stage.store.cards()
+    cards = stage.store.key_infos()
     known = Settings().with_user(cards[0].fingerprint.hex(), "officer1", "crypto-user")
     keys, token = OwnKeys(cards, known), opened(a_service_token(service="key-usage"))
     item = PendingSignature(token, Decision("", "", ""), UnseenConsent.WITHHELD)
@@ -208,7 +208,7 @@ def test_known_user_is_displayed_and_can_be_changed(open_dialog, show, stage):
 
 
 def test_user_name_is_required_and_used_in_proposed_file_name(open_dialog, stage):
-    dialog = open_dialog(keys=OwnKeys(stage.store.cards(), Settings()))
+    dialog = open_dialog(keys=OwnKeys(stage.store.key_infos(), Settings()))
     dialog.passphrase.setText(PASSPHRASE)
     dialog.username.clear()
     assert "HSM user name" in dialog.primary.toolTip()
@@ -298,7 +298,7 @@ def test_input_is_kept_for_retry_after_failure(open_dialog):
 
 
 def test_error_disappears_when_its_field_is_edited(open_dialog, show, stage):
-    keys = OwnKeys(stage.store.cards(), Settings())
+    keys = OwnKeys(stage.store.key_infos(), Settings())
     rejection = show(RejectDialog(opened(), lambda *_: None, None, keys=keys))
     for dialog in (open_dialog(DOUBTFUL), rejection):
         dialog.passphrase.setText("wrong")
@@ -410,7 +410,7 @@ def test_output_path_is_relative_to_original_folder_and_can_be_chosen(open_dialo
 
 
 def test_offer_to_reject_without_signing_says_who_tells_the_coordinator(show, stage):
-    keys = OwnKeys(stage.store.cards(), Settings())
+    keys = OwnKeys(stage.store.key_infos(), Settings())
     dialog = show(RejectDialog(opened(), pytest.fail, None, keys=keys))
     dialog.no_key.link.click()
     assert "you must tell them yourself" in visible_text(dialog)
@@ -502,7 +502,7 @@ def test_json_tab_is_marked_unverified_and_is_copyable_but_read_only(show):
 @pytest.fixture
 def both_keys(stage):
     stage.install_keys("user2")
-    return stage.store.cards()
+    return stage.store.key_infos()
 
 
 def test_user_name_field_accepts_only_valid_hsm_user_names(open_dialog, both_keys):

@@ -32,7 +32,7 @@ def harness(tmp_path) -> Harness:
 def review(show, harness, opened) -> ReviewView:
     view = show(ReviewView())
     view.resize(1000, 640)
-    view.show_opened(opened, harness.store.cards(), harness.clock())
+    view.show_opened(opened, harness.store.key_infos(), harness.clock())
     return view
 
 

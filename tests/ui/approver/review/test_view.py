@@ -60,7 +60,7 @@ def view(show) -> ReviewView:
 
 @pytest.fixture
 def cards(stage):
-    return stage.store.cards()
+    return stage.store.key_infos()
 
 
 def _show(view, token: Token | None = None, cards=(), now=NOW) -> None:
@@ -423,10 +423,10 @@ def test_operation_is_shown_and_one_approval_signs_token_and_sheet(approver):
         assert claim in visible_text(view.operation.told)
         assert claim not in visible_text(view.operation.sheet)
     assert "0x220d" in visible_text(view.operation.sheet)
-    assert approver.page.sitting.waiting == 1
+    assert approver.page.token_queue.waiting == 1
     saved = approver.approve()
     assert len(parse_operation(saved.sheet_path.read_bytes()).signatures) == 1
-    assert approver.page.sitting.waiting == 0
+    assert approver.page.token_queue.waiting == 0
     assert "saved in the folder" in approver.page.done.what.text()
 
 
@@ -483,7 +483,7 @@ def harness(tmp_path) -> Harness:
 
 
 def test_request_has_no_countdown_and_is_accepted_instead_of_approved(view, harness):
-    view.show_opened(harness.flow.open(send_request(harness)), harness.store.cards(), NOW)
+    view.show_opened(harness.flow.open(send_request(harness)), harness.store.key_infos(), NOW)
     assert "No time limit yet.\nThis request is open until 2026-03-21" in visible_text(view.bar)
     assert (view.approve.text(), view.headline.text()) == ("Accept...", "EUR 1,204.50")
     assert not view.card.decoded.isVisible()

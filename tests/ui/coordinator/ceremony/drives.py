@@ -34,7 +34,7 @@ class TwoDrives:
 
     def __init__(self, stage) -> None:
         self.window, self.mount, self.connected = CoordinatorEnv(stage), stage.drive, "a"
-        store = stage.context.made = SignatureStore(stage.places.signatures_folder)
+        store = stage.context.signature_store = SignatureStore(stage.places.signatures_folder)
         self.window.do(lambda flow: setattr(flow, "made", store))
         (stage.folder / "b").mkdir()
         self.window.media = (self.mount,)

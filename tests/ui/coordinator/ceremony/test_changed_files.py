@@ -61,7 +61,7 @@ def test_double_click_sends_nothing_if_the_file_has_changed(window, button):
     control.click()  # The new content has only just appeared.
     window.settle()
     assert f"{CHANGED} Nothing was sent." in window.text
-    assert window.form.approver_preview.preview.attached_sheet.picture.raw == NEW
+    assert window.form.approver_preview.preview.attached_sheet.preview.raw == NEW
     assert not window.page.board.rows()
     window.press(control)
     assert len(window.page.board.rows()) == 1
@@ -88,7 +88,10 @@ def test_batch_previews_the_changed_file_and_keeps_a_missing_one(window):
     window.press(window.form.review)
     assert CHANGED in window.text
     assert window.form.approver_preview.file.currentText() == "pay.csv"
-    assert [it.wish.payload.content for it in window.form.sign.batch_files()] == [b"rent", NEW]
+    assert [it.operation.payload.content for it in window.form.sign.batch_files()] == [
+        b"rent",
+        NEW,
+    ]
 
 
 def test_form_refuses_two_different_files_with_one_name(window):

@@ -178,7 +178,7 @@ def test_password_field_is_cleared_after_each_login_attempt(coordinator_ui, page
     page.login.password.setText("word of user2")
     QTest.keyClick(page.login.password, Qt.Key.Key_Return)
     coordinator_ui.settle()
-    assert coordinator_ui.state.who == UserRef("user2", "crypto-user")
+    assert coordinator_ui.state.user == UserRef("user2", "crypto-user")
     assert page.login.password.text() == ""
     assert "user2" in page.headline.text()
 
@@ -225,7 +225,7 @@ def test_unlisted_user_name_can_be_typed(coordinator_ui, page):
     page.login.username.setText(" admin ")
     page.login.role.setCurrentIndex(1)
     log_in(coordinator_ui, page, "word of admin")
-    assert coordinator_ui.state.who == UserRef("admin", "admin")
+    assert coordinator_ui.state.user == UserRef("admin", "admin")
 
 
 def test_locked_and_mfa_users_are_marked(coordinator_ui, page):
@@ -284,7 +284,7 @@ def test_mfa_login_shows_words_and_sends_only_the_signed_challenge(coordinator_u
         assert isinstance(coordinator_ui.context.state, Challenged)
     page.answer(coordinator_ui.write_file(signed(dump(challenge), "user1"), "signed.json"))
     coordinator_ui.settle()
-    assert coordinator_ui.state.who.username == "user1"
+    assert coordinator_ui.state.user.username == "user1"
     assert not page.phrase.isVisible()
     assert not page.trouble.isVisible()
 
@@ -325,4 +325,4 @@ def test_mfa_challenge_remains_until_cancelled_or_answered(coordinator_ui, page)
     coordinator_ui.harness.faults[AnswerLogIn] = lambda _hsm, _request: who
     coordinator_ui.choose(coordinator_ui.write_file(sample("mfa-login.json"), "signed.json"))
     coordinator_ui.press(page.open)
-    assert coordinator_ui.state.who == who
+    assert coordinator_ui.state.user == who

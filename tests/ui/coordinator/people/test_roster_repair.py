@@ -46,7 +46,7 @@ def with_policy(stage, policy, *more):
 
 def page_with(stage, roster):
     stage.context.keeper.load()
-    stage.context.keeper.save(roster, [it.ident for it in roster.members])
+    stage.context.keeper.save(roster, [it.user_id for it in roster.members])
     stage.do(lambda flow: flow.reload_roster())
     return stage.show(PeoplePage(stage.context))
 

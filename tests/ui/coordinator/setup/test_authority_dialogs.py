@@ -109,7 +109,7 @@ def test_subordinate_ca_is_certified_by_offline_root(offline, stage, below):
 
     assert "issuing can now sign cluster certificates" in visible_text(below.said)
     (line,) = below.list.model.rows
-    assert line.card.above[0].subject == "CN=Example root CA"
+    assert line.ca_info.above[0].subject == "CN=Example root CA"
     assert below.export.isVisible()
     assert not below.certify.isVisible()  # its path length is 0
 
@@ -154,7 +154,7 @@ def test_ca_is_created_after_an_invalid_country_is_corrected(stage, below):
     assert "country" in visible_text(dialog.trouble)
     dialog.country.setText("de")
     stage.confirm(dialog)
-    assert below.chosen.card.subject == "C=DE, CN=Example issuing authority"
+    assert below.chosen.ca_info.subject == "C=DE, CN=Example issuing authority"
     assert "Back it up" in visible_text(below.said)
 
 
@@ -187,7 +187,7 @@ def test_ca_passphrase_is_never_stored(stage, below):
     assert type_everywhere(stage, making) == ["Local name", *subject]
     assert type_everywhere(stage, lambda: open_import(stage, below)) == ["Local name"]
     assert holding(stage.folder) == []
-    assert below.manager.cards() == ()
+    assert below.manager.ca_infos() == ()
 
 
 @pytest.fixture
@@ -261,8 +261,8 @@ def test_subordinate_ca_signs_on_another_computer_after_restoring(stage, filled,
     restore.secrets.passphrase.setText(PASSPHRASE)
     elsewhere.confirm(restore)
 
-    assert listed.chosen.card.certificate == filled.chosen.card.certificate
-    assert listed.chosen.card.above[0].subject == "CN=Root"
+    assert listed.chosen.ca_info.certificate == filled.chosen.ca_info.certificate
+    assert listed.chosen.ca_info.above[0].subject == "CN=Root"
     assert backup_cells(listed)["issuing"].startswith("restored")
     assert b"BEGIN CERTIFICATE" in listed.manager.sign_csr("issuing", secret(), a_request())
 

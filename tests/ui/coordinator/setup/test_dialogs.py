@@ -144,7 +144,7 @@ def test_unproven_csr_is_signed_only_after_its_key_fingerprint_is_typed(
 @pytest.mark.long
 def test_csr_is_refused_if_the_certificates_contradict_it(cluster, ca_computer):
     path = save_csr(cluster, ca_computer.drive)
-    certificates = cluster.flow().look().described.certificates
+    certificates = cluster.flow().read_facts().described.certificates
     hsm = path.with_name(f"{cluster.cluster_id}_HsmCertificate.crt")
     hsm.write_bytes(certificates[CertificateRole.AWS_HARDWARE])
     dialog = open_csr(ca_computer, path)
@@ -161,7 +161,7 @@ def test_csr_is_not_signed_if_another_issuing_certificate_is_in_the_folder(
     drive = ca_computer.drive
     dialog = open_csr(ca_computer, save_csr(cluster, drive))
     (drive / "customerCA.crt").write_bytes(b"another CA")
-    dialog.key.setText(cluster.flow().look().request.key_fingerprint.hex())
+    dialog.key.setText(cluster.flow().read_facts().request.key_fingerprint.hex())
     ca_computer.choose(drive / "signed.crt")
     confirm(ca_computer, dialog)
     assert "customerCA.crt" in visible_text(dialog.trouble)

@@ -74,7 +74,7 @@ def test_stored_plan_reopens_paused_without_changes(stage):
     stage.open_window()
     assert stage.view.heading.text() == "The set-up is paused"
     assert stage.page.progress.title.text() == f"Setting up {stage.harness.cluster_id}"
-    assert not stage.facts.papers
+    assert not stage.facts.certificate_files
     assert not stage.page.progress.side.cost.isVisible()
     assert stage.context.settings.setup_target.startswith("embedded\n")
 
@@ -295,7 +295,7 @@ def test_plan_changed_elsewhere_is_shown_before_it_runs(stage):
     changed = stage.store_plan(rehearse=False)
     stage.press()
     assert (stage.stop, stage.page.controller.plan) == (None, changed)
-    assert not stage.facts.papers
+    assert not stage.facts.certificate_files
 
 
 def test_pause_directly_after_start_changes_nothing(stage):
@@ -303,7 +303,7 @@ def test_pause_directly_after_start_changes_nothing(stage):
     stage.page.plan.started.emit(stage.store_plan())
     stage.click(stage.page.progress.pause)
     assert stage.stop is None
-    assert not stage.facts.papers
+    assert not stage.facts.certificate_files
 
 
 def test_default_plan_continues_with_one_click_after_pause(stage):

@@ -435,7 +435,7 @@ def test_manual_set_up_with_ca_elsewhere_never_queries_aws(ui):
     ui.enter("Cluster ID", CLUSTER)
     plan = ui.start()
     assert (plan.host.prefix, plan.registrations) == (("sudo", "-n"), ui.folder / "drive")
-    assert (bool(plan.papers), bool(plan.authority.certificate)) == (True, True)
+    assert (bool(plan.certificate_files), bool(plan.authority.certificate)) == (True, True)
     assert ui.aws.actions == []
 
 

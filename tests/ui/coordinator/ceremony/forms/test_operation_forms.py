@@ -175,7 +175,9 @@ def test_quorum_value_that_locks_out_admins_cannot_be_requested(admin_ui):
     admin_ui.ask()
     assert admin_ui.asked_for == SetQuorum(Service.QUORUM, 3)
     page.choose(page.password)  # any user's password
-    assert page.password.user.thing() is None  # No one's password is replaced by default.
+    assert (
+        page.password.user.current_value() is None
+    )  # No one's password is replaced by default.
     page.password.user.setCurrentText("user2 (crypto-user)")
     type_twice(page.password.typed)
     admin_ui.ask()

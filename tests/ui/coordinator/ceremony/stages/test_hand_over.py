@@ -119,7 +119,7 @@ def test_receipt_waits_for_the_drive_and_finds_it_under_another_mount_point(wind
 @pytest.mark.parametrize("restarts", [True, False], ids=["restart", "removed from list"])
 def test_receipt_of_an_unlisted_ceremony_is_saved_when_the_drive_returns(window, restarts):
     stage = window.stage
-    store = stage.context.made = SignatureStore(stage.places.signatures_folder)
+    store = stage.context.signature_store = SignatureStore(stage.places.signatures_folder)
     window.do(lambda flow: setattr(flow, "made", store))
     ceremony, folder = copy_token(window)
     approve_on_drive(window, folder, ceremony)
@@ -128,7 +128,7 @@ def test_receipt_of_an_unlisted_ceremony_is_saved_when_the_drive_returns(window,
     window.press(window.page.view.act)
     if restarts:
         settings = stage.context.settings
-        stage.restart().context.settings, stage.context.made = settings, store
+        stage.restart().context.settings, stage.context.signature_store = settings, store
         window = CoordinatorEnv(stage)
     else:
         window.do(lambda flow: flow.forget(ceremony.id))
