@@ -210,11 +210,15 @@ def test_search_for_a_command_or_option_puts_its_text_first(manual):
             "Cluster aus AWS-Sicherung wiederherstellen",
             "restore-a-cluster-from-a-backup",
         ),
-        ("signatures last quarter", "Signaturen letztes Quartal", "an-audit"),
+        (
+            "signatures last quarter",
+            "Signaturen letztes Quartal",
+            "coordinator#answer-an-auditor",
+        ),
         (
             "who approved this payment",
             "wer hat diese Zahlung genehmigt",
-            "who-approved-a-payment",
+            "coordinator#answer-an-auditor",
         ),
         (
             "lost my recovery code",
@@ -225,7 +229,7 @@ def test_search_for_a_command_or_option_puts_its_text_first(manual):
         ("hard drive died", "Festplatte kaputt", "lost-or-stolen-laptop"),
         ("approver is on holiday", "Genehmiger ist im Urlaub", "someone-joins-or-leaves"),
         ("change my passphrase", "meine Passphrase aendern", "change-your-passphrase"),
-        ("openssl key", "mit OpenSSL weitermachen", "keep-using-openssl"),
+        ("openssl key", "mit OpenSSL weitermachen", "openssl#import-your-key"),
         ("switch to German", "auf Englisch umstellen", "language-text-size-and-dark-mode"),
         ("button greyed out", "Knopf ist grau", "a-button-is-greyed-out"),
         ("2 of 3 to 3 of 5", "von 2 von 3 auf 3 von 5", "change-the-number-of-approvals"),
@@ -235,7 +239,9 @@ def test_search_for_a_command_or_option_puts_its_text_first(manual):
 )
 def test_everyday_question_finds_its_task_first(english, german, topic):
     for manual, query in ((Manual("en"), english), (Manual("de"), german)):
-        expected = manual.locate(f"tasks#{topic}") or manual.locate(f"recovery#{topic}")
+        expected = next(
+            filter(None, map(manual.locate, (f"tasks#{topic}", f"recovery#{topic}", topic)))
+        )
         assert manual.search(query)[0].location == expected
 
 
@@ -248,9 +254,13 @@ def test_everyday_question_finds_its_task_first(english, german, topic):
         ("refuse to approve", "Genehmigung verweigern", "approver#reject-a-request"),
         ("refuse approval", "Genehmigung ablehnen", "approver#reject-a-request"),
         ("reject a token", "Token ablehnen", "approver#reject-a-request"),
-        ("how do I approve", "Token genehmigen", "approver#sign-a-token"),
-        ("which user and role", "welcher Benutzer und welche Rolle", "approver#sign-a-token"),
-        ("which username", "welchen Benutzernamen eingeben", "approver#sign-a-token"),
+        ("how do I approve", "Token genehmigen", "approver#approve-the-token"),
+        (
+            "which user and role",
+            "welcher Benutzer und welche Rolle",
+            "approver#register-your-key",
+        ),
+        ("which username", "welchen Benutzernamen eingeben", "approver#register-your-key"),
         ("too few approvals", "Quorum Failed", "tokens#the-clusters-error-messages"),
         ("token table is full", "Cluster lehnt Token ab", "tokens#the-clusters-error-messages"),
     ],

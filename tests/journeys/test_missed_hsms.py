@@ -261,7 +261,7 @@ def test_setup_withdraws_the_doubt_if_it_is_interrupted_before_sending(tmp_path)
     with pytest.raises(KeyboardInterrupt):
         create_in_setup(site)
     assert b'"act":"hsm_missed"' in site.places.journal_file.read_bytes()
-    assert flow.session.missed_hsms.warnings() == ()
+    assert flow.missed_hsms.warnings() == ()
 
 
 def test_refused_change_leaves_no_doubt(tmp_path):
@@ -341,14 +341,14 @@ def test_aws_is_queried_only_for_a_doubt_that_the_user_list_could_end(tmp_path):
     counts = [2, 3]
 
     def confirm():
-        flow.session.missed_hsms.confirm_at_aws(
+        flow.missed_hsms.confirm_at_aws(
             flow.look().cluster_state, lambda _cluster: counts.pop()
         )
-        return len(flow.session.missed_hsms.warnings())
+        return len(flow.missed_hsms.warnings())
 
     assert (confirm(), counts) == (0, [2, 3])
     change = SentUserChange(UserChangeKind.DELETION, "temp", "crypto-user", 1, 2)
-    flow.session.missed_hsms.record_shortfall(change)
+    flow.missed_hsms.record_shortfall(change)
     assert [confirm(), confirm(), confirm()] == [1, 0, 0]
 
 

@@ -29,7 +29,7 @@ from approver_gui.cluster.certificates import (
 )
 from approver_gui.cluster.port import BEFORE, AwsClusterState, CertificateRole, ControlPlane
 from approver_gui.errors import RefusedError, WrongPassphraseError
-from approver_gui.flows.ceremony.session import wrong_state_error
+from approver_gui.flows.ceremony.model import wrong_state_error
 from approver_gui.flows.files import companion_file, read_file, write_file
 from approver_gui.flows.setup.authority_management import texts_of
 from approver_gui.flows.setup.cluster_info import (

@@ -23,7 +23,7 @@ from approver_gui.errors import (
     HsmUnreachableError,
     RefusedError,
 )
-from approver_gui.flows.ceremony.session import wrong_state_error
+from approver_gui.flows.ceremony.model import wrong_state_error
 from approver_gui.flows.setup.cluster_info import (
     ClusterInfo,
     cluster_lock,

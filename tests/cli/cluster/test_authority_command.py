@@ -306,7 +306,7 @@ def test_certify_refuses_csr_swapped_in_transit(offline, console, stick, tmp_pat
     (stick / "other.csr").replace(stick / "issuing.csr")
     ended = certify(offline, stick, "--key-words", key)
     assert (ended.code, offline.asked) == (REFUSED, [])
-    assert "The first difference is at word 1" in ended.err
+    assert re.search(r"The first difference is at word \d", ended.err)  # The keys are random.
     assert not (stick / "issuing.crt").exists()
 
 

@@ -22,12 +22,12 @@ from tests.flows.backup.homes import CODE, RecordsHome, error_of, files_in
 
 _USER = """
 import sys, datetime, pathlib
-from approver_gui.journal import Act, Journal
+from approver_gui.journal import JournalEvent, Journal
 from approver_gui.home_lock import using_home
 state = pathlib.Path(sys.argv[1])
 with using_home(state):
     clock = lambda: datetime.datetime.now(datetime.UTC)
-    Journal(state / "journal.jsonl", clock).record(Act.RECORDS_BACKED_UP)
+    Journal(state / "journal.jsonl", clock).record(JournalEvent.RECORDS_BACKED_UP)
     print(flush=True)
     input()
 """

@@ -69,7 +69,7 @@ def test_export_of_a_year_verifies_in_an_empty_home_by_its_instructions(
     rows = index_rows(export_folder)
     assert " ".join(rows[0]) == (
         "time id cluster key file sha256 total requester approvers rejections outcome receipt"
-        " roster report operation operation_id"
+        " roster report operation operation_id reason"
     )
     assert [row["id"].removeprefix("'") for row in rows] == year_home[1]
     assert [(row["total"], row["approvers"], row["outcome"]) for row in rows] == [
@@ -139,7 +139,7 @@ def test_missing_roster_and_receipt_are_reported(
     SignatureStore(coordinator.places.signatures_folder).receipt_path(year_home[1][2]).unlink()
     ended = coordinator.run("report", *YEAR_OPTIONS, "--out", export_folder, "--json")
     gone, missing = row_warnings(ended)
-    assert gone.startswith(f"{year_home[1][0]}: The roster that was in effect")
+    assert f" ({year_home[1][0]}): The roster that was in effect" in gone
     assert missing.startswith(f"{year_home[1][2]}: No receipt is stored")
     rows = index_rows(export_folder)
     assert [bool(row["roster"]) for row in rows] == [False, False, False, True]

@@ -3,6 +3,7 @@
 
 import json
 import platform
+import re
 import shutil
 from datetime import UTC, date, datetime, timedelta
 from hashlib import sha256
@@ -112,6 +113,10 @@ def damage(path, *lines):
     path.write_bytes(b"\n".join(content))
     why = summarise(path, lambda _entry: None).breaks[0].words
     return f"The journal {path.name} fails verification at line {lines[0]}. {why}"
+
+
+def without_operation_ids(messages):
+    return [re.sub(r"^[0-9a-f]{8} ", "", it) for it in texts(messages)]
 
 
 def test_coverage_file_and_notes_state_both_uncovered_ends(home):
@@ -317,6 +322,7 @@ def test_ceremony_has_its_row_in_the_period_of_its_last_attempt(home):
         "approvers": "",
         "rejections": "",
         "outcome": outcome,
+        "reason": "",
     }
     remark = (
         f"{ceremony}: This operation has events in this period, but its row is in the period"
@@ -462,11 +468,11 @@ def test_year_has_the_files_and_fingerprints_of_each_operation(
     (export_folder / rows[3]["receipt"]).unlink()
     update_checksums(export_folder)
     verified = verify_export(export_folder)
-    assert (verified.receipts, texts(verified.unproven)) == (
+    assert (verified.receipts, without_operation_ids(verified.unproven)) == (
         1,
         [
-            f"{year_home[1][0]}: The receipt belongs to another ceremony.",
-            f"{year_home[1][3]}: No receipt is stored, so only the journal shows who approved.",
+            f"({year_home[1][0]}): The receipt belongs to another ceremony.",
+            f"({year_home[1][3]}): No receipt is stored, so only the journal shows who approved.",
         ],
     )
 
@@ -515,7 +521,8 @@ def test_current_roster_replaces_a_lost_one_and_each_doubt_is_a_note(tmp_path, e
     )
     lost, doubt = texts(notes[2:])
     assert (
-        lost == f"{ceremony.id}: {RosterHistory(home.places).of_ceremony(ceremony.id).words()}"
+        lost
+        == f"{ceremony.operation_id} ({ceremony.id}): {RosterHistory(home.places).of_ceremony(ceremony.id).words()}"
     )
     assert doubt.startswith(token_only)
     (row,) = index_rows(export_folder)
@@ -529,8 +536,8 @@ def test_unreadable_receipt_is_exported_and_unproven(year_home, coordinator, exp
     store.receipt_path(year_home[1][3]).write_bytes(b"damaged")
     with pytest.raises(ApproverError) as caught:
         receipt_file.parse(b"damaged")
-    expected = f"{year_home[1][3]}: {caught.value.detail}"
+    expected = f"({year_home[1][3]}): {caught.value.detail}"
     result = export_period(coordinator.places, WHOLE_YEAR, export_folder, lambda: at(28))
-    assert texts(result.notes)[-1] == expected
+    assert without_operation_ids(result.notes)[-1] == expected
     verified = verify_export(export_folder)
     assert (verified.receipts, texts(verified.unproven)) == (2, [expected])

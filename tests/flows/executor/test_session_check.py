@@ -28,7 +28,7 @@ def test_check_session_asks_for_one_key(make_executor, tmp_path):
     flow = CoordinatorFlow(
         CeremonySession(lambda: ExecutorSession(command), journal, now, MemoryKeeper(Roster()))
     )
-    with closing(flow):
+    with closing(flow.session):
         flow.session.open_session()
         keys = flow.session.log_in("", Role.CRYPTO_USER, None).cluster_state.keys
         flow.check_session()

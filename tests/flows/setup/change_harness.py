@@ -64,7 +64,7 @@ class ChangeHarness:
         return flow
 
     def shares(self, name: str) -> dict[str, set[str]]:
-        session = self.session(name)
+        session = self.session(name).session
         keys = session.state.cluster_state.keys
         session.close()
         return {key.label: set(key.shared_with) for key in keys if key.use_quorum}

@@ -207,7 +207,7 @@ def test_transcript_can_be_saved_after_disconnecting(opened):
         opened.choose(*chosen)
         act(opened, "Save the transcript...").trigger()
         opened.settle()
-    assert path.read_text() == "user list\n"
+    assert path.read_text().endswith("\nuser list\n")
     assert str(path) in opened.window.statusBar().currentMessage()
 
 

@@ -425,7 +425,7 @@ def shown(window):
     def close():
         if not isinstance(window.controller.approve.state, TokenOpened):
             return
-        if window.controller.approve.state.enclosed is None:
+        if window.controller.approve.state.attached_sheet is None:
             QTimer.singleShot(0, window.findChild(FirstLessonGuide).banners[window].skip.click)
             return
         windows = [w for w in QApplication.topLevelWidgets() if isinstance(w, QMainWindow)]

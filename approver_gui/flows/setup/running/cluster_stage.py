@@ -23,7 +23,7 @@ from approver_gui.errors import (
 )
 from approver_gui.files import make_private_folder
 from approver_gui.flows.approving.key_management import require_written_down
-from approver_gui.flows.ceremony.session import wrong_state_error
+from approver_gui.flows.ceremony.model import wrong_state_error
 from approver_gui.flows.cluster.cluster_connection import Embedded
 from approver_gui.flows.cluster.cluster_selection import CLUSTER
 from approver_gui.flows.files import names_in, read_file, writing

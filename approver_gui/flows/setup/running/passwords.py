@@ -9,7 +9,7 @@ from contextlib import contextmanager
 from datetime import datetime, timedelta
 
 from approver_gui.errors import HsmRefusedError, WrongPassphraseError
-from approver_gui.flows.ceremony.session import wrong_state_error
+from approver_gui.flows.ceremony.model import wrong_state_error
 from approver_gui.flows.setup.config import FIRST_ADMIN, UserConfig
 from approver_gui.flows.setup.plan import SetupPlan
 from approver_gui.flows.setup.steps import listed

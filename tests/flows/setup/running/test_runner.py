@@ -328,7 +328,7 @@ def test_manual_run_shows_commands_and_accepts_files(aws_run):
     run = aws_run
     run.plane.create_hsm(CLUSTER, "zone-a")
     target = replace(run.plan.target, plane=ByHandChoice(CLUSTER, "eu-central-1"))
-    run.restart(target=target, papers=run.site.folder / "none")
+    run.restart(target=target, certificate_files=run.site.folder / "none")
     stop = run.runner.run().stop
     assert (len(stop.missing), len(stop.instruction.lines)) == (6, 4)
     run.runner.cluster.take_files(

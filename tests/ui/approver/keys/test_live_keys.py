@@ -78,7 +78,7 @@ def _add_key(stage: Stage):
 
 def test_first_key_is_created_and_backed_up_by_keyboard(live):
     live.controller.at_keys().make_key()
-    _type(live, NewKeyDialog, PASSPHRASE, PASSPHRASE, "anna")
+    _type(live, NewKeyDialog, PASSPHRASE, PASSPHRASE, "", "anna")  # "" skips a check box
     assert "No backup yet: anna." in visible_text(live.controller.memory_notice)
     assert "keyring" not in visible_text(live.dialog(NewKeyStepsDialog))
     _type(live, NewKeyStepsDialog)

@@ -69,7 +69,7 @@ def test_passphrase_strength_updates_while_typing(twice):
     type_twice(twice, "lamp orbit cactus vowel prism 7")
     assert bar.value() > weak
     assert visible_text(twice).startswith("Strong. ")
-    assert bar.accessibleDescription() == visible_text(twice)
+    assert bar.accessibleDescription() == visible_text(twice).splitlines()[0]
 
 
 @pytest.mark.parametrize("kind", [NewPassphraseField, NewHsmPasswordField])
@@ -412,7 +412,7 @@ def test_accessible_name_of_each_button_includes_the_key_name(keys):
     keys.context.look_for_keys()
     keys.settle()
     names = [b.accessibleName() for p in _cards(keys) for b in p.findChildren(QPushButton)]
-    assert len(names) == len(set(names)) == 10
+    assert len(names) == len(set(names)) == 12
     assert "Delete... weak" in names
     weak = next(p for p in _cards(keys) if p.accessibleName() == "Key weak")
     assert "protected by passphrase only" in visible_text(weak)

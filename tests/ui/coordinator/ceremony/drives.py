@@ -35,7 +35,7 @@ class TwoDrives:
     def __init__(self, stage) -> None:
         self.window, self.mount, self.connected = CoordinatorEnv(stage), stage.drive, "a"
         store = stage.context.signature_store = SignatureStore(stage.places.signatures_folder)
-        self.window.do(lambda flow: setattr(flow, "made", store))
+        self.window.do(lambda flow: setattr(flow.session, "signature_store", store))
         (stage.folder / "b").mkdir()
         self.window.media = (self.mount,)
         (self.stored,) = show_request(self.window)

@@ -389,7 +389,7 @@ def test_manual_setup_shows_commands_and_accepts_files(stage):
     certificates = plane.describe(own_id).certificates
     import_ca(stage)
     stage.resume(
-        papers=stage.folder / "certificates",
+        certificate_files=stage.folder / "certificates",
         target=SetupTarget(
             ByHandChoice(CLUSTER, REGION), Local(str(stage.folder / "bin/cloudhsm-cli"))
         ),

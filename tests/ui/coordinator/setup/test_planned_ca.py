@@ -54,7 +54,9 @@ def test_changed_common_name_is_shown_before_the_initialisation(stage):
     import_ca(stage)
     target = SetupTarget(ByHandChoice(CLUSTER), Local(str(stage.drive / "cloudhsm-cli")))
     folder = write_certificates(stage.drive / "papers", hsm_certificates(), CLUSTER)
-    stage.resume(target=target, papers=folder, authority=AuthorityConfig("ours", "New"))
+    stage.resume(
+        target=target, certificate_files=folder, authority=AuthorityConfig("ours", "New")
+    )
     trust_roots(stage)
     type_and_enter(stage, PASSPHRASE)
     skip_backup(stage)
@@ -72,7 +74,9 @@ def test_new_ca_is_proposed_instead_of_a_rehearsals(stage, is_kept):
     target = SetupTarget(ByHandChoice(CLUSTER), Local(str(stage.drive / "cloudhsm-cli")))
     stage.resume(
         target=target,
-        papers=write_certificates(stage.drive / "papers", hsm_certificates(), CLUSTER),
+        certificate_files=write_certificates(
+            stage.drive / "papers", hsm_certificates(), CLUSTER
+        ),
     )
     trust_roots(stage)
     assert "created for a rehearsal" in visible_text(stage.view)

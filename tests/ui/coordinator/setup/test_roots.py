@@ -22,7 +22,7 @@ pytestmark = pytest.mark.long
 def import_certificates(stage: SetupStage, files) -> None:
     stage.clock.now = AFTER_ROOT_EXPIRY
     tool = Local(str(stage.drive / "cloudhsm-cli"))
-    stage.resume(target=SetupTarget(ByHandChoice(CLUSTER), tool), papers=stage.drive)
+    stage.resume(target=SetupTarget(ByHandChoice(CLUSTER), tool), certificate_files=stage.drive)
     assert f"{HSM2M_ROOT_NAME}." in visible_text(stage.view)
     folder = write_certificates(stage.drive / "papers", files, CLUSTER)
     (folder / "liquid_security_certificate.crt").rename(folder / HSM2M_ROOT_NAME)

@@ -92,9 +92,9 @@ def test_review_is_the_main_button_after_a_reviewed_admin_operation(coordinator_
 def test_preview_shows_a_digest_in_hex_even_if_it_is_valid_text(operation_ui):
     preview = operation_ui.page.approver_preview
     operation_ui.page.sign.is_digest.setChecked(True)
-    operation_ui.open_files(b"abcd" * 8, "digest.bin")
+    operation_ui.open_files(b"abcd" * 7 + b"\x01\x02\x03\x04", "digest.bin")
     assert "6162 6364" in visible_text(preview)
-    assert preview.preview.attached_sheet.picture.coverage is Coverage.NONE
+    assert preview.preview.attached_sheet.preview.coverage is Coverage.NONE
 
 
 def test_batch_preview_marks_files_with_warnings(operation_ui, coordinator_ui):

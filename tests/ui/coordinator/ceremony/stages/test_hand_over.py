@@ -120,7 +120,7 @@ def test_receipt_waits_for_the_drive_and_finds_it_under_another_mount_point(wind
 def test_receipt_of_an_unlisted_ceremony_is_saved_when_the_drive_returns(window, restarts):
     stage = window.stage
     store = stage.context.signature_store = SignatureStore(stage.places.signatures_folder)
-    window.do(lambda flow: setattr(flow, "made", store))
+    window.do(lambda flow: setattr(flow.session, "signature_store", store))
     ceremony, folder = copy_token(window)
     approve_on_drive(window, folder, ceremony)
     away, window.media = stage.drive.rename(stage.drive.with_name("away")), ()
