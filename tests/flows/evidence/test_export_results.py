@@ -472,7 +472,8 @@ def test_year_has_the_files_and_fingerprints_of_each_operation(
         1,
         [
             f"({year_home[1][0]}): The receipt belongs to another ceremony.",
-            f"({year_home[1][3]}): No receipt is stored, so only the journal shows who approved.",
+            f"({year_home[1][3]}): No receipt is stored,"
+            " so only the journal shows who approved.",
         ],
     )
 
@@ -520,10 +521,8 @@ def test_current_roster_replaces_a_lost_one_and_each_doubt_is_a_note(tmp_path, e
         " sheets, so the receipt does not prove that enough of them saw the whole operation."
     )
     lost, doubt = texts(notes[2:])
-    assert (
-        lost
-        == f"{ceremony.operation_id} ({ceremony.id}): {RosterHistory(home.places).of_ceremony(ceremony.id).words()}"
-    )
+    words = RosterHistory(home.places).of_ceremony(ceremony.id).words()
+    assert lost == f"{ceremony.operation_id} ({ceremony.id}): {words}"
     assert doubt.startswith(token_only)
     (row,) = index_rows(export_folder)
     assert (export_folder / row["roster"]).read_bytes() == home.keeper.path.read_bytes()
