@@ -342,7 +342,7 @@ def test_aws_is_queried_only_for_a_doubt_that_the_user_list_could_end(tmp_path):
 
     def confirm():
         flow.missed_hsms.confirm_at_aws(
-            flow.look().cluster_state, lambda _cluster: counts.pop()
+            flow.read_facts().cluster_state, lambda _cluster: counts.pop()
         )
         return len(flow.missed_hsms.warnings())
 

@@ -43,7 +43,7 @@ def roster_of_one_person(count, **policy):
 def test_registration_status_from_cluster_takes_precedence_over_roster():
     users = (RosterUser("user1", "crypto-user", key=a_key().public), RosterUser("user2"))
     assert names(Roster(users).can_approve("key-usage", None)) == ["user1"]
-    assert [(member.ident, member.can_sign) for member in fed().members] == [
+    assert [(member.user_id, member.can_sign) for member in fed().members] == [
         ("admin/admin", False),
         ("admin/officer1", True),
         ("crypto-user/user1", True),
@@ -136,7 +136,7 @@ def test_forecast_counts_people_if_policy_allows_one_vote_per_person():
 def test_time_of_key_possession_proof_is_recorded_and_is_cleared_if_the_key_changes():
     at = datetime(2026, 3, 14, 14, 0, 0, 999, timezone(timedelta(hours=2)))
     proved = fed().with_key(IDENT, a_key().public, "Ann").proved([IDENT], at)
-    proven = {member.ident: member.proven_at for member in proved.members}
+    proven = {member.user_id: member.proven_at for member in proved.members}
     assert proven.pop(IDENT) == datetime(2026, 3, 14, 12, 0, tzinfo=UTC)
     assert set(proven.values()) == {None}
     other = proved.with_key(IDENT, None)

@@ -45,7 +45,7 @@ def verifies(key, mechanism, signature, payload=DATA, *, is_ready=False):
 @pytest.mark.parametrize("kind", LATTICES)
 def test_ml_dsa_signature_verifies_with_independent_implementation(kind):
     other, key_bytes, signature_bytes = LATTICES[kind]
-    key = signature_algorithms.new_lattice(kind.told)
+    key = signature_algorithms.new_lattice(kind.attribute_value)
     public = key.public_key()
     raw = public.public_bytes_raw()
     assert len(raw) == key_bytes

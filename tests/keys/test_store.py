@@ -66,7 +66,7 @@ def folder(tmp_path, store):
 @BOTH
 @pytest.mark.usefixtures("genuine_keys")
 def test_new_key_unlocks_and_signs(store, clock, tmp_path, protection):
-    assert store.inventory().cards == ()
+    assert store.inventory().key_infos == ()
     assert not (tmp_path / "keys").exists()
     key_info = store.create("user1", secret(), protection)
     with store.unlock("user1", secret()) as key:
@@ -78,9 +78,9 @@ def test_new_key_unlocks_and_signs(store, clock, tmp_path, protection):
         clock.now,
         protection,
     )
-    assert store.cards() == (key_info,)
-    assert store.card("user1") == store.whose(DIGEST, signature) == key_info
-    assert store.whose(bytes(32), signature) is None
+    assert store.key_infos() == (key_info,)
+    assert store.key_info("user1") == store.find_signer(DIGEST, signature) == key_info
+    assert store.find_signer(bytes(32), signature) is None
 
 
 def test_secrets_are_stored_only_in_private_key_files_and_the_keyring(store, keyring, folder):
@@ -164,14 +164,14 @@ def test_every_operation_with_passphrase_counts_failed_attempts(
 def test_only_new_passphrase_unlocks_after_change(store, keyring, protection, tmp_path):
     store.create("user1", secret(), protection)
     file = tmp_path / "keys" / "user1.key.json"
-    before, key_info, older = set(keyring.secrets), store.card("user1"), file.read_bytes()
+    before, key_info, older = set(keyring.secrets), store.key_info("user1"), file.read_bytes()
     assert store.change_passphrase("user1", secret(), OTHER) is None
     store.unlock("user1", OTHER).close()
     with pytest.raises(WrongPassphraseError):
         store.unlock("user1", secret())
     assert len(keyring.secrets) == len(before)
     assert not before & set(keyring.secrets)
-    assert store.card("user1") == key_info
+    assert store.key_info("user1") == key_info
     if protection is KEYRING:
         file.write_bytes(older)
         refused("has no secret for it", lambda: store.unlock("user1", secret()))
@@ -216,7 +216,7 @@ def test_unusable_passphrase_is_rejected_for_create_import_and_change(store, typ
         lambda: store.import_pem("user2", b"", None, bad, KEYRING),
         lambda: store.change_passphrase("user1", secret(), bad),
     )
-    assert [key_info.name for key_info in store.cards()] == ["user1"]
+    assert [key_info.name for key_info in store.key_infos()] == ["user1"]
     store.unlock("user1", secret()).close()
 
 
@@ -283,7 +283,7 @@ def test_restore_needs_both_passphrase_and_recovery_code(store, keyring, clock, 
     clock.move(days=9)
     elsewhere = a_store(tmp_path / "elsewhere", MemoryKeyring(), clock)
     restored = elsewhere.restore(first.data, secret(), first.code, None, PASSPHRASE_ONLY)
-    assert restored == replace(store.card("user1"), protection=PASSPHRASE_ONLY)
+    assert restored == replace(store.key_info("user1"), protection=PASSPHRASE_ONLY)
     elsewhere.unlock("user1", secret()).close()
     typed = first.code.reveal().decode()
     mistyped = secret(("2" if typed[0] != "2" else "3") + typed[1:])
@@ -294,7 +294,7 @@ def test_restore_needs_both_passphrase_and_recovery_code(store, keyring, clock, 
     ):
         with pytest.raises(WrongPassphraseError, match=message):
             store.restore(first.data, passphrase, code, "copy", KEYRING)
-    assert len(store.cards()) == 1
+    assert len(store.key_infos()) == 1
     store.restore(first.data, secret(), first.code, "copy", KEYRING)
     assert len(set(keyring.secrets.values())) == 2  # each key has its own secret
     store.delete("user1")
@@ -320,7 +320,7 @@ def test_delete_removes_the_key_file_the_keyring_secret_and_the_attempt_count(
     with pytest.raises(WrongPassphraseError):
         store.unlock("user1", OTHER)
     assert store.delete("user1") is None
-    assert (store.cards(), keyring.secrets) == ((), {})
+    assert (store.key_infos(), keyring.secrets) == ((), {})
     assert {path.name for path in folder.iterdir()} == {".lock", ".turn.lock"}
     refused("There is no key named 'user1'", lambda: store.delete("user1"))
 
@@ -346,7 +346,7 @@ def test_invalid_key_name_is_rejected_by_every_operation(store, name):
         "1 to 64 characters",
         lambda: store.create(name, secret(), KEYRING),
         lambda: store.unlock(name, secret()),
-        lambda: store.card(name),
+        lambda: store.key_info(name),
         lambda: store.delete(name),
         lambda: store.change_passphrase(name, secret(), OTHER),
     )
@@ -357,7 +357,7 @@ def test_key_names_with_dots_do_not_collide(store, tmp_path):
         store.create(name, secret(), KEYRING)
         with pytest.raises(WrongPassphraseError):
             store.unlock(name, OTHER)
-    assert [key_info.name for key_info in store.cards()] == [
+    assert [key_info.name for key_info in store.key_infos()] == [
         "a",
         "a.attempts",
         "a.key",
@@ -387,7 +387,7 @@ def test_inventory_reports_invalid_key_files_and_leaves_them(store, folder):
     (folder / "notes.txt").write_bytes(b"not a key file")
     before = sorted(path.name for path in folder.iterdir())
     inventory = store.inventory()
-    assert [key_info.name for key_info in inventory.cards] == ["user1"]
+    assert [key_info.name for key_info in inventory.key_infos] == ["user1"]
     assert {
         problem.file_name.split(".")[0]: str(problem.reason) for problem in inventory.troubles
     } == {
@@ -415,7 +415,7 @@ def test_unusable_key_folder_is_reported(store, tmp_path):
     (tmp_path / "keys").write_bytes(b"a file where the folder goes")
     refused(
         "Cannot use the key folder",
-        store.cards,
+        store.key_infos,
         a_store(tmp_path / ("x" * 300)).key_infos,  # the name is too long for the file system
         lambda: store.create("user1", secret(), KEYRING),
         lambda: store.unlock("user1", secret()),
@@ -427,8 +427,8 @@ def test_failed_key_write_leaves_no_file_or_secret(store, keyring, monkeypatch, 
     with monkeypatch.context() as broken:
         broken.setattr(failing, full)
         refused("No space left", lambda: store.create("user1", secret(), KEYRING))
-    assert (store.cards(), keyring.secrets) == ((), {})
-    assert store.create("user1", secret(), KEYRING) in store.cards()
+    assert (store.key_infos(), keyring.secrets) == ((), {})
+    assert store.create("user1", secret(), KEYRING) in store.key_infos()
 
 
 def test_failed_passphrase_change_keeps_old_passphrase(store, folder, monkeypatch):

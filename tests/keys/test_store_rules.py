@@ -316,8 +316,8 @@ def test_passphrase_only_key_has_no_second_factor_and_whole_seconds(store, folde
     clock.move(microseconds=5)
     with store.create_open("ann", secret(), PASSPHRASE_ONLY) as key:
         assert key.public.verify(DIGEST, key.sign(DIGEST))
-    assert key.card == store.card("ann")
-    assert (key.card.made_at, folder.read("ann").cost) == (NOW, FAST_ARGON2)
+    assert key.key_info == store.key_info("ann")
+    assert (key.key_info.made_at, folder.read("ann").cost) == (NOW, FAST_ARGON2)
     decrypted = key_file.decrypt_key(folder.read("ann"), secret(), b"", trusted=True)
     assert decrypted.public == key.public
 
@@ -333,7 +333,7 @@ def test_ca_store_keeps_its_purpose_in_every_operation(tmp_path, store, keyring,
     ca_store = KeyStore(tmp_path, lambda: keyring, clock, FAST_ARGON2, AUTHORITY)
     key_info = ca_store.create("ann", secret(), KEYRING)
     assert (key_info.public.bits, key_info.purpose) == (3072, AUTHORITY)
-    assert (ca_store.key_infos(), store.cards()) == ((key_info,), ())
+    assert (ca_store.key_infos(), store.key_infos()) == ((key_info,), ())
     backup = ca_store.backup("ann", secret())
     assert json.loads(backup.data)["format"] == "approver-gui/authority-key/1"
     with pytest.raises(WrongPassphraseError):
@@ -349,7 +349,7 @@ def test_imported_key_is_stored_under_the_new_passphrase(store):
     )
     key_info = store.import_pem("ann", pem, secret("pem pass"), OTHER, PASSPHRASE_ONLY)
     assert key_info == info_of(PASSPHRASE_ONLY)
-    assert store.unlock("ann", OTHER).card == key_info
+    assert store.unlock("ann", OTHER).key_info == key_info
 
 
 @pytest.mark.parametrize("protection", [KEYRING, PASSPHRASE_ONLY])
@@ -374,7 +374,7 @@ def test_key_is_validated_when_it_is_restored_but_not_at_each_unlock(store, fold
     with pytest.raises(KeyStoreError, match="do not form a valid"):
         store.restore(key_file.dump(backup), secret(), CODE, None, KEYRING)
     folder.put_in(a_file(key=unsound))
-    assert store.unlock("ann", secret()).card == info_of(PASSPHRASE_ONLY)
+    assert store.unlock("ann", secret()).key_info == info_of(PASSPHRASE_ONLY)
 
 
 # --- Failed attempts ---
@@ -456,11 +456,16 @@ def card_store(tmp_path, clock):
 def test_smart_card_key_is_listed_by_name_and_signs_until_it_is_closed(card_store, folder):
     store, card = card_store
     folder.put_in(a_file("bob"))
-    assert store.cards() == (info_of(Protection("card")), info_of(PASSPHRASE_ONLY, name="bob"))
+    assert store.key_infos() == (
+        info_of(Protection("card")),
+        info_of(PASSPHRASE_ONLY, name="bob"),
+    )
     with store.unlock("ann", secret("1234")) as key:
-        assert store.whose(DIGEST, key.sign(DIGEST)) == key.card == store.card("ann")
+        assert (
+            store.find_signer(DIGEST, key.sign(DIGEST)) == key.key_info == store.key_info("ann")
+        )
     assert card.calls == [("S1", "01", secret("1234")), "closed"]
-    assert store.whose(DIGEST, another_key().sign(DIGEST)) is None
+    assert store.find_signer(DIGEST, another_key().sign(DIGEST)) is None
 
 
 def test_smart_card_key_has_no_file_to_change_and_stays_on_its_card(card_store, folder):
@@ -476,4 +481,4 @@ def test_smart_card_key_has_no_file_to_change_and_stays_on_its_card(card_store, 
     folder.put_in(a_file())
     assert (store.is_passphrase("ann", PASSPHRASE), card.calls) == (False, [])
     assert str(store.delete("ann")).endswith("remains on its smart card.")
-    assert store.cards() == (info_of(PASSPHRASE_ONLY),)
+    assert store.key_infos() == (info_of(PASSPHRASE_ONLY),)

@@ -51,13 +51,13 @@ def store(keyed_card, tmp_path) -> KeyStore:
 
 @needs_soft_card
 def test_smart_card_signature_verifies_and_matches_pkcs11_tool(store, tmp_path):
-    key_info = store.card("mine")
+    key_info = store.key_info("mine")
     assert key_info.protection is Protection.CARD
-    assert key_info in store.cards()
+    assert key_info in store.key_infos()
     with store.unlock("mine", Secret(PIN)) as key:
         signature = key.sign(DIGEST)
     assert key_info.public.verify(DIGEST, signature)
-    assert store.whose(DIGEST, signature) == key_info
+    assert store.find_signer(DIGEST, signature) == key_info
     if shutil.which("pkcs11-tool"):
         (tmp_path / "info").write_bytes(digest_info("sha256", DIGEST))
         line = ["pkcs11-tool", "--module", MODULE, "--login", "--pin", PIN, "--sign"]
@@ -91,7 +91,7 @@ def test_smart_card_key_cannot_be_backed_up_and_deleting_it_leaves_it_on_the_car
         lambda: store.change_passphrase("mine", Secret(PIN), Secret("another long one")),
     )
     assert "remains on its smart card" in str(store.delete("mine"))
-    assert store.cards() == ()
+    assert store.key_infos() == ()
 
 
 @needs_odd_card
