@@ -258,9 +258,9 @@ def test_everyday_question_finds_its_task_first(english, german, topic):
         (
             "which user and role",
             "welcher Benutzer und welche Rolle",
-            "approver#register-your-key",
+            "openssl#sign-a-token",
         ),
-        ("which username", "welchen Benutzernamen eingeben", "approver#register-your-key"),
+        ("which username", "welchen Benutzernamen eingeben", "openssl#sign-a-token"),
         ("too few approvals", "Quorum Failed", "tokens#the-clusters-error-messages"),
         ("token table is full", "Cluster lehnt Token ab", "tokens#the-clusters-error-messages"),
     ],

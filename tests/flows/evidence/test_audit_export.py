@@ -140,7 +140,7 @@ def test_missing_roster_and_receipt_are_reported(
     ended = coordinator.run("report", *YEAR_OPTIONS, "--out", export_folder, "--json")
     gone, missing = row_warnings(ended)
     assert f" ({year_home[1][0]}): The roster that was in effect" in gone
-    assert missing.startswith(f"{year_home[1][2]}: No receipt is stored")
+    assert f" ({year_home[1][2]}): No receipt is stored" in missing
     rows = index_rows(export_folder)
     assert [bool(row["roster"]) for row in rows] == [False, False, False, True]
     assert "no longer stored" in (export_folder / rows[0]["report"]).read_text("utf-8")

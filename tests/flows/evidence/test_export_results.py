@@ -517,13 +517,13 @@ def test_current_roster_replaces_a_lost_one_and_each_doubt_is_a_note(tmp_path, e
     shutil.rmtree(home.places.rosters_folder / "earlier")
     notes = export_period(home.places, WHOLE_YEAR, export_folder, home.clock).notes
     token_only = (
-        f"{ceremony.id}: user1, user2 approved the token. The policy did not require signed"
+        f"({ceremony.id}): user1, user2 approved the token. The policy did not require signed"
         " sheets, so the receipt does not prove that enough of them saw the whole operation."
     )
     lost, doubt = texts(notes[2:])
     words = RosterHistory(home.places).of_ceremony(ceremony.id).words()
     assert lost == f"{ceremony.operation_id} ({ceremony.id}): {words}"
-    assert doubt.startswith(token_only)
+    assert doubt.startswith(f"{ceremony.operation_id} {token_only}")
     (row,) = index_rows(export_folder)
     assert (export_folder / row["roster"]).read_bytes() == home.keeper.path.read_bytes()
     assert (export_folder / row["report"]).read_text("utf-8").count(">Warning<") >= 2
@@ -539,4 +539,4 @@ def test_unreadable_receipt_is_exported_and_unproven(year_home, coordinator, exp
     result = export_period(coordinator.places, WHOLE_YEAR, export_folder, lambda: at(28))
     assert without_operation_ids(result.notes)[-1] == expected
     verified = verify_export(export_folder)
-    assert (verified.receipts, texts(verified.unproven)) == (2, [expected])
+    assert (verified.receipts, without_operation_ids(verified.unproven)) == (2, [expected])

@@ -8,12 +8,8 @@ import pytest
 from approver_gui.cluster.certificates import RootOwner, TrustedRoots, fingerprint
 from approver_gui.cluster.chains import Proof
 from approver_gui.errors import RefusedError
-from approver_gui.flows.setup.authority_management import (
-    AuthorityManager,
-    record_csr_written,
-    review_csr,
-    sign_and_save,
-)
+from approver_gui.flows.setup.authority_management import AuthorityManager, record_csr_written
+from approver_gui.flows.setup.csr_signing import review_csr, sign_and_save
 from tests.flows.setup.harness import SetupHarness
 from tests.keys.stand_ins import secret
 

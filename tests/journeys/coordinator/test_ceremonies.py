@@ -69,7 +69,9 @@ def test_two_approvals_sign_file_and_produce_verifiable_receipt(ceremony_ui, ope
     ceremony_ui.page.outcome.save.trigger()
     ceremony_ui.settle()
     assert base64.b64decode(saved.read_bytes()) == ceremony_ui.ending.receipt.forms.raw
-    assert stage.acts()[-4:-1] == ["execution_done", "receipt_saved", "signature_saved"]
+    events = stage.acts()
+    after = events[events.index("execution_done") + 1 :]
+    assert after[:2] == ["receipt_saved", "signature_saved"]
     assert not stage.state.live()
     stage.turn_to(3)
     stage.controller.evidence.check_receipt(stage.folder / f"{NAME}.receipt.json")

@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QApplication
 from approver_gui.cluster.certificates import ROOT_FILE_NAMES, RootOwner, read_folder
 from approver_gui.cluster.port import CertificateRole
 from approver_gui.flows.cluster.cluster_connection import Local
-from approver_gui.flows.setup.authority_management import review_csr, sign_and_save
+from approver_gui.flows.setup.csr_signing import review_csr, sign_and_save
 from approver_gui.flows.setup.flow import authority_manager
 from approver_gui.flows.setup.plan import AuthorityConfig
 from approver_gui.flows.setup.running import stops
