@@ -135,6 +135,7 @@ def test_takeover_of_an_owners_account_is_reported_as_complete(stage):
 
 
 def test_admin_registers_a_first_key(stage):
+    stage.page.table.selectRow(list(statuses(stage)).index("admin"))
     stage.click(stage.page.panel.register)
     stage.confirm(stage.dialog(PeopleChangeDialog))
     run_until(stage, stops.FinishedStop)
