@@ -64,7 +64,7 @@ def is_other_name(cluster: SheetCluster, name: str) -> bool:
     An unnamed cluster is called by its ID, a serial number or the executor's ``user@host``.
     """
     given = cluster.name.casefold()
-    defaults = {it.casefold() for it in ("", cluster.id, *cluster.hsms)}
+    defaults = {it.casefold() for it in ("", cluster.ident, *cluster.hsms)}
     is_unnamed = given in defaults or re.fullmatch(r"[\w.-]+@[\w.-]+", given)
     return bool(name) and given != name.casefold() and not is_unnamed
 

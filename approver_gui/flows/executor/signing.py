@@ -294,13 +294,13 @@ class ExecutorSigner:
         """Refuse a sheet with another cluster's HSMs, ID or name, if they are known (E6)."""
         own = identity_of(ViaExecutor(), self.state.hsms)
         pinned = _pinned_cluster(roster)
-        known = {real_id(it) for it in (own.cluster_id, self._cluster_id or pinned.id)}
-        has_other_id = any(known) and real_id(named.id) not in {"", *known}
+        known = {real_id(it) for it in (own.cluster_id, self._cluster_id or pinned.ident)}
+        has_other_id = any(known) and real_id(named.ident) not in {"", *known}
         if has_other_id or ((own.hsms or named.hsms) and own.hsms.isdisjoint(named.hsms)):
             raise ExecutorRefusalError("E6", say("The sheet names another cluster."))
         # An unnamed cluster goes by its ID or an HSM, but the sheet can make those up too.
         hsms = tuple({*own.hsms, *pinned.hsms})
-        cluster_id = named.id if _CLUSTER_ID.fullmatch(named.id) else ""
+        cluster_id = named.ident if _CLUSTER_ID.fullmatch(named.ident) else ""
         if is_other_name(SheetCluster(named.name, cluster_id, hsms), pinned.name):
             raise ExecutorRefusalError("E6", other_name_words(named, pinned.name))
 
