@@ -197,7 +197,7 @@ def test_reset_reaches_both_coordinators_and_keeps_earlier_operations(team):
     set_records_aside(team, NORTH)
     # 2. Add the keys, persons and policy.
     team.keeper(NORTH).save(Roster(members), [it.user_id for it in members])
-    team.propose("--sheet", "required", "--person", "Bob")
+    team.propose("--person", "Bob")
     # 3. Distribute the roster.
     with pytest.raises(RefusedError) as refusal:
         team.hand_over(NORTH, SOUTH)
@@ -206,7 +206,7 @@ def test_reset_reaches_both_coordinators_and_keeps_earlier_operations(team):
     team.hand_over(NORTH, SOUTH)
     # 4. Approvers give a reason until the numbers exceed the old ones.
     for rule, check_id, option in (
-        ("--count=persons", "P3", "--overrule"),
+        ("--sheet=required", "P3", "--overrule"),
         ("--need=2", "P14", "--acknowledge"),
     ):
         path = team.propose(rule)
