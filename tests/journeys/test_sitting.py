@@ -49,7 +49,7 @@ def test_opening_folder_queues_all_its_tokens(approver):
     approver.choose(folder)
     action.trigger()
     approver.settle()
-    assert [item.path.name for item in approver.page.sitting.items] == [*NAMES]
+    assert [item.path.name for item in approver.page.token_queue.items] == [*NAMES]
     assert _current_file(approver) == "a.json"
 
 
@@ -76,7 +76,7 @@ def test_next_queued_file_opens_after_each_decision(queued):
     assert queued.acts().count("token_signed") == 2
     assert queued.acts().count("token_rejected") == 1
     queued.open(name="next.json")  # starts a new queue
-    assert [item.path.name for item in queued.page.sitting.items] == ["next.json"]
+    assert [item.path.name for item in queued.page.token_queue.items] == ["next.json"]
     assert not queued.page.queue.line.isVisible()  # a single file needs no queue
 
 

@@ -492,7 +492,7 @@ def reset(env, roster) -> Path:
         (None, lambda: version(1), {}),
         (None, lambda: version(3), {}),  # The reset is recorded even if nothing changes.
         (replace(PAYMENTS, hsms=("new",)), fork, {"hsms": ("new",)}),
-        (replace(PAYMENTS, id=""), fork, {"cluster": "Payments"}),
+        (replace(PAYMENTS, ident=""), fork, {"cluster": "Payments"}),
     ],
 )
 def test_reset_starts_the_history_again_and_records_why(env, cluster, roster, facts):

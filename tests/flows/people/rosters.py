@@ -20,7 +20,7 @@ SHEET_POLICY, STRICTER_POLICY = (
     Policy(requires_sheet=True),
     Policy(needed=3, requires_sheet=True),
 )
-OTHER_CLUSTER = replace(PAYMENTS, name="Test", id="cluster-b", hsms=("3.0B1",))
+OTHER_CLUSTER = replace(PAYMENTS, name="Test", ident="cluster-b", hsms=("3.0B1",))
 
 
 def with_policy_step(roster, before, after, signers=(), **fields) -> Roster:

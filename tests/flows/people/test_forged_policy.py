@@ -144,7 +144,7 @@ def test_full_history_that_starts_after_the_known_policy_is_accepted(tmp_path, k
 def test_policy_seen_under_a_new_hsm_does_not_replace_the_one_in_effect(tmp_path):
     env = in_effect(tmp_path, "recorded")
     env.keeper.cluster = replace(PAYMENTS, hsms=(*PAYMENTS.hsms, "new"))
-    alias = replace(PAYMENTS, name="Other", id="", hsms=("new",))
+    alias = replace(PAYMENTS, name="Other", ident="", hsms=("new",))
     forged = with_policy_step(
         a_roster(), EMPTY_POLICY, terms(SHEET_POLICY), number=9, cluster=alias
     )
@@ -158,7 +158,7 @@ def test_only_roster_of_a_journal_cannot_escape_by_naming_another_cluster(tmp_pa
     env = in_effect(tmp_path, "recorded")
     env.keeper = RosterFile(env.path, env.journal, is_only=True)
     assert env.keeper.load().policy == STRICTER_POLICY
-    other = replace(PAYMENTS, id="other", hsms=())
+    other = replace(PAYMENTS, ident="other", hsms=())
     with pytest.raises(RefusedError, match="P9"):
         edited_in_place(
             env, with_policy_step(a_roster(), EMPTY_POLICY, terms(SHEET_POLICY), cluster=other)

@@ -131,7 +131,7 @@ def check_ids(env, change):
         (
             {
                 "after": terms(ONE_VOTE_EACH),
-                "cluster": replace(PAYMENTS, name="", id="other"),
+                "cluster": replace(PAYMENTS, name="", ident="other"),
             },
             ["P14"],
         ),

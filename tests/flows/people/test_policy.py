@@ -149,8 +149,8 @@ def test_last_policy_of_cluster_is_found_by_its_hsms(coordinator):
     coordinator.change(SHEET_POLICY)
     coordinator.change(STRICTER_POLICY, "user1", "user2")
     memory = PolicyMemory(coordinator.journal)
-    assert memory.last(replace(PAYMENTS, id="elsewhere")).number == 2
-    assert memory.last(replace(PAYMENTS, id="another", hsms=())) is None
+    assert memory.last(replace(PAYMENTS, ident="elsewhere")).number == 2
+    assert memory.last(replace(PAYMENTS, ident="another", hsms=())) is None
 
 
 def test_policy_warnings_report_new_and_missing_approvers(coordinator):

@@ -36,7 +36,7 @@ from tests.keys.stand_ins import Clock
 SHEET = a_sheet(key_token())
 CLUSTER, SCOPE = SHEET.cluster, rejection_scope(SHEET)
 WIDER = replace(SCOPE, digests=SCOPE.digests | {"d0" * 32})
-KNOWN = KnownCluster("a", "Renamed", Colour.RED, ClusterPurpose.TEST, NOW, CLUSTER.id)
+KNOWN = KnownCluster("a", "Renamed", Colour.RED, ClusterPurpose.TEST, NOW, CLUSTER.ident)
 WARNING = (
     "The executor has not recorded {}'s rejection of {}, so it does not stop other"
     " coordinators. {}"
