@@ -162,7 +162,7 @@ def test_sheets_keep_a_link_to_the_first_and_the_previous_hsms(team):
         team.reach(serials, are_new=True)
     cluster = team.request().sheet.sheet.cluster
     assert "".join(cluster.hsms) == "ABCDIJKLMN"
-    assert cluster.id == team.first_sheet.cluster.ident
+    assert cluster.ident == team.first_sheet.cluster.ident
 
 
 def test_keys_are_followed_to_their_new_references(team):
