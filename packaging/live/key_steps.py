@@ -21,7 +21,7 @@ def create_key(machine: VirtualMachine, name: str) -> None:
     """Create a key, and wait for the dialog that lists the next steps."""
     machine.press("ctrl-n")
     machine.wait_for_change("new-key")
-    machine.type(f"{PASSPHRASE}\t{PASSPHRASE}\t{name}")
+    machine.type(f"{PASSPHRASE}\t{PASSPHRASE}\t\t{name}")  # past the check box
     _submit(machine, "key-created")
 
 
