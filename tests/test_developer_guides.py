@@ -37,7 +37,7 @@ def test_functions_in_the_architecture_are_defined_in_the_named_files():
 @pytest.mark.parametrize(
     ("guide", "folders"),
     [
-        (ARCHITECTURE, [PACKAGE / name for name in ("", "flows", "payloads", "ui")]),
+        (ARCHITECTURE, [path.parent for path in PACKAGE.rglob("__init__.py")]),
         (TEST_GUIDE, [TESTS]),
     ],
     ids=["architecture", "tests"],

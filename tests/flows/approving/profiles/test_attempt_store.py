@@ -91,7 +91,7 @@ def test_damaged_log_loses_only_the_earlier_rejected_files(approver, damage):
     path.write_bytes(DAMAGES[damage](path.read_bytes()))
     approver.flow = approver.restart()
     opened = approver.review(NEW_AMOUNT)
-    assert (changes_of(opened), warnings_of(opened)) == (None, [])
+    assert (changes_of(opened), warnings_of(opened)) == (None, ["S10"])
     approver.reject(opened)
     approver.flow = approver.restart()
     assert changes_of(approver.review(SALARIES)) == ["Cedar: Amount was 3,790.00 EUR"]
