@@ -48,9 +48,27 @@ def test_corrections_do_not_shorten_the_usual_interval(approver, steps):
 
 
 def test_daily_runs_with_the_same_amounts_become_routine(approver):
-    for _ in range(4):
+    for _ in range(2):
         approver.complete(SALARIES, then_days=1)
     assert warnings_of(approver.review(SALARIES)) == []
+
+
+def test_rejected_run_does_not_make_its_repeat_routine(approver):
+    approver.reject(approver.review(SALARIES))
+    approver.clock.move(days=1)
+    approver.complete(SALARIES, then_days=1)
+    assert "signed!" in warnings_of(approver.review(SALARIES))
+
+
+def test_daily_runs_with_changing_amounts_become_routine(approver):
+    for rows in (SALARIES, NEW_AMOUNT, SALARIES, THIRD):
+        approver.complete(rows, then_days=1)
+    assert warnings_of(approver.review(SALARIES)) == []
+
+
+def test_other_invoices_with_similar_amounts_on_the_same_day_are_no_correction(approver):
+    approver.complete(invoices(100), then_days=0)
+    assert warnings_of(approver.review(raised(invoices(200), 12))) == []
 
 
 @pytest.mark.parametrize(
