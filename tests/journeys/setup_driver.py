@@ -253,13 +253,18 @@ class SetupJourney:
             )
         computer = self.approvers[name]
         approver, computer.drives = self.user_of(computer), [self.tokens]
-        approver.find(QAbstractButton, "Review")
-        assert len(approver.controls(QAbstractButton, "Review")) == 1, approver.text
-        approver.click("Review")
-        approver.find(QAbstractButton, r"Approve")
+        approver.find(QAbstractButton, "Review|Confirm")
+        assert len(approver.controls(QAbstractButton, "Review|Confirm")) == 1, approver.text
+        is_renewed = bool(approver.controls(QAbstractButton, "Confirm"))
+        approver.click("Review|Confirm")
+        approver.find(QAbstractButton, "Approve|I have approved this before")
         assert words_in(approver) == words_in(self.user)
-        has_warning = re.search(self.expected_warnings, approver.text)
-        approver.click("Approve with warning" if has_warning else r"Approve\.\.\.")
+        if is_renewed:
+            approver.click("I have approved this before")
+        elif re.search(self.expected_warnings, approver.text):
+            approver.click("Approve with warning")
+        else:
+            approver.click(r"Approve\.\.\.")
         if approver.controls(QLineEdit, "Reason for approving"):
             approver.type("Reason for approving", "The set-up replaced the first token")
         approver.type("Passphrase for key", PASSPHRASE)

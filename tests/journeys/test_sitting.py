@@ -60,7 +60,7 @@ def test_next_queued_file_opens_after_each_decision(queued):
     queued.settle()
     assert queued.page.state is opened  # it is not opened again
     assert _shown(queued) == ["Allow one change to the HSM users: Needs your review"] * 3
-    assert "3 of 3 to review" in visible_text(queued.page.queue)
+    assert "To review: 3" in visible_text(queued.page.queue)
     queued.approve()
     assert "Review the next file (2 waiting)" in queued.page.done.next.text()
     queued.click(queued.page.done.next)

@@ -92,6 +92,7 @@ def test_key_dialogs_never_store_mistyped_passphrase(approver_ui: Stage):
         "import": ["Key name"],
         "restore": ["Recovery code", "Key name"],
         "passphrase": [],
+        "test": [],
         "backup": [],
         "delete": ["Type the key's name"],
     }

@@ -281,7 +281,7 @@ def _keys(stage: Stage) -> Iterator[Scene]:
 
 def _care(stage: Stage) -> Iterator[Scene]:
     dialogs = {name: make(stage.window) for name, make in key_dialogs(stage).items()}
-    for name in ("import", "restore", "passphrase", "delete"):
+    for name in ("import", "restore", "passphrase", "test", "delete"):
         yield name, _open(stage, type(dialogs[name]), dialogs[name].open)
         _close(stage, dialogs[name])
     backup = dialogs["backup"]
