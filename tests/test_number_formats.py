@@ -9,9 +9,8 @@ from decimal import Decimal
 from approver_gui.payloads.display import unescaped_text
 from approver_gui.payloads.history.comparing import SALT_BYTES, differences, keep
 from approver_gui.payloads.payments.payment_checks import format_sums
-from approver_gui.payloads.preview import full_text
 from approver_gui.payloads.readers import build_preview
-from approver_gui.text import grouped, say
+from approver_gui.text import full_text, grouped, say
 from approver_gui.translations import german
 
 

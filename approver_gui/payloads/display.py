@@ -5,8 +5,16 @@ import re
 from collections.abc import Callable, Iterator
 from datetime import datetime
 
-from approver_gui.payloads.preview import Coverage, PayloadPreview, Value, render_value
-from approver_gui.text import Sentence, grouped, has_iban_length, safe_text, say, utc
+from approver_gui.payloads.preview import Coverage, PayloadPreview, Value
+from approver_gui.text import (
+    Sentence,
+    grouped,
+    has_iban_length,
+    render_value,
+    safe_text,
+    say,
+    utc,
+)
 
 CONTENT_NOT_SHOWN = say("Content not shown")
 COVERAGE_WORDS = {

@@ -9,8 +9,8 @@ from typing import Any
 
 from approver_gui.cli.coordinator import execute_command
 from approver_gui.cli.coordinator.execute_session import ExecuteContext
-from approver_gui.flows.approving.related_files import SHEET_ENDING
 from approver_gui.flows.ceremony.operations.signatures import SignatureStore
+from approver_gui.flows.exchange.nearby_files import SHEET_ENDING
 from approver_gui.keys.roster import dump
 from approver_gui.signing.token_file import ServiceToken
 from approver_gui.tokens.codec import parse

@@ -6,7 +6,7 @@ from dataclasses import replace
 from approver_gui.coins.psbt import MAGIC, parse_psbt
 from approver_gui.coins.refusals import TransactionError
 from approver_gui.coins.transactions import finish_transaction, preview_transaction
-from approver_gui.payloads.preview import full_text
+from approver_gui.text import full_text
 from tests.coins.reviews import BITCOIN, read, shown
 from tests.coins.wallet import KEY
 

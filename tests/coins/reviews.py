@@ -5,7 +5,7 @@ import pytest
 
 from approver_gui.coins.refusals import TransactionError
 from approver_gui.coins.transactions import read_transaction
-from approver_gui.payloads.preview import full_text
+from approver_gui.text import full_text
 from tests.coins.wallet import KEY
 
 BITCOIN, ETHEREUM = "bitcoin", "eip155:1"

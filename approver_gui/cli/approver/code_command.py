@@ -32,7 +32,8 @@ from approver_gui.flows.approving.code_exchange import (
     sort_scans,
 )
 from approver_gui.flows.approving.folder_search import collect_related_files
-from approver_gui.flows.approving.related_files import AttachedSheet, sheet_path_for
+from approver_gui.flows.approving.related_files import AttachedSheet
+from approver_gui.flows.exchange.nearby_files import sheet_path_for
 from approver_gui.flows.files import read_file, write_file
 from approver_gui.qr import parcel
 from approver_gui.qr.parcel import SignedAnswer

@@ -15,7 +15,6 @@ from approver_gui.cli.exit_codes import ExitCode, error_fields, exit_code
 from approver_gui.cli.rows import finding_fields, show_rows
 from approver_gui.cli.terminal import Terminal
 from approver_gui.errors import ApproverError
-from approver_gui.flows.approving.related_files import sheet_path_for
 from approver_gui.flows.ceremony import batch
 from approver_gui.flows.ceremony.late_rejections import LateRejection, late_status
 from approver_gui.flows.ceremony.model import (
@@ -40,6 +39,7 @@ from approver_gui.flows.ceremony.operations.signatures import OutputForm, artefa
 from approver_gui.flows.ceremony.rejections import objections
 from approver_gui.flows.ceremony.sheets import CopiedToken
 from approver_gui.flows.cluster.missed_hsms import without_advice
+from approver_gui.flows.exchange.nearby_files import sheet_path_for
 from approver_gui.flows.folder_timeout import ask_quickly
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, safe_text

@@ -17,9 +17,8 @@ from approver_gui.flows.ceremony.transactions import (
     comparison_digest,
     finished_transaction,
 )
-from approver_gui.payloads.preview import full_text
 from approver_gui.signing.checks import Verdict
-from approver_gui.text import first_words, say, verbatim
+from approver_gui.text import first_words, full_text, say, verbatim
 
 
 @dataclass(frozen=True, slots=True)

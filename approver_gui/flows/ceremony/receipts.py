@@ -3,13 +3,11 @@
 
 from collections.abc import Collection
 from dataclasses import replace
-from hashlib import sha256
 from pathlib import Path
 
 from approver_gui.flows.ceremony.model import Ceremony, DirectOperation, Executed
 from approver_gui.flows.ceremony.operations.kinds import SignPayload
 from approver_gui.flows.ceremony.operations.signatures import payload_name
-from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.files import free_name, write_and_record
 from approver_gui.flows.receipts.receipt_file import (
     MAX_TEXT_CHARACTERS,
@@ -18,7 +16,6 @@ from approver_gui.flows.receipts.receipt_file import (
     with_rejections,
 )
 from approver_gui.journal import Journal, JournalEvent
-from approver_gui.keys.roster import Roster
 from approver_gui.tokens.approval_count import merged
 
 ENDING = ".receipt.json"
@@ -46,21 +43,6 @@ def receipt_of(deed: Ceremony | DirectOperation) -> ReceiptFile | None:
     return with_rejections(
         receipt, deed.verified_rejections, deed.rejected_files, deed.override_reason or ""
     )
-
-
-def recorded_quorum(receipt: ReceiptFile, roster: Roster, journal: Journal) -> int | None:
-    """Return the number of approvals that a receipt needs, according to the journal.
-
-    The result is never lower than the roster's number. Returns None unless this computer issued
-    the receipt's token with exactly this sheet: a forged sheet could otherwise name the token
-    of an operation with a lower quorum. Raises JournalError.
-    """
-    digest = receipt.sheet.sheet.token.hex()
-    sheet = sha256(receipt.sheet.body).hexdigest()
-    for token in index_of(journal).record_of(digest).tokens:
-        if token.needed and token.issued.text("sheet") == sheet:
-            return max(token.needed, roster.policy.needed or 0)
-    return None
 
 
 def propose_name(deed: Ceremony | DirectOperation) -> str:

@@ -6,9 +6,9 @@ from enum import Enum
 from pathlib import Path
 
 from approver_gui.errors import FileAccessError, TokenFileError
-from approver_gui.flows.ceremony.receipts import ENDING, recorded_quorum
+from approver_gui.flows.ceremony.receipts import ENDING
 from approver_gui.flows.ceremony.record import index_of
-from approver_gui.flows.evidence.past_rosters import RosterHistory
+from approver_gui.flows.evidence.past_rosters import RosterHistory, recorded_quorum
 from approver_gui.flows.files import read_file, write_file
 from approver_gui.flows.receipts import receipt as receipts
 from approver_gui.flows.receipts import receipt_file

@@ -15,11 +15,12 @@ from approver_gui.flows.ceremony.page.drafts import OperationDraft, preview_draf
 from approver_gui.keys.algorithms import Hash, Mechanism
 from approver_gui.parsing.der import SEQUENCE, element
 from approver_gui.payloads.main_list import MainList
-from approver_gui.payloads.preview import MAX_DRAWN_BYTES, Coverage, full_text
+from approver_gui.payloads.preview import MAX_DRAWN_BYTES, Coverage
 from approver_gui.payloads.readers import build_preview
 from approver_gui.payloads.tree import MAX_ELEMENTS
 from approver_gui.pki.drafts import children
 from approver_gui.signing.checks import Verdict
+from approver_gui.text import full_text
 from approver_gui.tokens.sheet import SheetCluster
 from tests.flows.approving.drafts import ROOT_SHEET_KEY, approve_draft, open_draft
 from tests.flows.approving.history import DATA_FOLDER, install_old_history

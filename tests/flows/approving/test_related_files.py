@@ -13,7 +13,6 @@ import pytest
 from approver_gui.errors import TokenFileError
 from approver_gui.flows.approving.flow import TokenOpened
 from approver_gui.flows.approving.folder_search import (
-    MOST_FILES,
     MOST_HASHED,
     PIECE_BYTES,
     HashingProgress,
@@ -22,6 +21,7 @@ from approver_gui.flows.approving.folder_search import (
 )
 from approver_gui.flows.approving.related_files import question
 from approver_gui.flows.ceremony.sheets import AttachedFiles, write_attachments
+from approver_gui.flows.exchange.nearby_files import MOST_FILES
 from approver_gui.keys.roster import RosterUser
 from approver_gui.keys.signers import votes
 from approver_gui.payloads.preview import MAX_DRAWN_BYTES

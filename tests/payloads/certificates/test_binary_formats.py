@@ -19,8 +19,9 @@ from cryptography.hazmat.primitives.serialization import Encoding
 
 from approver_gui.parsing.der import element, whole_elements
 from approver_gui.payloads.certificates.x509 import MAX_BLOCKS
-from approver_gui.payloads.preview import CheckOutcome, Coverage, full_text
+from approver_gui.payloads.preview import CheckOutcome, Coverage
 from approver_gui.payloads.readers import build_preview
+from approver_gui.text import full_text
 from tests.hsm.embedded.owned import a_key
 from tests.payloads import real_life
 from tests.payloads.real_life import START

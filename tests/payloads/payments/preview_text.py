@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """Converts the parts of a preview to plain text, so that tests can compare whole results."""
 
-from approver_gui.payloads.preview import RowFinding, full_text
+from approver_gui.payloads.preview import RowFinding
 from approver_gui.payloads.readers import build_preview
+from approver_gui.text import full_text
 
 
 def texts(values):

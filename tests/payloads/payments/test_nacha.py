@@ -8,8 +8,9 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from approver_gui.payloads.formats import Purpose, purpose_of
-from approver_gui.payloads.preview import CheckOutcome, Coverage, Payee, full_text
+from approver_gui.payloads.preview import CheckOutcome, Coverage, Payee
 from approver_gui.payloads.readers import build_preview
+from approver_gui.text import full_text
 from tests.cases import cases
 from tests.payloads.payments.ach_files import (
     BANK,

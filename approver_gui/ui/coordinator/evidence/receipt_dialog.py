@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QLineEdit, QSizePolicy, QWidget
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.approving.draft_titles import payload_title
-from approver_gui.flows.ceremony.receipts import recorded_quorum
+from approver_gui.flows.evidence.past_rosters import recorded_quorum
 from approver_gui.flows.receipts.receipt import (
     UNKNOWN_QUORUM,
     CheckedReceipt,
