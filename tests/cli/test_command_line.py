@@ -22,7 +22,7 @@ from approver_gui.cli.command_line import (
 )
 from approver_gui.cli.command_table import DEFAULT_AMOUNTS, FAULTS
 from approver_gui.cluster.port import MODES
-from approver_gui.hsm.embedded import console, ownership
+from approver_gui.hsm.embedded import ownership
 from approver_gui.hsm.embedded.state import FaultKind
 from approver_gui.hsm.types import Hash, Mechanism, Role, Service
 from approver_gui.keys.sealed import AUTHORITY
@@ -282,6 +282,12 @@ def test_option_choices_match_program_constants():
     assert set(new["--mode"]) == {mode for modes in MODES.values() for mode in modes}
     assert table["cluster authority make"]["--bits"] == [str(size) for size in AUTHORITY.sizes]
     assert list(FAULTS) == [kind.value for kind in FaultKind]
+
+
+@pytest.mark.linux_only("the simulated console needs termios")
+def test_default_fault_amounts_match_the_console():
+    from approver_gui.hsm.embedded import console
+
     amounts = {kind.value: amount for kind, amount in console._AMOUNTS.items()}
     assert amounts == DEFAULT_AMOUNTS
 
