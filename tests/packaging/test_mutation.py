@@ -1,9 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for the sampling, test selection and results of ``dev.py mutate``."""
 
+import json
 import os
 import re
 import signal
+import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -78,3 +81,21 @@ def test_mutant_runs_the_nearest_tests_that_reach_it_fastest_first(line, tests):
 )
 def test_only_a_failed_test_counts_as_caught(tmp_path, action, timeout_s, result):
     assert run_forked(action, tmp_path, timeout_s) is result
+
+
+@pytest.mark.long
+def test_baseline_records_every_test_that_reaches_a_line(tmp_path):
+    (tmp_path / "source.py").write_text("def one():\n    return 1\n")
+    tests = "".join(f"def test_{name}():\n    assert source.one()\n" for name in "ab")
+    (tmp_path / "test_source.py").write_text(f"import source\n{tests}")
+    script = (
+        "from tooling.mutation_run import _record_baseline\n"
+        "raise SystemExit(_record_baseline(['source.py'], ['test_source.py']))"
+    )
+    variables = {"PYTHONPATH": str(ROOT / "packaging"), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
+
+    command = [sys.executable, "-c", script]
+    subprocess.run(command, cwd=tmp_path, env=os.environ | variables, check=True)
+
+    _seconds, lines = json.loads((tmp_path / "baseline.json").read_text())
+    assert set(lines["source.py"]["2"]) == {"test_source.py::test_a", "test_source.py::test_b"}
