@@ -17,7 +17,7 @@ from approver_gui.flows.approving.inbox.rows import (
     close_without_receipt,
 )
 from approver_gui.flows.approving.inbox.scan import ReceiptOnDrive
-from approver_gui.flows.approving.record import InboxReminder
+from approver_gui.flows.approving.record import InboxReminder, awaits_receipt, records_of
 from approver_gui.flows.approving.replies import (
     ReplyStore,
     SignedRejection,
@@ -241,6 +241,21 @@ def test_approvals_are_closed_once_under_the_name_of_the_latest(journal):
     assert recorded(journal, JournalEvent.APPROVAL_CLOSED) == [
         {"digests": digests, "operation": "c"}
     ]
+
+
+def test_closed_token_waits_for_its_receipt_after_it_is_signed_again(journal):
+    for _time in range(2):
+        sign(journal, content="rent")
+        records = records_of(journal)
+        assert [it.digest for it in records.pending()] == [DIGEST]
+        assert awaits_receipt(records, records.of("rent"), NOW)
+        assert not records.is_closed("rent")
+
+        close_without_receipt([DIGEST], journal)
+        records = records_of(journal)
+        assert records.pending() == ()
+        assert not awaits_receipt(records, records.of("rent"), NOW)
+        assert records.is_closed("rent")
 
 
 def test_only_a_stop_is_returned_if_the_result_of_a_receipt_cannot_be_recorded(
