@@ -41,8 +41,8 @@ from approver_gui.qr.pictures import ImageScanner, encode_grid, png, terminal_li
 from approver_gui.qr.series import MAX_BYTES, CodeSeries, ReadCodes, TypedCodes, split
 from approver_gui.signing.token_file import MAX_FILE_BYTES, ServiceToken, parse
 from approver_gui.text import safe_text, say
+from approver_gui.tokens.documents import may_be_rejection
 from approver_gui.tokens.operation_file import parse_operation
-from approver_gui.tokens.rejection import is_rejection
 from approver_gui.tokens.sheet import SignedOperationRequest
 
 FORMAT = "approver-gui/code/1"
@@ -230,7 +230,7 @@ def _report_payloads(terminal: Terminal, hand_out: CodeHandOut) -> None:
 
 def _answer(path: Path) -> tuple[CodeSeries, Hashable]:
     """Return a reply's QR codes, and a value that all tokens of that reply share."""
-    if is_rejection(read_file(path, MAX_FILE_BYTES)):
+    if may_be_rejection(read_file(path, MAX_FILE_BYTES)):
         rejection = rejection_parcel(path)
         return split(rejection, ANSWER_VERSION), rejection
     token = _service_token(path)
@@ -350,7 +350,7 @@ def _save_parcel(
     for path, data in targets.items():
         if path not in existing:
             write_file(path, data)
-    return [path for path in targets if path not in existing or is_rejection(targets[path])]
+    return [path for path in targets if path not in existing or may_be_rejection(targets[path])]
 
 
 def _has_conflict(targets: Mapping[Path, bytes]) -> bool:

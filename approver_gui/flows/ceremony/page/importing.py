@@ -68,7 +68,8 @@ from approver_gui.qr.pictures import ImageScanner
 from approver_gui.signing.token_file import MAX_FILE_BYTES
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.content import rejection_scope
-from approver_gui.tokens.rejection import is_named_like_rejection, is_rejection
+from approver_gui.tokens.documents import may_be_rejection
+from approver_gui.tokens.rejection import is_named_like_rejection
 from approver_gui.tokens.sheet import OperationRequest
 
 MAX_FILES = 50_000
@@ -210,7 +211,7 @@ def _update_after_error(
     missed = [
         ReplyNote(file.name, NoteCause.UNREAD, about_file(file.name, message), file.target)
         for file in files
-        if file not in reported and is_rejection(file.data)
+        if file not in reported and may_be_rejection(file.data)
     ]
     try:
         return note_update(flow, reported, delivery, [*notes, *missed])
@@ -284,7 +285,7 @@ def _is_payload(file: Path | File, sizes: Mapping[bytes, int]) -> bool:
     if not isinstance(file, Path):
         name, data = file
         is_same = sha256(data).digest() in sizes
-        return is_same and not (is_named_like_rejection(name) or is_rejection(data))
+        return is_same and not (is_named_like_rejection(name) or may_be_rejection(data))
     with suppress(OSError, FileAccessError):  # Reading the file as a reply reports the error.
         size = in_folder(file, file.stat).st_size
         if size not in sizes.values():
@@ -323,18 +324,18 @@ def add_late_rejections(
     were chosen.
     """
     contents = [file for file in files if isinstance(file, tuple)]
-    unused = [name for name, data in contents if not is_rejection(data)]
+    unused = [name for name, data in contents if not may_be_rejection(data)]
     for chosen in (file for file in files[:MAX_FILES] if isinstance(file, Path)):
         require_response(chosen)
         for path in candidate_files(chosen) if chosen.is_dir() else [chosen]:
             data = b""
             with suppress(FileAccessError):
                 data = read_file(path, MAX_FILE_BYTES)
-            if is_rejection(data):
+            if may_be_rejection(data):
                 contents.append((path.name, data))
             elif path == chosen:
                 unused.append(path.name)
-    rejections = [ReturnedFile(*f, is_found=False) for f in contents if is_rejection(f[1])]
+    rejections = [ReturnedFile(*f, is_found=False) for f in contents if may_be_rejection(f[1])]
     delivery = add_returned(flow, rejections)
     if updates is not None:
         updates.append(note_update(flow, rejections, delivery, ()))

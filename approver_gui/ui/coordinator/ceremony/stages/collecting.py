@@ -52,7 +52,7 @@ from approver_gui.flows.people.public_keys import public_keys_among
 from approver_gui.signing.checks import Verdict
 from approver_gui.system import IS_LINUX
 from approver_gui.text import Sentence, say
-from approver_gui.tokens.rejection import is_rejection
+from approver_gui.tokens.documents import may_be_rejection
 from approver_gui.ui.controls.dialogs import ask_files
 from approver_gui.ui.controls.qr_codes import ReadCodeDialog, not_expected
 from approver_gui.ui.controls.screen_reader import announce
@@ -273,7 +273,7 @@ class ReplyIntake(PagePart):
                 self._model.said.emit(translate(refusal.detail))
             if found and target_id:
                 self.importer.add(target_id, found, are_found=True)
-            elif rejections := [file for file in found if is_rejection(file[1])]:
+            elif rejections := [file for file in found if may_be_rejection(file[1])]:
                 self._add_late_files(rejections)
             if failed := drop.failed_elsewhere(op_ids, self._watch.found.places.roots):
                 self._has_unread_images = True

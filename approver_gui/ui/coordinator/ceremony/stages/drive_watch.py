@@ -34,7 +34,7 @@ from approver_gui.flows.exchange.watched_folder import (
 )
 from approver_gui.flows.files import drive_name
 from approver_gui.flows.folder_timeout import watching
-from approver_gui.tokens.rejection import is_rejection
+from approver_gui.tokens.documents import may_be_rejection
 from approver_gui.ui.controls.worker import Worker
 from approver_gui.ui.coordinator.context import LOOK_MS, CoordinatorContext, FolderWatch
 
@@ -189,7 +189,7 @@ class DriveWatch(FolderWatch):
         )
         scans = [scan_with_timeout(known.get(it) or FolderContent(it)) for it in folders]
         fresh = (data for _name, data in (*rejections, *(f for it in scans for f in it.fresh)))
-        self._unread_replies.add_read(map(content_id, filter(is_rejection, fresh)))
+        self._unread_replies.add_read(map(content_id, filter(may_be_rejection, fresh)))
         unread = self._unread_replies.look(pending, located.places)
         return _DriveScan(media, names, located, scans, unread, rejections)
 
