@@ -29,9 +29,9 @@ def cluster_history(
         if change.text("new") == cluster_id:
             cluster_id = change.text("old")
             earlier = journal.find(*acts, cluster=cluster_id, **facts)
-            merged = {it.number: it for it in earlier if it.number < change.number}
-            merged |= {it.number: it for it in entries}
-            entries = tuple(merged[number] for number in sorted(merged))
+            merged = {it.position: it for it in earlier if it.position < change.position}
+            merged |= {it.position: it for it in entries}
+            entries = tuple(merged[position] for position in sorted(merged))
     return entries
 
 

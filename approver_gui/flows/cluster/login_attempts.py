@@ -43,8 +43,8 @@ def _is_near_lockout(journal: Journal, username: str, role: Role) -> bool:
     entries = journal.find(*_LOGINS, role=role.value)
     logins = [it for it in entries if it.text("username").lower() == username.lower()]
     if logins and (cluster_id := logins[-1].text("cluster")):
-        numbers = {it.number for it in cluster_history(journal, cluster_id, *_LOGINS)}
-        logins = [it for it in logins if it.number in numbers or not it.text("cluster")]
+        positions = {it.position for it in cluster_history(journal, cluster_id, *_LOGINS)}
+        logins = [it for it in logins if it.position in positions or not it.text("cluster")]
     return [it.event for it in logins[-_WARN_AFTER:]] == [
         JournalEvent.LOGIN_REFUSED
     ] * _WARN_AFTER

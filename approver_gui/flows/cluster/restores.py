@@ -19,7 +19,7 @@ from approver_gui.journal import Entry, Journal, JournalEvent
 class Restore:
     """The entry that accepted the restored HSMs. Earlier changes may have been undone."""
 
-    number: int
+    position: int
     at: datetime
     missing_users: frozenset[str]  # the remembered users that these HSMs lacked
     is_marked: bool  # False if version 0.9.0 confirmed the ID or the HSMs
@@ -48,11 +48,11 @@ def linked_ids(journal: Journal, cluster_id: str) -> set[str]:
 def linked_history(journal: Journal, cluster_id: str, *acts: str) -> list[Entry]:
     """Return the history of all linked IDs, oldest first. A restore may undo any of it."""
     entries = {
-        entry.number: entry
+        entry.position: entry
         for linked_id in linked_ids(journal, cluster_id)
         for entry in cluster_history(journal, linked_id, *acts)
     }
-    return [entries[number] for number in sorted(entries)]
+    return [entries[position] for position in sorted(entries)]
 
 
 def _restores_and_replacement(
@@ -69,7 +69,7 @@ def _restores_and_replacement(
         elif replacement and entry.facts.get("restored", True):
             missing = frozenset(replacement.texts("missing_users"))
             is_marked = "restored" in entry.facts and "missing_users" in replacement.facts
-            restores.append(Restore(replacement.number, replacement.at, missing, is_marked))
+            restores.append(Restore(replacement.position, replacement.at, missing, is_marked))
             replacement = None
     return tuple(restores), replacement
 
@@ -89,6 +89,6 @@ def _changes(journal: Journal, cluster_id: str) -> Iterator[Entry]:
         if entry.event == JournalEvent.CLUSTER_ID_CHANGED:
             cluster_id = entry.text("old")
             # Version 0.9.0 recorded the HSMs just after the new ID, but under the former one.
-            is_next = following and following.number == entry.number + 1
+            is_next = following and following.position == entry.position + 1
             if is_next and following.text("cluster") == cluster_id:
                 yield following

@@ -66,17 +66,17 @@ def ceremony_rejections(
     if token is None:
         return ()
     end = _position(token.ended)
-    created = {request.digest: request.created.number for request in record.requests}
-    created |= {other.digest: other.issued.number for other in record.tokens}
+    created = {request.digest: request.created.position for request in record.requests}
+    created |= {other.digest: other.issued.position for other in record.tokens}
     return tuple(
         PastRejection(
             rejection,
             _rejected_file(record, rejection),
             applies=_position(rejection.approved) >= end
-            and _position(rejection.overridden) > token.issued.number,
+            and _position(rejection.overridden) > token.issued.position,
         )
         for rejection in record.rejections
-        if created.get(rejection.rejected, rejection.added.number) < end
+        if created.get(rejection.rejected, rejection.added.position) < end
     )
 
 
@@ -92,7 +92,7 @@ def unverified_at_execution(entries: Iterable[Entry]) -> list[Sentence]:
 
 
 def _position(entry: Entry | None) -> float:
-    return entry.number if entry else inf
+    return entry.position if entry else inf
 
 
 def _rejected_file(record: CoordinatorRecord, rejection: RecordedRejection) -> Sentence:
@@ -150,8 +150,8 @@ class PastRequest:
 
     def words(self) -> Sentence:
         """Describe the request's state, and whether its operation was executed afterwards."""
-        since = self.request.created.number
-        tokens = [token for token in self.record.tokens if token.issued.number > since]
+        since = self.request.created.position
+        tokens = [token for token in self.record.tokens if token.issued.position > since]
         executed = [token.ceremony for token in tokens if token.is_executed]
         result = say("{state} The journal has no token for this request.")
         if executed:
@@ -179,4 +179,4 @@ def past_requests(records: Iterable[CoordinatorRecord]) -> tuple[PastRequest, ..
         PastRequest(request, record) for record in records for request in record.requests
     )
     listed = (past for past in requests if past.is_rejected or past.request.withdrawn)
-    return tuple(sorted(listed, key=lambda past: past.request.created.number))
+    return tuple(sorted(listed, key=lambda past: past.request.created.position))

@@ -216,7 +216,7 @@ def _holders(key: bytes, roster: Roster, journal: Journal) -> _Holders:
     answers = (JournalEvent.REGISTRATION_DISOWNED, JournalEvent.REGISTRATION_CONFIRMED)
     entries += find_entries(journal, cluster, *saves, *people_changes, *answers)
     for entry in sorted(
-        (*entries, *_account_changes(users, journal, cluster)), key=lambda it: it.number
+        (*entries, *_account_changes(users, journal, cluster)), key=lambda it: it.position
     ):
         if entry.event == _BEGUN:
             before = deepcopy(holders)
@@ -232,10 +232,10 @@ def _holders(key: bytes, roster: Roster, journal: Journal) -> _Holders:
 
 def _account_changes(users: set[str], journal: Journal, cluster: str) -> list[Entry]:
     """Return the users' creations and deletions, except those that only repair a restore."""
-    entries = sorted(user_changes(journal, cluster, users), key=lambda it: it.number)
+    entries = sorted(user_changes(journal, cluster, users), key=lambda it: it.position)
     for restore in find_restores(journal, cluster):
         for name in restore.missing_users:
-            later = (it for it in entries if it.number > restore.number)
+            later = (it for it in entries if it.position > restore.position)
             if first := next((it for it in later if it.text("username").lower() == name), None):
                 entries.remove(first)
     return entries

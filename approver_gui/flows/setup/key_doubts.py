@@ -132,7 +132,7 @@ def restore_doubts(
     )
     for entry in linked_history(journal, cluster_id, *acts):
         user = user_in(entry)
-        if entry.number < restore.number:
+        if entry.position < restore.position:
             if entry.event == JournalEvent.KEY_CHANGED:
                 key = entry.text("new_fingerprint")
                 first = first_keys.setdefault(user, entry.text("old_fingerprint") or key)

@@ -301,7 +301,7 @@ def _later_attempt_findings(
     content = content_digest(sheet)
     digest = receipt.token.digest.hex()
     own = records.about_token(digest, JournalEvent.TOKEN_SIGNED)
-    start = own[0].number if own else 0
+    start = own[0].position if own else 0
     issued = own[0].text("issued_at") if own else utc(sheet.made_at)  # Times sort as text.
     part = (sheet.argument("digest"),) if sheet.is_transaction else ()
     renewals = (
@@ -314,12 +314,12 @@ def _later_attempt_findings(
     later = [
         entry
         for entry in (*records.approved_corrections(content), *renewals)
-        if start < entry.number and (not recorded or entry.number < recorded[0].number)
+        if start < entry.position and (not recorded or entry.position < recorded[0].position)
     ]
     if not later:
         yield from _second_receipt_findings(receipt, records, recorded)
         return
-    last = max(later, key=lambda entry: entry.number)
+    last = max(later, key=lambda entry: entry.position)
     message = say(
         "The receipt says that this token was used, but you approved another one for the same"
         " operation at {when}. Both may have been executed."
@@ -347,8 +347,8 @@ def _second_receipt_findings(
         for content in {record.content, record.corrected_by, *corrected} - {""}
         for entry in records.of(content).receipts
         if receipt.token.digest.hex() not in entry.texts("digests")
-        if entry.number > record.decisions[-1].number
-        if not recorded or entry.number < recorded[0].number
+        if entry.position > record.decisions[-1].position
+        if not recorded or entry.position < recorded[0].position
     ]
     if others and not any("despite_later_attempt" in entry.facts for entry in others):
         message = say(
@@ -371,8 +371,8 @@ def _rejection_findings(
         if entry.event == JournalEvent.TOKEN_REJECTED or entry.text("content") == scope.content
     ]
     decisions += records.about_token(receipt.token.digest.hex(), *acts)
-    earlier = (it for it in decisions if not recorded or it.number < recorded[0].number)
-    last = max(earlier, key=lambda entry: entry.number, default=None)
+    earlier = (it for it in decisions if not recorded or it.position < recorded[0].position)
+    last = max(earlier, key=lambda entry: entry.position, default=None)
     if last and last.event == JournalEvent.TOKEN_REJECTED:
         message = say(
             "The receipt says that the operation was executed, but you rejected it at {when}:"

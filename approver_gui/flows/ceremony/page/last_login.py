@@ -35,4 +35,4 @@ def _session_entries(journal: Journal, cluster: KnownCluster | None) -> Iterator
     if cluster is None:
         return (entry for entry in journal.find_latest_first(*acts) if not entry.text(CLUSTER))
     by_id = [journal.find_latest_first(*acts, **{CLUSTER: name}) for name in cluster.idents]
-    return merge(*by_id, key=lambda entry: entry.number, reverse=True)
+    return merge(*by_id, key=lambda entry: entry.position, reverse=True)
