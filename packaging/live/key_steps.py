@@ -31,7 +31,7 @@ def back_up_key(machine: VirtualMachine) -> Secret:
     code = _read_recovery_code(machine)
     machine.type(PASSPHRASE)
     machine.press("ret")  # move to the next required input
-    machine.type(code[-GROUP_CHARACTERS:])
+    machine.type(code)
     _submit(machine, "backed-up")
     return Secret(code)
 

@@ -202,7 +202,7 @@ class SetupJourney:
 
     def _confirm_code(self) -> None:
         self.recovery_code = self.user.read(r"^\w{5}(- ?\w{5}){5}$")[0].replace(" ", "")
-        self.user.type("Type the last", self.recovery_code[-5:])
+        self.user.type("Type the code", self.recovery_code)
         self.user.click("I have written it down")
         self.coordinator.drives = [self.tokens]
 

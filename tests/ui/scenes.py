@@ -292,7 +292,10 @@ def _care(stage: Stage) -> Iterator[Scene]:
     backup.passphrase.setText(PASSPHRASE)
     stage.click(backup.primary)
     yield "back up: the code", backup
-    backup.written.setText(backup.code.text()[-5:])
+    code = backup.code.text()
+    backup.written.setText(code[::-1])
+    yield "back up: a miscopied code", backup
+    backup.written.setText(code)
     stage.click(backup.primary)
     stage.activate()
     yield "keys: backed up", stage.window

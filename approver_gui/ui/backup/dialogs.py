@@ -51,12 +51,11 @@ from approver_gui.ui.controls.fields import ComboBox
 from approver_gui.ui.controls.keyring_status import KeyringStatus
 from approver_gui.ui.controls.layouts import hbox, marked, vbox
 from approver_gui.ui.controls.notices import NetworkNote, NetworkStatus
-from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.password_fields import ProtectionField
-from approver_gui.ui.controls.recovery_code import CODE_PX, RecoveryCodeField
+from approver_gui.ui.controls.recovery_code import RecoveryCodeField, add_code_field
 from approver_gui.ui.controls.theme import apply_style_sheet, tr, translate
-from approver_gui.ui.controls.widgets import Icon, Label, button, set_property
+from approver_gui.ui.controls.widgets import Icon, Label, button
 from approver_gui.ui.controls.worker import Timer, Worker, ignore
 from approver_gui.ui.shell.context import WindowContext
 
@@ -89,13 +88,6 @@ class KeyFields:
     def remove(self) -> None:
         self._form.removeRow(self.passphrase)
         self._form.removeRow(self.box)
-
-
-def _code_field(dialog: TaskDialog, caption: str) -> QLineEdit:
-    field = dialog.field(caption, QLineEdit(maxLength=80))
-    set_property(field, "fixed", value=True)
-    field.setMinimumWidth(scaled(CODE_PX))
-    return field
 
 
 def _ask_again(error: ApproverError, keys: Sequence[KeyFields], code: QLineEdit) -> None:
@@ -188,13 +180,13 @@ class RecordsBackupDialog(TaskDialog):
         ]
         self._left_out = MessagePanel("doubt")
         self.form.addRow(self._left_out)
-        self.code = _code_field(self, tr("Current recovery code"))
+        self.code = add_code_field(self, tr("Current recovery code"))
         self.renew = self.check_box(tr("Use a new recovery code"), on=not status.has_code)
         self.form.setRowVisible(self.renew, status.has_code)
         self._is_first = not status.has_code
         text = tr(
-            "Write down this recovery code and store it separately from the backups. It is not"
-            " shown again."
+            "Write down this recovery code and store it separately from the backups. It is shown"
+            " only in this dialog."
         )
         if status.has_code:
             text += " " + tr("Earlier backups still need the earlier code.")
@@ -458,7 +450,7 @@ class RestoreRecordsDialog(TaskDialog):
         self.file.textChanged.connect(lambda _text: self.refresh())
         browse = button(tr("Choose..."), self._browse)
         self.captioned(tr("Backup"), hbox(self.file, browse, grows=0), self.file)
-        self.code = _code_field(self, tr("Recovery code"))
+        self.code = add_code_field(self, tr("Recovery code"))
         self.unsaved_fields = (self.code,)
         (self.code if path else browse).setFocus()
         self._store = store

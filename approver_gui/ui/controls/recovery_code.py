@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Widgets that show, confirm and ask for the recovery code of a backup."""
 
+import re
 from functools import partial
 from pathlib import Path
 from typing import Protocol
@@ -9,22 +10,32 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from approver_gui.errors import ApproverError, WrongPassphraseError
-from approver_gui.flows.approving.key_management import confirmation_problem
-from approver_gui.keys.sealed import GROUP_CHARACTERS, is_code
+from approver_gui.keys.sealed import confirmation_problem, is_code
 from approver_gui.signing.messages import Secret
 from approver_gui.ui.controls.dialogs import SecretField, TaskDialog
-from approver_gui.ui.controls.layouts import vbox
+from approver_gui.ui.controls.layouts import hbox, vbox
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.theme import tr, translate
-from approver_gui.ui.controls.widgets import FormRows, Label, set_property
+from approver_gui.ui.controls.widgets import FormRows, Label, button, set_property
 from approver_gui.ui.controls.worker import Worker
 
 CODE_PX = 340
 """The width at which a whole recovery code is visible, at the default font size."""
 
 
+def _code_field() -> QLineEdit:
+    field = QLineEdit(maxLength=80)
+    set_property(field, "fixed", value=True)
+    field.setMinimumWidth(scaled(CODE_PX))
+    return field
+
+
 class RecoveryCodeField(QWidget):
-    """Shows a recovery code and asks for its last group, to confirm that it is written down."""
+    """Shows a recovery code, and asks for all of it to confirm that it is written down.
+
+    The code is hidden while the field has any text, so it is typed from the written copy.
+    Showing it again empties the field.
+    """
 
     changed = Signal()
 
@@ -34,32 +45,34 @@ class RecoveryCodeField(QWidget):
             "The backup has been written. Write down this recovery code now and store it"
             " separately from the backup. The backup cannot be opened without it."
         )
+        self._code = Secret("")
         self.code = Label(focus=True)
         set_property(self.code, "fixed", "big")
         self.code.setObjectName("recovery_code")
-        self.written = QLineEdit(maxLength=2 * GROUP_CHARACTERS)
-        set_property(self.written, "fixed", value=True)
+        self.written = _code_field()
+        self.written.setPlaceholderText(tr("The code is hidden while you type"))
         self.written.setObjectName("code_confirmation")
-        caption = tr("Type the last {count} characters that you wrote down")
+        self.written.textChanged.connect(lambda _text: self._render())
+        self.show_again = button(tr("Show the code again"), self._show_again, role="link")
         form = FormRows(changed=self.changed.emit)
         form.setRowWrapPolicy(FormRows.RowWrapPolicy.WrapLongRows)
-        form.add(caption.format(count=GROUP_CHARACTERS), self.written)
-        vbox(self, Label(message, wrap=True), self.code, form, spacing=16)
+        form.add(tr("Type the code from your written copy"), self.written)
+        shown = hbox(self.code, self.show_again, None, spacing=16)
+        vbox(self, Label(message, wrap=True), shown, form, spacing=16)
+        self._render()
 
     def show_code(self, code: Secret) -> None:
         """Show a recovery code. The caller remains responsible for wiping ``code``."""
-        text = code.reveal().decode("ascii")
-        middle = len(text) // 2 + 1
-        # two lines fit at any font size
-        self.code.show_text(f"{text[:middle]}\n{text[middle:]}")
-        self.written.clear()
+        self._code = Secret(code.reveal().decode("ascii"))
+        self.written.setText("")
+        self._render()
 
     def clear(self) -> None:
-        self.code.show_text("")
-        self.written.clear()
+        self._code.wipe()
+        self.show_code(Secret(""))
 
     def has_code(self) -> bool:
-        return bool(self.code.text())
+        return bool(self._code)
 
     def is_confirmed(self) -> bool:
         return self.has_code() and bool(self.written.text()) and not self.missing_input()
@@ -67,7 +80,21 @@ class RecoveryCodeField(QWidget):
     def missing_input(self) -> str:
         """Return the validation error, or "" if the typed text is correct or empty."""
         typed = self.written.text()
-        return translate(confirmation_problem(typed, Secret(self.code.text()))) if typed else ""
+        return translate(confirmation_problem(typed, self._code)) if typed else ""
+
+    def _show_again(self) -> None:
+        self.code.setFocus()
+        self.written.setText("")  # Unlike clear(), this cannot be undone.
+
+    def _render(self) -> None:
+        is_hidden = bool(self.written.text())
+        text = self._code.reveal().decode("ascii")
+        if is_hidden:
+            text = re.sub(r"\w", "\u2022", text)
+        middle = len(text) // 2 + 1
+        # two lines fit at any font size
+        self.code.show_text(f"{text[:middle]}\n{text[middle:]}".strip())
+        self.show_again.setVisible(is_hidden)
 
 
 class BackupWriter(Protocol):
@@ -83,8 +110,8 @@ class BackupWriter(Protocol):
 class RecoveryCodeDialog(TaskDialog):
     """A dialog that writes a backup and shows its recovery code.
 
-    To confirm that the recovery code is written down, the user types its last group. The only
-    other way out is to discard the backup, which cannot be opened without the recovery code.
+    To confirm that the recovery code is written down, the user types it. The only other way
+    out is to discard the backup, which cannot be opened without the recovery code.
     """
 
     enter_acts = True
@@ -190,6 +217,11 @@ class RecoveryCodeDialog(TaskDialog):
         self.refresh()
 
 
+def add_code_field(dialog: TaskDialog, caption: str, *, optional: bool = False) -> QLineEdit:
+    """Add a field for an existing recovery code to a dialog."""
+    return dialog.field(caption, _code_field(), optional=optional)
+
+
 class BackupSecretFields:
     """The fields for the passphrase and the recovery code that open a backup."""
 
@@ -197,9 +229,7 @@ class BackupSecretFields:
         self.passphrase = dialog.field(tr("Passphrase when the backup was made"), SecretField())
         # do not clear the passphrase, since the recovery code may be at fault
         dialog.passphrase_field = None
-        self.code = dialog.field(tr("Recovery code"), QLineEdit(maxLength=80))
-        set_property(self.code, "fixed", value=True)
-        self.code.setMinimumWidth(scaled(CODE_PX))
+        self.code = add_code_field(dialog, tr("Recovery code"))
 
     def focus_suspect(self, error: ApproverError) -> None:
         """Focus the field that is probably mistyped if the backup could not be decrypted."""

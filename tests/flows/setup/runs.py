@@ -207,7 +207,7 @@ class Run:
             case stops.BackupStop(needs_passphrase=is_needed):
                 runner.cluster.back_up(self.backups, Secret(PASSPHRASE) if is_needed else None)
             case stops.RecoveryCodeStop(code=code):
-                runner.cluster.confirm_backup(code.reveal().decode()[-5:])
+                runner.cluster.confirm_backup(code.reveal().decode())
             case stops.PasswordStop(user):
                 runner.give_password(password_of(user.username))
             case stops.VisitStop(user, needs_password=is_needed):

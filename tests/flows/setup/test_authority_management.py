@@ -6,7 +6,6 @@ import shutil
 import pytest
 
 from approver_gui.errors import FileAccessError, JournalError, RefusedError
-from approver_gui.flows.approving.key_management import require_written_down
 from approver_gui.flows.setup.authority_management import (
     AuthorityManager,
     backup_certificate_path,
@@ -109,11 +108,6 @@ def test_backup_counts_only_after_confirmation_and_only_for_the_same_ca(ca_manag
     assert (list(drive.iterdir()), ca_manager.needs_backup("ours")) == ([], True)
 
     code = ca_manager.begin_backup("ours", secret(), path)
-    last_group = code.reveal().decode()[-5:]
-    for mistyped in ("", last_group[1:], "UUUUU"):
-        with pytest.raises(RefusedError):
-            require_written_down(mistyped, code)
-    require_written_down(f" {last_group.lower()}", code)
     ca_manager.confirm_backup("ours", path)
     assert not ca_manager.needs_backup("ours")
 

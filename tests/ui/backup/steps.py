@@ -34,7 +34,7 @@ def banner_of(driver: BaseDriver) -> BackupBanner:
 
 def write_down(user: WindowUser) -> str:
     code = user.read(CODE)[0].replace(" ", "")
-    user.type("Type the last", code[-5:])
+    user.type("Type the code", code)
     return code
 
 
@@ -81,7 +81,7 @@ def every_backup_scene(stage: Stage, size: tuple[int, int]) -> Iterator[tuple[st
     dialog = user.front
     yield "backups: first", dialog
     code = user.read(CODE)[0]
-    dialog.unsaved_fields[0].setText(code[-5:])
+    dialog.unsaved_fields[0].setText(code)
     for key in dialog.keys:
         key.passphrase.setText(PASSPHRASE)
     stage.click(dialog.primary)

@@ -237,8 +237,9 @@ def test_code_and_folder_can_be_changed(computer):
     assert "Write it down" not in user.text
     user.click("Use a new recovery code")
     user.click("Include key")
-    user.type("Type the last", "WRONG")
+    user.type("Type the code", "WRONG")
     assert not user.controls(QAbstractButton, "Back up now")
+    user.click("Show the code again")
     user.click_and_choose("Choose", other)
     code = write_down(user)
     user.click("Back up now")
@@ -258,6 +259,7 @@ def test_code_is_not_saved_if_the_first_backup_fails(stage):
     code = back_up(user, stage.places.data / "inside")
     assert "one of Approver GUI's own folders" in user.text
     assert not backup_status(stage.places).has_code
+    user.click("Show the code again")
     assert back_up(user, stage.drive) == code
     open_backup(next(stage.drive.glob("*.backup")), Secret(code))
 

@@ -22,7 +22,6 @@ from approver_gui.errors import (
     RefusedError,
 )
 from approver_gui.files import make_private_folder
-from approver_gui.flows.approving.key_management import require_written_down
 from approver_gui.flows.ceremony.model import wrong_state_error
 from approver_gui.flows.cluster.cluster_connection import Embedded
 from approver_gui.flows.cluster.cluster_selection import CLUSTER
@@ -75,6 +74,7 @@ from approver_gui.flows.setup.steps import SetupStep, StepStatus, StepView
 from approver_gui.hsm.host import REMOVE_CLUSTER_FIRST
 from approver_gui.journal import Entry, JournalEvent, Task, TaskOutcome, task_event
 from approver_gui.keys.passphrase import require_usable
+from approver_gui.keys.sealed import require_written_down
 from approver_gui.keys.store import Protection
 from approver_gui.parsing.file_types import fitting
 from approver_gui.signing.messages import Secret
@@ -731,7 +731,7 @@ class ClusterStage:
             self.recovery_stop = RecoveryCodeStop(stop.name, path, code)
 
     def confirm_backup(self, typed: str) -> None:
-        """Record the backup if ``typed`` is the last group of its recovery code."""
+        """Record the backup if ``typed`` is its recovery code."""
         with self._state.answering(RecoveryCodeStop) as stop:
             require_written_down(typed, stop.code)
             self._state.authorities.confirm_backup(stop.name, stop.path)

@@ -87,7 +87,7 @@ def test_first_key_is_created_and_backed_up_by_keyboard(live):
     _type(live, DriveDialog)
     _type(live, BackupDialog, PASSPHRASE)
     assert live.context.manager.keys_without_backup() == ("anna",)  # the code is not confirmed
-    _type(live, BackupDialog, "", live.dialog(BackupDialog).code.text()[-5:])
+    _type(live, BackupDialog, "", live.dialog(BackupDialog).code.text().replace("\n", ""))
     for dialog_type in (NewKeyStepsDialog, DriveDialog, NewKeyStepsDialog):
         _type(live, dialog_type)
     assert live.dialogs(TaskDialog) == []

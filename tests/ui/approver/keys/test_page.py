@@ -221,10 +221,10 @@ def test_backup_is_discarded_unless_recovery_code_is_confirmed(stage):
     dialog.close()
     assert dialog.isVisible()
     assert dialog.focusWidget() is dialog.written
-    for typed in (code[:5], code[-4:], "", code):
+    for typed in (code[:5], code[:-1], "", code[-5:]):
         dialog.written.setText(typed)
         assert not dialog.primary.isEnabled()
-    assert "not the last 5 characters" in visible_text(dialog)
+    assert "Group 1 differs" in visible_text(dialog)
     stage.click(dialog.cancel)
     assert (stage.dialogs(BackupDialog), path.exists()) == ([], False)
     assert stage.acts() == ["backup_begun", "backup_failed"]
@@ -238,7 +238,7 @@ def test_backup_cannot_be_confirmed_after_discarding_it_failed(stage):
     stage.click(dialog.primary)
     path.unlink()
     path.mkdir()  # a folder cannot be removed with unlink()
-    dialog.written.setText(dialog.code.text()[-5:])
+    dialog.written.setText(dialog.code.text())
     stage.click(dialog.cancel)
     assert (dialog.trouble.isVisible(), dialog.primary.isEnabled()) == (True, False)
     stage.click(dialog.cancel)
@@ -534,7 +534,7 @@ def _finish_backup(keys: Stage) -> str:
     keys.click(asked.primary)
     assert asked.focusWidget() is asked.code
     code = asked.code.text().replace("\n", "")
-    asked.written.setText(f" {code[-5:].lower()} ")
+    asked.written.setText(f" {code.lower()} ")
     keys.click(asked.primary)
     assert keys.dialogs(BackupDialog) == []
     return code

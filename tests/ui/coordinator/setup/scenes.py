@@ -52,7 +52,7 @@ def every_setup(stage: SetupStage, size: tuple[int, int]) -> Iterator[Scene]:
             case stops.PassphraseStop():
                 stage.type_password(PASSPHRASE)
             case stops.RecoveryCodeStop(code=code):
-                stage.view.recovery.written.setText(code.reveal().decode()[-5:])
+                stage.view.recovery.written.setText(code.reveal().decode())
             case stops.PasswordStop() | stops.VisitStop():
                 stage.type_password()
             case stops.RegistrationStop(key_fingerprint=None):
@@ -195,7 +195,7 @@ def every_ca_dialog(stage: SetupStage, listed: AuthoritiesDialog) -> Iterator[Sc
         backup.passphrase.setText(PASSPHRASE)
         stage.confirm(backup)
         yield name, backup
-        backup.written.setText(backup.code.text()[-5:])
+        backup.written.setText(backup.code.text())
         stage.confirm(backup)
     yield "CAs: backed up", listed
     stage.choose(stage.drive / "root.json")

@@ -240,7 +240,7 @@ def test_subordinate_ca_signs_on_another_computer_after_restoring(stage, filled,
     path, (elsewhere, listed) = stage.drive / "issuing.ca-backup.json", offline
     dialog = show_recovery_code(stage, filled, "issuing", path)
     code = dialog.code.text().replace("\n", "")
-    dialog.written.setText(code[-5:])
+    dialog.written.setText(code)
     stage.confirm(dialog)
     assert "issuing.ca-backup.json.crt" in visible_text(filled.said)
     assert [row.name for row in filled.list.model.rows if row.backup] == ["issuing"]

@@ -66,10 +66,10 @@ def test_new_ca_is_created_and_backed_up_with_one_passphrase(stage):
     assert code.replace("-", "") in stage.view.recovery.code.text().replace("\n", "").replace(
         "-", ""
     )
-    type_and_enter(stage, code[:5])
+    type_and_enter(stage, code[-5:])
     assert "authority_backed_up" not in stage.acts()
     stage.view.recovery.written.clear()
-    type_and_enter(stage, code[-5:])
+    type_and_enter(stage, code)
     assert "authority_backed_up" in stage.acts()
     assert len(list(stage.drive.iterdir())) == 2
     assert stage.stop.use is stops.PasswordUse.ACTIVATION
