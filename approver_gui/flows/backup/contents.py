@@ -20,7 +20,8 @@ from approver_gui.system import IS_WINDOWS
 JOURNAL = "state/journal.jsonl"
 _EXCLUDED = (
     *("data/keys", "data/authorities"),  # They can depend on this computer's keyring.
-    *("data/received", "state/reviewed"),  # Payloads must not outlive their operation.
+    # Payloads must not outlive their operation.
+    *("data/received", "state/reviewed", "state/replies/*.unfinished"),
     "data/open-requests",  # An old backup would reopen executed requests.
     # Without these, ``executor init`` locks every user again.
     *("data/executor/password*", "data/executor/locking.json", "data/executor/executor.json"),

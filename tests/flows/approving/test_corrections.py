@@ -573,7 +573,11 @@ def test_late_receipt_warns_and_leaves_a_reminder_until_closed(tmp_path, file_fo
     assert receipt_reminders(approver) == [InboxReminder.DUPLICATE]
 
     reader = InboxReader(
-        approver.journal, approver.clock, approver.store.key_infos, approver.drive
+        approver.journal,
+        approver.clock,
+        approver.store.key_infos,
+        approver.drive,
+        approver.flow.replies,
     )
     (row,) = (it for it in refresh(reader, ()).rows if it.note is InboxNote.DUPLICATE)
     assert row.needs_approver
