@@ -73,13 +73,10 @@ def test_rejected_file_without_its_rejection_is_a_warning():
 
 
 @pytest.mark.parametrize("reason", ["", "By phone"])
-def test_missing_override_reason_is_reported_if_rejection_blocks(reason):
+def test_missing_override_reason_is_reported_under_every_policy(reason):
     receipt = a_receipt()
     receipt = with_rejections(receipt, [a_rejection(receipt.token.digest)], (), reason)
-    assert ("requires a reason" in warnings(receipt, rejection_blocks=True)[1]) is not bool(
-        reason
-    )
-    assert "requires a reason" not in warnings(receipt)[1]
+    assert ("contains no reason" in warnings(receipt)[1]) is not bool(reason)
 
 
 def test_receipt_has_only_the_fields_of_version_0_2_unless_another_file_was_rejected():

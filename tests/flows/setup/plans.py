@@ -95,7 +95,7 @@ def random_plan(dice: Random, folder: Path) -> SetupPlan:
     owner, *others = dice.sample(names, 3)
     manage, use = dice.choice(((0, 0), (2, 2), (3, 2), (2, 3)))
     label = "".join(filter(str.isprintable, text()))
-    kind, destroyable = dice.choice(list(KeyKind)), maybe(True, False)
+    kind, destroyable = dice.choice(list(KeyKind)), dice.choice([True, False, None])
     key = NewKeyConfig(owner, label, kind, tuple(others), manage, use, destroyable)
     subject = text(), maybe(text(), ""), maybe("DE", "")
     roots = (

@@ -6,6 +6,7 @@ An error must name the TOML key that caused it and must not reveal any secret.
 
 import re
 import tomllib
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -224,7 +225,7 @@ def test_minimal_plan_is_parsed_with_defaults():
     users = (UserConfig("user1", Role.CRYPTO_USER), UserConfig("user2", Role.CRYPTO_USER))
     assert parsed.cluster_config.users == users
     assert parsed.cluster_config.key == NewKeyConfig(
-        "user1", "release-key", KeyKind.RSA_2048, ("user2",)
+        "user1", "release-key", KeyKind.RSA_2048, ("user2",), destroyable=None
     )
     assert parsed.cluster_config.admin_quorum is None
     assert parsed.signers == {"user2": "second"}
@@ -236,9 +237,19 @@ def test_minimal_plan_is_parsed_with_defaults():
     assert absolute.target.connection == Embedded(here)
 
 
-def test_key_is_destroyable_unless_the_plan_says_otherwise():
-    assert plan().cluster_config.key.destroyable
-    assert not plan(LEAST + "destroyable = false\n").cluster_config.key.destroyable
+def test_saved_choices_fulfil_a_plan_that_only_omits_destroyable():
+    saved = plan(LEAST + "destroyable = true\n").cluster_config
+    assert saved.fulfils(plan().cluster_config)
+    assert not saved.fulfils(plan(LEAST + "destroyable = false\n").cluster_config)
+    assert not replace(saved, key=replace(saved.key, label="old")).fulfils(
+        plan().cluster_config
+    )
+
+
+def test_destroyable_is_left_open_unless_the_plan_states_it():
+    assert plan().cluster_config.key.destroyable is None
+    assert plan(LEAST + "destroyable = true\n").cluster_config.key.destroyable is True
+    assert plan(LEAST + "destroyable = false\n").cluster_config.key.destroyable is False
     assert "true or false" in refused_plan(LEAST + 'destroyable = "no"\n')
 
 

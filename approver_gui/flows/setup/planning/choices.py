@@ -177,4 +177,6 @@ def unlisted_users_note(draft: PlanDraft) -> Sentence | None:
 
 def key_summary(draft: PlanDraft) -> tuple[Sentence | str, ...]:
     deletion = say("destroyable") if draft.destroyable else say("marked as not destroyable")
+    if draft.destroyable is None:
+        deletion = say("marked as not destroyable, if it is new")
     return _kind_name(draft.kind), deletion

@@ -390,7 +390,8 @@ def _existing_key_problems(draft: PlanDraft) -> _Remarks:
     known = facts.key
     if known is None or facts.needs_new_key:
         return
-    if key_differences(known, config, facts) or (known.destroyable and not config.destroyable):
+    lacks_protection = known.destroyable and config.destroyable is False
+    if key_differences(known, config, facts) or lacks_protection:
         text = say(
             "The set-up has already recorded {label}, owned by {owner}, with other settings."
             " Keep its settings here. Use the Requests tab to change it or to add keys."
