@@ -47,7 +47,7 @@ def test_inspect_prints_one_line_for_each_difference(console, send):
     assert sign(console, send(SALARIES)) == DONE
     approved_at = utc(console.clock())
     text = console.run("inspect", send(MANY_CHANGES)).out
-    section = re.search(r"(?s)THE FILE THAT THIS ONE CORRECTS\n(.*?)\n\n", text)[1]
+    section = re.search(r"(?s)THE FILE THAT THIS ONE RESEMBLES\n(.*?)\n\n", text)[1]
     assert [" ".join(line.split()) for line in section.splitlines()] == [
         f"Earlier file pay.csv, approved at {approved_at}, no receipt",
         f"Payment 2 Birch, {iban(9944)}, 3,560.00 EUR: Account changed, was \u20267102",
@@ -109,6 +109,20 @@ def test_sign_needs_an_acknowledgement_for_a_second_attempt(console, send, rows)
     assert console.run("inspect", path, "--json").json["reviewed_at"] is None
     assert sign(console, path) == REFUSED
     assert sign(console, path, "--acknowledge", "Not paid") == DONE
+
+
+def test_sign_names_both_answers_and_different_covers_every_matching_file(console, send):
+    first, second, third = (
+        [it._replace(amount=it.amount + rise) for it in SALARIES] for rise in (0, 7, 9)
+    )
+    assert sign(console, send(first), "--different") == DONE
+    path = send(second)
+    refused = console.run("sign", path, *AS_USER1, "--out", path.with_name("reply.json"))
+    assert refused.code == REFUSED
+    assert re.search("add --acknowledge.*add --different", " ".join(refused.err.split()))
+    assert sign(console, path, "--different") == DONE
+    assert sign(console, send(third), "--different") == DONE
+    assert sign(console, send(third[::-1]), "--different") == REFUSED  # Each total is back.
 
 
 def test_backup_restores_the_rows_of_a_rejected_file(console, send, tmp_path):

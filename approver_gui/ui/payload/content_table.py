@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The table that shows a payload's main list, such as its payments.
 
-Flagged rows are listed first, then those that a correction has changed. Each flagged payee has
+A correction's changed rows are listed first, then flagged ones. Each flagged payee has
 one check box, which accepts the warnings of all their rows.
 
 Only visible cells are formatted, so the table stays fast with 100,000 rows.
@@ -305,8 +305,10 @@ class ContentModel(QAbstractTableModel):
         return last._replace(before=last.usual) if last and last.usual is not None else last
 
     def _last_paid(self, row: int) -> str:
+        """Return the last date, except next to "Same payment": that reads as a duplicate."""
         last = self._last(row)
-        return last.paid_on.isoformat() if last and last.paid_on else ""
+        is_same = self.row_flags.has_same and not self._change(row)
+        return last.paid_on.isoformat() if last and last.paid_on and not is_same else ""
 
     def earlier_fields(self, row: int) -> list[tuple[Value, Value]]:
         """Return the headings and values for the earlier payments to a row's payee."""
@@ -318,7 +320,9 @@ class ContentModel(QAbstractTableModel):
             (tr("Usual amount"), self.entries.amount(row, usual.before)),
             (tr("Last amount"), self.entries.amount(row, last.before)),
         ]
-        return [*fields, (tr("Last date"), self._last_paid(row))] if last.paid_on else fields
+        return (
+            [*fields, (tr("Last date"), last.paid_on.isoformat())] if last.paid_on else fields
+        )
 
     def _change(self, row: int) -> RowChange | None:
         return (self.row_flags.changes or {}).get(self.number(row))
@@ -354,7 +358,7 @@ class ContentModel(QAbstractTableModel):
     def sort(self, column: int, order: Qt.SortOrder = Qt.SortOrder.AscendingOrder) -> None:
         """Sort by a column, or restore the default order if it is -1.
 
-        Flagged rows always stay first, starting with those that have a check box.
+        Changed and flagged rows always stay first, starting with those that have a check box.
         """
         self._sorted = self._unsorted_rows() if column < 0 else range(len(self.entries))
         if column >= 0:
@@ -394,14 +398,19 @@ class ContentModel(QAbstractTableModel):
         if self._query:
             self.index_rows(len(self.entries))
             rows = [row for row in rows if self._query in self._search_texts[row]]
-        if not flagged:
+        changes = self.row_flags.changes
+        if not (flagged or changes):
             return rows
         first = [row for row in rows if row in flagged]
         first.sort(key=lambda row: (row not in self.urgent, self.urgent.get(row, 0)))
         first.sort(key=lambda row: self._leaders.get(n := self.number(row), n) != n)
+        if not self._only_flagged:
+            first += (row for row in rows if row not in flagged)
+        if changes:
+            first.sort(key=lambda row: self.number(row) not in changes)
         if stops := self.row_flags.stops:
             first.sort(key=lambda row: self.number(row) not in stops)
-        return first if self._only_flagged else first + [r for r in rows if r not in flagged]
+        return first
 
     def index_rows(self, count: int) -> bool:
         """Prepare more rows for searching, and return whether all rows are prepared."""

@@ -6,7 +6,11 @@ from datetime import timedelta
 from hashlib import sha256
 from typing import NamedTuple
 
-from approver_gui.flows.approving.checks.correction_checks import QUESTION, SIGNED
+from approver_gui.flows.approving.checks.correction_checks import (
+    QUESTION,
+    SIGNED,
+    double_payment_warning,
+)
 from approver_gui.payloads.preview import RowFinding, urgent_headlines
 from approver_gui.signing.checks import TOKEN_LIFE, Verdict
 from approver_gui.tokens import request_file
@@ -123,6 +127,17 @@ class PaymentApprover(Harness):
 
     def accept_file(self, content, name="pay", **options):
         return self.approve_file(content, name, is_request=True, **options)
+
+    def as_different(self, opened):
+        """Answer "different payments" to each question, and return the file's new review."""
+        while double_payment_warning(opened.findings):
+            opened = self.flow.refresh(opened.as_different())
+        return opened
+
+    def approve_different(self, content, name="pay", **options):
+        """Approve a file as different payments despite any warnings, and return the result."""
+        opened = self.as_different(self.review(content, name, **options))
+        return self.approve(opened, ACKNOWLEDGED)
 
     def reject(self, opened):
         signer = {"username": "user1", "passphrase": secret()}

@@ -97,7 +97,7 @@ def amount_changes_after_a_rejection(approver):
     return opened
 
 
-@situation([AMOUNT], [])
+@situation([AMOUNT], ["question"])
 def amount_changes_after_an_acceptance(approver):
     approver.accept_file(SALARIES)
     opened = approver.review(NEW_AMOUNT, "pay-2", is_request=True)
@@ -155,7 +155,7 @@ def second_correction_follows_a_rejected_one(approver):
     approver.approve_file(SALARIES, "approved")
     approver.reject(approver.review(NEW_AMOUNT))
     opened = approver.review(changed(SALARIES, "Cedar", amount=3791))
-    assert re.search(r"Corrects approved\..*If approved\.\w+ was", words_of(opened, "S10"))
+    assert re.search(r"Resembles approved\..*If approved\.\w+ was", words_of(opened, "S10"))
     return opened
 
 
@@ -218,7 +218,7 @@ def second_of_two_accepted_versions_is_approved(approver):
     return opened
 
 
-@situation([AMOUNT], ["V2"])
+@situation([AMOUNT], ["V2", "question"])
 def token_has_another_file_than_the_waiting_request(approver):
     approver.accept_file(SALARIES)
     return approver.review(NEW_AMOUNT)
@@ -248,7 +248,7 @@ def run_is_sent_twice_a_month_after_a_correction(approver):
 def repeat_equal_runs(approver, days, acknowledged=1):
     for number in range(5):
         if number < acknowledged:
-            approver.approve_file(SALARIES)
+            approver.approve_different(SALARIES)
         else:
             approver.approve(opened := approver.review(SALARIES))
             assert changes_of(opened) is None
@@ -268,7 +268,7 @@ def equal_weekly_runs(approver):
 
 @situation(None, [])
 def equal_daily_runs(approver):
-    return repeat_equal_runs(approver, 1, acknowledged=4)
+    return repeat_equal_runs(approver, 1, acknowledged=3)
 
 
 @situation(None, [])
@@ -417,6 +417,7 @@ SHARED_DETAILS = {
     "reference": ("Salary", "Card 4711998877"),
     "paying account": (OWN_IBAN, iban(5)),
     "currency": ("EUR", "CHF"),
+    "own date": ("2026-03-16", "2026-05-16"),
     "postal address": ("1 Mill Lane", "9 Dock Road"),
 }
 DETAILS = {
@@ -443,17 +444,23 @@ def test_payment_is_not_the_same_after_a_change_that_can_redirect_it(approver, k
 @pytest.mark.parametrize(
     ("kind", "old", "new"),
     [
-        *((kind, "2026-03-16", "2026-03-17") for kind in ("csv", "pain")),
         *((kind, "", "") for kind in ("csv", "pain")),
         ("csv", "1,Cedar", "7,Cedar"),
         ("pain", ">E1<", ">E7<"),
     ],
 )
-def test_payment_is_the_same_after_a_new_order_date_or_export_id(approver, kind, old, new):
+def test_payment_is_the_same_after_a_new_order_or_export_id(approver, kind, old, new):
     approver.approve_file(detailed_file(kind))
     opened = approver.review(detailed_file(kind, old, new, is_reversed=True))
     assert opened.attached_sheet.correction.rows == RowChanges((), 2)
     assert warnings_of(opened) == ["question"]
+
+
+@pytest.mark.parametrize("kind", ["csv", "pain"])
+def test_payments_are_the_same_if_the_whole_file_gets_a_new_date(approver, kind):
+    approver.approve_file(detailed_file(kind))
+    opened = approver.review(detailed_file(kind).replace(b"2026-03-16", b"2026-03-17"))
+    assert opened.attached_sheet.correction.rows == RowChanges((), 2)
 
 
 def test_second_copy_of_a_payment_is_added_instead_of_the_same(approver):

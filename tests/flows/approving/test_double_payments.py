@@ -47,12 +47,6 @@ def test_corrections_do_not_shorten_the_usual_interval(approver, steps):
     assert "signed!" in warnings_of(approver.review(THIRD))
 
 
-def test_daily_runs_with_the_same_amounts_become_routine(approver):
-    for _ in range(2):
-        approver.complete(SALARIES, then_days=1)
-    assert warnings_of(approver.review(SALARIES)) == []
-
-
 def test_rejected_run_does_not_make_its_repeat_routine(approver):
     approver.reject(approver.review(SALARIES))
     approver.clock.move(days=1)
@@ -62,7 +56,8 @@ def test_rejected_run_does_not_make_its_repeat_routine(approver):
 
 def test_daily_runs_with_changing_amounts_become_routine(approver):
     for rows in (SALARIES, NEW_AMOUNT, SALARIES, THIRD):
-        approver.complete(rows, then_days=1)
+        approver.record(approver.approve_different(rows))
+        approver.clock.move(days=1)
     assert warnings_of(approver.review(SALARIES)) == []
 
 
@@ -72,7 +67,7 @@ def test_other_invoices_with_similar_amounts_on_the_same_day_are_no_correction(a
 
 
 @pytest.mark.parametrize(
-    ("rise", "days", "expected"), [(12, 0, ["signed!"]), (12, 30, []), (900, 0, [])]
+    ("rise", "days", "expected"), [(12, 0, ["signed!"]), (12, 30, []), (900, 0, ["signed!"])]
 )
 def test_similar_amounts_for_the_same_day_are_a_correction(approver, rise, days, expected):
     approver.complete(SALARIES, then_days=30)

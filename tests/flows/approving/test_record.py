@@ -160,7 +160,7 @@ def test_first_payment_file_is_warned_of_a_conflict_with_a_later_file(approver):
 
 
 def test_account_that_was_replaced_is_not_trusted_under_another_name(approver):
-    for account, amount in ((ZED[1], "9.00"), ("LT601010012345678901", "8.00")):
+    for account, amount in ((ZED[1], "900.00"), ("LT601010012345678901", "8.00")):
         approve_token(approver, payments([("Zed", account, amount, "EUR", "")]))
     assert "account of another payee" in history_warnings(
         approver, payments([("Mule", *ZED[1:], "")])

@@ -134,7 +134,7 @@ def test_run_stores_hashes_totals_and_at_most_half_of_each_account():
     payments = [
         pay("1E+3", Payee("Northern Timber A", "de 1234 567890")),
         pay("2.50", Payee("Northern Timber A", "12345", "99"), "USD"),
-        pay(7, Payee("Northern Timber B", "1")),
+        pay(7, Payee("Northern Timber B", "1"), reference="L\u00f6hne, M\u00c4RZ"),
     ]
     details = RunDetails(DAY, True, frozenset(["b northern timber"]), Decimal("1E+1"))
     first, second = hashed("a northern timber"), hashed("b northern timber")
@@ -154,6 +154,7 @@ def test_run_stores_hashes_totals_and_at_most_half_of_each_account():
         {hashed("northern timber"): f"{first} {first} {second} {second}"},
         {hashed("DE1234567890"): "7890", hashed("12345 99"): "45", hashed("1"): ""},
         forms={"number": {hashed(form): hashed(text) for form, text in forms.items()}},
+        references={first: "", second: hashed("lohne marz")},
     )
 
 
