@@ -22,10 +22,10 @@ from approver_gui.flows.ceremony.operations.consequences import (
     consequences,
     warnings_of,
 )
-from approver_gui.flows.ceremony.rejections.objections import Acknowledgement
 from approver_gui.flows.cluster.known_keys import KnownKeys
 from approver_gui.flows.cluster.roster_keeper import RosterFile
 from approver_gui.flows.files import read_file
+from approver_gui.flows.gate.objections import Clearance, decide
 from approver_gui.flows.people.held_keys import (
     held_key_warnings,
     may_share_key,
@@ -169,7 +169,8 @@ class RosterChanges:
             return self._keep(replace(roster, policy=policy), flow)
         changing = PolicyEditor(self._keeper, flow.session.journal, flow.session.clock)
         changing.refresh_users(flow)
-        changing.put_into_force(changing.draft(policy_request(policy, flow.session.state)))
+        token = changing.draft(policy_request(policy, flow.session.state))
+        changing.put_into_force(token, decide((), "", None))
         return self._counted(flow)
 
     def put_into_force(
@@ -177,10 +178,10 @@ class RosterChanges:
         changing: PolicyEditor,
         token: PolicyToken,
         flow: CoordinatorFlow,
-        acknowledged: Acknowledgement | None = None,
+        clearance: Clearance,
     ) -> Roster:
         changing.refresh_users(flow)
-        changing.put_into_force(token, acknowledged)
+        changing.put_into_force(token, clearance)
         return self._counted(flow)
 
     def export(self, path: Path) -> None:

@@ -7,6 +7,7 @@ import pytest
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
+from approver_gui.flows.gate.objections import decide
 from approver_gui.flows.people.policy import PolicyEditor, WantedPolicy
 from approver_gui.flows.setup.plan import parse_plan
 from approver_gui.tokens.voters import Policy
@@ -42,7 +43,7 @@ def test_plan_creates_no_policy_by_default_and_never_replaces_one(site):
     recognition = ClusterRecognition(site.places, now)
     recognition.turn_to()
     rules = PolicyEditor(recognition.keeper, recognition.journal, now)
-    rules.put_into_force(rules.draft(WantedPolicy(Policy(needed=2))))
+    rules.put_into_force(rules.draft(WantedPolicy(Policy(needed=2))), decide((), "", None))
     site.write_plan(more=RULES)
     result = site.run()
     assert result.code == 3

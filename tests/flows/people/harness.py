@@ -7,6 +7,7 @@ import pytest
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.cluster.roster_keeper import RosterFile
+from approver_gui.flows.gate.objections import decide
 from approver_gui.flows.people.policy import PolicyEditor, WantedPolicy
 from approver_gui.flows.people.roster import RosterChanges, shown
 from approver_gui.keys.roster import Roster, RosterUser, dump
@@ -63,7 +64,7 @@ class PolicyEnv(CoordinatorEnv):
     def change(self, policy: Policy, *names: str, **more) -> Roster:
         token = self.changing.draft(WantedPolicy(policy, "user1", **more))
         signed = token.signed(*(signature_of(key_of(name), token) for name in names))
-        return self.changing.put_into_force(signed)
+        return self.changing.put_into_force(signed, decide((), "", None))
 
     def without(self, *names: str) -> Roster:
         roster = self.keeper.load()

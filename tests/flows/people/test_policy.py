@@ -7,6 +7,7 @@ import pytest
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.cluster.roster_keeper import PolicyMemory
+from approver_gui.flows.gate.objections import decide
 from approver_gui.flows.people.policy import WantedPolicy, policy_warnings
 from approver_gui.keys.policy import MOST_STEPS
 from approver_gui.keys.roster import RosterError, dump, parse
@@ -52,13 +53,13 @@ def test_policy_change_for_older_policy_or_other_cluster_is_refused(coordinator)
     with pytest.raises(
         RefusedError, match=r"policy of Test, but this cluster is Payments\. \(P6\)"
     ):
-        coordinator.changing.put_into_force(other)
-    coordinator.changing.put_into_force(loose)
+        coordinator.changing.put_into_force(other, decide((), "", None))
+    coordinator.changing.put_into_force(loose, decide((), "", None))
     coordinator.change(SHEET_POLICY)
     with pytest.raises(
         RefusedError, match=r"number 2, but the current policy is number 3\. \(P6\)"
     ):
-        coordinator.changing.put_into_force(loose)
+        coordinator.changing.put_into_force(loose, decide((), "", None))
     assert coordinator.keeper.load().policy == SHEET_POLICY
 
 

@@ -8,6 +8,7 @@ import pytest
 
 from approver_gui.errors import KeyStoreError, RefusedError
 from approver_gui.flows.ceremony.model import SignedOut
+from approver_gui.flows.gate.objections import decide
 from approver_gui.flows.people.policy import PolicyEditor, WantedPolicy, policy_request
 from approver_gui.flows.people.roster import (
     MAX_PERSON_CHARACTERS,
@@ -243,9 +244,14 @@ def test_adoption_lists_the_clusters_users_and_its_roster_can_be_exported(coordi
     people, wanted = coordinator.people, WantedPolicy(Policy(requires_sheet=True), "user1")
     changing = PolicyEditor(coordinator.keeper, coordinator.journal, coordinator.clock)
     with pytest.raises(RefusedError, match="names user77"):
-        people.put_into_force(changing, changing.draft(wanted), coordinator.flow)
+        people.put_into_force(
+            changing, changing.draft(wanted), coordinator.flow, decide((), "", None)
+        )
     roster = people.put_into_force(
-        changing, changing.draft(wanted, [absent.user_id]), coordinator.flow
+        changing,
+        changing.draft(wanted, [absent.user_id]),
+        coordinator.flow,
+        decide((), "", None),
     )
     assert roster.policy == coordinator.flow.session.state.roster.policy == wanted.policy
     people.export(path := coordinator.folder / "exported.json")

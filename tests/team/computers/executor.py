@@ -17,6 +17,7 @@ from approver_gui.errors import ApproverError, HsmRefusedError
 from approver_gui.flows.cluster.roster_keeper import RosterFile
 from approver_gui.flows.executor.folder import ExecutorFolder
 from approver_gui.flows.executor.serving import ServingPorts, serve
+from approver_gui.flows.gate.objections import decide
 from approver_gui.flows.people.policy import PolicyEditor, WantedPolicy
 from approver_gui.hsm import requests
 from approver_gui.hsm.executor_session import ExecutorSession
@@ -270,7 +271,11 @@ class PolicyOffice:
         return self._policies.draft(WantedPolicy(policy, OWNER))
 
     def change(self, rules: Rules, signers: Sequence[str]) -> Path:
-        return self._write(self._policies.put_into_force(_signed(self._draft(rules), signers)))
+        return self._write(
+            self._policies.put_into_force(
+                _signed(self._draft(rules), signers), decide((), "", None)
+            )
+        )
 
     def forge(self, rules: Rules, forgery: Forgery, signers: Sequence[str], *, is_alone: bool):
         """Edit the roster. If ``is_alone``, the earlier changes are removed from it."""

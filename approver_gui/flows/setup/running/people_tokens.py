@@ -1,19 +1,18 @@
 # SPDX-License-Identifier: Apache-2.0
 """The policy change and the MFA login within a change of people."""
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from contextlib import suppress
 from datetime import datetime, timedelta
 from pathlib import Path
 
-from approver_gui.errors import TokenFileError
+from approver_gui.errors import RefusedError, TokenFileError
 from approver_gui.flows.ceremony.coordinator import CoordinatorFlow
-from approver_gui.flows.ceremony.rejections.objections import Acknowledgement
 from approver_gui.flows.ceremony.session import require_signed_challenge
 from approver_gui.flows.ceremony.sheets import CopiedToken, write_token_files
 from approver_gui.flows.exchange.returned import without_rejections
+from approver_gui.flows.gate.objections import Objection, decide
 from approver_gui.flows.people.policy import PolicyEditor
-from approver_gui.flows.people.policy_rejections import PolicyObjections
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.registration import token_of
 from approver_gui.journal import Journal
@@ -39,13 +38,30 @@ class PolicyRenewal:
         self.file = dump(token)
         self._files = [("", self.file)]
         self.approvals = changing.collect(self._files)
-        self.acknowledgement = Acknowledgement(warnings=frozenset())
+        self.clearance = decide((), "", shown=())
 
-    def check_objections(self) -> PolicyObjections:
+    def check_objections(self) -> tuple[Objection, ...]:
         """Return the objections. With enough approvals, the final check runs again first."""
         if not self.missing:
             self.recount()
         return self.approvals.objections
+
+    def confirm(self, reason: str, messages: Collection[Sentence]) -> None:
+        """Accept the objections whose messages a window has shown."""
+        shown = [it for it in self.approvals.objections if it.message in messages]
+        self.clearance = decide(shown, reason, shown)
+
+    def is_cleared(self) -> bool:
+        try:
+            self.clearance.renew(self.approvals.objections)
+        except RefusedError:
+            return False
+        return True
+
+    @property
+    def is_rejected(self) -> bool:
+        """Whether this very proposal has a verified rejection."""
+        return any(it.rejection.token == self.digest for it in self.approvals.rejections)
 
     def recount(self) -> None:
         self.approvals = self._changing.collect(self._files)
@@ -85,7 +101,7 @@ class PolicyRenewal:
         return now < self.ends_at
 
     def finish(self) -> Sentence:
-        roster = self._changing.put_into_force(self.approvals.token, self.acknowledgement)
+        roster = self._changing.put_into_force(self.approvals.token, self.clearance)
         number = roster.policy_number
         return say("Approval policy number {number} is now in effect.").format(number=number)
 

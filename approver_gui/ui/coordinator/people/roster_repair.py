@@ -11,6 +11,7 @@ from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.coordinator import CoordinatorFlow
 from approver_gui.flows.ceremony.model import LoggedIn
 from approver_gui.flows.cluster.roster_errors import ForkedPolicyError
+from approver_gui.flows.gate.objections import decide
 from approver_gui.flows.people.policy import PolicyEditor, WantedPolicy, renewed_policy
 from approver_gui.flows.people.roster_check import OutdatedRosterError
 from approver_gui.tokens.policy import change_of, question
@@ -71,7 +72,8 @@ class RosterRepairDialog(TaskDialog):
             if not change_of(token).before.is_free:
                 self._changing.hand_out(token, path)
                 return False
-            self._changing.put_into_force(token)  # There are no rules, so no one need approve.
+            # There are no rules, so no one need approve.
+            self._changing.put_into_force(token, decide((), "", ()))
             if isinstance(flow.session.state, LoggedIn):
                 flow.reload_roster()
             return True
