@@ -577,8 +577,7 @@ class CaStore:
 
     def attach(self, name: str, certificate_pem: bytes) -> CaInfo:
         """Store the certificate for a matching key that does not have one yet."""
-        pem = reading.clean_chain(certificate_pem, _ISSUER)
-        _require_issuer(pem, self._store.key_info(name).public.spki)
+        pem = chain_for_key(certificate_pem, self._store.key_info(name).public.spki)
         self._shelf.put_in(name, pem)
         self.requests.take_out(name)
         return self.ca_info(name)
@@ -617,8 +616,7 @@ class CaStore:
     ) -> CaInfo:
         header = parse(untrusted, AUTHORITY).header
         self._shelf.require_free(name or header.name)
-        certificate_pem = reading.clean_chain(certificate_pem, _ISSUER)
-        _require_issuer(certificate_pem, header.public.spki)
+        certificate_pem = chain_for_key(certificate_pem, header.public.spki)
         key_info = self._store.restore(untrusted, passphrase, code, name, protection)
         return self.attach(key_info.name, certificate_pem)
 
@@ -658,6 +656,13 @@ class CaStore:
             above=tuple(issuing.parent_certificates(pem))[1:],
             may_certify=issuing.subordinate_ca_fault(chain) is None,
         )
+
+
+def chain_for_key(untrusted_pem: bytes, spki: bytes) -> bytes:
+    """Return a chain as clean PEM. Raises unless it makes the key with this SPKI a CA."""
+    pem = reading.clean_chain(untrusted_pem, _ISSUER)
+    _require_issuer(pem, spki)
+    return pem
 
 
 def _require_issuer(pem: bytes, spki: bytes) -> None:

@@ -150,11 +150,23 @@ def _count_lost_requests(places: AppFolders, now: datetime) -> int:
 
 def journal_seals(opened: OpenedBackup, name: str) -> Iterator[bytes]:
     """Yield the seals in a file of the backup, if it is a current or archived journal."""
+    for block in _journal_blocks(opened, name):
+        yield from SEAL.findall(block)
+
+
+def count_decisions(opened: OpenedBackup) -> int:
+    """Count the decisions in a backup's current and archived journals."""
+    blocks = (block for name in opened.names for block in _journal_blocks(opened, name))
+    return len({entry.seal for entry in decisions_in(blocks)})
+
+
+def _journal_blocks(opened: OpenedBackup, name: str) -> Iterator[bytes]:
+    """Yield blocks of whole lines of a file in the backup, if it is a journal."""
     rest = b""
     for chunk in opened.chunks(name) if _JOURNALS.fullmatch(name) else ():
         lines, _, rest = (rest[-MAX_LINE_BYTES:] + chunk).rpartition(b"\n")
-        yield from SEAL.findall(lines)
-    yield from SEAL.findall(rest)
+        yield lines
+    yield rest
 
 
 def _read_marker(places: AppFolders) -> tuple[str, str | None]:

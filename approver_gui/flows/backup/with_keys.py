@@ -45,6 +45,7 @@ from approver_gui.keys import records_cipher, sealed
 from approver_gui.keys.store import KeyStore, Protection
 from approver_gui.settings import AppFolders
 from approver_gui.signing.messages import Secret
+from approver_gui.signing.rsa_key import APPROVER, KeyPurpose, PublicKey
 from approver_gui.text import Sentence, say
 
 _ONE_BACKUP_SECONDS = 60  # the most that the key files of one backup differ in age
@@ -185,8 +186,8 @@ class BackupFolder:
     keys: tuple[KeyBackupFile, ...]
 
 
-def find_backups(folder: Path) -> BackupFolder:
-    """List the backups of records and of approver keys. Raises FileAccessError."""
+def find_backups(folder: Path, purpose: KeyPurpose = APPROVER) -> BackupFolder:
+    """List the backups of records and of one kind of key. Raises FileAccessError."""
     try:
         paths = sorted(folder.iterdir(), reverse=True)
     except OSError as error:
@@ -195,7 +196,7 @@ def find_backups(folder: Path) -> BackupFolder:
     for path in paths:
         if path.suffix.lower() == ".json":
             with suppress(OSError, FileAccessError, KeyStoreError):
-                keys.append((path.stat().st_mtime, inspect_backup(path)))
+                keys.append((path.stat().st_mtime, inspect_backup(path, purpose)))
     records = (path for path in paths if path.suffix == ".backup" and is_records_backup(path))
     keys.sort(key=lambda dated: -dated[0])
     return BackupFolder(tuple(records), tuple(backup for _time, backup in keys))
@@ -266,9 +267,7 @@ def restore_with_keys(
     An error means that no key was restored. If a key cannot be stored after the records were
     restored, the result has a note instead.
     """
-    opened, notes = (
-        _open_latest(place, code) if place.is_dir() else (open_backup(place, code), [])
-    )
+    opened, notes = open_records(place, code)
     checked = [(key, _backup_that_opens(key, code)) for key in keys]
     restored = restore_backup(places, clock(), opened, set_aside=set_aside)
     for key, backup in checked:
@@ -281,6 +280,11 @@ def restore_with_keys(
             message = say("Key {key} was not restored. {why} Restore it on the Keys tab.")
             notes.append(message.format(key=backup.name, why=error.detail))
     return replace(restored, notes=(*notes, *restored.notes))
+
+
+def open_records(place: Path, code: Secret) -> tuple[OpenedBackup, list[Sentence]]:
+    """Open a backup of records, or a folder's latest, and return it with any warnings."""
+    return _open_latest(place, code) if place.is_dir() else (open_backup(place, code), [])
 
 
 def _open_latest(folder: Path, code: Secret) -> tuple[OpenedBackup, list[Sentence]]:
@@ -301,13 +305,12 @@ def _open_latest(folder: Path, code: Secret) -> tuple[OpenedBackup, list[Sentenc
                 if latest.backup.last_seal[:_SEAL_DIGITS] in (theirs := _short_seals(other)):
                     latest = other
                     seals = theirs
-    message = say("{path} has other records, perhaps of another computer. It was not restored.")
+    message = say("{path} has other records, perhaps of another computer. It was not used.")
     diverging = [it.file for it in others if it.last_seal[:_SEAL_DIGITS] not in seals]
     notes = [message.format(path=str(path)) for path in diverging[:1]]
     if (newest := max([paths[0], *folder.glob("records-*.backup")])) not in own:
         message = say(
-            "{path} may be newer, but is damaged or has another recovery code. It was not"
-            " restored."
+            "{path} may be newer, but is damaged or has another recovery code. It was not used."
         )
         notes.append(message.format(path=str(newest)))
     return latest, notes
@@ -322,13 +325,25 @@ def _short_seals(opened: OpenedBackup) -> set[str]:
     }
 
 
-def _backup_that_opens(key: KeyToRestore, code: Secret) -> KeyBackupFile:
+def decrypt_first(
+    backups: Sequence[KeyBackupFile], passphrase: Secret, code: Secret, purpose: KeyPurpose
+) -> tuple[KeyBackupFile, PublicKey] | None:
+    """Return the first of a key's backups that opens, with its public key, or None.
+
+    Raises WrongPassphraseError if the code is mistyped.
+    """
     second_factor = sealed.parse_code(code)
-    for backup in key.backups:
+    for backup in backups:
         with suppress(WrongPassphraseError):
-            file = sealed.read_backup(files.read_file(backup.path, MAX_KEY_FILE_BYTES))
-            sealed.decrypt_with_passphrase(file, key.passphrase, second_factor, trusted=False)
-            return backup
+            file = sealed.read_backup(files.read_file(backup.path, MAX_KEY_FILE_BYTES), purpose)
+            key = sealed.decrypt_with_passphrase(file, passphrase, second_factor, trusted=False)
+            return backup, key.public
+    return None
+
+
+def _backup_that_opens(key: KeyToRestore, code: Secret) -> KeyBackupFile:
+    if decrypted := decrypt_first(key.backups, key.passphrase, code, APPROVER):
+        return decrypted[0]
     message = say(
         "The recovery code opens the records, but not key {key} with this passphrase. Nothing"
         " was changed."

@@ -185,8 +185,8 @@ class RecordsBackupDialog(TaskDialog):
         self.form.setRowVisible(self.renew, status.has_code)
         self._is_first = not status.has_code
         text = tr(
-            "Write down this recovery code and store it separately from the backups. It is shown"
-            " only in this dialog."
+            "Write down this recovery code and store it separately from the backups. It is"
+            " shown only in this dialog."
         )
         if status.has_code:
             text += " " + tr("Earlier backups still need the earlier code.")

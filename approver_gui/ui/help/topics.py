@@ -7,6 +7,7 @@ from approver_gui.ui.controls.tables import Table
 
 TOPICS: dict[str, str] = {
     "RecordsBackupDialog": "approver-reference#back-up-and-restore-your-records",
+    "BackupTestDialog": "approver-reference#back-up-and-restore-your-records",
     "RestoreRecordsDialog": "approver-reference#back-up-and-restore-your-records",
     "RecordsRestoredDialog": "approver-reference#back-up-and-restore-your-records",
     # --- Approver ---

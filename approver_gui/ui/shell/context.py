@@ -18,6 +18,7 @@ class WindowContext(QObject):
     trouble = Signal(object)  # an error that no page handles
     backup_offered = Signal()  # a first step is done, so backups should be set up
     backup_asked = Signal()  # the user wants to back up the records
+    backup_test_asked = Signal()
     restore_asked = Signal(object)  # carries a backup file, or None to ask for one
 
     has_backups = False

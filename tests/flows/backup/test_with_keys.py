@@ -176,7 +176,7 @@ def test_latest_records_are_restored_if_the_clock_was_set_back(old, new, is_arch
     latest = old.back_up(None)
     result = restore(new)
     assert result.backup.file == latest.file
-    assert "not restored" not in str(result.notes[0])
+    assert "not used" not in str(result.notes[0])
 
 
 @pytest.mark.parametrize("fault", ["code", "passphrase", "records", "key"])

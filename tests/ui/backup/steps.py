@@ -12,7 +12,7 @@ from approver_gui.ui.backup.banner import BackupBanner
 from approver_gui.ui.backup.dialogs import RestoreRecordsDialog
 from approver_gui.ui.shell.window import BaseWindow
 from tests.journeys.window_user import Effort, WindowUser
-from tests.keys.stand_ins import PASSPHRASE
+from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE
 from tests.ui.base_driver import BaseDriver
 from tests.ui.stage import Stage
 
@@ -102,7 +102,23 @@ def every_backup_scene(stage: Stage, size: tuple[int, int]) -> Iterator[tuple[st
     away.rename(folder)
     banner.look()
     stage.settle()
+    yield from _test_scenes(stage, code)
     yield from _restore_scenes(stage, folder, code)
+
+
+def _test_scenes(stage: Stage, code: str) -> Iterator[tuple[str, QWidget]]:
+    user = user_of(stage)
+    stage.context.backup_test_asked.emit()
+    user.settle()
+    dialog = user.front
+    yield "backups: test", dialog
+    dialog.code.setText(code)
+    for name, passphrase in (("failed", OTHER_PASSPHRASE), ("passed", PASSPHRASE)):
+        for field in user.controls(QLineEdit, "Passphrase"):
+            field.setText(passphrase)
+        stage.click(dialog.primary)
+        yield f"backups: test {name}", dialog
+    dialog.reject()
 
 
 def _restore_scenes(stage: Stage, folder: Path, code: str) -> Iterator[tuple[str, QWidget]]:
