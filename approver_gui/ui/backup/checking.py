@@ -45,6 +45,7 @@ class _KeySecretFields(KeyFields):
         self.code = add_code_field(dialog, caption.format(key=key.name), optional=may_share)
         if may_share:
             self.code.setPlaceholderText(tr("Only if it has its own"))
+        dialog.form.setRowVisible(self.code, True)  # now, so that it counts as missing
         self.box.toggled.connect(lambda on: dialog.form.setRowVisible(self.code, on))
         self.box.toggled.connect(lambda _on: dialog.refresh())
 
@@ -173,8 +174,9 @@ class BackupTestDialog(TaskDialog):
         labels = []
         for verdict, sentence in sorted(results, key=lambda it: it[0] is not Verdict.STOP):
             labels.append(Label(translate(sentence), wrap=True, focus=True))
-            line = marked(Icon(verdict.value), vbox(None, labels[-1]))
-            self._results.addWidget(widget_of(line))
+            line = widget_of(marked(Icon(verdict.value), vbox(None, labels[-1])))
+            self._results.addWidget(line)
+            line.show()
         verdicts = {verdict for verdict, _sentence in results}
         self._has_passed = Verdict.STOP not in verdicts
         title = tr("The backup failed the test")
@@ -185,7 +187,7 @@ class BackupTestDialog(TaskDialog):
             self._finish()
         self.question.show_text(title)
         self.go_on()
-        labels[0].show()
+        self._fit(is_new=self._has_passed)
         labels[0].setFocus()
 
     def _finish(self) -> None:

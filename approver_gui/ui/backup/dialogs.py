@@ -326,13 +326,15 @@ class RecordsBackupDialog(TaskDialog):
         self._render()
 
     def missing_input(self) -> str:
+        if self.renew.isChecked() and (problem := self._recovery.missing_input()):
+            return problem
         if not (self.folder.count() or is_live()):
             return tr("Insert a USB drive, or choose a folder.")
         if not self.folder.count():
             return tr("Insert a USB drive. It will appear in the list.")
         if self._state.folder is None:
             return tr("Checking the folder...")
-        return self._recovery.missing_input() if self.renew.isChecked() else ""
+        return ""
 
     def is_complete(self) -> bool:
         return self._is_made or self.is_filled_in()

@@ -16,7 +16,7 @@ from approver_gui.ui.controls.dialogs import SecretField, TaskDialog
 from approver_gui.ui.controls.layouts import hbox, vbox
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.theme import tr, translate
-from approver_gui.ui.controls.widgets import FormRows, Label, button, set_property
+from approver_gui.ui.controls.widgets import Label, button, set_property
 from approver_gui.ui.controls.worker import Worker
 
 CODE_PX = 340
@@ -53,12 +53,14 @@ class RecoveryCodeField(QWidget):
         self.written.setPlaceholderText(tr("The code is hidden while you type"))
         self.written.setObjectName("code_confirmation")
         self.written.textChanged.connect(lambda _text: self._render())
+        self.written.textChanged.connect(self.changed)
         self.show_again = button(tr("Show the code again"), self._show_again, role="link")
-        form = FormRows(changed=self.changed.emit)
-        form.setRowWrapPolicy(FormRows.RowWrapPolicy.WrapLongRows)
-        form.add(tr("Type the code from your written copy"), self.written)
+        caption = Label(tr("Type the code from your written copy"), wrap=True)
+        caption.setBuddy(self.written)
+        self.written.setAccessibleName(caption.text())
         shown = hbox(self.code, self.show_again, None, spacing=16)
-        vbox(self, Label(message, wrap=True), shown, form, spacing=16)
+        typed = vbox(None, caption, self.written, spacing=6)
+        vbox(self, Label(message, wrap=True), shown, typed, spacing=16)
         self._render()
 
     def show_code(self, code: Secret) -> None:
