@@ -15,16 +15,19 @@ from tests.desktop.session import TIMEOUT_S, DesktopSession
 Node = tuple[str, str]
 """An accessible object's bus name and path."""
 # AtspiRole
+CHECK_BOX = 7
 LABEL = 29
 PASSWORD = 40
 BUTTON = 43
 TEXT = 61
 # AtspiStateType
+_CHECKED = 4
 _ENABLED = 8
 _FOCUSABLE = 11
 _FOCUSED = 12
 _SHOWING = 25
 _REGISTRY = "org.a11y.atspi.Registry"
+_ROOT = (_REGISTRY, "/org/a11y/atspi/accessible/root")
 _EVENT_REGISTRY = (_REGISTRY, "/org/a11y/atspi/registry")
 
 
@@ -68,8 +71,7 @@ class ScreenReader:
                 yield from self._shown(child)
 
     def _controls(self, role: int) -> Iterator[Node]:
-        root = (_REGISTRY, "/org/a11y/atspi/accessible/root")
-        for application in self.call(root, "Accessible.GetChildren"):
+        for application in self.call(_ROOT, "Accessible.GetChildren"):
             for node in self._shown(application):
                 has_role = self.call(node, "Accessible.GetRole") == role
                 if has_role and self._has_state(
@@ -90,6 +92,20 @@ class ScreenReader:
 
         self._qtbot.waitUntil(search)
         return matches[0]
+
+    def is_checked(self, node: Node) -> bool:
+        return self._has_state(node, _CHECKED)
+
+    def read_everything(self) -> None:
+        """Ask every visible control for its name, description and text."""
+        for application in self.call(_ROOT, "Accessible.GetChildren"):
+            for node in self._shown(application):
+                self.name(node)
+                self.call(
+                    node, "Properties.Get", "ss", "org.a11y.atspi.Accessible", "Description"
+                )
+                if "org.a11y.atspi.Text" in self.call(node, "Accessible.GetInterfaces"):
+                    self.call(node, "Text.GetText", "ii", 0, -1)
 
     def focus(self, node: Node) -> None:
         def take_focus() -> bool:

@@ -14,6 +14,10 @@ from tests.cli.console import bare_environment
 
 TIMEOUT_S = 60
 _PROGRAM = (sys.executable, "-m", "approver_gui")
+_READ_SELECTIONS = """from PySide6.QtGui import QClipboard, QGuiApplication
+application = QGuiApplication([])
+for mode in (QClipboard.Mode.Clipboard, QClipboard.Mode.Selection):
+    print(application.clipboard().text(mode))"""
 _BUS_CONFIG = """<busconfig>
   <type>session</type>
   <listen>unix:path={home}/bus</listen>
@@ -106,6 +110,10 @@ class DesktopSession:
 
     def type(self, text: str) -> None:
         self.run("xdotool", "type", "--file", "-", stdin=text)
+
+    def copied_text(self) -> str:
+        """Return what another program reads from the clipboard and the X11 selection."""
+        return self.run(sys.executable, "-c", _READ_SELECTIONS)
 
     def shows_background(self, colour: str) -> bool:
         """Return whether the screen has a long row of pixels in a colour such as #15181d."""

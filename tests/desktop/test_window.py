@@ -11,7 +11,7 @@ from jeepney import DBusErrorResponse
 from approver_gui import signing
 from approver_gui.ui.controls.theme import DARK, LIGHT
 from tests.builders import a_file, a_service_token
-from tests.desktop.screen_reader import BUTTON, LABEL, PASSWORD, TEXT, ScreenReader
+from tests.desktop.screen_reader import BUTTON, CHECK_BOX, LABEL, PASSWORD, TEXT, ScreenReader
 
 
 @pytest.fixture
@@ -37,12 +37,12 @@ def passphrase_field(desktop, reader, token_file):
     return field
 
 
-def messages_with(characters, desktop, reader, qtbot):
+def messages_with(characters, desktop, reader, qtbot, field="(?i)user"):
     """Return the recorded messages that contain any of the characters.
 
     This first types into an ordinary field, to show that the recording works and is complete.
     """
-    reader.focus(reader.find(TEXT, "(?i)user"))
+    reader.focus(reader.find(TEXT, field))
     desktop.type("\u00df")
     qtbot.waitUntil(lambda: "\u00df" in str(reader.recorded("TextChanged")))
     qtbot.waitUntil(lambda: "\u00df" in str(reader.recorded("NotifyListenersSync")))
@@ -115,6 +115,30 @@ def test_reader_command_ends_if_its_modifier_is_released_as_another_key(
     reader.wait_until_left(passphrase_field)
 
     assert messages_with("\u00e4", desktop, reader, qtbot) == []
+
+
+def test_shown_passphrase_reaches_neither_the_selection_nor_the_bus(desktop, reader, qtbot):
+    secret = "\u00e4\u00f6\u00fc"
+    desktop.open_window()
+    reader.focus(reader.find(BUTTON))
+    desktop.press("ctrl+n")
+    show = reader.find(CHECK_BOX, "Show the passphrase")
+    reader.focus(show)
+    desktop.press("space")
+    qtbot.waitUntil(lambda: reader.is_checked(show))
+    reader.start_recording()
+    for name in ("New passphrase", "Repeat"):
+        field = reader.find(PASSWORD, name)
+        reader.focus(field)
+        desktop.type(secret)
+        desktop.press("shift+Home", "ctrl+c", "End", "Tab")
+        reader.wait_until_left(field)
+    assert desktop.copied_text().strip() == ""
+    reader.read_everything()
+    assert messages_with(secret, desktop, reader, qtbot, field="(?i)name") == []
+
+    desktop.press("shift+Home")  # This shows that an ordinary field's selection can be read.
+    qtbot.waitUntil(lambda: "\u00df" in desktop.copied_text())
 
 
 def test_expiry_is_in_the_name_of_a_tab_stop(desktop, reader, token_file):
