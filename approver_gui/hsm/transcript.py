@@ -5,7 +5,8 @@
    or response is recognised. That event is recorded in its parsed form.
 2. Every secret that was typed is masked throughout the transcript, even if colour codes, line
    wraps or redraws appear between its characters.
-3. If the transcript is too long, its oldest part is dropped and a note says so.
+3. A user name that may contain a password is masked until it is known to be a name.
+4. If the transcript is too long, its oldest part is dropped and a note says so.
 """
 
 import json
@@ -50,6 +51,7 @@ class Transcript:
         self._is_cut = False
         self._hidden_bytes: int | None = None
         self._secrets: list[Secret] = []
+        self._doubtful_names: set[str] = set()  # in lower case
 
     def typed(self, line: str) -> None:
         self._add("typed", line.encode("utf-8", "replace"))
@@ -65,6 +67,18 @@ class Transcript:
             self._secrets.append(Secret(secret.reveal()))
         if self._hidden_bytes is None:
             self._hidden_bytes = 0
+
+    def hide_name(self, untrusted: str) -> None:
+        self._doubtful_names.add(untrusted.lower())
+
+    def confirm_name(self, username: str) -> None:
+        self._doubtful_names.discard(username.lower())
+
+    def without_names(self, text: str) -> str:
+        """Mask the names that have been hidden and not confirmed."""
+        for name in filter(None, self._doubtful_names):
+            text = re.sub(rf"(?i)(?<!\w){re.escape(name)}(?!\w)", MASK, text)
+        return text
 
     def understood(self, words: str) -> None:
         if self._hidden_bytes is not None:
@@ -86,6 +100,7 @@ class Transcript:
         for secret in self._secrets:
             secret.wipe()
         self._secrets.clear()
+        self._doubtful_names.clear()
 
     def text(self) -> str:
         start = ["(earlier output omitted)"] if self._is_cut else []
@@ -139,6 +154,7 @@ class Transcript:
                 return f"({self._masked(text)})"
 
     def _masked(self, text: str) -> str:
+        text = self.without_names(text)  # first, because a secret may be a part of a name
         for secret in sorted(self._secrets, key=lambda item: -len(item.reveal())):
             plain = secret.reveal().decode("utf-8", "replace")
             spelled = (

@@ -5,13 +5,13 @@ import os
 import subprocess
 import threading
 import traceback
-from contextlib import contextmanager, suppress
+from contextlib import closing, contextmanager, suppress
 from functools import partial
 from pathlib import Path
 
 import pytest
 
-from approver_gui.errors import ApproverError
+from approver_gui.errors import ApproverError, HsmRefusedError
 from approver_gui.hsm import requests as r
 from approver_gui.hsm.transcript import Transcript
 from approver_gui.hsm.types import Curve, Role, Service
@@ -142,3 +142,27 @@ def scanning():
         over.set()
         thread.join()
     assert errors == []
+
+
+@pytest.mark.parametrize("kind", [r.LogIn, r.LogInWithMfa])
+def test_unlisted_name_is_masked_unless_its_login_succeeds(tmp_path, kind):
+    transcript = Transcript()
+    hsm = ChildCluster(tmp_path / "cluster.db", ()).session(transcript)
+    with closing(hsm):
+        hsm.ask(r.Activate(Secret(ADMIN)))
+        with pytest.raises(HsmRefusedError):
+            hsm.ask(kind("annOsprey7", Role.ADMIN, Secret(WRONG), is_listed=False))
+        hsm.ask(r.LogIn("admin", Role.ADMIN, Secret(ADMIN), is_listed=False))
+        before_closing = transcript.text()
+    for text in (before_closing, transcript.text()):
+        assert "osprey" not in text.lower()
+        assert "--username <hidden>" in text
+        assert "--username admin" in text
+
+
+def test_unlisted_name_is_left_out_of_the_error_of_a_lost_session(start_stub):
+    tool = start_stub(fault="cut-in-a-row", at="login")
+    with pytest.raises(ApproverError) as caught:
+        tool.hsm.ask(r.LogIn("annOsprey7", Role.ADMIN, Secret(WRONG), is_listed=False))
+    assert "--username <hidden>" in str(caught.value.detail)
+    assert "osprey" not in f"{caught.value.detail} {tool.transcript.text()}".lower()

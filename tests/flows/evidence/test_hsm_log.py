@@ -177,6 +177,11 @@ ONLY_THERE, ONLY_HERE = ("ONLY_THERE", "CN_LOGIN", ""), ("ONLY_HERE", "", "logge
             journal(REFUSED),
             [("MATCHED", "CN_LOGIN", "login_refused")],
         ),
+        "refused, without a name": (
+            log((0, FAILED), (900, FAILED)),
+            journal((0, "login_refused", {"role": "crypto-user"})),
+            [("MATCHED", "CN_LOGIN", "login_refused"), ONLY_THERE],
+        ),
         "not refused": (log(0), journal(REFUSED), [ONLY_THERE]),
         "no log": ([], journal(0), [("NOT_COVERED", "", "logged_in")]),
         "no journal": (log(0), [], [("NOT_COVERED", "CN_LOGIN", "")]),
