@@ -176,6 +176,24 @@ def test_unknown_option_is_named_without_its_value(line, option, refused):
     assert "SECRET" not in message
 
 
+@pytest.mark.parametrize(
+    ("line", "problem"),
+    [
+        ("keys create k SECRET", "too many arguments (1 more than expected)"),
+        ("keys create k -- --SECRET SECRET", "too many arguments"),
+        ("keys --token SECRET list", "invalid choice (choose from"),
+        ("keys SECRET'(x)", "invalid choice (choose from"),
+        (f"{SIGN} --role SECRET", "--role: invalid choice (choose from"),
+        ("keys list --json=SECRET", "--json: ignored explicit argument"),
+        ("--as=SECRET", "unrecognized arguments: --as"),
+    ],
+)
+def test_stray_word_is_not_repeated(line, problem, refused):
+    message = refused(*line.split())
+    assert problem in message
+    assert "SECRET" not in message
+
+
 def test_mistyped_command_is_reported_before_an_unknown_option(refused):
     message = refused("sing", "t.json", "--kye", "k")
     assert ("sign" in message, "--kye" in message) == (True, False)
