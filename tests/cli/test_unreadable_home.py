@@ -38,6 +38,7 @@ def test_closed_folder_is_a_file_error(console, token_file, close_folder, name, 
         folder.symlink_to(target)
     ended = console.run("inspect", token_file)
     assert (ended.code, ended.out, str(folder) in ended.err) == (FILE, "", True)
+    assert ("chown -R" in ended.err, "chmod" in ended.err) == (True, False)
 
 
 def test_folders_that_the_program_does_not_name_are_not_listed(keyed_console, close_folder):
@@ -57,6 +58,16 @@ def test_broken_link_is_a_file_error(console, token_file):
     link = link_history_to_a_missing_drive(console)
     ended = console.run("inspect", token_file)
     assert (ended.code, str(link) in ended.err) == (FILE, True)
+
+
+def test_broken_link_to_the_data_names_its_target_and_the_remedy(console, tmp_path):
+    console.home.mkdir(exist_ok=True)
+    console.places.data.symlink_to(target := tmp_path / "volume" / "data")
+    ended = console.run("keys", "list")
+    message = " ".join(ended.err.split())
+    assert ended.code == FILE
+    assert f"{console.places.data} is a link to {target}, which is missing." in message
+    assert "Connect and mount the drive" in message
 
 
 @pytest.mark.long
