@@ -169,8 +169,17 @@ def test_backup_and_restore_keep_the_reading_that_opened_the_key(tmp_path):
     assert not any(typed.old_readings)
 
 
-@pytest.mark.parametrize("text", [PASSPHRASE, ACCENTED])
-def test_refused_hsm_password_gets_a_hint_only_if_it_has_accents(field, text):
+@pytest.mark.parametrize(
+    ("text", "has_accents"),
+    [
+        (PASSPHRASE, False),
+        ('say "lamp orbit"', False),
+        ("it's a lamp", False),
+        (ACCENTED, True),
+        ("lamp^orbit", True),
+    ],
+)
+def test_refused_hsm_password_gets_a_hint_only_if_it_has_accents(field, text, has_accents):
     field.setText(text)
     holder = SecretHolder(Clock())
     error = HsmRefusedError(say("a"), say("b"), say("c"), code=Refusal.LOGIN_FAILED)
@@ -180,7 +189,7 @@ def test_refused_hsm_password_gets_a_hint_only_if_it_has_accents(field, text):
         holder.borrowed(None),
     ):
         raise error
-    assert ("accent keys" in str(error.hint)) == (text == ACCENTED)
+    assert ("accent keys" in str(error.hint)) == has_accents
 
 
 @pytest.mark.long
