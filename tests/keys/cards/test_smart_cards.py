@@ -18,6 +18,7 @@ from approver_gui.keys.cards.smart_cards import SmartCardKey, SmartCardKeys
 from approver_gui.keys.signatures import digest_info
 from approver_gui.keys.store import KeyStore, Protection
 from approver_gui.signing.key_file import Secret
+from tests.flows.harness import pem_of
 from tests.keys.conftest import refused
 from tests.keys.soft_card import (
     MODULE,
@@ -315,3 +316,16 @@ def test_relative_module_path_is_stored_as_absolute(store, tmp_path, monkeypatch
     monkeypatch.chdir(tmp_path)
     (card,) = store.on_cards.look_by("./vendor.so")
     assert card.module == str(tmp_path / "vendor.so")
+
+
+@needs_soft_card
+def test_key_with_a_latin_1_label_is_listed_with_the_other_cards(keyed_card, tmp_path):
+    add_soft_card(label="badge")
+    (pem := tmp_path / "badge.pem").write_bytes(pem_of(a_key()))
+    line = ["softhsm2-util", "--import", pem, "--token", "badge", "--id", "02", "--pin", PIN]
+    subprocess.run([*line, "--label", b"Schl\xfcssel"], check=True, capture_output=True)
+
+    with closing(SmartCardClient(MODULE)) as client:
+        labels = {key.label for card in client.cards() for key in card.keys}
+
+    assert labels == {"Schl\xfcssel", keyed_card.keys[0].label}
