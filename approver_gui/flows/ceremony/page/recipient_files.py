@@ -39,6 +39,7 @@ from approver_gui.text import Sentence, say
 
 _KEY_ENDING = ".pub.pem"
 _RECENT_MECHANISMS = (Mechanism.ED25519PH, Mechanism.ML_DSA)
+_OPENSSL_LIMIT_BYTES = 2**31  # for ``pkeyutl -rawin`` before OpenSSL 4.1
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,6 +59,9 @@ class RecipientFiles:
         payload = self.payload
         is_digest = payload.given is PayloadSource.DIGEST
         file = _shell_word(payload.name)
+        if self._is_too_large_for_openssl:
+            options = f"--roster ROSTER --need M --payload {file}"
+            return f"approver-gui receipt verify RECEIPT {options}"
         key = _shell_word(self.key_name)
         signature = _shell_word(self.signature_name)
         pkeyutl = f"openssl pkeyutl -verify -pubin -inkey {key} -sigfile {signature} -in {file}"
@@ -76,6 +80,11 @@ class RecipientFiles:
                 assert_never(payload.mechanism)
 
     @property
+    def _is_too_large_for_openssl(self) -> bool:
+        payload = self.payload
+        return payload.mechanism in _RECENT_MECHANISMS and payload.size >= _OPENSSL_LIMIT_BYTES
+
+    @property
     def limitation(self) -> Sentence | None:
         """A note on the command's requirements or absence, or None if none is needed."""
         if self.command is None:
@@ -83,6 +92,12 @@ class RecipientFiles:
                 "No OpenSSL command is offered for a pre-computed hash with {mechanism}."
                 " Recipients can check the receipt with approver-gui receipt verify."
             ).format(mechanism=self.payload.mechanism.words)
+        if self._is_too_large_for_openssl:
+            return say(
+                "For a file of 2 GiB or more, OpenSSL before 4.1 reports a genuine signature as"
+                " false, so recipients verify the receipt. Replace RECEIPT with its file,"
+                " ROSTER with the approvers' public keys, and M with the quorum."
+            )
         if self.payload.mechanism in _RECENT_MECHANISMS:
             return say("Use OpenSSL 3.5 or newer.")
         if self.payload.mechanism is Mechanism.ED25519:

@@ -67,8 +67,9 @@ class RecipientDialog(TaskDialog):
             )
         )
         self.put_above(self._create_command_panel())
-        if limitation := files[0].limitation:  # All files of a batch have the same options.
-            self.note(translate(limitation))
+        for limitation in dict.fromkeys(translate(file.limitation) for file in files):
+            if limitation:
+                self.note(limitation)
         self.status = StatusLine(wrap=True)
         self.status.hide()
         self.show_below(self.status)

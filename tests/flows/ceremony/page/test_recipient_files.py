@@ -116,3 +116,15 @@ def test_ed25519ph_digest_has_an_explanation_instead_of_a_command(coordinator):
     (files,) = recipient_files([execute(coordinator, payload, "new-key")])
     assert files.command is None
     assert "No OpenSSL command" in str(files.limitation)
+
+
+@pytest.mark.parametrize("mechanism", [Mechanism.ED25519PH, Mechanism.ML_DSA, Mechanism.ECDSA])
+@pytest.mark.parametrize("size", [2**31 - 1, 2**31])
+def test_receipt_replaces_openssl_if_it_would_refuse_a_large_file(coordinator, mechanism, size):
+    coordinator.log_in()
+    (files,) = recipient_files([execute(coordinator, ecdsa_payload())])
+    files = replace(files, payload=replace(files.payload, mechanism=mechanism, size=size))
+    is_refused = size == 2**31 and mechanism is not Mechanism.ECDSA
+    assert ("2 GiB" in str(files.limitation)) == is_refused
+    assert files.command.startswith("approver-gui receipt verify" if is_refused else "openssl")
+    assert "tool.zip" in files.command.split()
