@@ -145,7 +145,7 @@ def test_time_span_covers_the_whole_given_year_month_day_or_second():
         ("cluster sign-csr c.csr", "--authority"),
         (f"{MAKE} --bits 1024", "--bits"),
         ("cluster setup", "--plan"),
-        *((f"{SETUP} {option}", "unrecognized") for option in ("--dry", "more.toml")),
+        *((f"{SETUP} {option}", "too many arguments") for option in ("--dry", "more.toml")),
         *((f"cluster {command}", "--state") for command in ("new", "status", "console", "log")),
         *((f"{FAULT} {args}", "") for args in ("", "burn", "slow --clear")),
         (f"{CHECK} --tool t --state c", "not allowed with"),

@@ -147,8 +147,8 @@ def scanning():
 @pytest.mark.parametrize("kind", [r.LogIn, r.LogInWithMfa])
 def test_unlisted_name_is_masked_unless_its_login_succeeds(tmp_path, kind):
     transcript = Transcript()
-    hsm = ChildCluster(tmp_path / "cluster.db", ()).session(transcript)
-    with closing(hsm):
+    cluster = ChildCluster(tmp_path / "cluster.db", ())
+    with closing(cluster), closing(cluster.session(transcript)) as hsm:
         hsm.ask(r.Activate(Secret(ADMIN)))
         with pytest.raises(HsmRefusedError):
             hsm.ask(kind("annOsprey7", Role.ADMIN, Secret(WRONG), is_listed=False))
