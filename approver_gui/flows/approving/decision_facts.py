@@ -4,6 +4,7 @@
 Their names are a stored format.
 """
 
+from approver_gui.flows.approving.checks.claim_checks import with_rejections_as_warnings
 from approver_gui.flows.approving.checks.judging import TokenOpened
 from approver_gui.flows.approving.checks.preconditions import UnseenConsent, lacks_preview
 from approver_gui.flows.approving.checks.record_checks import (
@@ -81,7 +82,7 @@ def result_facts(opened: TokenOpened, note: str) -> dict[str, Fact]:
     if isinstance(opened.token, ReviewRequest):
         facts = acceptance_facts(opened.token, opened.findings, note, opened.review)
     elif opened.attached_sheet:
-        facts = approval_facts(opened.findings, opened.review)
+        facts = approval_facts(with_rejections_as_warnings(opened.findings), opened.review)
         facts["needed"] = opened.attached_sheet.file.sheet.needed
     else:
         facts = {}

@@ -309,7 +309,7 @@ def test_status_reports_stored_rejections_and_withdrawal(tmp_path):
     assert (ended.code, "user2 accepted the request" in ended.out) == (TOO_FEW, True)
     assert "user3 rejected the request: wrong account" in ended.out
     ended = coordinator.run("request", "withdraw", request)
-    assert (ended.code, "Approvers are not told" in ended.err) == (DONE, True)
+    assert (ended.code, ended.err) == (DONE, "")
     refusal = coordinator.run(*status)
     assert (refusal.code, "was withdrawn" in refusal.err) == (REFUSED, True)
 

@@ -127,7 +127,7 @@ def test_rejection_in_the_approvers_name_without_their_signature_stays_a_claim(a
     lose_records(approver)
     assert approver.notes(approver.drive) == [("REVIEW", "NEW")]
     opened = approver.flow.open(first.path)
-    assert (problems(opened), len(said(opened, "V6"))) == ({}, 1)
+    assert (problems(opened), len(said(opened, "V6"))) == ({"V6": "doubt"}, 1)
     assert "rejection_recognised" not in approver.acts()
 
 

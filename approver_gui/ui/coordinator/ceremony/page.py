@@ -58,6 +58,7 @@ from approver_gui.ui.coordinator.ceremony.widgets import (
     ScrolledView,
     WatchedFolderState,
 )
+from approver_gui.ui.coordinator.ceremony.withdrawal_banner import WithdrawalBanner
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.shell.window import FileDropPage
 
@@ -101,6 +102,7 @@ class CeremonyPage(FileDropPage):
         self.trouble = MessageBar()
         self._above = QWidget()
         self.late = LateRejectionBanner(context, list_media)
+        self.withdrawals = WithdrawalBanner(context, list_media)
         self.ceremony_list = CeremonyList()
         self._empty = QWidget()
         # the status and hand-over state that were last rendered
@@ -112,7 +114,7 @@ class CeremonyPage(FileDropPage):
         both = TurningSplitter(
             self.ceremony_list, shown, widths=WIDTHS, heights=HEIGHTS, wide=BOTH_PX, moves=False
         )
-        vbox(self, self.late, both, spacing=0, grows=1)
+        vbox(self, self.late, self.withdrawals, both, spacing=0, grows=2)
         self._above.hide()
         self._clock = Timer(self, TICK_MS, self.tick)
         self._redraw = Timer(self, REDRAW_MS, self._render)
@@ -137,6 +139,7 @@ class CeremonyPage(FileDropPage):
         self.review.batch_prepared.connect(self.execution.batches.add)
         self.review.created.connect(self.hand_over.deliver)
         self.review.scan_asked.connect(self.replies.scan)
+        self.review.withdrawn.connect(self.withdrawals.deliver)
         self.review.emptied.connect(self.operation_asked)
         self.collecting.scan_asked.connect(self.replies.scan)
         self.execution.executed.connect(self._on_executed)

@@ -350,7 +350,7 @@ def test_rejection_by_another_approver_is_shown_as_a_claim_even_after_its_token_
     first.attached_sheet.path.unlink()
     for opened in (approver.open_request(), approver.open_token(2)):
         (claim,) = (finding for finding in opened.findings if finding.check_id == "V6")
-        assert (claim.mark, claim.is_featured) == ("note", True)
+        assert (claim.mark, claim.is_featured) == ("doubt", True)
         assert str(claim.words).startswith("Unverified")
         assert "Acme has another account" in str(claim.words)
     token = key_token(hsms=3)

@@ -48,6 +48,7 @@ from approver_gui.flows.ceremony.page.status import (
     without_sheet_notes,
 )
 from approver_gui.flows.ceremony.page.unread_replies import pending_operations
+from approver_gui.flows.ceremony.withdrawal_notices import record_code_shown
 from approver_gui.flows.people.public_keys import public_keys_among
 from approver_gui.signing.checks import Verdict
 from approver_gui.system import IS_LINUX
@@ -57,6 +58,7 @@ from approver_gui.ui.controls.dialogs import ask_files
 from approver_gui.ui.controls.qr_codes import ReadCodeDialog, not_expected
 from approver_gui.ui.controls.screen_reader import announce
 from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.worker import ignore
 from approver_gui.ui.coordinator.ceremony.adding_files import FileImporter
 from approver_gui.ui.coordinator.ceremony.dialogs import (
     ReadAloudDialog,
@@ -183,6 +185,9 @@ class CollectingStage(PagePart):
         ceremony = self._state.ceremony
         live = [*status.live] if status else [ceremony] if ceremony else []
         if live and self._model.has_codes():
+            digests = [ceremony.token.digest for ceremony in live]
+            record = partial(record_code_shown, digests, self._context.journal)
+            self._context.worker.run(record, ignore, self._model.noticed.emit)
             scan = self.scan_asked.emit
             is_reviewed = all(c.review for c in live)
             dialog = ShowCodeDialog(

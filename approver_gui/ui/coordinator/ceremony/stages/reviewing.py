@@ -26,10 +26,12 @@ from approver_gui.flows.ceremony.returned_files import AddedReply
 from approver_gui.flows.ceremony.reviews.replies import ReplyState, ReviewStatus
 from approver_gui.flows.ceremony.reviews.requests import needs_password
 from approver_gui.flows.ceremony.reviews.store import StoredRequest
+from approver_gui.flows.ceremony.withdrawal_notices import record_code_shown
 from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, say
 from approver_gui.ui.controls.dialogs import ask_to_discard
 from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.worker import ignore
 from approver_gui.ui.coordinator.ceremony.model import CeremonyModel, PagePart
 from approver_gui.ui.coordinator.ceremony.request_view import (
     RequestCodeDialog,
@@ -173,6 +175,7 @@ class ReviewStage(PagePart):
     batch_prepared = Signal(object)  # the Batch whose tokens are to be requested
     created = Signal(str)  # the ID under which a new request is listed
     scan_asked = Signal()
+    withdrawn = Signal(list)  # the IDs of the operations
     emptied = Signal()  # the last item in the list was withdrawn
 
     def __init__(self, model: CeremonyModel, requests: OpenRequests) -> None:
@@ -267,9 +270,12 @@ class ReviewStage(PagePart):
         if (group := self._requests.selected) is None or not self._model.has_codes():
             return
         self._model.clear_error()
+        digests = [stored.request.digest for stored in group.requests]
+        record = partial(record_code_shown, digests, self._context.journal)
+        self._context.worker.run(record, ignore, self._model.noticed.emit)
         dialog = RequestCodeDialog(
             self.scene(group, 0),
-            [stored.request.digest for stored in group.requests],
+            digests,
             lambda with_payloads: self.reviews.pack(
                 group.requests, with_payloads=with_payloads
             ),
@@ -345,12 +351,15 @@ class ReviewStage(PagePart):
         lost = tr(
             "No token can be requested for it, and the reviews received so far will be lost."
         )
-        advice = tr("Approvers are not told. Ask them not to review it.")
-        text = f"{lost}\n\n{advice}"
-        if ask_to_discard(self._page, tr("Withdraw this request?"), text, tr("Withdraw")):
+
+        def closed(_none: None) -> None:
+            self.withdrawn.emit([stored.operation_id for stored in group.requests])
+            self._requests.reload(done)
+
+        if ask_to_discard(self._page, tr("Withdraw this request?"), lost, tr("Withdraw")):
             self._context.worker.run(
                 lambda: self.reviews.withdraw(group.requests),
-                lambda _none: self._requests.reload(done),
+                closed,
                 self._model.fail,
             )
 

@@ -1,0 +1,42 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Notice a rejection or withdrawal that arrives while a review is open."""
+
+from collections.abc import Sequence
+
+from PySide6.QtCore import QObject, Signal
+from PySide6.QtWidgets import QApplication
+
+from approver_gui.flows.approving.checks.judging import TokenOpened
+from approver_gui.flows.approving.folder_claims import look_again
+from approver_gui.ui.controls.worker import Timer, Worker, ignore
+
+_POLL_MS = 3000
+
+
+class ClaimWatch(QObject):
+    """A watcher for the open files' folders. Its own worker never delays signing."""
+
+    changed = Signal()
+
+    def __init__(self, parent: QObject) -> None:
+        super().__init__(parent)
+        self._worker = Worker(self)
+        self._tokens: Sequence[TokenOpened] = ()
+        self._timer = Timer(self, _POLL_MS, self._poll)
+
+    def follow(self, tokens: Sequence[TokenOpened]) -> None:
+        self._tokens = tokens
+        self._timer.turn(on=bool(tokens))
+
+    def _poll(self) -> None:
+        files = [opened.related for opened in self._tokens]
+        if not self._worker.is_busy:
+            self._worker.run(
+                lambda: any(look_again(it) is not it for it in files), self._report, ignore
+            )
+
+    def _report(self, has_changed: bool) -> None:
+        # In an open dialog, a reason that is already typed would cover the new warning. The
+        # check before signing refuses it instead.
+        if has_changed and QApplication.activeModalWidget() is None:
+            self.changed.emit()
