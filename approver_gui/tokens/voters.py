@@ -57,6 +57,8 @@ class Approver:
     has_key: bool | None = None
     # a name that the approval policy does not record for the key; set only without ``person``
     unapproved_person: str | None = field(default=None, kw_only=True, repr=False)
+    fingerprint: bytes = field(default=b"", kw_only=True, repr=False)  # of the key, if known
+    is_registered: bool = field(default=True, kw_only=True, repr=False)  # on the cluster
     name: str = field(init=False, repr=False, compare=False)  # lower case, for comparisons
 
     def __post_init__(self) -> None:

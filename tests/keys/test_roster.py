@@ -7,8 +7,8 @@ from datetime import UTC, datetime, timedelta, timezone
 import pytest
 
 from approver_gui.errors import RefusedError
+from approver_gui.keys.quorum import ClusterQuorum, Team, quorum_of
 from approver_gui.keys.roster import ChangeKind, Roster, RosterUser, accept, changes
-from approver_gui.signing.checks import Verdict
 from approver_gui.text import to_pgp_words
 from approver_gui.tokens.voters import Approver, MistakeKind, Policy
 from tests.keys.stand_ins import DIGEST, a_key, another_key
@@ -29,20 +29,15 @@ def fed():
     return Roster().with_users(USERS).with_shares([(KEY, ["User1"], ["USER2", "user3"])])
 
 
-def names(voters):
-    return [voter.username for voter in voters]
-
-
-def roster_of_one_person(count, **policy):
-    """Return a roster of registered crypto users who belong to one person."""
-    ann = RosterUser("user", "crypto-user", "Ann", is_registered=True)
-    users = (replace(ann, username=f"user{at}") for at in range(count))
-    return Roster(tuple(users), policy=Policy(**policy))
+def able_users(roster, service, reference):
+    """Return the users whose approval the cluster would count."""
+    team = Team(roster.voters(service, reference), roster.policy)
+    return list(quorum_of(ClusterQuorum(service, 2), team).without_policy.names)
 
 
 def test_registration_status_from_cluster_takes_precedence_over_roster():
     users = (RosterUser("user1", "crypto-user", key=a_key().public), RosterUser("user2"))
-    assert names(Roster(users).can_approve("key-usage", None)) == ["user1"]
+    assert able_users(Roster(users), "key-usage", None) == ["user1"]
     assert [(member.user_id, member.can_sign) for member in fed().members] == [
         ("admin/admin", False),
         ("admin/officer1", True),
@@ -71,7 +66,7 @@ def test_with_users_keeps_known_details_and_drops_deleted_users():
 def test_approver_eligibility_depends_on_role_key_registration_and_key_sharing(
     service, key, able
 ):
-    assert names(fed().can_approve(service, key)) == able
+    assert able_users(fed(), service, key) == able
 
 
 def test_key_reference_ignores_case_and_leading_zeros():
@@ -109,30 +104,6 @@ def test_roster_key_is_used_to_verify_signatures_and_diagnose_bad_ones():
         assert roster.diagnose(Approver(*voter), DIGEST, bad) is None
 
 
-@pytest.mark.parametrize(
-    ("able", "verdict", "words"),
-    [
-        (0, Verdict.STOP, "Locked out: 3 approvals are required, but only 0 can approve"),
-        (2, Verdict.STOP, "Locked out: 3 approvals are required, but only 2 can approve"),
-        (3, Verdict.DOUBT, "Losing one more approver would lock you out permanently"),
-        (4, Verdict.DOUBT, "Losing two more approvers would lock you out permanently"),
-        (5, Verdict.GOOD, "Losing 3 more approvers would lock you out permanently"),
-    ],
-)
-def test_forecast_warns_with_fewer_than_two_spare_approvers(able, verdict, words):
-    forecast = roster_of_one_person(able).forecast("key-usage", None, 3)
-    assert (forecast.able, forecast.needed, forecast.verdict) == (able, 3, verdict)
-    assert words in str(forecast.words)
-
-
-def test_forecast_counts_people_if_policy_allows_one_vote_per_person():
-    roster = roster_of_one_person(4, one_vote_a_person=True)
-    unnamed = tuple(RosterUser(name, is_registered=True) for name in "xy")
-    more = replace(roster, members=(*roster.members, *unnamed))
-    assert roster.forecast("key-usage", None, 2).able == 1
-    assert more.forecast("key-usage", None, 2).able == 3  # each unnamed user counts separately
-
-
 def test_time_of_key_possession_proof_is_recorded_and_is_cleared_if_the_key_changes():
     at = datetime(2026, 3, 14, 14, 0, 0, 999, timezone(timedelta(hours=2)))
     proved = fed().with_key(IDENT, a_key().public, "Ann").proved([IDENT], at)
@@ -146,7 +117,7 @@ def test_time_of_key_possession_proof_is_recorded_and_is_cleared_if_the_key_chan
 
 def test_with_shares_replaces_the_previous_key_sharing_data():
     again = fed().with_shares([("0x220d", ["user1"], []), ("0x99", [], ["user3"])])
-    assert names(again.can_approve("key-usage", KEY)) == ["user1"]
+    assert able_users(again, "key-usage", KEY) == ["user1"]
     assert sorted(again.shares) == [0x99, 0x220D]
     with pytest.raises(ValueError, match="invalid literal"):
         fed().with_shares([("label", [], [])])

@@ -18,12 +18,12 @@ from dataclasses import replace
 
 from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.files import lock_folder
-from approver_gui.flows.ceremony.collecting import effective_policy
 from approver_gui.flows.cluster.cluster_state import (
     ClusterState,
     KeyName,
+    key_quorum,
     registered_users,
-    roster_with_cluster,
+    team_of,
     users_with_key,
 )
 from approver_gui.flows.executor.folder import (
@@ -34,10 +34,9 @@ from approver_gui.flows.executor.folder import (
 from approver_gui.hsm.answers import Key
 from approver_gui.hsm.types import KeyClass, Role, Service
 from approver_gui.journal import Fact, JournalEvent
+from approver_gui.keys.quorum import Team, barred_users, quorum_of
 from approver_gui.keys.roster import Roster
-from approver_gui.signing.token_file import Approval, ServiceToken
 from approver_gui.text import Sentence, say
-from approver_gui.tokens import approval_count
 from approver_gui.tokens.voters import same_person_name
 
 _USAGE = Service.KEY_USAGE
@@ -97,9 +96,10 @@ def require_quorum_possible(
 ) -> None:
     """Refuse a token for which the approvals of all eligible users would not be enough."""
     config = folder.config() or ExecutorConfig("", "")
-    roster = roster_with_cluster(pinned, replace(state, keys=(key,)))
     excluded = excluded_users(coordinator, config, pinned)
-    if fault := quorum_fault(key, roster, config.username, coordinator, excluded):
+    if fault := quorum_fault(
+        key, team_of(pinned, state), config.username, coordinator, excluded
+    ):
         raise ExecutorRefusalError("E2", fault)
 
 
@@ -135,9 +135,8 @@ def excluded_users(
     coordinator: str, config: ExecutorConfig | None, pinned: Roster
 ) -> frozenset[str]:
     """Return the users who cannot approve this coordinator's requests."""
-    if config is None or not pinned.policy.excludes_requester:
-        return frozenset()
-    return users_of(coordinator, config, pinned)
+    users = users_of(coordinator, config, pinned) if config else ()
+    return barred_users(pinned.policy, users, ())
 
 
 def coordinator_fault(name: str, config: ExecutorConfig, roster: Roster) -> Sentence | None:
@@ -172,47 +171,28 @@ def key_fault(key: Key, locked: frozenset[str]) -> Sentence | None:
 
 def quorum_fault(
     key: Key,
-    roster: Roster,
+    team: Team,
     owner: str,
     coordinator: str = "",
     excluded: frozenset[str] = frozenset(),
 ) -> Sentence | None:
-    """Count an approval from every eligible user, and return what is missing, or None.
+    """Return why the approvals of all eligible users would not be enough, or None.
 
-    ``roster`` has the cluster's users and shares. ``excluded`` are the coordinator's users.
+    ``excluded`` are the coordinator's users.
     """
-    policy = replace(effective_policy(key.use_quorum, roster.policy), requires_sheet=False)
-    keys = {user.username: user.key for user in roster.signers(_USAGE) if user.key}
-    able = [voter for voter in roster.can_approve(_USAGE, key.reference) if voter.name in keys]
-    voters = [replace(v, verify=lambda *_: True) for v in able if v.name not in excluded]
-    if policy.excludes_requester:  # The count would read the owner's name from a real token.
-        persons = {same_person_name(v) for v in roster.voters(_USAGE, None) if v.name == owner}
-        voters = [
-            v for v in voters if v.name != owner and same_person_name(v) not in persons - {None}
-        ]
-    # A fingerprint stands in for a signature, because equal keys make equal signatures.
-    approvals = tuple(Approval(v.username, v.role, keys[v.name].fingerprint()) for v in voters)
-    token = ServiceToken(_USAGE.value, key.reference, b"", b"", approvals, "{}")
-    tally = approval_count.count(token, (), voters, policy, roster.diagnose)
-    if tally.is_complete:
+    subject = key_quorum(key, key.use_quorum)
+    quorum = quorum_of(subject, replace(team, needs_keys=True), {owner, *excluded})
+    if quorum.is_met:
         return None
+    name = KeyName(key.reference, key.label).words()
     why = say(
         "The roster cannot reach the quorum of {key}. Approvals required: {needed}."
         " Approvers in the roster who would count: {able}."
-    ).format(
-        key=KeyName(key.reference, key.label).words(),
-        needed=tally.needed,
-        able=len(tally.votes),
-    )
-    counted = [vote.voter for vote in tally.votes]
-    required = policy.required_persons - {voter.person for voter in counted}
-    required |= policy.required_roles - {voter.role for voter in counted}
-    if required:
+    ).format(key=name, needed=quorum.needed, able=quorum.votes)
+    if quorum.unmet:
         why = say("The policy requires an approval from {names}, who cannot approve {key}.")
-        why = why.format(
-            names=tuple(sorted(required)), key=KeyName(key.reference, key.label).words()
-        )
-    if any(voter.name in excluded for voter in able):
+        why = why.format(names=quorum.unmet, key=name)
+    if any(user.name in excluded for user in quorum.excluded):
         cause = say("The policy does not allow the coordinator {name} to approve.")
         why = _JOINED.format(first=why, second=cause.format(name=coordinator))
     return why

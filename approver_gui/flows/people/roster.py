@@ -22,6 +22,7 @@ from approver_gui.flows.ceremony.operations.consequences import (
     consequences,
     warnings_of,
 )
+from approver_gui.flows.cluster.cluster_state import team_of
 from approver_gui.flows.cluster.known_keys import KnownKeys
 from approver_gui.flows.cluster.roster_keeper import RosterFile
 from approver_gui.flows.files import read_file
@@ -36,6 +37,7 @@ from approver_gui.flows.people.persons import require_assignable
 from approver_gui.flows.people.policy import PolicyEditor, policy_request, policy_warnings
 from approver_gui.hsm.types import Service
 from approver_gui.keys.pem import MAX_PEM_BYTES, parse_public_pem
+from approver_gui.keys.quorum import ClusterQuorum, Team, adoption_warnings, quorum_of
 from approver_gui.keys.roster import MAX_FILE_BYTES, Changes, Roster, RosterUser, changes, parse
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say
@@ -126,7 +128,8 @@ class RosterChanges:
         if not isinstance(parse(read_file(path, MAX_FILE_BYTES)), Roster):  # keys added by hand
             require_new_keys(old, new, review.proposed.to_be_named, journal)
         held = held_key_warnings(old, new, journal)
-        return replace(review, warnings=(*held, *review.warnings))
+        adopted = adoption_warnings(old, new, self._keeper.key_owners())
+        return replace(review, warnings=(*held, *adopted, *review.warnings))
 
     def accept(
         self, review: RosterReview, named: Collection[str], flow: CoordinatorFlow
@@ -232,12 +235,13 @@ def _with_cluster_roles(new: Roster, cluster: Roster) -> Roster:
 
 def _warnings(state: CoordinatorState, roster: Roster) -> Iterator[Sentence]:
     if isinstance(state, LoggedIn):
+        team = team_of(roster, state.cluster_state)
         for service in (Service.USER, Service.QUORUM):
             needed = state.cluster_state.quorum_value(service.value) or 0
-            forecast = roster.forecast(service.value, None, needed)
-            if needed >= LEAST_M and forecast.verdict is not Verdict.GOOD:
+            quorum = quorum_of(ClusterQuorum(service, needed), team)
+            if needed >= LEAST_M and quorum.verdict is not Verdict.GOOD:
                 message = say("Approvals for {service}: {words}")
-                yield message.format(service=service.value, words=forecast.words)
+                yield message.format(service=service.value, words=quorum.forecast())
     missing = _users(roster, lambda member: bool(member.is_registered) and member.key is None)
     if missing:
         message = say(
@@ -253,9 +257,7 @@ def _warnings(state: CoordinatorState, roster: Roster) -> Iterator[Sentence]:
         )
         yield message.format(users=unknown)
     yield from _shared_keys(roster)
-    able = {roster.approved_person(member) for member in roster.members if member.key}
-    lost = sorted(roster.policy.required_persons - able)
-    if lost:
+    if lost := Team.of(roster).absent:
         message = say(
             "The policy requires an approval from {persons}, for whom the roster has no key,"
             " so nothing can be approved."

@@ -154,7 +154,7 @@ def test_policy_must_be_changeable_by_its_own_people(policy, persons, problem):
         assert refusal(require_changeable, terms) == (
             "This policy could never be changed",
             f"Changing this policy would require {problem}",
-            "First add the approvers' public keys.",
+            "First add the approvers' public keys, or loosen the rules.",
         )
     else:
         require_changeable(terms)

@@ -21,7 +21,7 @@ from approver_gui.flows.ceremony.operations.kinds import (
     require_possible,
     require_users,
 )
-from approver_gui.flows.cluster.cluster_state import MAX_PAGES, ClusterState
+from approver_gui.flows.cluster.cluster_state import MAX_PAGES, ClusterState, team_of
 from approver_gui.flows.setup.facts import keys_sent, proved_admins
 from approver_gui.flows.setup.hsm_commands import (
     HsmCommands,
@@ -296,19 +296,25 @@ def test_invalid_key_config_is_refused(change, message):
         require_possible(replace(KEY_CONFIG, **change))
 
 
+def a_team(*users):
+    return team_of(Roster(), ClusterState(NOW, users=users))
+
+
 def test_new_key_is_refused_for_unknown_users_and_gets_a_caution_for_unregistered_ones():
     require_users(KEY_CONFIG, PEOPLE)
     with pytest.raises(RefusedError, match="user2, user3"):
         require_users(KEY_CONFIG, (a_user("user2", role="admin"), a_user("user1")))
     alone = replace(KEY_CONFIG, manage=0, use=0, share_with=())
     require_possible(alone)
-    (caution,) = key_cautions(alone, PEOPLE)
+    (caution,) = key_cautions(alone, a_team(*PEOPLE))
     assert "can sign without anyone else" in str(caution)
-    mute, scarce = map(str, key_cautions(KEY_CONFIG, (PEOPLE[0], a_user("user2"), PEOPLE[2])))
+    mute, scarce = map(
+        str, key_cautions(KEY_CONFIG, a_team(PEOPLE[0], a_user("user2"), PEOPLE[2]))
+    )
     assert "user2" in mute
     assert "fewer than 4 approvers is risky" in scarce
     many = replace(KEY_CONFIG, share_with=("user2", "user3", "user4"))
-    assert key_cautions(many, (*PEOPLE, a_user("user4", "token-sign"))) == ()
+    assert key_cautions(many, a_team(*PEOPLE, a_user("user4", "token-sign"))) == ()
 
 
 def test_each_key_kind_maps_to_its_generation_parameters():

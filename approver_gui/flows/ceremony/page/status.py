@@ -321,6 +321,7 @@ def _live_status(
     problems: list[OpenProblem] = []
     for part in parts:
         findings = _findings_of(part, facts)
+        barred = part.barred
         for approver_status in _seats(part):
             name = approver_status.voter.name
             row = _rejected(approver_status, part) or _approved(
@@ -335,7 +336,13 @@ def _live_status(
             row = (
                 row
                 or _noted(approver_status, part, notes)
-                or _waiting(approver_status, part, facts, is_sent=status.is_sent)
+                or _waiting(
+                    approver_status,
+                    part,
+                    facts,
+                    is_sent=status.is_sent,
+                    is_excluded=name in barred,
+                )
             )
             rows.setdefault(name, []).append(row)
         problems += _finding_problems(findings)
@@ -441,11 +448,14 @@ def _noted(
 
 
 def _waiting(
-    approver_status: ApproverStatus, ceremony: Ceremony, facts: PageFacts, *, is_sent: bool
+    approver_status: ApproverStatus,
+    ceremony: Ceremony,
+    facts: PageFacts,
+    *,
+    is_sent: bool,
+    is_excluded: bool,
 ) -> PersonStatus:
     name = _name(approver_status, ceremony)
-    is_requester = approver_status.voter.name == ceremony.requester.username.lower()
-    is_excluded = is_requester and ceremony.tally.policy.excludes_requester
     if ceremony.tally.is_complete and (is_excluded or approver_status.voter.verify is None):
         return PersonStatus(name, "waiting", say("Cannot approve"))
     if is_excluded:

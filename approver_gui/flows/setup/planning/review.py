@@ -30,13 +30,19 @@ from approver_gui.flows.setup.config import (
 from approver_gui.flows.setup.cost import Price
 from approver_gui.flows.setup.facts import SetupFacts
 from approver_gui.flows.setup.hsm_commands import require_same
-from approver_gui.flows.setup.plan import DEFAULT_HSMS, MOST_HSMS, MOST_SUBNETS, SUBNET_ID
+from approver_gui.flows.setup.plan import (
+    DEFAULT_HSMS,
+    MOST_HSMS,
+    MOST_SUBNETS,
+    SUBNET_ID,
+    adds_rule,
+)
 from approver_gui.flows.setup.planning.draft import AuthoritySource, ClusterLocation, PlanDraft
 from approver_gui.flows.setup.steps import key_differences
 from approver_gui.flows.setup.target import aws, cluster_id_of
 from approver_gui.hsm.types import KeyClass, Role, Service
 from approver_gui.keys.algorithms import ClusterMode, HsmType
-from approver_gui.keys.roster import SPARE
+from approver_gui.keys.quorum import Quorum
 from approver_gui.keys.sealed import check_name
 from approver_gui.signing.approval import MIN_REASON_CHARACTERS, is_reason
 from approver_gui.text import Sentence, say
@@ -255,19 +261,19 @@ def _add_users(number: int) -> Sentence:
     return say("Add {count} more crypto users.").format(count=number)
 
 
-def _too_few(needed: int, able: int, add: Callable[[int], Sentence]) -> Sentence:
+def _too_few(quorum: Quorum, add: Callable[[int], Sentence]) -> Sentence:
     """Return the advice for a quorum that cannot be reached."""
     text = say("{needed} approvals are required. {add}")
-    if able >= LEAST_M:
+    if quorum.votes >= LEAST_M:
         text = say("{needed} approvals are required. {add} Or require only {able}.")
-    return text.format(needed=needed, able=able, add=add(needed - able))
+    return text.format(needed=quorum.needed, able=quorum.votes, add=add(-quorum.spare))
 
 
 def _admin_problems(draft: PlanDraft) -> _Remarks:
     yield from _name_problems(draft, Role.ADMIN)
     needed = draft.admin_quorum
-    admins = len(set(draft.admins))
-    if draft.owner_only_requests and LEAST_M <= needed == admins:
+    quorum = draft.planned_admins
+    if needed >= LEAST_M and quorum.spare < 0 <= quorum.cluster_spare:
         text = say("The admin who requests a change cannot approve it either. {add}")
         yield say("Too few admins"), text.format(add=_add_admins(1))
     elif not needed:
@@ -281,8 +287,8 @@ def _admin_problems(draft: PlanDraft) -> _Remarks:
             yield say("No reason for omitting the admin quorum"), text
     elif not LEAST_M <= needed <= MOST_M:
         yield _quorum_range_problem()
-    elif needed > admins:
-        yield say("Too few admins"), _too_few(needed, admins, _add_admins)
+    elif not quorum.is_met:
+        yield say("Too few admins"), _too_few(quorum, _add_admins)
 
 
 def _existing_admin_problems(draft: PlanDraft) -> _Remarks:
@@ -323,14 +329,14 @@ def _user_problems(draft: PlanDraft) -> _Remarks:
         text = say("The set-up supports at most {most} users.").format(most=MOST_USERS)
         yield say("Too many users"), text
     values = (draft.use, draft.manage)
-    able = len(draft.approvers)
+    quorum = draft.planned_approvers
     if any(values) and not all(LEAST_M <= value <= MOST_M for value in values):
         yield _quorum_range_problem()
     elif not draft.crypto_users:
         text = say("Add the people who will approve signatures. You need at least {count}.")
         yield say("No crypto users"), text.format(count=max(*values, 1))
-    elif max(values) > able:
-        yield say("Too few crypto users"), _too_few(max(values), able, _add_users)
+    elif not quorum.is_met:
+        yield say("Too few crypto users"), _too_few(quorum, _add_users)
     if len(draft.share_with) > MOST_SHARES and not draft.has_key():
         text = say(
             "A new key can be shared with at most {most} users. You can share it with more"
@@ -368,11 +374,7 @@ def _existing_key_problems(draft: PlanDraft) -> _Remarks:
     config = draft.config().key
     if facts is None or config is None:
         return
-    policy = facts.roster.policy
-    adds_rule = (draft.requires_sheet and not policy.requires_sheet) or (
-        draft.excludes_requester and not policy.excludes_requester
-    )
-    if draft.use and adds_rule and has_rules(facts.roster):
+    if adds_rule(draft.policy, facts.roster.policy) and has_rules(facts.roster):
         yield (
             say("This cluster already has an approval policy"),
             say(
@@ -450,20 +452,18 @@ def _authority_advice(draft: PlanDraft) -> _Remarks:
 
 
 def _admin_advice(draft: PlanDraft) -> _Remarks:
-    needed = draft.admin_quorum
-    admins = len(set(draft.admins))
-    spare = admins - needed - draft.owner_only_requests
-    if not needed:
+    quorum = draft.planned_admins
+    if not draft.admin_quorum:
         text = say("Each admin can reset every password and then approve alone.")
-        if admins == 1:
+        if len(quorum.approvers) == 1:
             text = say("This admin can reset every password and then approve alone.")
         yield say("No admin quorum"), text
-    elif spare == 0:
+    elif quorum.spare == 0:
         text = say("If any admin leaves, users can never be changed again. {add}")
-        yield say("No spare admin"), text.format(add=_add_admins(SPARE))
-    elif 0 < spare < SPARE:
+        yield say("No spare admin"), text.format(add=_add_admins(quorum.lacking))
+    elif quorum.is_met and quorum.lacking:
         text = say("If 2 admins leave, users can never be changed again. {add}")
-        yield say("Only 1 spare admin"), text.format(add=_add_admins(SPARE - spare))
+        yield say("Only 1 spare admin"), text.format(add=_add_admins(quorum.lacking))
 
 
 def _user_advice(draft: PlanDraft) -> _Remarks:
@@ -473,9 +473,10 @@ def _user_advice(draft: PlanDraft) -> _Remarks:
             say("The key requires no approvals: its owner can sign without anyone else."),
         )
         return
-    spare = len(draft.approvers) - max(draft.use, draft.manage)
-    if not 0 <= spare < SPARE:
+    quorum = draft.planned_approvers
+    if not (quorum.is_met and quorum.lacking):
         return
+    spare = quorum.spare
     text = say("If {count} of them are unavailable, {label} cannot sign. {add}")
     if draft.manage > draft.use:
         text = say("If {count} of them are unavailable, {label} cannot be managed. {add}")
@@ -484,7 +485,7 @@ def _user_advice(draft: PlanDraft) -> _Remarks:
         if draft.manage > draft.use:
             text = say("If one of them is unavailable, {label} cannot be managed. {add}")
     title = say("Only 1 spare crypto user") if spare else say("No spare crypto user")
-    yield title, text.format(count=spare + 1, label=draft.label, add=_add_users(SPARE - spare))
+    yield title, text.format(count=spare + 1, label=draft.label, add=_add_users(quorum.lacking))
 
 
 def _key_advice(draft: PlanDraft) -> _Remarks:

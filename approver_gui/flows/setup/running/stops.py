@@ -342,6 +342,7 @@ class KeyStop:
     """The new key's permanent quorum values must be confirmed: ``generate_key``."""
 
     key: NewKeyConfig
+    able: int  # the number of users who will be able to approve
     cautions: tuple[Sentence, ...]
 
 

@@ -1,15 +1,16 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for operation preconditions, required approvals and quorum health."""
 
+from contextlib import nullcontext
 from dataclasses import replace
 
 import pytest
 
 from approver_gui.errors import RefusedError
+from approver_gui.flows.ceremony.model import LoggedIn
 from approver_gui.flows.ceremony.operations.admin import SetQuorum
 from approver_gui.flows.ceremony.operations.checks import (
     approvals_needed,
-    approver_count,
     cautions,
     health,
     overview,
@@ -17,13 +18,18 @@ from approver_gui.flows.ceremony.operations.checks import (
 )
 from approver_gui.flows.ceremony.operations.kinds import (
     ChangeKeyAttribute,
+    GenerateKeyOperation,
+    NewKeyConfig,
     ShareKeyWith,
     SignPayload,
     UnshareKeyFrom,
 )
 from approver_gui.flows.cluster.cluster_state import ClusterState, roster_with_cluster
 from approver_gui.hsm.types import Role, Service
+from approver_gui.keys.algorithms import KeyKind
+from approver_gui.keys.roster import Roster
 from approver_gui.signing.checks import Verdict
+from approver_gui.tokens.voters import Policy
 from tests.flows.ceremony.cluster_states import (
     CRYPTO_USER,
     LOST_KEY,
@@ -151,7 +157,7 @@ def test_operation_that_is_impossible_or_would_cause_a_lockout_is_refused(
     operation, who, cluster_state, words
 ):
     with pytest.raises(RefusedError, match=f"(?s){words}"):
-        require_allowed(operation, cluster_state, who)
+        require_allowed(operation, LoggedIn(who, cluster_state, Roster()))
 
 
 FREE = a_key(use_quorum=0, manage_quorum=0)
@@ -192,7 +198,7 @@ FREE = a_key(use_quorum=0, manage_quorum=0)
     ],
 )
 def test_harmless_operation_is_allowed(operation, who, cluster_state):
-    require_allowed(operation, cluster_state, who)
+    require_allowed(operation, LoggedIn(who, cluster_state, Roster()))
 
 
 @pytest.mark.parametrize(
@@ -283,8 +289,8 @@ def test_quorum_health_reports_lockout_risk_of_key(how_many, verdict, words):
         0, keys=(a_key(use_quorum=how_many, manage_quorum=how_many),)
     )
     (item,) = health(cluster_state, roster_for(cluster_state))
-    assert item.verdict is verdict
-    assert words in str(item.forecast.words)
+    assert item.quorum.verdict is verdict
+    assert words in str(item.words)
     assert "release-key (0x220d)" in str(item.about)
     assert "register a key" in str(item.advice)
 
@@ -293,16 +299,18 @@ def test_quorum_is_healthy_with_two_spare_approvers():
     key = a_key(shared_with=("user2", "user3", "user4"))
     cluster_state = a_cluster_state(0, keys=(key,), more=(a_user("user4"),))
     (item,) = health(cluster_state, roster_for(cluster_state))
-    assert (item.verdict, item.advice) == (Verdict.GOOD, None)
-    assert "Losing 3 more approvers would" in str(item.forecast.words)
+    assert str(item.advice) == "Add the public keys of user4 to the roster."
+    (item,) = health(cluster_state, Roster())  # Without any key, only the cluster counts.
+    assert (item.quorum.verdict, item.advice) == (Verdict.GOOD, None)
+    assert "Losing 3 more approvers would" in str(item.words)
     idle = replace(cluster_state, users=(*cluster_state.users[:3], a_user("user4", quorum=())))
-    assert health(idle, roster_for(idle))[0].forecast.able == 3  # user4 has no registered key
+    assert health(idle, roster_for(idle))[0].quorum.votes == 3  # user4 has no registered key
 
 
 def test_health_list_groups_admin_services_by_quorum_value_and_puts_the_worst_first():
     values = (("user", 2), ("quorum", 2), ("cluster", 3))
     cluster_state = replace(a_cluster_state(5, keys=(a_key(),)), quorum_values=values)
-    about = [str(item.about) for item in health(cluster_state, roster_for(cluster_state))]
+    about = [str(item.about) for item in health(cluster_state, Roster())]
     assert about == [
         "Use of key release-key (0x220d)",
         "Admins: cluster",
@@ -318,10 +326,47 @@ def test_health_list_omits_keys_that_are_public_invalid_or_need_no_quorum():
 
 
 def test_approvers_are_counted_only_for_a_key_with_a_quorum():
-    cluster_state = a_cluster_state(2, keys=(a_key(), a_key(label="free-key", use_quorum=0)))
-    roster = roster_for(cluster_state)
-    assert approver_count(cluster_state.keys[0], roster) == 3
-    assert approver_count(FREE, roster) is None
+    cluster_state = a_cluster_state(2, keys=(a_key(), replace(FREE, reference="0x99")))
+    quorums = overview(cluster_state, roster_for(cluster_state), None).quorums
+    assert {reference: it.votes for reference, it in quorums.items()} == {a_key().reference: 3}
+
+
+SEPARATED = Policy(excludes_requester=True)
+
+
+def test_cluster_page_counts_under_the_policy():
+    cluster_state = a_cluster_state(0, keys=(a_key(),))
+    seen = overview(cluster_state, replace(a_roster(), policy=SEPARATED), None)
+    assert seen.quorums[a_key().reference].names == ("user2", "user3")
+    assert [(str(it.words), str(it.advice)) for it in seen.health] == [
+        (
+            "Under the roster and its policy, 2 approvals are required and 2 can approve.",
+            "Have at least 2 more users register a key.",
+        )
+    ]
+
+
+@pytest.mark.parametrize(
+    ("policy", "shared", "values", "words"),
+    [
+        (Policy(), "user2", (2, 2), ""),
+        (SEPARATED, "user2", (2, 2), "2 approvals are required and 1 can approve"),
+        (SEPARATED, "user2 user3", (2, 2), ""),
+        (SEPARATED, "user2 user4", (2, 2), ""),  # who can still register
+        (SEPARATED, "user2 user3", (3, 2), "3 approvals are required and 2 can approve"),
+        (SEPARATED, "", (0, 0), ""),
+        (Policy(needed=3), "user2", (2, 2), "3 approvals are required and 2 can approve"),
+        (Policy(required_persons=frozenset({"Person user3"})), "user2", (2, 2), "Person user3"),
+    ],
+)
+def test_new_key_is_refused_if_its_users_could_never_meet_the_policy(
+    policy, shared, values, words
+):
+    config = NewKeyConfig("user1", "new", KeyKind.RSA_2048, tuple(shared.split()), *values)
+    cluster_state = a_cluster_state(0, more=(a_user("user4", quorum=()),))
+    state = LoggedIn(a_user_ref("user1"), cluster_state, replace(a_roster(), policy=policy))
+    with pytest.raises(RefusedError, match=words) if words else nullcontext():
+        require_allowed(GenerateKeyOperation(config), state)
 
 
 def test_overview_lists_quorum_keys_first_and_marks_those_at_risk(custodian):
@@ -331,7 +376,7 @@ def test_overview_lists_quorum_keys_first_and_marks_those_at_risk(custodian):
     marked = {key.label for key in seen.keys if key.reference in seen.verdicts}
     assert marked == {"release-key", "seal-key"}
     assert set(seen.verdicts.values()) == {Verdict.DOUBT}
-    assert [seen.able[key.reference] for key in seen.keys[:3]] == [3, 3, None]
+    assert [seen.quorums[key.reference].votes for key in seen.keys[:3]] == [3, 3, None]
     assert "app_user" not in {user.username for user in seen.users}
     seen = overview(state.cluster_state, None, None)  # before login
     assert seen.users
@@ -361,7 +406,7 @@ SHARE = ShareKeyWith(RELEASE_KEY, "user4")
 )
 def test_warning_if_the_key_list_rules_the_operation_out(operation, name, key, expected):
     state = a_cluster_state(keys=(a_key(**key),), more=(a_user("user4"),))
-    require_allowed(operation, state, a_user_ref(name))
+    require_allowed(operation, LoggedIn(a_user_ref(name), state, Roster()))
     text = " ".join(map(str, cautions(operation, state, who=a_user_ref(name))))
     assert expected in text
     assert ("expect the cluster to refuse" in text) == bool(expected)

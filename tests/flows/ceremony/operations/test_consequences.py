@@ -162,7 +162,7 @@ def test_policy_that_needs_a_leaver_or_a_replaced_key_is_a_warning():
 def test_standing_counts_spare_approvers_with_and_without_a_session():
     for state in (ADMIN_VIEW, None):
         counts = [it for it in standing(state, listed(manage_quorum=3), a_roster()) if it.key]
-        spare = {count.subject: count.spare for count in counts}
+        spare = {count.subject: count.quorum.spare for count in counts}
         assert spare == {QuorumSubject.KEY_USE: 1, QuorumSubject.KEY_MANAGEMENT: 0}
 
 

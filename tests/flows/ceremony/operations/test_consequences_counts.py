@@ -454,12 +454,11 @@ def team(*changed: RosterUser, **rules) -> Roster:
 
 def test_standing_counts_every_service_and_key():
     counts = standing(WITH_M, KnownKeys((record("bob cy dan ida", manage=3),)), NO_ROSTER)
-    assert [*map(row, counts)] == [
-        (SERVICE, DOUBT, "al bo cat", 2, risky(3, 2, FOR_USER)),
-        (USE, GOOD, "ann bob cy dan", 2, enough(4, 2)),
-        (MANAGE, DOUBT, "ann bob cy dan", 3, risky(4, 3)),
+    assert [(it.subject, " ".join(it.quorum.names), it.quorum.spare) for it in counts] == [
+        (SERVICE, "al bo cat", 1),
+        (USE, "ann bob cy dan", 2),
+        (MANAGE, "ann bob cy dan", 1),
     ]
-    assert [count.spare for count in counts] == [1, 2, 1]
 
 
 def test_without_a_session_users_can_approve_unless_the_roster_says_otherwise():
@@ -470,7 +469,7 @@ def test_without_a_session_users_can_approve_unless_the_roster_says_otherwise():
         RosterUser("eve", "admin"),
     )
     (count,) = standing(None, KnownKeys((record("bob cy dan eve zoe"),)), roster)
-    assert count.remaining == ("ann", "eve", "zoe")
+    assert count.quorum.without_policy.names == ("ann", "eve", "zoe")
 
 
 def test_roster_edit_changes_the_approvers_only_without_a_session():
@@ -484,23 +483,6 @@ def test_roster_edit_without_a_session_keeps_the_users_of_known_keys():
     edit = RosterEdit(team(member("eve")))
     found = found_for([edit], record("bob zoe"), state=ClusterState(NOW), roster=team())
     assert [item for item in found if item.subject is USE] == []
-
-
-@pytest.mark.parametrize(
-    ("subject", "role", "expected"),
-    [
-        (SERVICE, "admin", True),
-        (SERVICE, "", True),
-        (SERVICE, "crypto-user", False),
-        (USE, "crypto-user", True),
-        (MANAGE, "", True),
-        (USE, "admin", False),
-    ],
-)
-def test_count_includes_only_users_with_the_right_role(subject, role, expected):
-    count = Consequence(subject, GOOD, Sentence(""), remaining=("ann",))
-    assert count.includes(RosterUser("ann", role)) is expected
-    assert not count.includes(RosterUser("bob", role))
 
 
 # --- The policy ---
@@ -572,9 +554,9 @@ NOT_OWN = Policy(needed=3, excludes_requester=True)
         (Policy(needed=2), record("max", owners="eve"), [short("", 2)]),
         (Policy(needed=2), record("bob eve", use=3), [short("ann bob", 3)]),
         (Policy(needed=3), record("bob eve max"), [short("ann bob", 3)]),
-        (NOT_OWN, record(), [short(THREE, 4), at_risk(ALL, 4)]),
-        (NOT_OWN, record("bob cy ida"), [at_risk(ALL, 4)]),  # Ida can be the requester.
-        (NOT_OWN, record("bob cy ida", 0, 2), [short(THREE, 4), at_risk(ALL, 4)]),
+        (NOT_OWN, record(), [short("bob cy", 3), at_risk(ALL, 4)]),
+        (NOT_OWN, record("bob cy ida"), [short("bob cy", 3), at_risk(ALL, 4)]),
+        (NOT_OWN, record("bob cy ida", 0, 2), [short("bob cy", 3), at_risk(ALL, 4)]),
         (NOT_OWN, record("ann bob cy", 0, 2, "ida"), [at_risk(ALL, 4)]),
         (Policy(required_persons=CY), record(), []),
         (Policy(required_persons=DAN), record(), [needs_for("Dan", THREE, 2)]),
@@ -598,7 +580,7 @@ def test_policy_problems_name_their_key():
 @pytest.mark.parametrize(
     ("persons", "is_once", "rows"),
     [
-        (("Bob", "Bob"), True, [short("ann cy", 3), at_risk("ann cy dan", 3)]),
+        (("Bob", "Bob"), True, [short("ann bob", 3), at_risk("ann bob dan", 3)]),
         (("Bob", "Bob"), False, []),
         (("", ""), True, []),
     ],
@@ -613,7 +595,7 @@ def test_person_with_two_users_counts_once_if_the_policy_says_so(persons, is_onc
     ("state", "rows"),
     [
         (cluster("ann bo", user=2), [short("ann bo", 3, FOR_USER)]),
-        (cluster("ann bo", NEW_ADMIN, user=2), []),  # The new admin can be the requester.
+        (cluster("ann bo", NEW_ADMIN, user=2), [short("ann bo", 3, FOR_USER)]),
         (cluster("ann bo", user=1), []),
         (cluster("ann bo", quorum=1, user=2), [short("ann bo", 3, FOR_USER)]),
     ],
@@ -722,10 +704,10 @@ POLICY_CASES = {
         {},
         [needs("Cy"), blocked("Cy", THREE, 2)],
     ),
-    "roster names the owner if the terms do not": (
+    "name that only the roster has meets no requirement": (
         [terms_for(Policy(**NEEDS_CY), ann="Ann", bob="Bob", cy="")],
         {},
-        [blocked("Cy", THREE, 2)],
+        [needs("Cy"), blocked("Cy", THREE, 2)],
     ),
     "roster loses a key": (
         [RosterEdit(team(RosterUser("cy", "crypto-user", "Cy"), **NEEDS_CY))],
@@ -754,7 +736,72 @@ def test_free_policy_does_not_repeat_a_problem_of_the_roster():
 def test_change_reports_the_policy_only_for_the_keys_that_it_affects():
     keys = record(), record("bob eve", reference="0x2", label="other")
     changes = [UnshareKeyFrom(PAY, "cy")]
-    assert policy_rows(changes, *keys, roster=team(needed=3)) == [short("ann bob", 3)]
+    ((*_, words),) = policy_rows(changes, *keys, roster=team(needed=3))
+    assert words.startswith(short("ann bob", 3)[-1])
+
+
+SEPARATED = {"excludes_requester": True}
+UNSHARE_CY = UnshareKeyFrom(PAY, "cy")
+REMOVALS = {
+    "deletion": (leave("cy"), record(), team(**SEPARATED), True),
+    "unsharing": (UNSHARE_CY, record(), team(**SEPARATED), True),
+    "only management": (UNSHARE_CY, record(use=0, manage=2), team(**SEPARATED), True),
+    "minimum": (leave("cy"), record(), team(needed=3), True),
+    "required person": (leave("cy"), record(), team(**NEEDS_CY), True),
+    "unregistered owner": (leave("cy"), record(owners="ida"), team(**SEPARATED), True),
+    "unknown key": (leave("cy"), record("cy eve"), team(**TWO), True),
+    "spare approver": (leave("cy"), record("bob cy dan"), team(**SEPARATED), False),
+    "no policy": (leave("cy"), record("cy eve"), team(), False),
+    "existing shortfall": (leave("cy"), record(), team(needed=3, **SEPARATED), False),
+    "frozen key": (
+        leave("cy"),
+        record(can_sign=False, is_modifiable=False),
+        team(**SEPARATED),
+        False,
+    ),
+    "new password": (
+        a_password_change("max"),
+        record("max"),
+        team(member("max"), **TWO),
+        False,
+    ),
+}
+
+
+@pytest.mark.parametrize(
+    ("change", "key", "roster", "is_stop"), REMOVALS.values(), ids=REMOVALS
+)
+def test_removal_below_the_policys_quorum_is_refused(change, key, roster, is_stop):
+    found = found_for([change], key, roster=roster)
+    assert require_no_loss(found, ["pay"]) == (("pay",) if is_stop else ())
+    if is_stop:
+        with pytest.raises(KeyLossError, match="A policy change repairs this"):
+            require_no_loss(found)
+        assert [it.verdict for it in found if it.key] == [STOP]
+
+
+def test_admin_below_the_policys_quorum_is_only_a_warning():
+    admins = (
+        member(name, "admin", key=key)
+        for name, key in (("al", "eve"), ("bo", "max"), ("cat", "ida"))
+    )
+    found = found_for([a_user_deletion("cat")], state=WITH_M, roster=team(*admins, **SEPARATED))
+    assert short("al bo", 3, FOR_USER) in map(row, found)
+    assert require_no_loss(found) == ()
+
+
+def test_remaining_approvers_are_those_of_the_policy():
+    found = found_for([leave("dan")], record("bob cy dan"), roster=team(**SEPARATED))
+    words = (
+        "Key pay: under the roster and its policy, 2 can approve, and 2 approvals are required."
+        " Keep at least 4 approvers."
+    )
+    assert row(found[0]) == fewer(DOUBT, "bob cy", 2, words)
+
+
+def test_policy_that_the_owner_can_still_change_is_not_called_unchangeable():
+    rows = policy_rows([leave("dan"), leave("cy")], roster=team(**SEPARATED))
+    assert rows == [at_risk(THREE, 3), at_risk("ann bob", 2)]
 
 
 # --- The summary ---

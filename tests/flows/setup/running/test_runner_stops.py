@@ -135,7 +135,7 @@ def test_script_creates_all_users_first_and_confirms_the_key_and_its_test_signat
         *((user, True, True, False) for user in users),
         *((user, False, False, True) for user in users),
     ]
-    assert stop == stops.KeyStop(config, key_cautions(config, runner.facts.cluster_state.users))
+    assert stop == stops.KeyStop(config, 3, key_cautions(config, runner.facts.team))
     assert len(list(run.drive.glob("user?-*.json"))) == 3  # a script deletes no signed files
     assert runner.forget_secrets().stop == PasswordStop(USER1, PasswordUse.KEY)
     run.until(stops.KeyStop)

@@ -104,7 +104,7 @@ def _other_stops(stage: SetupStage) -> Iterator[Scene]:
         ),
         stops.HostStop(host, text, "192.0.2.1", text),
         stops.RaiseQuorumStop(2, CLUSTER_CONFIG.admins, (text,)),
-        stops.KeyStop(CLUSTER_CONFIG.key, (text,)),
+        stops.KeyStop(CLUSTER_CONFIG.key, 3, (text,)),
         finished.stop,
     ):
         controller.progress = replace(finished, stop=stop)

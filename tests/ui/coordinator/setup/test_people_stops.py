@@ -338,7 +338,7 @@ def test_token_and_approval_are_exchanged_as_qr_codes(approving, tmp_path):
 def test_enter_does_not_confirm_permanent_values(approving):
     controller = approving.page.controller
     views = (
-        KeyView(controller, stops.KeyStop(CLUSTER_CONFIG.key, ())),
+        KeyView(controller, stops.KeyStop(CLUSTER_CONFIG.key, 3, ())),
         RaiseQuorumView(controller, stops.RaiseQuorumStop(2, CLUSTER_CONFIG.admins, ())),
     )
     assert "2 of 3" in visible_text(views[0])
