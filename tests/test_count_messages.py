@@ -26,7 +26,10 @@ NOUNS = re.compile(
     "|sheets|signatures|steps|subnets|tokens|users|values|warnings|words|years"
 )
 NOT_COUNTS = {"number", "name", "paper", "serial", "user", "kind", "mechanism"}
-ABOVE_ONE = {"most", "limit", "least", "wanted", "words", "value", "needed", "minutes", "parts"}
+ABOVE_ONE = {
+    *("most", "limit", "least", "wanted", "words", "value", "needed", "enough", "minutes"),
+    "parts",
+}
 """Placeholders for limits, quorums and other numbers that are at least 2."""
 BOUND = re.compile(
     r"(more than|at most|at least|first|last|limit of|to|within) $", re.IGNORECASE

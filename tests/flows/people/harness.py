@@ -30,7 +30,7 @@ class CoordinatorEnv:
         self.keeper = self.another_keeper()
 
     def another_keeper(self) -> RosterFile:
-        return RosterFile(self.path, self.journal)
+        return RosterFile(self.path, self.journal, key_owners=lambda: ["user1"])
 
     def keep(self, roster: Roster) -> None:
         self.keeper.load()

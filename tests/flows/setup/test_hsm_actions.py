@@ -413,12 +413,13 @@ def test_admin_is_usable_only_with_a_registered_key_and_proof_of_possession():
 
 def test_quorum_cautions_recommend_two_spare_admins():
     names = ("admin", "officer1", "officer2", "officer3")
-    roster = Roster(tuple(map(a_member, names)))
-    cluster_state, sent = make_cluster_state(*map(an_admin, names))
+    roster = Roster(tuple(a_member(name, key=name) for name in names))
+    sent = {(name, key_of(name).public.fingerprint().hex()) for name in names}
+    cluster_state, _ = make_cluster_state(*map(an_admin, names))
     assert [str(caution) for caution in quorum_cautions(cluster_state, roster, sent, 2)] == [
         "A quorum value can be changed later with approvals, but it can never return to 1."
     ]
-    cluster_state, sent = make_cluster_state(*map(an_admin, names), cluster=1)
+    cluster_state, _ = make_cluster_state(*map(an_admin, names), cluster=1)
     scarce, open_, _ = map(str, quorum_cautions(cluster_state, roster, sent, 3))
     assert "fewer than 5 approvers is risky" in scarce
     assert "cluster service stays at 1" in open_

@@ -376,11 +376,12 @@ def test_overview_lists_quorum_keys_first_and_marks_those_at_risk(custodian):
     marked = {key.label for key in seen.keys if key.reference in seen.verdicts}
     assert marked == {"release-key", "seal-key"}
     assert set(seen.verdicts.values()) == {Verdict.DOUBT}
-    assert [seen.quorums[key.reference].votes for key in seen.keys[:3]] == [3, 3, None]
+    assert [seen.quorums[key.reference].votes for key in seen.keys[:2]] == [3, 3]
+    assert seen.keys[2].reference not in seen.quorums
     assert "app_user" not in {user.username for user in seen.users}
     seen = overview(state.cluster_state, None, None)  # before login
     assert seen.users
-    assert (seen.health, dict(seen.able)) == ((), {})
+    assert (seen.health, dict(seen.quorums)) == ((), {})
 
 
 RENAME = ChangeKeyAttribute(RELEASE_KEY, "label", "x")
