@@ -189,11 +189,15 @@ def test_tail_reads_only_new_entries_and_restarts_for_new_journal(tmp_path):
     assert reader.read() == []
     last = journal.record("key_made")
     assert reader.read() == [5]
-    assert (reader.following.last_seal, reader.forgot) == (last.seal, 0)
+    assert (reader.following.last_seal, reader.forgot) == (last.seal, 2)  # at each start
     assert tuple(reader.entries) == examine(journal.path).entries
     journal.set_aside()
     list(reader.following.steps())
-    assert (reader.forgot, [entry.event for entry in reader.entries]) == (1, ["journal_begun"])
+    assert reader.forgot == 3
+    assert [(entry.age, entry.number) for entry in reader.entries] == [
+        *((1, number) for number in range(1, 6)),
+        (0, 1),
+    ]
 
 
 def test_tail_waits_for_partially_written_line(tmp_path):

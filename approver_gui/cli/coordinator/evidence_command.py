@@ -2,6 +2,7 @@
 """The ``report`` and ``logs`` commands, which read the journal and HSM audit logs."""
 
 import json
+from collections import deque
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
@@ -18,33 +19,32 @@ from approver_gui.flows.ceremony.late_rejections import (
     late_in_record,
     late_rejections,
 )
-from approver_gui.flows.ceremony.record import CoordinatorIndex, index_of
 from approver_gui.flows.cluster.cluster_identity import KnownClusters
 from approver_gui.flows.evidence import audit_export, hsm_log
 from approver_gui.flows.evidence import report as reports
 from approver_gui.flows.evidence.history import (
     CeremonyIndex,
+    EvidenceRow,
     JournalledCeremony,
+    PastPolicyChange,
     entries_about,
     transaction_ceremonies,
 )
 from approver_gui.flows.evidence.hsm_log import KIND_WORDS, Timeline, TimelineRow
 from approver_gui.flows.evidence.hsm_log_matching import MatchKind
 from approver_gui.flows.evidence.period import ExportPeriod
-from approver_gui.flows.evidence.rehearsals import rehearsals_words, was_rehearsal
+from approver_gui.flows.evidence.rehearsals import Rehearsals, rehearsals_words
 from approver_gui.flows.evidence.rejections import (
     PastRejection,
     PastRequest,
     ceremony_rejections,
-    past_requests,
     unverified_at_execution,
 )
 from approver_gui.flows.evidence.report_html import report_html
-from approver_gui.flows.exchange.operation_names import operation_id
 from approver_gui.flows.files import MARK
 from approver_gui.hsm import audit_log
 from approver_gui.hsm.audit_pages import log_files
-from approver_gui.journal import Journal, JournalEvent, JournalSummary, summarise
+from approver_gui.journal import Journal, JournalEvent, JournalSummary, LogTail, summarise
 from approver_gui.keys.roster import Roster
 from approver_gui.settings import AppFolders
 from approver_gui.text import grouped_hex, safe_text, say, utc
@@ -94,29 +94,30 @@ def _report_on(
     places: AppFolders,
     clock: Callable[[], datetime],
 ) -> ExitCode:
-    """Print or save a report on one ceremony, or on a rejected or withdrawn request.
+    """Print or save the report on one row of the evidence.
 
     The report is based only on the journal, so it may not include everything that happened.
     """
-    journal = Journal(places.journal_file, clock)
+    journal = Journal(places.journal_file, clock, all_archives=True)
     index = CeremonyIndex()
-    summary = summarise(journal.path, index.take)
-    records = index_of(journal)
+    tail = LogTail(journal.path, index.take, index.forget)
+    deque(tail.steps(), maxlen=0)
     try:
-        ceremony = _find(wanted, index.ceremonies, records)
+        row = _find(wanted, index)
     except UsageError:
         _require_no_executor_entries(wanted, journal)
         raise
+    ceremony = row.subject
+    record = row.record
     if options.close_warning is not None:
-        op_id = records.operation_id_of(ceremony.id) or operation_id(ceremony.id)  # a request
-        _close_warnings(journal, op_id, options.close_warning)
-        summary = summarise(journal.path)
-    record = records.record_of(ceremony.id)
-    entries = entries_about(journal, ceremony.id)
+        _close_warnings(journal, row.operation_id, options.close_warning)
+    summary = summarise(journal.path)
+    is_ceremony = isinstance(ceremony, JournalledCeremony)
+    entries = entries_about(journal, ceremony.id) if is_ceremony else (row.first,)
     context = reports.ReportContext(
         cluster="",
-        is_embedded=was_rehearsal(
-            ceremony, entries, journal, KnownClusters(places.clusters_file)
+        is_embedded=Rehearsals(journal, KnownClusters(places.clusters_file)).includes(
+            row.first
         ),
         roster=Roster(),
         entries=entries,
@@ -133,6 +134,8 @@ def _report_on(
     if options.json:
         if isinstance(ceremony, PastRequest):
             fields = _request_fields(ceremony, ceremony_report)
+        elif isinstance(ceremony, PastPolicyChange):
+            fields = _policy_fields(ceremony, ceremony_report)
         else:
             rejections = ceremony_rejections(record, ceremony.id)
             fields = _report_fields(ceremony, ceremony_report, rejections)
@@ -175,23 +178,22 @@ def _require_no_executor_entries(wanted: str, journal: Journal) -> None:
             )
 
 
-def _find(
-    wanted: str, ceremonies: Sequence[JournalledCeremony], records: CoordinatorIndex
-) -> JournalledCeremony | PastRequest:
-    """Return the ceremony whose ID starts with ``wanted`` or, if none does, the request.
+def _find(wanted: str, index: CeremonyIndex) -> EvidenceRow:
+    """Return the ceremony whose ID starts with ``wanted`` or, if none does, another row.
 
-    If neither matches, ``wanted`` may be an operation's ID, which selects its last ceremony.
+    If none matches, ``wanted`` may be an operation's ID, which selects its last ceremony.
     """
     start = wanted.lower().removeprefix(MARK)  # as copied from index.csv
-    requests = past_requests(records.records)
-    matches: Sequence[JournalledCeremony | PastRequest] = [
-        ceremony for ceremony in ceremonies if start and ceremony.id.startswith(start)
-    ] or [past for past in requests if start and past.request.digest.startswith(start)]
-    if start and not matches:
-        matches = [c for c in ceremonies if records.operation_id_of(c.id) == start][-1:]
+    rows = index.rows() if start else []
+    ceremonies = [row for row in rows if isinstance(row.subject, JournalledCeremony)]
+    matches = (
+        [row for row in ceremonies if row.subject.id.startswith(start)]
+        or [row for row in rows if _full_id(row).startswith(start)]
+        or [row for row in ceremonies if row.operation_id == start][-1:]
+    )
     if len(matches) == 1:
         return matches[0]
-    known = ", ".join(ceremony.id for ceremony in ceremonies[-5:]) or say("none")
+    known = ", ".join(ceremony.id for ceremony in index.ceremonies[-5:]) or say("none")
     raise UsageError(
         say("Ceremony not found"),
         say(
@@ -203,6 +205,11 @@ def _find(
             " characters, as listed by 'journal show'."
         ),
     )
+
+
+def _full_id(row: EvidenceRow) -> str:
+    subject = row.subject
+    return subject.request.digest if isinstance(subject, PastRequest) else subject.id
 
 
 def _report_fields(
@@ -251,6 +258,30 @@ def _request_fields(past: PastRequest, request_report: reports.Report) -> dict[s
         "checks": [],
         "request": past.id,
         "rejections": _rejection_fields(past.rejections, request.rejections),
+    }
+
+
+def _policy_fields(
+    change: PastPolicyChange, change_report: reports.Report
+) -> dict[str, object]:
+    entry = change.entry
+    return {
+        "ceremony": None,
+        "stands": change.state,
+        "open": False,
+        "operation": change.operation,
+        "requester": entry.text("requester"),
+        "reason": entry.text("reason"),
+        "question": change.operation,
+        "needed": None,
+        "approvers": list(change.approvers),
+        "digest": entry.text("rules_sha256"),
+        "begun_at": utc(entry.at),
+        "last_at": utc(entry.at),
+        "outcome": str(change_report.outcome),
+        "checks": [],
+        "request": None,
+        "rejections": _rejection_fields((), change.rejections),
     }
 
 
@@ -318,12 +349,13 @@ def _period(
     days = ExportPeriod(options.since, options.to)
     if options.out is None:
         listed = audit_export.list_period(places, days, clock)
-        return _show_period(terminal, listed, as_json=options.json)
+        return _show_period(terminal, days, listed, as_json=options.json)
     result = audit_export.export_period(places, days, options.out, clock)
     notes = [*map(str, result.notes)]
     folder = str(options.out)
     if options.json:
         fields = {"folder": folder, "operations": result.operations, "warnings": notes}
+        fields["period"] = _period_fields(days)
         fields["coverage"] = result.coverage.fields()
         fields["rehearsals"] = list(result.rehearsals)
         terminal.show_json({"format": REPORT_FORMAT, "holds": result.holds, **fields})
@@ -331,6 +363,7 @@ def _period(
         terminal.show(
             f"Saved the export to {safe_text(folder)}. Operations: {result.operations}"
         )
+        terminal.show(f"Period: {_period_text(days)}")
         terminal.show(str(result.coverage.words()))
         if result.rehearsals:
             terminal.show(str(rehearsals_words(result.rehearsals)))
@@ -339,13 +372,22 @@ def _period(
     return ExitCode.DONE if result.holds else ExitCode.FILE
 
 
+def _period_text(days: ExportPeriod) -> str:
+    return f"{days.first} to {days.last} (UTC)"
+
+
+def _period_fields(days: ExportPeriod) -> dict[str, str]:
+    return {"from": str(days.first), "to": str(days.last), "time_zone": "UTC"}
+
+
 def _show_period(
-    terminal: Terminal, listed: audit_export.PeriodList, *, as_json: bool
+    terminal: Terminal, days: ExportPeriod, listed: audit_export.PeriodList, *, as_json: bool
 ) -> ExitCode:
     notes = [*map(str, listed.notes)]
     if as_json:
         fields = {"operations": len(listed.rows), "rows": list(listed.rows), "warnings": notes}
         fields["rehearsals"] = list(listed.rehearsals)
+        fields["period"] = _period_fields(days)
         terminal.show_json({"format": REPORT_FORMAT, "holds": listed.holds, **fields})
     else:
         for cells in listed.rows:
@@ -354,6 +396,7 @@ def _show_period(
             terminal.show(f"{cells['time']}  {name}  {safe_text(cells['outcome'])}{rehearsal}")
             rows = ((it.capitalize(), safe_text(cells[it])) for it in _LISTED_CELLS)
             show_rows(terminal, (row for row in rows if row[1]))
+        terminal.show(f"Period: {_period_text(days)}")
         terminal.show(f"Operations: {len(listed.rows)}")
     for note in notes:
         terminal.remark(f"approver-gui: {note}")
@@ -396,7 +439,7 @@ def _verify_export(terminal: Terminal, folder: Path, *, as_json: bool) -> ExitCo
             else "Export verified for one computer."
         )
         rows = [
-            ("Period", f"{result.period.first} to {result.period.last}"),
+            ("Period", _period_text(result.period)),
             ("Coverage", str(coverage.words())),
             ("Operations", str(result.operations)),
             ("Valid receipts", str(result.receipts)),

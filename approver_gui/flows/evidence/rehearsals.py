@@ -4,15 +4,13 @@
 A cluster's purpose is ignored, because the user can give any cluster any purpose.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from contextlib import suppress
 
 from approver_gui.errors import FileAccessError
 from approver_gui.flows.cluster.cluster_identity import KnownClusters, is_embedded_id
 from approver_gui.flows.cluster.cluster_selection import CLUSTER
 from approver_gui.flows.cluster.cluster_state import number_in
-from approver_gui.flows.evidence.history import PastExecution
-from approver_gui.flows.evidence.rejections import PastRequest
 from approver_gui.journal import Entry, Journal, JournalEvent, Task, TaskOutcome
 from approver_gui.text import Sentence, say
 from approver_gui.tokens import EMBEDDED_SERIAL_PREFIX
@@ -27,23 +25,31 @@ def rehearsals_words(names: Mapping[str, str]) -> Sentence:
     ).format(ids=tuple(names.values()))
 
 
-def was_rehearsal(
-    operation: PastExecution,
-    entries: Sequence[Entry],
-    journal: Journal,
-    clusters: KnownClusters | None,
-) -> bool:
-    """Return whether an operation is known to have run on an embedded cluster.
+class Rehearsals:
+    """Recognises the rehearsals in a journal, which it searches once for each cluster."""
 
-    ``entries`` are the journal entries of its ceremony. Raises JournalError.
-    """
-    if isinstance(operation, PastRequest):
-        entries = (operation.request.created,)
-    if not entries:
-        return False
-    cluster_id = entries[0].text(CLUSTER)
-    if not cluster_id:
-        return _signed_rehearsal_file(entries[0], journal)
+    def __init__(self, journal: Journal, clusters: KnownClusters | None) -> None:
+        self._journal = journal
+        self._clusters = clusters
+        self._answers: dict[str, bool] = {}  # by cluster ID or, if there is none, by seal
+
+    def includes(self, first: Entry) -> bool:
+        """Return whether an operation is known to have run on an embedded cluster.
+
+        ``first`` is the operation's first journal entry. Raises JournalError.
+        """
+        cluster_id = first.text(CLUSTER)
+        key = cluster_id or first.seal
+        if key not in self._answers:
+            self._answers[key] = (
+                _is_embedded(cluster_id, self._journal, self._clusters)
+                if cluster_id
+                else _signed_rehearsal_file(first, self._journal)
+            )
+        return self._answers[key]
+
+
+def _is_embedded(cluster_id: str, journal: Journal, clusters: KnownClusters | None) -> bool:
     if is_embedded_id(cluster_id):
         return True
     for first_seen in journal.find(JournalEvent.CLUSTER_MET, cluster=cluster_id):

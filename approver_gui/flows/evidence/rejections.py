@@ -6,6 +6,7 @@ Everything here is read from the coordinator's record of an operation.
 
 from collections.abc import Iterable
 from dataclasses import dataclass
+from datetime import datetime
 from math import inf
 
 from approver_gui.flows.ceremony.record import (
@@ -131,6 +132,20 @@ class PastRequest:
             )
             for rejection in self.record.rejections
         )
+
+    @property
+    def decisions(self) -> list[Entry]:
+        """The entries that rejected or withdrew the request, oldest first."""
+        request = self.request
+        entries = [it.added for it in self.record.rejections if it.rejected == request.digest]
+        entries += (it for it in request.replies if it.texts("rejections"))
+        entries += [request.withdrawn] if request.withdrawn else []
+        return sorted(entries, key=lambda entry: entry.position) or [request.created]
+
+    @property
+    def decided_at(self) -> datetime:
+        """The time that decides its period: that of the first rejection or the withdrawal."""
+        return self.decisions[0].at
 
     @property
     def is_rejected(self) -> bool:

@@ -469,7 +469,7 @@ def test_successor_is_saved_if_only_the_stored_roster_has_the_terms(env):
     env.journal.set_aside()
     env.journal.record(SEEN, **policy_facts(version(2).steps[-1]))
     env.keeper.save(with_last_steps(version(3)))
-    assert facts_of(env, SEEN)[1:] == [seen(version(3), old_sha256=digest(version(2)))]
+    assert facts_of(env, SEEN)[2:] == [seen(version(3), old_sha256=digest(version(2)))]
 
 
 def test_saved_policy_continues_the_history_of_the_known_cluster(env):

@@ -35,6 +35,7 @@ from tests.flows.evidence.exports import (
     YEAR_OPTIONS,
     StoringCoordinator,
     index_rows,
+    operation_rows,
     row_warnings,
     update_checksums,
 )
@@ -63,13 +64,13 @@ def test_export_of_a_year_verifies_in_an_empty_home_by_its_instructions(
 ):
     before = everything_below(coordinator.home)
     ended = coordinator.run("report", *YEAR_OPTIONS, "--out", export_folder, "--json")
-    assert (ended.code, ended.json["operations"], row_warnings(ended)) == (DONE, 4, [])
+    assert (ended.code, ended.json["operations"], row_warnings(ended)) == (DONE, 6, [])
     assert everything_below(coordinator.home) == before | {"state/in-use.lock": b""}
     shutil.rmtree(coordinator.home)
-    rows = index_rows(export_folder)
+    rows = operation_rows(export_folder)
     assert " ".join(rows[0]) == (
         "time id cluster key file sha256 total requester approvers rejections outcome receipt"
-        " roster report operation operation_id reason"
+        " roster report operation operation_id reason rehearsal"
     )
     assert [row["id"].removeprefix("'") for row in rows] == year_home[1]
     assert [(row["total"], row["approvers"], row["outcome"]) for row in rows] == [
@@ -107,7 +108,7 @@ def test_export_of_a_year_verifies_in_an_empty_home_by_its_instructions(
 )
 def test_changed_export_fails_verification(coordinator, auditor, export_folder, change):
     coordinator.run("report", *YEAR_OPTIONS, "--out", export_folder)
-    rows, index = index_rows(export_folder), export_folder / "index.csv"
+    rows, index = operation_rows(export_folder), export_folder / "index.csv"
     (archive,) = export_folder.glob("journal.set-aside-*")
     path, data = {
         "report": (export_folder / rows[0]["report"], b"changed"),
@@ -141,7 +142,7 @@ def test_missing_roster_and_receipt_are_reported(
     gone, missing = row_warnings(ended)
     assert f" ({year_home[1][0]}): The roster that was in effect" in gone
     assert f" ({year_home[1][2]}): No receipt is stored" in missing
-    rows = index_rows(export_folder)
+    rows = operation_rows(export_folder)
     assert [bool(row["roster"]) for row in rows] == [False, False, False, True]
     assert "no longer stored" in (export_folder / rows[0]["report"]).read_text("utf-8")
     assert missing in " ".join((export_folder / "README.txt").read_text("utf-8").split())
@@ -165,7 +166,7 @@ def test_missing_archive_is_reported(coordinator, export_folder):
     )
 
 
-@pytest.mark.parametrize(("days", "count"), [((0, 0), 4), ((-9, -1), 0), ((1, 9), 0)])
+@pytest.mark.parametrize(("days", "count"), [((0, 0), 6), ((-9, -1), 0), ((1, 9), 0)])
 def test_period_includes_both_days_and_an_empty_one_is_reported(
     coordinator, export_folder, days, count
 ):

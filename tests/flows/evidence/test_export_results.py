@@ -28,6 +28,7 @@ from tests.flows.evidence.exports import (
     PAYMENTS_TEMPLATE,
     StoringCoordinator,
     index_rows,
+    operation_rows,
     update_checksums,
 )
 from tests.hsm.approvers import key_of
@@ -436,8 +437,8 @@ def test_year_has_the_files_and_fingerprints_of_each_operation(
     result = export_period(
         coordinator.places, WHOLE_YEAR, export_folder, lambda: now, language="de"
     )
-    assert (result.operations, result.holds, len(result.notes)) == (4, True, 1)
-    rows, rosters = index_rows(export_folder), set()
+    assert (result.operations, result.holds, len(result.notes)) == (6, True, 1)
+    rows, rosters = operation_rows(export_folder), set()
     for row, name, amount in zip(rows, year_home[1], (100, 9000, 200, 300), strict=True):
         assert row["sha256"].removeprefix("'") == sha256(PAYMENTS_TEMPLATE % amount).hexdigest()
         assert row["report"] == f"reports/{name}.html"
@@ -454,7 +455,7 @@ def test_year_has_the_files_and_fingerprints_of_each_operation(
     (current,) = coordinator.places.rosters_folder.glob("*.json")
     assert (export_folder / "rosters" / current.name).read_bytes() == current.read_bytes()
     verified = verify_export(export_folder)
-    assert (verified.operations, verified.receipts, verified.unproven) == (4, 3, ())
+    assert (verified.operations, verified.receipts, verified.unproven) == (6, 3, ())
     seals = {
         (f"Last seal of {it.name}", summarise(it, lambda _entry: None).last_seal)
         for it in export_folder.glob("*.jsonl")
@@ -524,7 +525,7 @@ def test_current_roster_replaces_a_lost_one_and_each_doubt_is_a_note(tmp_path, e
     words = RosterHistory(home.places).of_ceremony(ceremony.id).words()
     assert lost == f"{ceremony.operation_id} ({ceremony.id}): {words}"
     assert doubt.startswith(f"{ceremony.operation_id} {token_only}")
-    (row,) = index_rows(export_folder)
+    (row,) = operation_rows(export_folder)
     assert (export_folder / row["roster"]).read_bytes() == home.keeper.path.read_bytes()
     assert (export_folder / row["report"]).read_text("utf-8").count(">Warning<") >= 2
     assert texts(verify_export(export_folder).warnings[2:]) == [doubt]

@@ -33,7 +33,7 @@ def evidence(request, coordinator):
             history.memory.take(entry)
         flow = coordinator.flow if request.param == "this run" else coordinator.new_flow()
         rows = {}
-        for past in history.tell(flow.session.state, index):
+        for past in history.tell(flow.session.state):
             context = ReportContext(
                 "", False, Roster(), entries, "", past.at, record=index.record_of(past.id)
             )

@@ -279,3 +279,14 @@ def test_broken_chain_names_the_line_and_offers_to_archive_journal(page, book, q
     qtbot.waitUntil(lambda: "Journal verified: 1 entry." in page.chain.accessibleName())
     (kept,) = [path for path in book.path.parent.iterdir() if "set-aside" in path.name]
     assert not examine(kept).holds
+
+
+def test_archived_approval_is_pending_until_the_archive_is_lost(book, page, qtbot):
+    book.record("token_signed", digests=("ab" * 32,), sheet="cd" * 32, operation="Pay")
+    archive = book.set_aside()
+    read(page, qtbot)
+    assert "Approvals without a receipt: 1" in visible_text(page)
+    assert not page.gap.isVisible()
+    archive.unlink()
+    read(page, qtbot)
+    assert "The history is incomplete" in visible_text(page)

@@ -175,7 +175,7 @@ class ClusterStage:
     def _earlier_cluster(self) -> EarlierClusterStop | None:
         """Return a stop if an earlier request may already have created the plan's cluster."""
         events = self._creation_events()
-        if not events or events[-1].number <= self._dismissed_request:
+        if not events or events[-1].position <= self._dismissed_request:
             return None
         created = {
             entry.text(CLUSTER)
@@ -216,7 +216,7 @@ class ClusterStage:
             shown = [
                 entry for entry in self._creation_events() if entry.at <= stop.requested_at
             ]
-            self._dismissed_request = shown[-1].number if shown else 0
+            self._dismissed_request = shown[-1].position if shown else 0
 
     def add_further_hsms(self) -> Stop | None:
         """Add the next HSM or wait for it. Call this only if HSMs are missing or changing."""
