@@ -12,12 +12,7 @@ from pathlib import Path
 
 from approver_gui.errors import ApproverError, JournalError, RefusedError, TokenFileError
 from approver_gui.flows.cluster.roster_keeper import PolicyMemory
-from approver_gui.flows.exchange.unread import (
-    content_id,
-    nested_rejections,
-    with_digests,
-)
-from approver_gui.flows.folder_timeout import SilentFolderError, in_folder, watching
+from approver_gui.flows.gate.objections import REJECTIONS, Clearance, Kind, Objection
 from approver_gui.flows.merging.combiner import (
     Combination,
     Combiner,
@@ -33,21 +28,24 @@ from approver_gui.flows.merging.input_files import (
     InputKind,
     TokenSwitch,
     loose_signatures,
-    read_input,
     read_inputs,
     select_files,
     token_digests,
     too_many_files,
     with_files,
 )
-from approver_gui.flows.merging.roster_requirement import has_recorded_policy, has_sheet
+from approver_gui.flows.merging.roster_requirement import (
+    has_recorded_policy,
+    has_sheet,
+    recorded_separated_keys,
+)
 from approver_gui.journal import Entry, Journal, JournalEvent
 from approver_gui.settings import AppFolders
 from approver_gui.signing.token_file import ServiceToken
-from approver_gui.text import Sentence, say
 from approver_gui.tokens.codec import parse
 
 KEY_KINDS = (InputKind.PUBLIC_KEY, InputKind.ROSTER)
+_REJECTION_KINDS = (*REJECTIONS, Kind.POSSIBLE_REJECTION)
 _RECENT_S = 12 * 3600  # covers a slow clock, and a drive that was written in another time zone
 
 
@@ -64,10 +62,9 @@ class CombineState:
     result: Combination | ApproverError | None = None  # None while there is no token
     unsaved_tokens: tuple[InputFile, ...] = ()  # other than the current one
     recent_signatures: tuple[InputFile, ...] = ()  # set aside only because of their dates
-    unread: tuple[Path, ...] = ()  # subfolders with a file that is named like a rejection
     is_plain: bool = False  # whether the token is intact and has no sheet
     decision: Entry | None = None  # this computer's latest on the token
-    own_rejection: Sentence | None = None  # that decision, unless its file is listed
+    own_rejection: Objection | None = None  # that decision, unless its file is listed
     was_saved: bool = False  # whether the token was saved before the last change
     saved: Path | None = None
     failure: ApproverError | None = None  # of the last attempt to add files or to save
@@ -117,14 +114,6 @@ class _CombinedToken:
     signatures: frozenset[bytes]
 
 
-@dataclass(frozen=True, slots=True)
-class _NestedRejection:
-    """A file in a subfolder that is named like a rejection."""
-
-    subfolder: Path
-    token_digest: bytes | None  # None for an image or a damaged file
-
-
 class CombineSession:
     """The changes to the list, each of which updates ``state``. Use it from one thread."""
 
@@ -137,11 +126,12 @@ class CombineSession:
         self._journal = journal
         self._clock = clock
         has_policy = partial(has_recorded_policy, journal, places)
-        self._combiner = Combiner(PolicyMemory(journal), has_policy)
+        separated_keys = partial(recorded_separated_keys, journal, places)
+        self._combiner = Combiner(PolicyMemory(journal), has_policy, separated_keys)
         self._saved: list[_CombinedToken] = []
-        self._nested: dict[Path, Sequence[_NestedRejection]] = {}  # by added folder
-        self._removed_files: list[InputFile] = []  # only rejections
-        self._removed_rejections: dict[bytes, tuple[Sentence, ...]] = {}  # by token digest
+        self._folders: tuple[Path, ...] = ()  # those that the user has added
+        self._removed_files: list[InputFile] = []  # rejections that were removed or found
+        self._removed_rejections: dict[bytes, tuple[Objection, ...]] = {}  # by token digest
 
     # --- Changing the list ---
 
@@ -160,10 +150,15 @@ class CombineSession:
         self._update(changed)
 
     def add_paths(self, paths: Sequence[Path], version_label: str) -> None:
-        """Add files and folders, and look for rejections in the subfolders."""
-        self.add(read_inputs(paths), version_label)
-        self._nested |= {path: () for path in paths if os.path.isdir(path)}  # noqa: PTH112
-        self.state = self._with_unread(self.state)
+        """Add files and folders. The subfolders are searched only for rejections."""
+        files = read_inputs(paths)
+        before = self._folders
+        self._folders = tuple(dict.fromkeys((*before, *filter(os.path.isdir, paths))))
+        try:
+            self.add(files, version_label)
+        except RefusedError:
+            self._folders = before
+            raise
 
     def add_decided(self, paths: Sequence[Path], version_label: str) -> None:
         """Add a token and then this computer's reply, and make that token the current one."""
@@ -200,7 +195,7 @@ class CombineSession:
 
     def start_next(self) -> None:
         """Empty the list, except for the public keys and the roster."""
-        self._nested = {}
+        self._folders = ()
         keys = self._keep_only(lambda file: file.kind in KEY_KINDS)
         files = tuple(replace(file, is_carried_over=True) for file in keys)
         self._update(replace(self.state, files=files, switch=NO_SWITCH))
@@ -215,7 +210,7 @@ class CombineSession:
         return False
 
     def recount(self) -> None:
-        """Count the same files again. They stay saved unless there is a new rejection."""
+        """Count the same files again. They stay saved unless they were rejected here."""
         saved = self.state.saved
         self._update(self.state)
         if not self.state.own_rejection:
@@ -228,27 +223,31 @@ class CombineSession:
         removed = [file for file in rejections if not is_kept(file)]
         self._removed_files += removed
         if removed and isinstance(result := state.result, Combination):
-            in_files = tuple(it for it in result.rejections if it != state.own_rejection)
+            in_files = tuple(
+                it
+                for it in result.objections
+                if it != state.own_rejection and it.kind in _REJECTION_KINDS
+            )
             self._removed_rejections[result.tally.original.digest] = in_files
         return tuple(filter(is_kept, state.files))
 
     # --- Saving ---
 
-    def save(self, result: Combination, path: Path, reason: str) -> None:
+    def save(self, result: Combination, path: Path, clearance: Clearance) -> None:
         """Save the count that the user has seen, including the unverified signatures it needs.
 
-        Raises RefusedError if the token has been rejected since, and the errors of writing.
+        Raises RefusedError if there is a new objection, and the errors of writing.
         """
         is_current = self.state.result is result
         if self.has_new_decision():
             self.recount()
-        if self.state.own_rejection not in (None, *result.rejections):
-            raise RefusedError(
-                say("The token has been rejected"),
-                say("It was rejected on this computer after the signatures were counted."),
-                say("Nothing was written. Read the rejection before you save again."),
-            )
-        result.save(path, self._journal, reason, with_unverified=True)
+        if own := self.state.own_rejection:
+            result = replace(result, objections=(*result.objections, own))
+        try:
+            result.save(path, self._journal, clearance, with_unverified=True)
+        except RefusedError:
+            self.recount()  # to show the objection
+            raise
         files = self.state.files
         self._saved.append(
             _CombinedToken(result.merged(), token_digests(files), loose_signatures(files))
@@ -304,31 +303,7 @@ class CombineSession:
             is_plain=_is_plain(selection),
             was_saved=any(token.digest == digest for token in saved),
         )
-        self.state = self._with_unread(self._with_own_decision(state))
-
-    def _with_unread(self, state: CombineState) -> CombineState:
-        """List the added folders again, and forget those that have no unread subfolder."""
-        if not self._nested:
-            return state
-        known = {content_id(file.data) for file in (*state.files, *self._removed_files)}
-
-        def find(folder: Path) -> list[_NestedRejection]:
-            nested = with_digests(nested_rejections(folder), known, ())
-            return [
-                _NestedRejection(file.entry, read_input(file.path).token_digest)
-                for file in nested
-                if not file.is_among(known)
-            ]
-
-        for folder in self._nested:
-            with suppress(SilentFolderError), watching():
-                self._nested[folder] = in_folder(folder, partial(find, folder))
-        self._nested = {folder: nested for folder, nested in self._nested.items() if nested}
-        files = [file for nested in self._nested.values() for file in nested]
-        # The rejection of another token can apply only through a sheet.
-        if state.is_plain and (current := state.selection.original):
-            files = [it for it in files if it.token_digest in (None, current.token_digest)]
-        return replace(state, unread=tuple(file.subfolder for file in files))
+        self.state = self._with_own_decision(state)
 
     def _count(
         self, selection: FileSelection, need: int | None
@@ -341,13 +316,17 @@ class CombineSession:
                 need=need,
                 remembered_need=self.quorum_values.get(selection.quorum_scope),
                 removed=self._removed_files,
+                folders=self._folders,
             )
         except ApproverError as error:
             return error
         if result is None:
             return None
+        if found := [file for file in result.found if file not in self._removed_files]:
+            self._removed_files += found  # They still apply if their drive is removed.
+            return self._count(selection, need)  # This computer's keys may verify them.
         removed = self._removed_rejections.get(result.tally.original.digest, ())
-        return replace(result, rejections=tuple(dict.fromkeys(removed + result.rejections)))
+        return replace(result, objections=tuple(dict.fromkeys(removed + result.objections)))
 
     def _recent_signatures(self, selection: FileSelection) -> tuple[InputFile, ...]:
         """Return the signatures that a slow clock may have dated before their token.
@@ -376,11 +355,11 @@ class CombineSession:
             or self._has_file(state, decision)
         ):
             return state
-        message = own_rejection(decision)
+        objection = own_rejection(decision)
         result = state.result
         if isinstance(result, Combination):
-            result = replace(result, rejections=(*result.rejections, message))
-        return replace(state, result=result, own_rejection=message)
+            result = replace(result, objections=(*result.objections, objection))
+        return replace(state, result=result, own_rejection=objection)
 
     def _has_file(self, state: CombineState, decision: Entry) -> bool:
         """Return whether the signed file of this computer's rejection has been added."""

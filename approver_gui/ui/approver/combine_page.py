@@ -14,9 +14,9 @@ from PySide6.QtGui import QKeySequence, QShortcut, QShowEvent
 from PySide6.QtWidgets import QApplication, QLineEdit, QPushButton, QWidget
 
 from approver_gui.errors import ApproverError
-from approver_gui.flows.exchange.unread import unread_words
 from approver_gui.flows.files import free_name, write_file
 from approver_gui.flows.folder_timeout import ask_quickly
+from approver_gui.flows.gate.objections import Clearance, Remedy, decide, messages_of, remedy_of
 from approver_gui.flows.merging.combiner import (
     BLOCKED,
     SESSION_RULE,
@@ -185,23 +185,30 @@ class _FileRow(QWidget):
 
 
 class SaveRejectedDialog(TaskDialog):
-    """A dialog that asks for the reason to combine signatures despite a rejection."""
+    """A dialog that shows the objections to saving, and asks for a reason if they need one."""
 
     def __init__(self, result: Combination, parent: QWidget) -> None:
-        super().__init__(
-            tr("Save despite the rejection?"), tr("Save anyway..."), parent, role=""
+        self._objections = result.objections
+        needs_reason = remedy_of(result.objections) is Remedy.REASON
+        title = (
+            tr("Save despite the rejection?")
+            if needs_reason
+            else tr("Save despite the warning?")
         )
-        self.put_above(*(MessagePanel("doubt", "", translate(it)) for it in result.rejections))
-        self.note(tr("The journal records the rejection and your reason."))
-        self.reason = self.field(tr("Reason"), QLineEdit(maxLength=MAX_REASON_CHARACTERS))
-        self.reason.setFocus()
+        super().__init__(title, tr("Save anyway..."), parent, role="")
+        messages = messages_of(result.objections)
+        self.put_above(*(MessagePanel("doubt", "", translate(it)) for it in messages))
+        self.reason = QLineEdit(maxLength=MAX_REASON_CHARACTERS)
+        if needs_reason:
+            self.note(tr("The journal records the rejection and your reason."))
+            self.field(tr("Reason"), self.reason).setFocus()
 
     def is_complete(self) -> bool:
         return self.is_filled_in()
 
     def act(self) -> None:
         self.succeed()
-        self.wanted.emit(self.reason.text())
+        self.wanted.emit(decide(self._objections, self.reason.text(), self._objections))
 
 
 class CombinePage(FileDropPage):
@@ -240,8 +247,7 @@ class CombinePage(FileDropPage):
         self.saved = MessagePanel("good", acts=(self.copy,))
         self.set_aside = SetAsidePanel()
         self.other_tokens = OtherTokensPanel(self._switch_to)
-        self.unread = MessagePanel("note")
-        notes = (self.other_tokens, self.note, self.unread, self.set_aside)
+        notes = (self.other_tokens, self.note, self.set_aside)
         messages = (self.bar, self.saved, *notes)
         parts = (ResponsiveRow(title, self.words), *messages, self._list, area, self.details)
         self._content = vbox(None, hbox(self.back, None), *parts, None, spacing=12)
@@ -440,12 +446,12 @@ class CombinePage(FileDropPage):
         if self._pending or not isinstance(state.result, Combination):
             return
         save = partial(self._save_as, state, state.result)
-        if state.result.rejections:
+        if state.result.objections:
             SaveRejectedDialog(state.result, self).open_for(save)
         else:
-            save("")
+            save(decide((), "", shown=()))
 
-    def _save_as(self, state: CombineState, result: Combination, reason: str) -> None:
+    def _save_as(self, state: CombineState, result: Combination, clearance: Clearance) -> None:
         original = state.selection.original
         name = "token.approved.json"
         if original and original.path:
@@ -454,7 +460,7 @@ class CombinePage(FileDropPage):
             )
             name = str(ask_quickly(original.path.parent, propose, Path(name)))
         if path := ask_new_file(self, tr("Save the combined file"), name):
-            self._change(partial(self._session.save, result, path, reason))
+            self._change(partial(self._session.save, result, path, clearance))
 
     @property
     def argument(self) -> str:
@@ -581,11 +587,12 @@ class CombinePage(FileDropPage):
         elif result.verdict is Verdict.STOP:
             mark = "stop"
             note = tr("Nothing can be saved while a file in the list has a stop.")
-            note = "\n".join((note, *map(translate, result.rejections)))
-        elif result.rejections:
+            note = "\n".join((note, *map(translate, messages_of(result.objections))))
+        elif result.objections:
             mark = "doubt"
-            note = "\n".join(map(translate, result.rejections))
-            caption = translate(BLOCKED) if result.is_blocked and not state.saved else ""
+            note = "\n".join(map(translate, messages_of(result.objections)))
+            needs_reason = remedy_of(result.objections) is Remedy.REASON
+            caption = translate(BLOCKED) if needs_reason and not state.saved else ""
         elif result.unverified:
             note = tr(
                 "The cluster verifies every signature itself, and may refuse the file if one is"
@@ -597,13 +604,9 @@ class CombinePage(FileDropPage):
             )
         if result is None and state.own_rejection:
             mark = "doubt"
-            note = f"{note}\n{translate(state.own_rejection)}".strip()
+            note = f"{note}\n{translate(state.own_rejection.message)}".strip()
         self.note.tell(note, mark, caption)
         self.set_aside.show_state(state)
-        unread = translate(unread_words(state.unread)) if state.unread else ""
-        if unread and unread != self.unread.words.text():
-            announce(self, unread)
-        self.unread.tell(unread)
         saved = tr("Saved. Add this to the cloudhsm-cli command:")
         usage = f"{self.argument}\n{translate(SESSION_RULE)}"
         self.saved.tell(usage if state.saved else "", caption=saved)

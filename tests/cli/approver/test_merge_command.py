@@ -78,7 +78,7 @@ class Harness:
         places = [self.folder / arg if arg.endswith(".json") else arg for arg in argv]
         out = ["--out", self.out] if command == "merge" else []
         roster = ["--roster", self.folder / "roster.json"]
-        combiner = Combiner(None, lambda: False)
+        combiner = Combiner(None, lambda: False, tuple)
         run = partial(merge_command.run, judged_at=NOW, combiner=combiner, journal=self.journal)
         return run_directly(run, command, *places, *roster, *out)
 
@@ -243,9 +243,41 @@ def test_rejection_stops_merge_and_tally_under_every_policy(coordinator, kind, b
     assert coordinator.out.exists() is not is_blocked
 
 
+def rejection_of(digest):
+    body = body_of(Rejection(digest, "user3", "Forged", NOW))
+    return dump_rejection(body, signature_over(keys()["user3"], signed_bytes(body)))
+
+
+@pytest.mark.parametrize(
+    ("name", "content", "code", "warns"),
+    [
+        ("original.user3.rejected.json", "own", REFUSED, False),
+        ("reply-17.json", "own", REFUSED, False),
+        ("mail/user3.rejected.json", "own", REFUSED, False),
+        ("original.user3.rejected.json", "other", DONE, False),
+        ("original.user3.rejected.json", "damaged", REFUSED, False),
+        ("payments.rejected.json", "damaged", DONE, True),
+        ("original.user3.rejected.png", "damaged", DONE, True),
+    ],
+)
+def test_merge_and_tally_read_the_folders_of_their_files(
+    coordinator, name, content, code, warns
+):
+    data = rejection_of(bytes(32) if content == "other" else ORIGINAL.digest)
+    (coordinator.folder / "mail").mkdir()
+    coordinator.put(name, data[:9] if content == "damaged" else data)
+    files = coordinator.sign("user1"), coordinator.sign("user2")
+
+    merged = coordinator.merge(*files)
+
+    assert (merged.code, coordinator.tally(*files).code) == (code, code)
+    assert coordinator.out.exists() is (code == DONE)
+    assert len(merged.json["rejections"]) == (code == REFUSED)
+    assert ("may be a rejection" in merged.err) is warns
+
+
 def test_merge_records_the_reason_for_an_override_and_does_not_print_blocked(coordinator):
-    body = body_of(Rejection(ORIGINAL.digest, "user3", "Forged", NOW))
-    data = dump_rejection(body, signature_over(keys()["user3"], signed_bytes(body)))
+    data = rejection_of(ORIGINAL.digest)
     files = *map(coordinator.sign, ("user1", "user2")), coordinator.put("no.json", data)
     assert coordinator.merge(*files, more=("--override-reason", " ")).code == REFUSED
 

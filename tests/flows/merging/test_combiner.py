@@ -17,6 +17,7 @@ from approver_gui.flows.cluster.cluster_identity import (
     ClusterPurpose,
     KnownClusters,
 )
+from approver_gui.flows.gate.objections import decide
 from approver_gui.flows.merging.combiner import Combiner
 from approver_gui.flows.merging.input_files import (
     InputFile,
@@ -94,7 +95,7 @@ def _in_empty_folder(tmp_path, monkeypatch):
 
 def combine(*files, original=ORIGINAL, team=None, has_policy=False, now=NOW, **quorum):
     path = stored(team.name, team.data).path if team else None
-    combiner = Combiner(None, lambda: has_policy)
+    combiner = Combiner(None, lambda: has_policy, tuple)
     return combiner.combine(original, files, path, now, **{"need": 2, **quorum})
 
 
@@ -395,7 +396,7 @@ def test_old_token_is_a_warning_and_a_contradictory_one_is_a_stop():
 def test_save_adds_only_as_many_unverified_signatures_as_are_missing(keys, options, names):
     path = Path("out.json")
     combine(*map(key, keys), *map(bare, ("ann", "ben", "cat"))).save(
-        path, a_journal(), "", **options
+        path, a_journal(), decide((), "", None), **options
     )
     written = [
         (it["username"], it["role"]) for it in json.loads(path.read_bytes())["signatures"]
@@ -406,7 +407,7 @@ def test_save_adds_only_as_many_unverified_signatures_as_are_missing(keys, optio
 def test_save_refuses_an_incomplete_file():
     result = combine(key("ann"), bare("ann"), bare("ben"))
     assert refusal_texts(
-        result.save, Path("out.json"), a_journal(), "", with_unverified=False
+        result.save, Path("out.json"), a_journal(), decide((), "", None), with_unverified=False
     ) == (
         "The signatures cannot be combined",
         "Approvals are missing, or a file does not belong to this token.",
@@ -457,8 +458,9 @@ def test_stored_roster_is_a_recorded_policy_if_it_has_one_or_is_damaged(
     ("payload", "signer", "count"),
     [(b"pay 10", "user2", 1), (b"pay 10", "user1", 0), (b"pay 11", "user2", 0)],
 )
+@pytest.mark.parametrize("is_given", [True, False])
 def test_earlier_tokens_rejection_applies_until_its_key_approves(
-    tmp_path, payload, signer, count
+    tmp_path, payload, signer, count, is_given
 ):
     earlier, current = an_earlier_token(payload), a_receipt(on_sheet=(signer,))
     users = tuple(RosterUser(it, key=private_key_of(it).public) for it in ("user1", "user2"))
@@ -473,9 +475,11 @@ def test_earlier_tokens_rejection_applies_until_its_key_approves(
         (tmp_path / name).write_bytes(data)
     token, *files, _earlier, roster = (read_input(tmp_path / name) for name in contents)
 
-    result = Combiner(None, bool).combine(token, files, roster.path, NOW, need=2)
+    files = files if is_given else files[:1]
 
-    assert len(result.rejections) == count
+    result = Combiner(None, bool, tuple).combine(token, files, roster.path, NOW, need=2)
+
+    assert len(result.objections) == count
 
 
 # --- User names in file names ---
@@ -660,9 +664,11 @@ def test_rejected_token_is_saved_without_a_roster_but_only_with_a_recorded_reaso
     result = combine(key("ann"), key("ben"), bare("ann"), bare("ben"), rejection)
     path, journal = Path("out.json"), a_journal()
 
-    refusal = refusal_texts(result.save, path, journal, " ", with_unverified=False)
-    assert (refusal[0], path.exists()) == ("An approver rejected this operation", False)
+    refusal = refusal_texts(
+        result.save, path, journal, decide((), " ", None), with_unverified=False
+    )
+    assert (refusal[0], path.exists()) == ("A rejection cannot be verified", False)
 
-    result.save(path, journal, " I \n asked ", with_unverified=False)
+    result.save(path, journal, decide((), " I \n asked ", None), with_unverified=False)
     (entry,) = journal.find(JournalEvent.REJECTION_OVERRIDDEN)
     assert (entry.text("override_reason"), path.exists()) == ("I asked", True)

@@ -172,16 +172,16 @@ def test_yesterdays_files_are_not_named(custodian, slow_hours):
     assert not offered(custodian)
 
 
-def test_rejection_in_a_subfolder_is_named_only_for_its_own_plain_token(custodian):
+def test_rejection_in_a_subfolder_applies_only_to_its_own_token(custodian):
     stage = custodian.stage
-    (stage.drive / "mail").mkdir()
-    stage.write_file(a_rejection(NEXT_TOKEN.digest).data, "mail/next.ann.rejected.json")
+    (stage.drive / "mail" / "inbox").mkdir(parents=True)
+    stage.write_file(a_rejection(NEXT_TOKEN.digest).data, "mail/inbox/next.ann.rejected.json")
     stage.open_files(stage.drive)
-    assert plain(custodian.page.unread.words.text()).endswith(": mail")
+    assert "Wrong account" in custodian.note
 
     switch(custodian, "token.json")
 
-    assert custodian.page.unread.isHidden()
+    assert "Wrong account" not in custodian.note
 
 
 def test_reading_stops_once_there_are_too_many_unrelated_files(tmp_path):
