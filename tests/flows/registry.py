@@ -4,6 +4,7 @@
 from approver_gui.flows.ceremony.model import Ceremony, Executed
 from approver_gui.flows.evidence.report import Report, ReportContext, report_of_ceremony
 from approver_gui.keys.signatures import SignatureEncodings
+from tests.flows.ceremony.executing import execute_ceremony
 from tests.flows.cluster_harness import CoordinatorHarness
 
 
@@ -29,7 +30,7 @@ class Registry(CoordinatorHarness):
         self.log_in()
         ceremony = self.ready()
         self.pass_time(30)
-        state = self.flow.execute(ceremony.id)
+        state = execute_ceremony(self.flow, ceremony.id)
         return state.ceremonies[-1]
 
 

@@ -41,6 +41,7 @@ from approver_gui.flows.ceremony.sheets import CopiedToken
 from approver_gui.flows.cluster.missed_hsms import without_advice
 from approver_gui.flows.exchange.nearby_files import sheet_path_for
 from approver_gui.flows.folder_timeout import ask_quickly
+from approver_gui.flows.gate.objections import rejection_words
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, safe_text
 
@@ -270,7 +271,7 @@ def objection_lines(ceremony: Ceremony) -> list[str]:
     They list each rejection, the reason for executing anyway, and the approvers who signed the
     token but not the sheet.
     """
-    rejections = map(objections.rejection_words, ceremony.verified_rejections)
+    rejections = map(rejection_words, ceremony.verified_rejections)
     lines = [f"*** REJECTED *** {message}" for message in rejections]
     if ceremony.override_reason is not None:
         lines.append(str(objections.override_words(ceremony.override_reason)))

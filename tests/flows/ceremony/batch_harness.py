@@ -9,6 +9,8 @@ from approver_gui.flows.ceremony.batch import (
     request_next_token,
 )
 from approver_gui.flows.ceremony.operations.kinds import SignPayload
+from approver_gui.flows.gate.collector import ReplyCollector
+from approver_gui.flows.gate.objections import decide
 from tests.flows.cluster_harness import CoordinatorHarness, ecdsa
 
 BATCH_FILES = ("a.json", "b.json", "c.json", "d.json")
@@ -58,7 +60,9 @@ class BatchHarness:
 
     def execute(self):
         for at in self.summary.ready:
-            if halt := self._take(execute_one(self.flow, self.batch, at)):
+            if halt := self._take(
+                execute_one(self.flow, self.batch, at, decide((), "", None), ReplyCollector())
+            ):
                 return halt
         return None
 

@@ -8,7 +8,6 @@ from approver_gui.flows.ceremony import sheets
 from approver_gui.flows.ceremony.model import Executed
 from approver_gui.flows.ceremony.operations.admin import RegisterAnchorOperation
 from approver_gui.flows.ceremony.operations.trust_anchors import parse_anchor
-from approver_gui.flows.ceremony.rejections import objections
 from approver_gui.flows.ceremony.reviews.requests import (
     RequestState,
     RequestStore,
@@ -23,6 +22,7 @@ from approver_gui.signing.approval import Decision
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.messages import Secret
 from tests.cluster.certificate_builders import Ca, certificates
+from tests.flows.ceremony.executing import execute_ceremony
 from tests.flows.ceremony.replies import rejection_of
 from tests.flows.cluster_harness import ADMINS, USERS, CoordinatorHarness
 from tests.flows.harness import pem_of
@@ -126,6 +126,5 @@ def rejected_request(coordinator, name="user3"):
 def execute_directly(coordinator, reason=""):
     """Execute the operation with a direct token, and return the ceremony ID."""
     ceremony = coordinator.approve(coordinator.request(), "user1", "user2")
-    seen = objections.acknowledge([ceremony], reason, is_unattended=True)
-    coordinator.flow.execute(ceremony.id, acknowledged=seen)
+    execute_ceremony(coordinator.flow, ceremony.id, reason)
     return ceremony.id

@@ -9,6 +9,7 @@ from pathlib import Path
 
 from approver_gui.flows.ceremony.operations.signatures import OutputForm, SignatureStore, save
 from approver_gui.hsm.requests import Sign
+from tests.flows.ceremony.executing import execute_ceremony
 from tests.flows.cluster_harness import CoordinatorHarness
 
 ANSWERED, TOLD, SAVED = "answered", "told", "saved"
@@ -34,7 +35,7 @@ def sign(folder, acknowledge):
         return given
 
     DESK.faults[Sign] = answer
-    stage = DESK.flow.execute(IDENT).ceremonies[-1].stage
+    stage = execute_ceremony(DESK.flow, IDENT).ceremonies[-1].stage
     acknowledge(TOLD)
     save(stage.receipt.forms, OutputForm.RAW, out, DESK.journal, IDENT)
     acknowledge(SAVED)

@@ -55,7 +55,7 @@ def test_each_file_in_batch_gets_its_own_token_and_signature(harness, tmp_path):
     )
     harness.approve("user2", "user3")
     assert harness.execute() is None
-    assert harness.statuses() == [f"signed; {TOKEN_ONLY}"] * 4
+    assert harness.statuses() == ["signed"] * 4
     signed = [
         request.payload for request in harness.coordinator.asked if isinstance(request, Sign)
     ]
@@ -113,7 +113,7 @@ def test_cluster_refusal_does_not_stop_batch(harness):
     assert harness.statuses() == ["There is no room."] * 4
     del harness.coordinator.faults[Sign]
     assert harness.execute() is None
-    assert harness.statuses() == [f"signed; {TOKEN_ONLY}"] * 3 + ["There is no room."]
+    assert harness.statuses() == ["signed"] * 3 + ["There is no room."]
 
 
 def test_lost_session_halts_batch_and_nothing_is_signed_twice(harness):

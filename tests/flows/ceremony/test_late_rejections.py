@@ -17,7 +17,6 @@ from approver_gui.flows.ceremony.late_rejections import (
     late_verdict,
 )
 from approver_gui.flows.ceremony.rejections.objections import (
-    acknowledge,
     answered_facts,
     ceremony_answers,
     is_in_roster,
@@ -44,6 +43,7 @@ from approver_gui.text import say, utc
 from approver_gui.tokens.approval_count import SheetCount
 from approver_gui.tokens.content import RejectionScope, rejection_scope
 from approver_gui.tokens.rejection import parse_rejection
+from tests.flows.ceremony.executing import execute_ceremony
 from tests.flows.ceremony.replies import rejection_of
 from tests.flows.ceremony.review_harness import (
     ReviewHarness,
@@ -165,7 +165,7 @@ def test_overridden_unverified_rejection_does_not_return_with_a_newer_roster(
     stored, store = coordinator.create(), coordinator.reviews.rejections
     coordinator.add_replies(stored, rejection_of(stored.request, typed, "user3"))
     ceremony = coordinator.approve(coordinator.issue(stored), "user1", "user2")
-    coordinator.flow.execute(ceremony.id, acknowledged=acknowledge([ceremony], "I asked"))
+    execute_ceremony(coordinator.flow, ceremony.id, "I asked")
     check_again(store, a_roster())
     assert len(coordinator.journal.find(JournalEvent.REJECTION_ADDED)) == 1
     assert (states(coordinator), store.standing(stored.sheet)) == ([], ())

@@ -9,20 +9,24 @@ import pytest
 from approver_gui.coins.secp256k1 import ORDER, public_key_of
 from approver_gui.errors import HsmRefusedError, HsmSessionLostError, RefusedError
 from approver_gui.flows.ceremony.batch import Batch, BatchFile, save_transaction
+from approver_gui.flows.ceremony.final_check import final_check
 from approver_gui.flows.ceremony.model import TokenUnusable, VoidReason
 from approver_gui.flows.ceremony.operations.payload import of_bytes, read_source
-from approver_gui.flows.ceremony.rejections.objections import acknowledge, rejected_by
+from approver_gui.flows.ceremony.rejections.objections import rejected_by
 from approver_gui.flows.ceremony.returned_files import ReturnedFile, add_returned
 from approver_gui.flows.ceremony.transactions import (
     finished_transaction,
     padded_signature,
     transaction_operations,
 )
+from approver_gui.flows.gate.collector import ReplyCollector
 from approver_gui.hsm.requests import GenerateToken, Sign
+from approver_gui.journal import JournalEvent
 from approver_gui.keys.algorithms import KeyKind, kind_of
 from tests.coins import wallet
 from tests.flows import cluster_harness
 from tests.flows.ceremony.batch_harness import BatchHarness
+from tests.flows.ceremony.executing import execute_ceremony
 from tests.flows.ceremony.replies import token_rejection
 from tests.flows.cluster_harness import (
     CoordinatorHarness,
@@ -77,7 +81,7 @@ def test_execute_is_refused_until_every_token_has_its_quorum(harness):
     harness.coordinator.approve(third, "user2")
     assert harness.summary.ready == ()
     with pytest.raises(RefusedError, match="do not have enough approvals yet: 1"):
-        harness.flow.execute(first.id)
+        execute_ceremony(harness.flow, first.id)
     assert harness.coordinator.asked_for(Sign) == 0
     harness.coordinator.approve(third, "user3")
     assert harness.execute() is None
@@ -88,18 +92,20 @@ def test_execute_is_refused_until_every_token_has_its_quorum(harness):
 def test_execute_is_refused_if_a_token_was_never_requested(harness):
     ceremony = harness.coordinator.ready(harness.batch.items[0].operation)
     with pytest.raises(RefusedError, match="do not have enough approvals yet: 2"):
-        harness.flow.execute(ceremony.id)
+        execute_ceremony(harness.flow, ceremony.id)
 
 
-def test_execution_requires_acknowledging_the_warnings_of_every_token_in_the_transaction(
-    harness,
-):
+def test_reason_must_cover_the_missing_sheets_of_every_token_in_the_transaction(harness):
     harness.ask()
+    journal = harness.coordinator.journal
+    journal.record(JournalEvent.FILES_ADDED, ceremony="earlier", sheet_signers=("user2",))
     harness.approve("user2", "user3")  # without the sheets
     first, *_others = live = harness.summary.live
+    objections = final_check(harness.flow, [first], ReplyCollector()).objections
+    assert len(objections) == len(live) > 1
     with pytest.raises(RefusedError, match="covers only the token"):
-        harness.flow.execute(first.id, acknowledged=acknowledge([first]))
-    harness.flow.execute(first.id, acknowledged=acknowledge(live))
+        execute_ceremony(harness.flow, first.id, "I asked", shown=objections[:1])
+    execute_ceremony(harness.flow, first.id, "I asked", shown=objections)
     assert harness.summary.signed == 1
 
 

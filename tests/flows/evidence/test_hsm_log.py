@@ -57,6 +57,7 @@ from approver_gui.journal.entry import NO_SEAL, Entry, Fact, with_hash
 from approver_gui.keys.simulated_keys import ClusterKeys
 from approver_gui.signing.key_file import Secret
 from tests.cases import cases
+from tests.flows.ceremony.executing import execute_ceremony
 from tests.flows.cluster_harness import (
     CoordinatorHarness,
     fail_after,
@@ -445,7 +446,7 @@ def test_audit_log_of_a_signing_shows_the_token_and_approvals_but_no_signature(
     logged_coordinator.perform(logged_coordinator.log_in)
     ceremony = logged_coordinator.perform(logged_coordinator.request)
     logged_coordinator.perform(lambda: logged_coordinator.approve(ceremony, "user2", "user3"))
-    logged_coordinator.perform(lambda: logged_coordinator.flow.execute(ceremony.id))
+    logged_coordinator.perform(lambda: execute_ceremony(logged_coordinator.flow, ceremony.id))
     logged_coordinator.perform(logged_coordinator.flow.session.log_out)
     assert shown(logged_coordinator.timeline()) == [
         ("MATCHED", "CN_LOGIN", "logged_in"),
@@ -461,7 +462,7 @@ def test_quorum_events_with_other_names_are_not_reported_as_discrepancies(logged
     harness.cluster.set_fault(Fault(FaultKind.OTHER_AUDIT_EVENTS))
     harness.perform(harness.log_in)
     ceremony = harness.perform(harness.ready)
-    harness.perform(lambda: harness.flow.execute(ceremony.id))
+    harness.perform(lambda: execute_ceremony(harness.flow, ceremony.id))
     harness.perform(harness.flow.session.log_out)
     timeline = harness.timeline()
     kinds = [kind for kind, _opcode, _act in shown(timeline)]

@@ -27,6 +27,7 @@ from approver_gui.hsm.requests import Activate, CreateUser, GenerateToken, Reque
 from approver_gui.hsm.types import KeyClass, Role
 from approver_gui.journal import Entry, Fact, Journal
 from approver_gui.keys.simulated_keys import ClusterKeys
+from tests.flows.ceremony.executing import execute_ceremony
 from tests.flows.cluster_harness import USERS, MemoryKeeper, a_roster, ecdsa
 from tests.hsm.approvers import approved
 from tests.hsm.embedded.in_file import FileCluster, FileHsm
@@ -132,7 +133,7 @@ def coordinate(order: Order) -> None:
     for name in USERS[:2]:
         file = (f"{name}.signed.json", approved(ceremony.original, name))
         flow.add(ceremony.id, [file])
-    flow.execute(ceremony.id)
+    execute_ceremony(flow, ceremony.id)
     flow.session.log_out()
 
 

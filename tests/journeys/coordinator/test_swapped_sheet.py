@@ -16,6 +16,7 @@ from approver_gui.flows.ceremony.sheets import attached_files, write_token_files
 from approver_gui.flows.setup.running.stops import FinishedStop
 from approver_gui.tokens.operation_file import dump, new
 from approver_gui.tokens.voters import Policy
+from tests.flows.ceremony.executing import execute_ceremony
 from tests.flows.cluster_harness import password_of
 from tests.journeys.coordinator.driver import approve
 from tests.ui.coordinator.setup.stage import SetupStage
@@ -92,7 +93,7 @@ def test_nothing_is_signed_if_sheet_is_swapped(
     assert (refused, tally.votes) == ({"user2", "user3"}, ())
     assert not controller.ceremony.view.act.isEnabled()
     errors: list[object] = []
-    context.do(lambda flow: flow.execute(ceremony.id), None, errors.append)
+    context.do(lambda flow: execute_ceremony(flow, ceremony.id), None, errors.append)
     coordinator.settle()
     assert isinstance(errors[0], RefusedError)
     assert not [event for event in coordinator.acts() if event.startswith("execution")]

@@ -39,6 +39,7 @@ from approver_gui.tokens import codec
 from approver_gui.tokens import policy as policy_file
 from approver_gui.tokens.operation_file import parse_operation
 from approver_gui.ui.coordinator.ceremony.operation_page import preview_of
+from tests.flows.ceremony.executing import execute_ceremony
 from tests.hsm.approvers import approved_sheet, key_of, public_pem, signed
 from tests.keys.stand_ins import PASSPHRASE
 from tests.team.people_ledger import Change, Keyring, Move, Signer, Verb, role_of
@@ -146,7 +147,7 @@ class RunningOperation:
     def _execute(self) -> None:
         paths = sorted(self._token.parent.glob("*.signed.*"))
         self._flow.add(self._ident, [(path.name, path.read_bytes()) for path in paths])
-        self._flow.execute(self._ident)
+        execute_ceremony(self._flow, self._ident)
         self.code = ExitCode.DONE
 
     def poll(self) -> None:

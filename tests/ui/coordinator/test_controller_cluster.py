@@ -12,6 +12,7 @@ from approver_gui.hsm.requests import DescribeHsms, ExportPublicKey
 from approver_gui.ui.controls.cluster_badge import ClusterBadgeLabel
 from approver_gui.ui.coordinator.cluster.cluster_page import ClusterNameDialog, shade
 from approver_gui.ui.coordinator.window import EndSessionDialog
+from tests.flows.ceremony.executing import execute_ceremony
 from tests.flows.cluster_harness import alter_response
 
 pytestmark = pytest.mark.long
@@ -87,7 +88,7 @@ def test_window_offers_to_save_the_signature_of_a_closed_ceremony_until_it_is_sa
 ):
     stage.open_window().log_in()
     ceremony = stage.add_approvals(stage.request(), "user2", "user3")
-    stage.do(lambda flow: flow.execute(ceremony.id))
+    stage.do(lambda flow: execute_ceremony(flow, ceremony.id))
     assert stage.controller.ceremony.unsaved() == 1
     assert not stage.controller.unsaved.isVisible()  # the page itself shows it
 

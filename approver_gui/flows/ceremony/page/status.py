@@ -46,12 +46,12 @@ from approver_gui.flows.ceremony.page.unread_replies import UnreadEntries, pendi
 from approver_gui.flows.ceremony.rejections.objections import (
     override_words,
     rejected_by,
-    rejection_words,
     token_only_words,
 )
 from approver_gui.flows.ceremony.reviews.replies import ReplyState, ReviewerStatus
 from approver_gui.flows.ceremony.sheets import excused_words
 from approver_gui.flows.exchange.unread import unread_words
+from approver_gui.flows.gate.objections import rejection_words
 from approver_gui.signing.checks import KEY_SERVICES, Verdict
 from approver_gui.signing.messages import MAX_SHOWN_CHARACTERS
 from approver_gui.text import Sentence, say, short_time, verbatim
@@ -585,7 +585,11 @@ def _objections(ceremonies: Sequence[Ceremony]) -> Iterator[OpenProblem]:
         for file in ceremony.verified_rejections:
             yield OpenProblem(Verdict.STOP, _whole_rejection(file), "M28")
         if ceremony.override_reason is not None:
-            yield OpenProblem(Verdict.STOP, override_words(ceremony.override_reason), "M28")
+            reason = override_words(ceremony.override_reason)
+            if ceremony.unexcused and not ceremony.verified_rejections:
+                yield OpenProblem(Verdict.DOUBT, reason, "M24")
+            else:
+                yield OpenProblem(Verdict.STOP, reason, "M28")
     used = [it for it in ceremonies if not isinstance(it.stage, TokenUnusable)]
     if names := sorted({name for ceremony in used for name in ceremony.unexcused}):
         yield OpenProblem(Verdict.DOUBT, token_only_words(names), "M24")

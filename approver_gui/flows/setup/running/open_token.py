@@ -11,20 +11,21 @@ from pathlib import Path
 
 from approver_gui.cluster import x509
 from approver_gui.errors import ApproverError, FileAccessError, TokenFileError
-from approver_gui.flows.ceremony.final_check import FinalFindings, FinalReader
+from approver_gui.flows.ceremony.final_check import FinalCheck, new_rejections
 from approver_gui.flows.ceremony.operation_folders import WaitingReceipt, write_receipts
 from approver_gui.flows.ceremony.receipts import receipt_of
 from approver_gui.flows.ceremony.record import index_of
 from approver_gui.flows.ceremony.sheets import CopiedToken, remove_token_file
 from approver_gui.flows.ceremony.void_tokens import TokenLock, locked_tokens
 from approver_gui.flows.exchange.places import is_available
-from approver_gui.flows.exchange.watched_folder import Files, WatchedFolder
+from approver_gui.flows.exchange.watched_folder import FileKinds, Files
 from approver_gui.flows.folder_timeout import (
     SilentFolderError,
     in_folder,
     require_response,
     watching,
 )
+from approver_gui.flows.gate.collector import ReplyCollector, read_replies
 from approver_gui.flows.receipts.receipt_file import dump
 from approver_gui.flows.setup.cluster_info import ClusterInfo
 from approver_gui.flows.setup.key_doubts import private_key_error, record_second_keys
@@ -56,6 +57,7 @@ class TokenExchange:
         pending: Registration | OpenCeremony | PolicyRenewal | MfaLogin,
         cluster: ClusterInfo,
         folder: Path,
+        drives: Callable[[], Sequence[Path]],
         *,
         removes_replies: bool,
     ) -> None:
@@ -69,9 +71,9 @@ class TokenExchange:
         self._saved: CopiedToken | None = None
         self._problem: ApproverError | None = None
         self._silence: SilentFolderError | None = None
-        self._watched: dict[Path, WatchedFolder] = {}
-        self._names: dict[str, set[str]] = {}  # of the files read, by destination ID
-        self._reader = FinalReader(None)  # for the scans
+        self._collector = ReplyCollector(drives=drives)
+        if isinstance(pending, OpenCeremony):
+            pending.collector = self._collector
         self._returned: dict[str, bytes] = {}
         self._changes = self._competing_changes()
 
@@ -117,6 +119,8 @@ class TokenExchange:
         self._saved = None
         try:
             require_response(folder)
+            if isinstance(self.pending, OpenCeremony):
+                self._collector.begin(folder.absolute())
             saved = self.pending.hand_out(folder)
         except FileAccessError as error:
             if self._problem is None or str(self._problem) != str(error):
@@ -124,9 +128,7 @@ class TokenExchange:
             return b""
         self._saved = saved
         self._problem = None
-        if folder not in self._watched:
-            self._watched[folder] = WatchedFolder(folder)
-            self._reader = FinalReader(None, watched=map(Path.absolute, self._watched))
+        self._collector.follow(folder, FileKinds.REPLIES)
         files = {path: sha256(data).digest() for path, data in saved.beside}
         files[saved.path] = saved.file_digest
         own = b"".join((saved.digest, *saved.others))
@@ -154,14 +156,13 @@ class TokenExchange:
                 self._write()
         if isinstance(self.pending, OpenCeremony) and not self.is_expired:
             store = self.pending.flow.rejections
+            sheets = [self.pending.ceremony.sheet.sheet]
             with watching():
-                if rejections := self._reader.look(store, [self.pending.ceremony.sheet.sheet]):
+                if rejections := new_rejections(self._collector, store, sheets):
                     self.add(rejections)
-        for folder, watched in self._watched.items():
-            if files := watched.look(read_all=read_all):
-                self._names.setdefault(str(folder.absolute()), set()).update(dict(files))
-                self.add(files)
-        silent = next((path for path, it in self._watched.items() if it.watch.is_silent), None)
+        if files := self._collector.poll(read_all=read_all).files:
+            self.add(files)
+        silent = next((it.folder for it in self._collector.followed if it.is_silent), None)
         if silent != (self._silence and self._silence.folder):  # Views compare it by identity.
             self._silence = SilentFolderError(silent) if silent else None
 
@@ -191,13 +192,11 @@ class TokenExchange:
         elif self._saved:
             self._problem = exposed or invalid_reply_error(returned, self.pending)
 
-    def final_check(self, drives: Callable[[], Sequence[Path]]) -> FinalFindings | None:
+    def final_check(self) -> FinalCheck | None:
         """Run the final check. Returns None unless the token has its quorum."""
         pending = self.pending
         if not isinstance(pending, OpenCeremony) or self.is_expired or pending.missing:
             return None
-        watched = [folder.absolute() for folder in self._watched]
-        pending.reader = FinalReader(None, watched=watched, drives=drives, names=self._names)
         return pending.final_check()
 
     def save_receipt(self) -> tuple[Sentence, ...]:
@@ -211,7 +210,7 @@ class TokenExchange:
             return ()
         waiting = WaitingReceipt(ceremony.id, ceremony.operation_id, 0, dump(receipt))
         problems = []
-        for folder in self._watched:
+        for folder in (watch.folder for watch in self._collector.followed):
             try:
                 write_receipts([waiting], folder, self._cluster.services.journal)
             except FileAccessError:
@@ -269,7 +268,7 @@ def remove_stale_files(
     files -= _signed_test_texts(entries, cluster.services.journal)
     tokens = {entry.text("token") for entry in entries} - {*in_use, ""}
     for folder in {path.parent for path, _digest in files} if with_replies else ():
-        replies = WatchedFolder(folder).look(read_all=True)
+        replies = read_replies(folder)
         note_late_replies(cluster, replies)
         files.update(
             (folder / name, sha256(data).digest())
@@ -386,4 +385,4 @@ def note_late_replies(cluster: ClusterInfo, files: Files) -> bool:
 
 def find_late_replies(cluster: ClusterInfo, folder: Path) -> bool:
     """Apply :func:`note_late_replies` to every file in a folder."""
-    return note_late_replies(cluster, WatchedFolder(folder).look(read_all=True))
+    return note_late_replies(cluster, read_replies(folder))

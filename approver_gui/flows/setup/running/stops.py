@@ -14,7 +14,7 @@ from pathlib import Path
 from approver_gui.cluster.certificates import RootOwner, download_names
 from approver_gui.cluster.port import ClusterDescription
 from approver_gui.errors import ApproverError, HsmOutcomeUnknownError
-from approver_gui.flows.ceremony.final_check import FinalFindings
+from approver_gui.flows.ceremony.final_check import FinalCheck
 from approver_gui.flows.ceremony.operations.kinds import NewKeyConfig
 from approver_gui.flows.ceremony.sheets import CopiedToken
 from approver_gui.flows.setup.aws_commands import Instruction
@@ -330,9 +330,9 @@ class ApprovalsStop:
     tally: ApprovalCount | SimpleTally
     token: OpenToken
     rejections: tuple[RejectionFile, ...] = ()
-    # Set if there are enough approvals, but the final check has findings. ``execute_anyway`` or
+    # Set if there are enough approvals, but the final check objects. ``execute_anyway`` or
     # ``replace_token`` continues.
-    findings: FinalFindings | None = None
+    findings: FinalCheck | None = None
     operation: Sentence | None = None  # set only in a change of people, like ``kind``
     kind: ChangeStep | None = None
 

@@ -14,17 +14,26 @@ from approver_gui.flows.approving.code_exchange import left_out_words
 from approver_gui.flows.approving.overview import overview
 from approver_gui.flows.approving.related_files import AttachedSheet
 from approver_gui.flows.ceremony.batch import Batch, BatchStatus, save_together
+from approver_gui.flows.ceremony.final_check import FinalCheck
 from approver_gui.flows.ceremony.model import Ceremony
 from approver_gui.flows.ceremony.operation_folders import send_tokens
 from approver_gui.flows.ceremony.operations.kinds import SignPayload
 from approver_gui.flows.ceremony.operations.payload import PayloadSource, large_file_note
 from approver_gui.flows.ceremony.operations.signatures import propose_name
 from approver_gui.flows.ceremony.output_files import receipt_name, require_unused
-from approver_gui.flows.ceremony.rejections.objections import Acknowledgement, acknowledge
 from approver_gui.flows.ceremony.sheets import CopiedToken, attached_files, pack_tokens
 from approver_gui.flows.ceremony.transactions import comparison_digest as whole_digest
 from approver_gui.flows.ceremony.transactions import transaction_of
 from approver_gui.flows.exchange.operation_names import drive_folder
+from approver_gui.flows.gate.objections import (
+    REJECTIONS,
+    Clearance,
+    Kind,
+    Remedy,
+    decide,
+    messages_of,
+    remedy_of,
+)
 from approver_gui.text import SHOWN_WORDS, Sentence, grouped_hex, say, to_pgp_words
 from approver_gui.tokens.codec import comparison_digest, token_start
 from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
@@ -164,32 +173,23 @@ class ContentDialog(PlainDialog):
 
 
 class ConfirmExecutionDialog(TaskDialog):
-    """A dialog that asks whether to execute a ceremony despite objections.
-
-    An objection is a rejection, or an approval that covers the token but not its sheet.
-    ``warnings`` are the other findings of the final check. ``has_unread`` is whether one of
-    them is a possible rejection, which also needs a reason.
-    """
+    """A dialog that shows the final check's objections, and asks for any reason they need."""
 
     def __init__(
-        self,
-        ceremonies: Sequence[Ceremony],
-        execute: Callable[[Acknowledgement], None],
-        parent: QWidget | None,
-        warnings: Sequence[Sentence] = (),
-        *,
-        has_unread: bool = False,
+        self, check: FinalCheck, execute: Callable[[Clearance], None], parent: QWidget | None
     ) -> None:
-        is_rejected = any(c.verified_rejections or c.unverified_rejections for c in ceremonies)
+        ceremonies = check.ceremonies
+        is_rejected = any(it.kind in REJECTIONS for it in check.objections)
+        in_panels = Kind.REJECTION, Kind.MISSING_SHEET
+        warnings = messages_of(it for it in check.objections if it.kind not in in_panels)
         question = tr("Execute although only the token was approved?")
         if is_rejected:
             question = tr("Execute despite the rejection?")
         elif warnings:
             question = tr("Execute despite the warning?")
         super().__init__(question, tr("Execute anyway"), parent, role="")
-        self._ceremonies = ceremonies
+        self._objections = check.objections
         self._execute = execute
-        self._warnings = warnings
         is_one = len(ceremonies) == 1 or bool(transaction_of(ceremonies[0].operation))
         if is_one:
             self.note(translate(sentence_of_whole(ceremonies[0])))
@@ -203,7 +203,7 @@ class ConfirmExecutionDialog(TaskDialog):
             self.note(
                 tr("The journal, report and receipt record the rejection and your reason.")
             )
-        if needs_reason := is_rejected or has_unread:
+        if needs_reason := remedy_of(check.objections) is Remedy.REASON:
             self.field(tr("Reason for executing anyway"), self.reason)
         (self.reason if needs_reason else self.cancel).setFocus()
 
@@ -211,11 +211,9 @@ class ConfirmExecutionDialog(TaskDialog):
         return self.is_filled_in()
 
     def act(self) -> None:
-        acknowledged = acknowledge(
-            self._ceremonies, self.reason.text(), warnings=self._warnings
-        )
+        clearance = decide(self._objections, self.reason.text(), self._objections)
         self.succeed()
-        self._execute(acknowledged)
+        self._execute(clearance)
 
 
 def ask_to_cancel(parent: QWidget, *, is_batch: bool) -> bool:

@@ -19,7 +19,8 @@ from approver_gui.flows.ceremony.operations.kinds import SignPayload
 from approver_gui.flows.ceremony.page.execution_steps import is_vetoed, signable
 from approver_gui.flows.ceremony.page.recipient_files import recipient_files
 from approver_gui.flows.ceremony.page.status import NextAction
-from approver_gui.flows.ceremony.rejections.objections import rejected_by, rejection_words
+from approver_gui.flows.ceremony.rejections.objections import rejected_by
+from approver_gui.flows.gate.objections import rejection_words
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, nested_sentences, safe_text, say
 from approver_gui.tokens.codec import comparison_digest, token_start

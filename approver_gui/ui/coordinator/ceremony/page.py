@@ -95,7 +95,7 @@ class CeremonyPage(FileDropPage):
         self.replies = ReplyIntake(model, self.requests, self.watch)
         self.review = ReviewStage(model, self.requests)
         self.collecting = CollectingStage(model, self.requests, self.hand_over)
-        self.execution = ExecutionStage(model, self.replies.new_reader)
+        self.execution = ExecutionStage(model, self.replies.new_collector)
         self.files = ChosenFileWatch(model)
         self.ending = OutcomeStage(model, self.requests, self.review, self.files)
         self.saver = ResultSaver(model, self.watch)

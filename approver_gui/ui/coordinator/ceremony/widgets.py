@@ -34,11 +34,11 @@ from approver_gui.flows.ceremony.page.status import (
 from approver_gui.flows.ceremony.rejections.objections import (
     override_words,
     rejected_by,
-    rejection_words,
     token_only_words,
 )
 from approver_gui.flows.ceremony.sheets import excused_words
 from approver_gui.flows.exchange.watched_folder import FolderContent, FolderState
+from approver_gui.flows.gate.objections import rejection_words
 from approver_gui.payloads.display import CONTENT_NOT_SHOWN
 from approver_gui.signing.checks import Finding, Verdict
 from approver_gui.system import supports_qr_codes

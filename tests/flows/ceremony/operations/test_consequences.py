@@ -42,6 +42,7 @@ from tests.flows.ceremony.cluster_states import (
     a_user_deletion,
     with_same_mfa_key,
 )
+from tests.flows.ceremony.executing import execute_ceremony
 from tests.flows.cluster_harness import (
     ADMINS,
     a_key,
@@ -255,7 +256,7 @@ def test_abandoned_key_stays_abandoned_until_execution(coordinator, log_in):
     flow = log_in("admin")
     ceremony = flow.request(USER2, abandon=LABELS).ceremonies[-1]
     flow.add(ceremony.id, [(n, approved(ceremony.original, n, role="admin")) for n in ADMINS])
-    assert not flow.execute(ceremony.id).cluster_state.user("user2", CRYPTO_USER)
+    assert not execute_ceremony(flow, ceremony.id).cluster_state.user("user2", CRYPTO_USER)
 
 
 def test_missing_or_damaged_record_is_rebuilt_from_the_journal(log_in):

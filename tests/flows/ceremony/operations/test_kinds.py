@@ -49,6 +49,7 @@ from approver_gui.journal.entry import truncate_facts
 from approver_gui.keys.algorithms import KeyKind
 from approver_gui.signing.key_file import Secret
 from tests.cases import cases
+from tests.flows.ceremony.executing import execute_ceremony
 from tests.flows.cluster_harness import DOCUMENT, a_key, ecdsa, forms_of
 from tests.hsm.embedded.memory import START as NOW
 from tests.keys.stand_ins import openssl
@@ -279,7 +280,7 @@ def test_approved_signature_verifies_with_independent_implementation(
     coordinator.flow.session.signature_store = SignatureStore(tmp_path / "made")
     payload = of_data("release.img", data, mechanism, kind.fitting)
     ceremony = coordinator.ready(coordinator.a_signing(payload, "new-key"))
-    done = coordinator.flow.execute(ceremony.id).ceremony(ceremony.id)
+    done = execute_ceremony(coordinator.flow, ceremony.id).ceremony(ceremony.id)
     assert done.stage.name == "executed"
     signature = forms_of(done.stage.receipt)
     verify_independently((kind, mechanism, data), ceremony.public_pem, signature, tmp_path)
@@ -306,7 +307,7 @@ def test_large_file_is_reread_for_ml_dsa_and_must_be_unchanged(coordinator, tmp_
     operation = coordinator.a_signing(payload, "new-key")
     ceremony = coordinator.ready(operation)
     path.unlink()
-    done = coordinator.flow.execute(ceremony.id).ceremony(ceremony.id)
+    done = execute_ceremony(coordinator.flow, ceremony.id).ceremony(ceremony.id)
     signature = forms_of(done.stage.receipt)
     load_pem_public_key(ceremony.public_pem).verify(signature.raw, data)
     path.write_bytes(data[:-1] + b"!")

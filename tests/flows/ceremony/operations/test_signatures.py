@@ -20,6 +20,7 @@ from approver_gui.flows.ceremony.operations.signatures import (
     save,
 )
 from approver_gui.journal import JournalEvent, examine
+from tests.flows.ceremony.executing import execute_ceremony
 from tests.kill_points import killed_at_every_step
 
 
@@ -45,7 +46,7 @@ def test_error_includes_signature_if_it_cannot_be_stored(signer):
     ceremony = signer.ready()
     signer.flow.session.signature_store.folder.write_text("in the way")
     with pytest.raises(FileAccessError, match="was created but not saved") as caught:
-        signer.flow.execute(ceremony.id)
+        execute_ceremony(signer.flow, ceremony.id)
     assert signer.stage_of(ceremony).receipt.forms.base64 in str(caught.value.detail)
 
 

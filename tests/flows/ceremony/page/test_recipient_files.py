@@ -15,6 +15,7 @@ from approver_gui.flows.ceremony.page.recipient_files import (
 )
 from approver_gui.hsm.types import MAX_PAYLOAD_BYTES, Hash, Mechanism
 from approver_gui.keys.algorithms import KeyKind
+from tests.flows.ceremony.executing import execute_ceremony
 from tests.flows.ceremony.recipients import openssl_succeeds
 from tests.keys.stand_ins import openssl
 
@@ -30,7 +31,7 @@ PSS = Mechanism.RSA_PKCS_PSS
 def execute(coordinator, payload, key="release-key"):
     ceremony = coordinator.ready(coordinator.a_signing(payload, key))
     assert recipient_files([ceremony]) == ()
-    return coordinator.flow.execute(ceremony.id).ceremony(ceremony.id)
+    return execute_ceremony(coordinator.flow, ceremony.id).ceremony(ceremony.id)
 
 
 def publish(coordinator, execution, folder):

@@ -7,10 +7,9 @@ from pathlib import Path
 import pytest
 
 from approver_gui.flows.ceremony.batch import overview
-from approver_gui.flows.ceremony.final_check import FinalReader
 from approver_gui.flows.ceremony.operation_folders import FoundFolders
 from approver_gui.flows.ceremony.page.drive_copies import DriveCopies
-from approver_gui.flows.ceremony.page.execution_steps import BatchRun, needing_confirmation
+from approver_gui.flows.ceremony.page.execution_steps import BatchRun, check_before_executing
 from approver_gui.flows.ceremony.page.state import (
     CeremonyPageState,
     collecting_id,
@@ -18,7 +17,8 @@ from approver_gui.flows.ceremony.page.state import (
     ids_to_cancel,
     receiving_id,
 )
-from approver_gui.flows.ceremony.rejections.objections import acknowledge
+from approver_gui.flows.gate.collector import ReplyCollector
+from approver_gui.flows.gate.objections import decide
 from tests.builders import NOW
 from tests.flows.ceremony.batch_harness import BatchHarness
 
@@ -39,7 +39,7 @@ def run_to_end(harness: BatchHarness, run: BatchRun) -> int:
 def harness(tmp_path) -> BatchHarness:
     """Provide a batch of four files, each with a live token."""
     harness = BatchHarness(tmp_path)
-    assert run_to_end(harness, BatchRun(FinalReader(None))) == 4
+    assert run_to_end(harness, BatchRun(ReplyCollector(), decide((), "", ()))) == 4
     return harness
 
 
@@ -55,7 +55,7 @@ def approve(harness: BatchHarness, count: int) -> None:
 def sign(harness: BatchHarness, count: int) -> CeremonyPageState:
     approve(harness, count)
     status = harness.summary
-    run = BatchRun(FinalReader(None), status.ready, acknowledge(status.live))
+    run = BatchRun(ReplyCollector(), decide((), "", ()), status.ready)
     assert run_to_end(harness, run) == count
     return state_of(harness)
 
@@ -86,10 +86,14 @@ def test_batch_is_not_idle_during_a_step(harness):
     assert idle_batch(replace(state, stepping=frozenset({"files"}))) is None
 
 
-def test_approvals_without_a_sheet_need_confirmation_once_the_token_is_ready(harness):
-    assert needing_confirmation(harness.summary.live) == []
+def test_only_the_ready_tokens_are_checked_before_executing(harness):
+    def checked():
+        check = check_before_executing(harness.flow, harness.summary.live, ReplyCollector())
+        return [ceremony.id for ceremony in check.ceremonies]
+
+    assert checked() == []
     approve(harness, 2)
-    assert needing_confirmation(harness.summary.live) == [*harness.summary.live[:2]]
+    assert checked() == [ceremony.id for ceremony in harness.summary.live[:2]]
 
 
 def test_saved_result_is_recorded_for_its_file_only(harness):

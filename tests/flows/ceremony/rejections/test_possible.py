@@ -8,17 +8,19 @@ from pathlib import Path
 import pytest
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.ceremony.final_check import FinalReader
+from approver_gui.flows.ceremony.final_check import final_check, new_rejections
 from approver_gui.flows.ceremony.model import Executed
 from approver_gui.flows.ceremony.operation_folders import send_tokens
 from approver_gui.flows.ceremony.page.importing import FileToImport, import_files
-from approver_gui.flows.ceremony.rejections.objections import acknowledge, rejected_by
 from approver_gui.flows.ceremony.rejections.possible import MAX_RECORDED
-from approver_gui.flows.ceremony.sheets import propose_name
+from approver_gui.flows.ceremony.sheets import propose_name, write_token_files
 from approver_gui.flows.exchange.unread import read_content_id
+from approver_gui.flows.gate.collector import ReplyCollector
+from approver_gui.flows.gate.objections import Kind
 from approver_gui.hsm.requests import Sign
 from approver_gui.journal import JournalEvent
 from tests.builders import NOW, a_service_token
+from tests.flows.ceremony.executing import execute_ceremony, messages
 from tests.flows.ceremony.replies import token_rejection
 from tests.flows.ceremony.review_harness import ReviewHarness
 from tests.flows.cluster_harness import ecdsa
@@ -46,11 +48,15 @@ class SentToken(ReviewHarness):
     def rejection(self) -> bytes:
         return token_rejection(self.ceremony.token, "user3")[1]
 
-    def check(self, **options):
-        return FinalReader(None, **options).check(self.flow, [self.ceremony])
+    def check(self, collector=None, **options):
+        return final_check(self.flow, [self.ceremony], collector or ReplyCollector(**options))
 
-    def possible(self, **options) -> list[str]:
-        return [it.entry.path.name for it in self.check(**options).possible]
+    def kinds(self, collector=None, **options) -> list[Kind]:
+        return [objection.kind for objection in self.check(collector, **options).objections]
+
+    def possible(self, collector=None, **options) -> list[str]:
+        found = messages(self.check(collector, **options), Kind.POSSIBLE_REJECTION)
+        return [Path(message.partition(" may ")[0]).name for message in found]
 
     def restart(self) -> None:
         self.flow.session.close()
@@ -81,9 +87,9 @@ def put(path: Path, data=b"{") -> Path:
 
 def test_first_scan_returns_a_rejection_from_a_subfolder_once(sent):
     put(sent.own / "replies" / "user3" / DAMAGED, sent.rejection())
-    reader, arguments = FinalReader(None), (sent.flow.rejections, [sent.ceremony.sheet.sheet])
-    assert reader.look(*arguments) == ((DAMAGED, sent.rejection()),)
-    assert reader.look(*arguments) == ()
+    arguments = ReplyCollector(), sent.flow.rejections, [sent.ceremony.sheet.sheet]
+    assert new_rejections(*arguments) == ((DAMAGED, sent.rejection()),)
+    assert new_rejections(*arguments) == ()
 
 
 def test_old_rejections_do_not_cause_a_file_to_be_opened_again(sent, monkeypatch):
@@ -98,9 +104,9 @@ def test_old_rejections_do_not_cause_a_file_to_be_opened_again(sent, monkeypatch
         return open_file(path, *arguments, **options)
 
     monkeypatch.setattr(os, "open", counting)
-    reader = FinalReader(None, watched=[share])
+    collector = ReplyCollector([share])
     for _ in range(2):
-        assert reader.check(sent.flow, [sent.ceremony]).warnings == ()
+        assert sent.kinds(collector) == []
     assert opened == {path.name: 1 for path in share.iterdir()}
 
 
@@ -120,37 +126,35 @@ def test_old_rejections_do_not_cause_a_file_to_be_opened_again(sent, monkeypatch
 def test_file_in_the_operations_folder_or_named_after_its_token_blocks(sent, name, words):
     path = put((sent.own / name.format(token=sent.token_path.stem)).resolve())
     with pytest.raises(RefusedError) as refusal:
-        sent.flow.execute(sent.ceremony.id)
+        execute_ceremony(sent.flow, sent.ceremony.id)
     assert str(refusal.value.detail) == f"{path} may be a rejection, but {words}."
     assert "remove" in str(refusal.value.hint).lower()
     assert sent.asked_for(Sign) == 0
 
 
 def test_other_programs_file_is_only_a_warning_and_is_not_recorded(sent):
-    path = put(sent.drive / "payments-2026-11.rejected.json", b'{"rows": []}')
-    findings = sent.check()
-    assert (findings.unreadable, findings.obstacle(is_unattended=True)) == ((path,), None)
+    put(sent.drive / "payments-2026-11.rejected.json", b'{"rows": []}')
+    assert sent.kinds() == [Kind.UNRELATED_FILE]
     assert not sent.journal.find(JournalEvent.REJECTION_UNREAD)
 
 
 def test_payload_that_is_named_like_a_rejection_is_no_finding(tmp_path):
     sent = SentToken(tmp_path, "claim-rejection-2291.png")
     assert (sent.own / "claim-rejection-2291.png").exists()
-    assert sent.check().warnings == ()
+    assert sent.check().objections == ()
 
 
 def test_closed_subfolder_blocks_only_inside_the_operations_folder(sent, close_folder):
     close_folder(sent.drive / "private")
-    assert sent.check(watched=[sent.drive]).warnings == ()
+    assert sent.check(watched=[sent.drive]).objections == ()
     close_folder(sent.own / "replies")
-    assert "replies may contain a rejection" in str(sent.check().obstacle())
+    assert sent.possible() == ["replies"]
 
 
 @pytest.mark.long
 def test_silent_drive_that_never_received_the_operation_is_only_a_warning(sent, silence):
     silence(other := sent.new_folder("other"))
-    findings = sent.check(drives=lambda: [other])
-    assert (findings.other_silent, findings.obstacle(is_unattended=True)) == ((other,), None)
+    assert sent.kinds(drives=lambda: [other]) == [Kind.UNRELATED_SILENT_FOLDER]
 
 
 @pytest.mark.long
@@ -158,23 +162,94 @@ def test_silent_subfolder_of_a_watched_folder_hides_none_of_its_other_files(sent
     put(sent.drive / "replies" / "user3" / DAMAGED, sent.rejection())
     (mount := sent.drive / "archive").mkdir()
     silence(mount)
-    findings = sent.check(watched=[sent.drive])
-    assert (findings.silent, findings.other_silent) == ((), (mount,))
-    assert rejected_by(findings.ceremonies) == "user3"
+    assert sent.kinds(watched=[sent.drive]) == [Kind.UNRELATED_SILENT_FOLDER, Kind.REJECTION]
 
 
 def test_file_that_was_added_by_hand_blocks_until_it_is_added_complete(sent):
     sent.add_by_hand(put(sent.folder / "mail" / DAMAGED))
     assert sent.possible() == [DAMAGED]
     sent.add_by_hand(put(sent.folder / "second mail" / DAMAGED, sent.rejection()))
-    findings = sent.check()
-    assert (findings.possible, rejected_by(findings.ceremonies)) == ((), "user3")
+    assert sent.kinds() == [Kind.REJECTION]
 
 
 def test_image_for_a_token_that_was_sent_as_a_qr_code_blocks(sent):
     name = propose_name(sent.ceremony.token).replace(".json", ".rejected.png")
     put(sent.folder / "inbox" / name)
     assert sent.possible(watched=[sent.folder / "inbox"]) == [name]
+
+
+# --- What was in a watched folder before the run ---
+
+
+def begin(sent, folder: Path) -> ReplyCollector:
+    """Start a run as ``execute`` does, with a token that has the name ``token.json``."""
+    collector = ReplyCollector()
+    collector.begin(folder)
+    (folder / "token.json").unlink(missing_ok=True)
+    original, ceremony_id = sent.ceremony.original, sent.ceremony.id
+    write_token_files(original, folder, sent.journal, ceremony_id, name="token.json")
+    collector.new_ceremonies.add(ceremony_id)
+    return collector
+
+
+@pytest.mark.parametrize("name", ["token.user3.rejected.png", "token.user3.rejected.json"])
+def test_old_file_with_a_reused_token_name_counts_only_after_it_has_changed(sent, name):
+    path = put(sent.folder / "watch" / name)
+    collector = begin(sent, path.parent)
+    assert sent.possible(collector) == []
+    put(path, b"{ ")
+    assert sent.possible(collector) == [name]
+
+
+def test_old_file_counts_if_an_earlier_token_of_the_operation_had_its_name(sent):
+    folder = sent.new_folder("watch")
+    begin(sent, folder)
+    sent.restart()
+    put(folder / "token.user3.rejected.png")  # It arrived between the two runs.
+    assert sent.possible(begin(sent, folder)) == ["token.user3.rejected.png"]
+
+
+def test_file_that_was_recorded_for_another_operation_does_not_block_the_next(sent):
+    folder = sent.new_folder("watch")
+    collector = begin(sent, folder)
+    put(folder / "token.user3.rejected.png")
+    assert sent.possible(collector) == ["token.user3.rejected.png"]
+    sent.ceremony = sent.approved(sent.a_signing(ecdsa(b"other payments")))
+    assert sent.possible(begin(sent, folder)) == []
+
+
+def test_closed_subfolder_counts_only_if_it_appears_or_changes(sent, close_folder):
+    folder = sent.new_folder("watch")
+    close_folder(folder / "old")
+    os.utime(folder / "old", (4e9, 4e9))  # The drive's clock does not matter.
+    collector = begin(sent, folder)
+    close_folder(folder / "lost+found")
+    assert sent.possible(collector) == []
+    close_folder(folder / "team" / "new")
+    os.utime(folder / "team" / "new", (0, 0))
+    assert sent.possible(collector) == ["new"]
+    put(folder / "old" / DAMAGED)
+    assert sorted(sent.possible(collector)) == ["new", "old"]
+
+
+def test_new_closed_subfolder_is_recorded_once_and_outlasts_the_run(sent, close_folder):
+    folder = sent.new_folder("watch")
+    collector = begin(sent, folder)
+    close_folder(folder / "cy")
+    for _ in range(2):
+        assert sent.possible(collector) == ["cy"]
+        new_rejections(collector, sent.flow.rejections, [sent.ceremony.sheet.sheet])
+    sent.restart()
+    assert sent.possible(begin(sent, folder)) == ["cy"]
+    assert len(sent.journal.find(JournalEvent.REJECTION_UNREAD)) == 1
+
+
+def test_only_a_new_image_with_the_name_from_earlier_versions_counts(sent):
+    folder = put(sent.folder / "watch" / "rejection.png").parent
+    collector = begin(sent, folder)
+    for name in ("rejection (1).png", "other.rejected.png", "inner/rejection.png"):
+        put(folder / name)
+    assert sent.possible(collector) == ["rejection (1).png"]
 
 
 # --- How long it lasts ---
@@ -186,7 +261,7 @@ def test_possible_rejection_outlasts_its_drive_and_a_restart_for_its_operation_o
     sent.pull_drive()
     sent.restart()
     with pytest.raises(RefusedError, match=f"{DAMAGED} may be .* blue is no longer connected"):
-        sent.flow.execute(sent.ceremony.id)
+        execute_ceremony(sent.flow, sent.ceremony.id)
     other = sent.approved(sent.a_signing(ecdsa(b"other payments")))
     assert isinstance(sent.execute(other), Executed)
 
@@ -201,8 +276,7 @@ def test_possible_rejection_ends_if_its_drive_returns_without_it_or_with_all_of_
     assert sent.possible() == [DAMAGED]
     path = moved / sent.own.name / DAMAGED
     put(path, sent.rejection()) if is_complete else path.unlink()
-    findings = sent.check(drives=lambda: [moved])
-    assert (findings.possible, rejected_by(findings.ceremonies)) == ((), "user3" * is_complete)
+    assert sent.kinds(drives=lambda: [moved]) == [Kind.REJECTION] * is_complete
     assert sent.possible() == []
 
 
@@ -218,7 +292,7 @@ def test_another_drive_at_the_path_of_a_flat_folder_does_not_end_a_possible_reje
 
 def test_execution_with_a_reason_ends_a_possible_rejection_until_its_content_changes(sent):
     put(sent.own / DAMAGED)
-    sent.flow.execute(sent.ceremony.id, acknowledged=acknowledge([sent.ceremony], "I asked"))
+    execute_ceremony(sent.flow, sent.ceremony.id, "I asked")
     (begun,) = sent.journal.find(JournalEvent.EXECUTION_BEGUN)
     assert begun.text("override_reason") == "I asked"
     assert DAMAGED in begun.texts("findings")[0]
@@ -229,10 +303,10 @@ def test_execution_with_a_reason_ends_a_possible_rejection_until_its_content_cha
 
 
 def test_scanned_image_is_no_longer_a_possible_rejection(sent):
-    image, reader = put(sent.own / "rejection.png"), FinalReader(None)
-    assert reader.check(sent.flow, [sent.ceremony]).possible
-    reader.add_scanned([read_content_id(image)])
-    assert reader.check(sent.flow, [sent.ceremony]).possible == ()
+    image, collector = put(sent.own / "rejection.png"), ReplyCollector()
+    assert sent.possible(collector) == ["rejection.png"]
+    collector.add_scanned([read_content_id(image)])
+    assert sent.possible(collector) == []
     assert sent.possible() == []
 
 

@@ -332,13 +332,13 @@ def test_damaged_sheet_makes_every_missing_sheet_a_warning(collecting_ui):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("gap", ["archived", "used before"])
+@pytest.mark.parametrize("gap", ["archive lost", "used before"])
 def test_incomplete_journal_excuses_a_user_only_after_one_confirmed_execution(
     logged_in_ui, gap
 ):
-    if gap == "archived":
+    if gap == "archive lost":
         logged_in_ui.close()
-        logged_in_ui.journal.set_aside()
+        logged_in_ui.journal.set_aside().unlink()
         logged_in_ui._start()
         logged_in_ui.open_window().log_in()
     else:
@@ -349,6 +349,8 @@ def test_incomplete_journal_excuses_a_user_only_after_one_confirmed_execution(
     logged_in_ui.press(table.page.view.act)
     dialog = logged_in_ui.dialog(ConfirmExecutionDialog)
     assert "but not the sheet: user2, user3." in visible_text(dialog)
+    assert not dialog.primary.isEnabled()
+    dialog.reason.setText("They use OpenSSL")
     logged_in_ui.press(dialog.primary)
     table.settle()
     table.ask_to_sign("second.json", b"{}")

@@ -40,6 +40,7 @@ from approver_gui.ui.coordinator.controller import CLUSTER
 from approver_gui.ui.coordinator.window import EndSessionDialog
 from tests.coins.safe_exports import a_pending_export, export_file
 from tests.coins.wallet import NOBODY, bitcoin_payment, ethereum_payment, safe_transaction
+from tests.flows.ceremony.executing import execute_ceremony
 from tests.flows.cluster_harness import fail_before, hsm_refusal
 from tests.flows.harness import Harness
 from tests.hsm.approvers import key_of
@@ -329,7 +330,7 @@ def test_partly_signed_transaction_cannot_be_saved(window):
     stage, outcome = window.stage, window.outcome
     window.begin()
     window.approve("user2", "user3")
-    stage.do(lambda flow: flow.execute(stage.state.live()[0].id))
+    stage.do(lambda flow: execute_ceremony(flow, stage.state.live()[0].id))
     stage.pass_time(660)
     window.page.tick()
     window.settle()

@@ -13,7 +13,6 @@ from PySide6.QtWidgets import QApplication
 
 from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.approving.code_exchange import CodeContent, ScannedInput
-from approver_gui.flows.ceremony.final_check import FinalReader
 from approver_gui.flows.ceremony.model import Ceremony, LoggedIn, TokenUnusable
 from approver_gui.flows.ceremony.page.event_log import NewEvents, error_event
 from approver_gui.flows.ceremony.page.execution_steps import is_vetoed, send_rejections
@@ -49,6 +48,7 @@ from approver_gui.flows.ceremony.page.status import (
 )
 from approver_gui.flows.ceremony.page.unread_replies import pending_operations
 from approver_gui.flows.ceremony.withdrawal_notices import record_code_shown
+from approver_gui.flows.gate.collector import ReplyCollector
 from approver_gui.flows.people.public_keys import public_keys_among
 from approver_gui.signing.checks import Verdict
 from approver_gui.system import IS_LINUX
@@ -225,9 +225,9 @@ class ReplyIntake(PagePart):
         watch.looked.connect(self._on_looked)
         watch.unreadable.connect(self._on_unreadable)
 
-    def new_reader(self) -> FinalReader:
-        """Create the reader that checks for late replies just before an execution."""
-        return self._watch.new_reader(is_importing=self.importer.has_queued)
+    def new_collector(self) -> ReplyCollector:
+        """Create the collector that checks for late replies just before an execution."""
+        return self._watch.new_collector(is_importing=self.importer.has_queued)
 
     def take_files(self, files: Sequence[Path | File]) -> None:
         """Add signed files, or the contents of folders, to the selection.

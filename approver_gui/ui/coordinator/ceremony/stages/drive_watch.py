@@ -10,7 +10,7 @@ from typing import NamedTuple
 from PySide6.QtCore import QObject
 
 from approver_gui.errors import JournalError
-from approver_gui.flows.ceremony.final_check import FinalReader
+from approver_gui.flows.ceremony.final_check import new_rejections
 from approver_gui.flows.ceremony.operation_folders import (
     FoundFolders,
     WrittenFiles,
@@ -34,6 +34,7 @@ from approver_gui.flows.exchange.watched_folder import (
 )
 from approver_gui.flows.files import drive_name
 from approver_gui.flows.folder_timeout import watching
+from approver_gui.flows.gate.collector import ReplyCollector
 from approver_gui.tokens.documents import may_be_rejection
 from approver_gui.ui.controls.worker import Worker
 from approver_gui.ui.coordinator.context import LOOK_MS, CoordinatorContext, FolderWatch
@@ -67,7 +68,7 @@ class DriveWatch(FolderWatch):
         self.pending: PendingOperations = {}
         self.unread: UnreadEntries = {}
         self._unread_replies = UnreadReplies()  # only for the worker
-        self._reader = FinalReader(None)  # for the scans; each final check has its own
+        self._collector = ReplyCollector()  # for the scans; each final check has its own
         self._names: dict[Path, str] = {}
         self._collecting: frozenset[str] = frozenset()
         self._ids: frozenset[str] = frozenset()
@@ -104,14 +105,14 @@ class DriveWatch(FolderWatch):
         """Return the name that the file manager shows for a drive or folder."""
         return self._names.get(root) or root.name or str(root)
 
-    def new_reader(self, *, is_importing: bool) -> FinalReader:
-        """Create a reader for the final check, from what the scans have found so far."""
-        return FinalReader(
-            self.watch,
-            is_importing=is_importing,
-            others=self.others,
+    def new_collector(self, *, is_importing: bool) -> ReplyCollector:
+        """Create a collector for the final check, from what the scans have found so far."""
+        return ReplyCollector(
+            [self.folder] if self.folder else [],
             drives=self._list_media,
-            names=dict(self._seen),
+            snapshots=filter(None, (self.watch, *self.others)),
+            names=self._seen,
+            is_importing=is_importing,
         )
 
     def follow(self, collecting: Collection[str], finished: Collection[str]) -> None:
@@ -139,7 +140,7 @@ class DriveWatch(FolderWatch):
 
             def record() -> None:
                 drop.record(self._unread_replies, ids)
-                self._reader.add_scanned(drop.read)
+                self._collector.add_scanned(drop.read)
 
             self._worker.run(record, lambda _none: self.look_again(), self._fail)
 
@@ -178,8 +179,8 @@ class DriveWatch(FolderWatch):
         try:
             located = find_folders(root, media, ids, self._context.journal)
             store = RejectionStore(self._context.journal)
-            rejections = self._reader.look(
-                store, pending.values() if collecting else (), located.places
+            rejections = new_rejections(
+                self._collector, store, pending.values() if collecting else (), located.places
             )
         except JournalError:  # The next action reports it.
             located = FoundFolders(root if root and is_available(root) else None, {}, {})
@@ -221,7 +222,7 @@ class DriveWatch(FolderWatch):
     def _report(self, scans: Collection[FolderScan]) -> None:
         if fresh := [(path.name, data) for scan in scans for path, data in scan.fresh]:
             own = {(path.name, data) for path, data in self._own}
-            if replies := [file for file in self._reader.new(fresh) if file not in own]:
+            if replies := [file for file in self._collector.new(fresh) if file not in own]:
                 self.fresh.emit(replies)
         if errors := [error for scan in scans for error in scan.watch.troubles]:
             self.unreadable.emit(errors)

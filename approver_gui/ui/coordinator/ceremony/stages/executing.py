@@ -10,20 +10,17 @@ from PySide6.QtCore import Signal
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.ceremony.batch import Batch, BatchStep
-from approver_gui.flows.ceremony.final_check import FinalFindings, FinalReader
+from approver_gui.flows.ceremony.final_check import FinalCheck
 from approver_gui.flows.ceremony.model import Ceremony
 from approver_gui.flows.ceremony.page.event_log import CeremonyEventLog
 from approver_gui.flows.ceremony.page.execution_steps import (
     BatchRun,
     check_before_executing,
-    execute_ceremony,
-    implied_acknowledgement,
-    is_vetoed,
-    needing_confirmation,
     signable,
 )
 from approver_gui.flows.ceremony.page.state import batch_status, idle_batch
-from approver_gui.flows.ceremony.rejections.objections import Acknowledgement
+from approver_gui.flows.gate.collector import ReplyCollector
+from approver_gui.flows.gate.objections import Clearance, decide
 from approver_gui.ui.coordinator.ceremony.dialogs import ConfirmExecutionDialog
 from approver_gui.ui.coordinator.ceremony.model import CeremonyModel, PagePart
 
@@ -33,15 +30,17 @@ class BatchRunner(PagePart):
 
     ended = Signal(str)  # ID of the batch
 
-    def __init__(self, model: CeremonyModel, new_reader: Callable[[], FinalReader]) -> None:
+    def __init__(
+        self, model: CeremonyModel, new_collector: Callable[[], ReplyCollector]
+    ) -> None:
         super().__init__(model)
-        self._new_reader = new_reader
+        self._new_collector = new_collector
         self._numbers = count(1)
         self._stopped: set[str] = set()  # batches that the user has asked to stop
 
     def add(self, batch: Batch) -> None:
         """Add a batch to the list, and request tokens for its remaining files."""
-        self.begin(replace(batch, id=f"files {next(self._numbers)}"))
+        self.begin(replace(batch, id=f"files {next(self._numbers)}"), decide((), "", ()))
 
     def retry(self) -> None:
         """Request new tokens for the unsigned files, or for every part of a transaction."""
@@ -50,22 +49,19 @@ class BatchRunner(PagePart):
                 status.batch.transaction
             ):  # The log would describe approvals that no longer count.
                 self._model.set(self._state.with_event_log(status.batch.id, CeremonyEventLog()))
-            self.begin(status.batch.again(status.undone))
+            self.begin(status.batch.again(status.undone), decide((), "", ()))
 
     def stop(self) -> None:
         self._stopped.add(self._state.chosen)
 
     def begin(
-        self,
-        batch: Batch,
-        ready: Sequence[int] | None = None,
-        acknowledged: Acknowledgement | None = None,
+        self, batch: Batch, clearance: Clearance, ready: Sequence[int] | None = None
     ) -> None:
         """Execute the items in ``ready``. If ``ready`` is None, request the missing tokens."""
         self._stopped.discard(batch.id)
         state = self._state.with_batch(batch)
         self._model.set(replace(state, stepping=state.stepping | {batch.id}, trouble=None))
-        self._continue(batch.id, BatchRun(self._new_reader(), ready, acknowledged))
+        self._continue(batch.id, BatchRun(self._new_collector(), clearance, ready))
 
     def _continue(self, batch_id: str, previous: BatchRun) -> None:
         status = batch_status(self._state, batch_id)
@@ -96,17 +92,19 @@ class BatchRunner(PagePart):
 
 
 class ExecutionStage(PagePart):
-    """The stage that executes the selection, after a confirmation if there are findings.
+    """The stage that executes the selection, after a confirmation if there are objections.
 
-    The flow refuses to execute if there is a further finding after the confirmation.
+    The flow refuses to execute if there is a further objection after the confirmation.
     """
 
     executed = Signal(object)  # the Ceremony in its final stage
 
-    def __init__(self, model: CeremonyModel, new_reader: Callable[[], FinalReader]) -> None:
+    def __init__(
+        self, model: CeremonyModel, new_collector: Callable[[], ReplyCollector]
+    ) -> None:
         super().__init__(model)
-        self._new_reader = new_reader
-        self.batches = BatchRunner(model, new_reader)
+        self._new_collector = new_collector
+        self.batches = BatchRunner(model, new_collector)
 
     def execute(self) -> None:
         ceremony = self._state.ceremony
@@ -114,10 +112,10 @@ class ExecutionStage(PagePart):
             self._confirm([ceremony], partial(self._execute, ceremony))
 
     def execute_batch(self) -> None:
-        def begin(batch_id: str, acknowledged: Acknowledgement) -> None:
+        def begin(batch_id: str, clearance: Clearance) -> None:
             status = batch_status(self._state, batch_id)
             self.batches.begin(
-                status.batch, [at for at in signable(status) if at in ready], acknowledged
+                status.batch, clearance, [at for at in signable(status) if at in ready]
             )
 
         if (status := idle_batch(self._state)) and not self._state.acting:
@@ -125,29 +123,24 @@ class ExecutionStage(PagePart):
             self._confirm(status.live, partial(begin, status.batch.id))
 
     def _confirm(
-        self, ceremonies: Sequence[Ceremony], execute: Callable[[Acknowledgement], None]
+        self, ceremonies: Sequence[Ceremony], execute: Callable[[Clearance], None]
     ) -> None:
-        def checked(findings: FinalFindings) -> None:
+        def checked(check: FinalCheck) -> None:
             self._model.set(replace(self._state, acting=""))
-            shown = [ceremony for ceremony in findings.ceremonies if not is_vetoed(ceremony)]
-            if shown and (findings.warnings or needing_confirmation(shown)):
-                ConfirmExecutionDialog(
-                    shown,
-                    execute,
-                    self._page,
-                    findings.warnings,
-                    has_unread=bool(findings.possible),
-                ).open()
+            if check.objections:
+                ConfirmExecutionDialog(check, execute, self._page).open()
             else:
-                execute(implied_acknowledgement(findings.ceremonies))
+                execute(decide((), "", ()))
 
         self._model.set(replace(self._state, acting=self._state.chosen, trouble=None))
-        step = partial(check_before_executing, ceremonies=ceremonies, reader=self._new_reader())
+        step = partial(
+            check_before_executing, ceremonies=ceremonies, collector=self._new_collector()
+        )
         self._context.do(step, checked, self._model.fail)
 
-    def _execute(self, ceremony: Ceremony, acknowledged: Acknowledgement) -> None:
+    def _execute(self, ceremony: Ceremony, clearance: Clearance) -> None:
         self._model.set(replace(self._state, acting=ceremony.id, trouble=None))
-        reader = self._new_reader()
+        collector = self._new_collector()
 
         def done(_result: object) -> None:
             self._model.set(replace(self._state, acting=""))
@@ -155,7 +148,5 @@ class ExecutionStage(PagePart):
                 self.executed.emit(execution)
 
         self._context.do(
-            lambda flow: execute_ceremony(flow, ceremony, acknowledged, reader),
-            done,
-            self._model.fail,
+            lambda flow: flow.execute(ceremony.id, clearance, collector), done, self._model.fail
         )
