@@ -27,7 +27,6 @@ from tests.flows.cluster_harness import (
 )
 from tests.hsm.approvers import approved
 
-TOKEN_ONLY = "approved the token but not the sheet: user2, user3"
 
 
 def make(source):
@@ -77,7 +76,7 @@ def test_each_file_in_batch_gets_its_own_token_and_signature(harness, tmp_path):
     (output_folder / "b.json.sig.b64").unlink()
     harness.batch = save(harness.batch, **options)
     names = ["signed, saved as a.json.sig.b64", "signed, saved as b.json.sig.b64"]
-    assert [row.removesuffix(f"; {TOKEN_ONLY}") for row in harness.statuses()][:2] == names
+    assert harness.statuses()[:2] == names
     assert not harness.summary.unsaved
     assert len(list(output_folder.glob("*.receipt.json"))) == len(BATCH_FILES)
     assert not any(
