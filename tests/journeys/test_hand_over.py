@@ -8,8 +8,10 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 import pytest
-from PySide6.QtWidgets import QAbstractButton, QFileDialog
+from PySide6.QtWidgets import QAbstractButton, QFileDialog, QMessageBox
 
+from approver_gui.tokens.request_file import parse_request
+from tests.flows.ceremony.replies import rejection_of
 from tests.flows.cluster_harness import USERS, password_of
 from tests.journeys.setup_driver import words_in
 from tests.journeys.window_user import Effort, WindowUser
@@ -128,6 +130,12 @@ class PaymentJourney:
                 person.read(f"^{self.operation_id} .*the receipt matches.*\nDone$")
             assert self.computers[name].acts().count("receipt_matched") == 1
 
+    def discard(self, label: str) -> None:
+        """Choose an item under *More*, and confirm it."""
+        discard = QMessageBox.StandardButton.Discard
+        self.stage.when_modal(QMessageBox, lambda box: box.button(discard).click())
+        self.user.choose_from_more(label)
+
     def files(self) -> set[str]:
         """Return the names in the only folder, with the operation's ID replaced."""
         (folder,) = self.place.iterdir()
@@ -174,3 +182,99 @@ def test_payment_on_a_usb_drive_needs_a_file_dialog_only_for_its_payload(payment
 
     assert payment.files() == FILES
     assert len(payment.effort.clicks) == 24, payment.effort.clicks
+
+
+def send_to_folder(payment):
+    payment.log_in()
+    payment.send_request("suppliers.xml", payments(SUPPLIERS))
+    payment.choose_folder()
+
+
+@pytest.mark.long
+def test_withdrawal_reaches_an_open_review_and_the_inboxes(payment):
+    send_to_folder(payment)
+    payment.accept(APPROVERS[0])
+    with payment.visit(APPROVERS[1]) as person:
+        person.click("Review")
+        payment.discard("Withdraw request")
+        person.read("a file in the folder says that the coordinator withdrew this")
+        person.click("Back to the list|Requests")
+    assert "tell the approvers" not in payment.user.text.lower()
+    for name in APPROVERS:
+        with payment.visit(name) as person:
+            person.read("the coordinator withdrew it\n(.*\n)?Withdrawn$")
+            assert "Needs you" not in person.text
+
+
+@pytest.mark.long
+def test_cancelled_token_is_withdrawn_and_its_renewal_is_confirmed(payment):
+    send_to_folder(payment)
+    for name in APPROVERS:
+        payment.accept(name)
+    payment.user.read("2 of 2")
+    payment.user.click("Request token")
+    payment.user.read("The token is saved in")
+    payment.discard("Cancel operation")
+    with payment.visit(APPROVERS[0]) as person:
+        person.read("waiting for the token")
+    assert "ID.withdrawn.txt" in payment.files()
+
+    payment.user.click("Request new token")
+    payment.user.read("The token is saved in")
+    for name in APPROVERS:
+        payment.confirm(name)
+    payment.user.click("Sign with release-key")
+    payment.user.read("Signed and verified")
+    assert "withdrawn.txt" not in payment.user.text
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("restarts", [False, True])
+def test_returning_drive_gets_its_withdrawal_notice(payment, restarts):
+    payment.use_drive()
+    payment.log_in()
+    payment.send_request("suppliers.xml", payments(SUPPLIERS))
+    payment.user.click("Copy to APPROVALS")
+    payment.read_operation_id()
+    with payment.visit(APPROVERS[0]):
+        away = payment.place.rename(payment.place.with_name("away"))
+        payment.discard("Withdraw request")
+        payment.user.read("notice could not be saved in .*APPROVALS")
+    if restarts:
+        drives = payment.stage.context.drives
+        payment.stage.restart().context.drives = drives
+        payment.stage.open_window().log_in()
+    away.rename(payment.place)
+    payment.user.wait(lambda: "ID.withdrawn.txt" in payment.files(), "the notice")
+    payment.user.wait(lambda: "could not be saved" not in payment.user.text, "no advice")
+
+
+@pytest.mark.long
+def test_coordinator_is_asked_to_tell_those_who_scanned_a_qr_code(payment):
+    send_to_folder(payment)
+    payment.user.click("Show QR code")
+    payment.user.click("Close")
+    payment.discard("Withdraw request")
+    payment.user.read("Approvers who scanned the QR code get no withdrawal notice")
+    payment.user.click("Dismiss")
+    assert "withdrawal notice" not in payment.user.text
+
+
+@pytest.mark.long
+def test_rejection_that_arrives_during_the_passphrase_needs_a_reason(payment):
+    send_to_folder(payment)
+    (path,) = payment.place.glob("*/*.request.json")
+    name, rejection = rejection_of(parse_request(path.read_bytes()), APPROVERS[1])
+    with payment.visit(APPROVERS[0]) as person:
+        person.click("Review")
+        person.click("Accept")
+        person.type("HSM user name", APPROVERS[0])
+        person.type("Passphrase for key", PASSPHRASE)
+        path.with_name(name).write_bytes(rejection)
+        person.click("Accept")
+        person.read(f"{APPROVERS[1]} rejected this: wrong account")
+        assert "request_accepted" not in payment.computers[APPROVERS[0]].acts()
+        person.type("Reason for accepting anyway", "The bank confirmed the account")
+        person.type("Passphrase for key", PASSPHRASE)
+        person.click("Accept with warning")
+        person.read("Request accepted")

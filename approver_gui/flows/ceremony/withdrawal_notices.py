@@ -83,11 +83,12 @@ def save_notices(journal: Journal, drives: Sequence[Path], now: datetime) -> lis
     A folder that cannot be written to stays unreached. Raises JournalError.
     """
     withdrawals = _withdrawals(journal, now)
-    due = {it.operation_id: it.unreached for it in withdrawals if it.unreached}
-    if not due:
-        return withdrawals
-    places = reply_places(due, (), drives)
-    return [_deliver(it, places, journal) if it.unreached else it for it in withdrawals]
+    if not withdrawals:
+        return []
+    index = index_of(journal)
+    destinations = {it.operation_id: index.destinations(it.operation_id) for it in withdrawals}
+    places = reply_places(destinations, (), drives)
+    return [_deliver(withdrawal, places, journal) for withdrawal in withdrawals]
 
 
 def withdrawal_advice(withdrawals: Collection[Withdrawal]) -> Iterator[Sentence]:
@@ -153,7 +154,7 @@ def _deliver(withdrawal: Withdrawal, places: ReplyPlaces, journal: Journal) -> W
     op_id = withdrawal.operation_id
     notice = dump_notice(op_id, withdrawal.digests, withdrawal.token_number)
     reached = set[str]()
-    for destination, folder in _connected_copies(withdrawal, places, index_of(journal)):
+    for destination_id, folder in _connected_copies(withdrawal, places, index_of(journal)):
         with suppress(FileAccessError):
             path, exists = place_for(folder, f"{op_id}{NOTICE_ENDING}", notice, NOTICE_ENDING)
             if not exists:
@@ -163,42 +164,45 @@ def _deliver(withdrawal: Withdrawal, places: ReplyPlaces, journal: Journal) -> W
                 operation_id=op_id,
                 digests=withdrawal.digests,
                 file=str(path),
-                destination=destination.id,
+                destination=destination_id,
             )
-            reached.add(destination.id)
+            reached.add(destination_id)
     unreached = (it for it in withdrawal.unreached if it.id not in reached)
     return replace(withdrawal, unreached=tuple(unreached))
 
 
 def _connected_copies(
     withdrawal: Withdrawal, places: ReplyPlaces, index: CoordinatorIndex
-) -> Iterator[tuple[Destination, Path]]:
-    """Yield each unreached destination that is connected, with its present folder."""
-    unreached = {destination.id: destination for destination in withdrawal.unreached}
-    for folder in places.own.get(withdrawal.operation_id, ()):
+) -> Iterator[tuple[str, Path]]:
+    """Yield the destination ID and the folder of each connected copy that needs a notice."""
+    op_id = withdrawal.operation_id
+    unreached = {destination.id for destination in withdrawal.unreached}
+    for folder in places.own.get(op_id, ()):
         outer = folder if folder in places.ids else folder.parent  # Windows extracts NAME/NAME.
-        if destination := unreached.get(places.ids[outer]):
-            yield destination, folder
-    # A flat folder has no ID, and drives share mount points. Only its files identify it.
-    flat = {key: it for key, it in unreached.items() if not it.is_operation_folder}
-    stems = tuple(index.stems_of(withdrawal.operation_id))
-    for root in sorted(places.roots, key=lambda root: str(root) not in flat):
-        if not flat:
-            return
-        is_moved = str(root) not in flat
+        if places.ids[outer] in unreached:
+            yield places.ids[outer], folder
+    if all(destination.is_operation_folder for destination in index.destinations(op_id)):
+        return
+    # A flat folder is recorded by its path, which drives share and change. Its files decide.
+    paths = [it.id for it in withdrawal.unreached if not it.is_operation_folder]
+    stems = tuple(index.stems_of(op_id))
+    for root in sorted(places.roots, key=lambda root: str(root) not in paths):
+        is_expected = str(root) in paths
         with suppress(SilentFolderError):
-            if in_folder(root, partial(_is_due, root, stems, withdrawal, is_moved)):
-                yield flat.pop(next(iter(flat)) if is_moved else str(root)), root
+            if in_folder(root, partial(_is_due, root, stems, withdrawal, is_expected)):
+                path = str(root) if is_expected or not paths else paths[0]
+                paths = [other for other in paths if other != path]
+                yield path, root
 
 
 def _is_due(
-    folder: Path, stems: tuple[str, ...], withdrawal: Withdrawal, is_moved: bool
+    folder: Path, stems: tuple[str, ...], withdrawal: Withdrawal, is_expected: bool
 ) -> bool:
     """Return whether a flat folder has a withdrawn copy that is not accounted for."""
     listing = list_folder(folder)
     digests = withdrawal.digests
-    if is_moved and withdrawn_digests(listing).issuperset(digests):
-        return False  # It is another destination, which has been reached.
+    if not is_expected and withdrawn_digests(listing).issuperset(digests):
+        return False
     names = sorted(it.name for it in listing.files if it.name.startswith(stems))
     files = documents([folder / name for name in names], len(names))
     return any(subject_of(file).hex() in digests for _path, file in files)

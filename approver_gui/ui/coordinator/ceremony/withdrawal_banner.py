@@ -22,6 +22,8 @@ from approver_gui.ui.controls.widgets import button
 from approver_gui.ui.controls.worker import Timer, Worker
 from approver_gui.ui.coordinator.context import LOOK_MS, CoordinatorContext
 
+_IDLE_MS = 30_000  # A command may withdraw a request while the window is open.
+
 
 class WithdrawalBanner(QWidget):
     """Saves the notices that are due, and watches for the drives that still need one.
@@ -43,7 +45,7 @@ class WithdrawalBanner(QWidget):
         vbox(self, self.panel, margin=(24, 8, 24, 0))
         self.hide()
         self._polling = Timer(self, LOOK_MS, self._poll)
-        self._polling.start()  # An earlier session or a command may have left a notice due.
+        self._polling.start()
         context.state_changed.connect(self._on_session)
 
     def deliver(self, operation_ids: Iterable[str]) -> None:
@@ -70,11 +72,13 @@ class WithdrawalBanner(QWidget):
         )
 
     def _take(self, withdrawals: Sequence[Withdrawal]) -> None:
-        self._polling.turn(on=any(withdrawal.unreached for withdrawal in withdrawals))
+        is_waiting = any(withdrawal.unreached for withdrawal in withdrawals)
+        self._polling.setInterval(LOOK_MS if is_waiting else _IDLE_MS)
         own = [it for it in withdrawals if it.operation_id in self._operation_ids]
         self._show("\n".join(map(translate, withdrawal_advice(own))))
 
     def _fail(self, error: ApproverError) -> None:
+        self._polling.setInterval(_IDLE_MS)
         if self._operation_ids:  # Otherwise, the next action reports the journal's error.
             self._show(f"{translate(error.title)}. {translate(error.detail)}")
 
