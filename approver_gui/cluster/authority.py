@@ -33,13 +33,11 @@ from approver_gui.cluster.chains import (
 from approver_gui.cluster.x509 import CertificateRequest, Signed, name_text
 from approver_gui.errors import ApproverError, CertificateError, KeyStoreError, RefusedError
 from approver_gui.files import read_limited, sync_folder, write_atomically
-from approver_gui.keys.cards.inserted import Card
 from approver_gui.keys.cards.smart_cards import SmartCardKey
 from approver_gui.keys.certifying import for_authority, for_request, request_for, self_signed
 from approver_gui.keys.pem import parse_pem
 from approver_gui.keys.sealed import AUTHORITY, check_name, parse
 from approver_gui.keys.store import (
-    Backup,
     KeyInfo,
     KeyStore,
     Protection,
@@ -445,14 +443,14 @@ class CaStore:
             raise ValueError("a store for approver keys cannot contain CAs")
         self._shelf = CertificateShelf(folder)
         self.requests = AuthorityRequests(folder, store)
-        self._store = store
+        self.keys = store
         self._clock = clock
         self._earliest = earliest
         self._signer = AuthoritySigner(store, clock, judge, earliest)
 
     def inventory(self) -> AuthorityInventory:
         """Return the usable CAs, the unfinished CAs and any unusable files."""
-        keys = self._store.inventory()
+        keys = self.keys.inventory()
         ca_infos = list[CaInfo]()
         unfinished = list[KeyInfo]()
         troubles = list(keys.troubles)
@@ -472,7 +470,7 @@ class CaStore:
         return self.inventory().ca_infos
 
     def ca_info(self, name: str) -> CaInfo:
-        key = self._store.key_info(name)
+        key = self.keys.key_info(name)
         pem = self._shelf.read(name)
         if pem is None:
             raise KeyStoreError(
@@ -485,7 +483,7 @@ class CaStore:
         return self._ca_info(key, pem)
 
     def keyring_name(self) -> str:
-        return self._store.keyring_name()
+        return self.keys.keyring_name()
 
     def make(
         self,
@@ -505,7 +503,7 @@ class CaStore:
         life = lifetime(years)
         require_clock(self._clock(), self._earliest)
         self._shelf.require_free(name)
-        with self._store.create_open(name, passphrase, protection, bits) as key:
+        with self.keys.create_open(name, passphrase, protection, bits) as key:
             return self._self_sign(key, subject, life)
 
     def complete(
@@ -514,14 +512,11 @@ class CaStore:
         """Create a self-signed certificate for a key that has no certificate or CSR yet."""
         life = lifetime(years)
         require_clock(self._clock(), self._earliest)
-        self._store.key_info(name)
+        self.keys.key_info(name)
         self._shelf.require_free(name)
         self.requests.require_none(name)
-        with self._store.unlock(name, passphrase) as key:
+        with self.keys.unlock(name, passphrase) as key:
             return self._self_sign(key, subject, life)
-
-    def cards_put_in(self, module: str) -> tuple[Card, ...]:
-        return self._store.on_cards.look_by(module)
 
     def use_card(
         self, kept: SmartCardKey, pin: Secret, subject: Subject, years: int = YEARS
@@ -542,13 +537,13 @@ class CaStore:
         The key is removed again if the block raises ApproverError.
         """
         self._shelf.require_free(kept.name)
-        if any(key.name == kept.name for key in self._store.key_infos()):
+        if any(key.name == kept.name for key in self.keys.key_infos()):
             raise name_taken_error(kept.name)
-        self._store.on_cards.put_in(kept)
+        self.keys.on_cards.put_in(kept)
         try:
             yield
         except ApproverError:
-            self._store.on_cards.take_out(kept.name)
+            self.keys.on_cards.take_out(kept.name)
             raise
 
     def import_pair(
@@ -572,12 +567,12 @@ class CaStore:
         _require_issuer(certificate_pem, key.public.spki)
         for cert in reading.read_chain(certificate_pem, _ISSUER):
             issuing.require_dates(cert, self._clock())
-        self._store.import_pem(name, key_pem, key_passphrase, passphrase, protection)
+        self.keys.import_pem(name, key_pem, key_passphrase, passphrase, protection)
         return self.attach(name, certificate_pem)
 
     def attach(self, name: str, certificate_pem: bytes) -> CaInfo:
         """Store the certificate for a matching key that does not have one yet."""
-        pem = chain_for_key(certificate_pem, self._store.key_info(name).public.spki)
+        pem = chain_for_key(certificate_pem, self.keys.key_info(name).public.spki)
         self._shelf.put_in(name, pem)
         self.requests.take_out(name)
         return self.ca_info(name)
@@ -597,13 +592,6 @@ class CaStore:
     ) -> tuple[Finding, ...]:
         return check_csr_origin(csr_pem, papers, trust, self._clock())
 
-    def change_passphrase(self, name: str, old: Secret, new: Secret) -> Sentence | None:
-        return self._store.change_passphrase(name, old, new)
-
-    def backup(self, name: str, passphrase: Secret) -> Backup:
-        self.ca_info(name)
-        return self._store.backup(name, passphrase)
-
     def restore(
         self,
         untrusted: bytes,
@@ -617,15 +605,15 @@ class CaStore:
         header = parse(untrusted, AUTHORITY).header
         self._shelf.require_free(name or header.name)
         certificate_pem = chain_for_key(certificate_pem, header.public.spki)
-        key_info = self._store.restore(untrusted, passphrase, code, name, protection)
+        key_info = self.keys.restore(untrusted, passphrase, code, name, protection)
         return self.attach(key_info.name, certificate_pem)
 
     def delete(self, name: str) -> Sentence | None:
         """Delete a CA permanently, certificate first. See ``KeyStore.delete``."""
-        self._store.key_info(name)
+        self.keys.key_info(name)
         self._shelf.take_out(name)
         self.requests.take_out(name)
-        return self._store.delete(name)
+        return self.keys.delete(name)
 
     def _self_sign(self, key: UnlockedKey, subject: Subject, life: timedelta) -> CaInfo:
         begin = truncate_to_seconds(self._clock()) - CLOCKS_DIFFER

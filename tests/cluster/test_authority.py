@@ -165,7 +165,7 @@ def test_replaced_ca_certificate_is_reported_and_blocks_signing(ca_env, swap):
 @pytest.mark.parametrize("name", [None, "again"])
 def test_ca_is_restored_from_backup_and_deleted_without_leftovers(ca_env, tmp_path, name):
     ca_info = ca_env.made()
-    backup = ca_env.authorities.backup("ours", secret())
+    backup = ca_env.authorities.keys.backup("ours", secret())
     elsewhere = AuthorityHarness(tmp_path / "elsewhere")
 
     def restore(certificate):
@@ -379,7 +379,7 @@ def test_pending_ca_is_listed_until_matching_certificate_chain_is_attached(root,
 def test_subordinate_ca_expires_when_its_root_expires(root, below, tmp_path):
     chain = certified(root, create_ca_csr(below))
     ca_info = below.authorities.attach("issuing", chain)
-    backup = below.authorities.backup("issuing", secret())
+    backup = below.authorities.keys.backup("issuing", secret())
     other = AuthorityHarness(tmp_path / "another")
     restored = other.authorities.restore(
         *(backup.data, chain, secret(), backup.code), name=None, protection=KEYRING

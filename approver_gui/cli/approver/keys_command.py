@@ -1,21 +1,21 @@
 # SPDX-License-Identifier: Apache-2.0
 """The ``keys`` command for managing your own keys, with one method per subcommand."""
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from datetime import UTC, datetime
+from functools import partial
 from pathlib import Path
-from typing import Protocol
 
 from approver_gui.cli import passphrases
 from approver_gui.cli.command_line import CommandLine, JsonOptions
 from approver_gui.cli.exit_codes import ExitCode
 from approver_gui.cli.rows import digest_rows, show_rows
 from approver_gui.cli.terminal import Terminal
-from approver_gui.errors import JournalError, KeyStoreError
+from approver_gui.errors import KeyStoreError
 from approver_gui.flows.approving import key_management
+from approver_gui.flows.approving.custody import KeyCustody, LastBackup
 from approver_gui.flows.approving.signer import searched_words
-from approver_gui.flows.files import require_free
 from approver_gui.keys.cards.inserted import Card, CardKey
 from approver_gui.keys.cards.smart_cards import SmartCardKey
 from approver_gui.keys.store import KeyInfo, KeyringUnusedError, KeyStore, Protection
@@ -122,7 +122,7 @@ class KeysCommand:
             case "keys passwd":
                 self.change_passphrase(command_line.options(_PasswdOptions))
             case "keys backup":
-                self.back_up(command_line.options(KeyBackupOptions))
+                back_up(self.terminal, command_line.options(KeyBackupOptions), self.manager)
             case "keys restore":
                 self.restore(command_line.options(KeyRestoreOptions))
             case "keys delete":
@@ -150,15 +150,15 @@ class KeysCommand:
         )
 
     def create(self, options: NewKeyOptions) -> None:
-        key_management.require_new_name(options.name, self.manager.inventory())
-        protection = protection_of(self.terminal, options, self.store)
+        self.manager.require_new_name(options.name)
+        protection = protection_of(self.terminal, options, self.manager)
         passphrase = self.new_passphrase(options.name, options.passphrase_fd)
         self.show_new("Generated", self.manager.create(options.name, passphrase, protection))
 
     def import_key(self, options: _KeyImportOptions) -> None:
         key_file = key_management.inspect_key(options.file)
-        key_management.require_new_name(options.name, self.manager.inventory())
-        protection = protection_of(self.terminal, options, self.store)
+        self.manager.require_new_name(options.name)
+        protection = protection_of(self.terminal, options, self.manager)
         file_passphrase = passphrases.ask_file_passphrase(
             self.terminal,
             options.file,
@@ -179,10 +179,7 @@ class KeysCommand:
         inventory = self.manager.inventory()
         if inventory.folder_error:
             raise inventory.folder_error
-        try:
-            backups = self.manager.last_backups()
-        except JournalError:  # list the keys even if the journal is unreadable
-            backups = {}
+        backups = self.manager.known_backups()
         if options.json:
             keys = [
                 _fields(key_info, backups.get(key_info.name))
@@ -204,7 +201,7 @@ class KeysCommand:
 
     def use_card(self, options: SmartCardOptions) -> None:
         card_key = select_card_key(
-            self.terminal, options, self.manager.key_infos(options.module)
+            self.terminal, options, self.manager.inserted_cards(options.module)
         )
         self.show("Added", self.manager.use_card(card_key))
 
@@ -232,26 +229,10 @@ class KeysCommand:
         if remark:
             self.terminal.remark(str(remark))
 
-    def back_up(self, options: KeyBackupOptions) -> None:
-        self.store.key_info(options.name)
-        self.store.require_key_file(options.name)  # before a PIN is typed
-        require_free(options.out)
-        name = safe_text(options.name)
-        passphrase = passphrases.ask_secret(
-            self.terminal, f"Passphrase for key {name}", options.passphrase_fd
-        )
-        heading = f"Saved the backup of {name} to {safe_text(str(options.out))}."
-        self.manager.back_up(
-            options.name,
-            passphrase,
-            options.out,
-            lambda code: passphrases.show_recovery_code(self.terminal, code, "file", heading),
-        )
-
     def restore(self, options: KeyRestoreOptions) -> None:
         backup = key_management.inspect_backup(options.file)
-        key_management.require_new_name(options.name or backup.name, self.manager.inventory())
-        protection = protection_of(self.terminal, options, self.store)
+        self.manager.require_new_name(options.name or backup.name)
+        protection = protection_of(self.terminal, options, self.manager)
         code, passphrase = ask_of_backup(self.terminal, options)
         key_info = self.manager.restore(
             options.file, passphrase, code, options.name, protection
@@ -265,30 +246,54 @@ class KeysCommand:
 
     def delete(self, options: KeyDeleteOptions) -> None:
         key_info = self.store.key_info(options.name)
-        typed = options.confirm
-        name = safe_text(options.name)
-        if warning := self.manager.deletion_warning(options.name):
-            self.terminal.warn(warning)
-        if reminder := self.manager.backup_reminder(options.name):
-            self.terminal.remark(str(reminder))
-        if typed is None:
-            self.show("Key to be deleted permanently", key_info)
-            self.terminal.flush()
-            typed = self.terminal.ask(f"Type the name {name} to delete the key: ")
-        remark = self.manager.delete(options.name, typed)
-        self.terminal.show(f"Deleted the key {name}.")
-        if remark:
-            self.terminal.remark(str(remark))
+        describe = partial(self.show, "Key to be deleted permanently", key_info)
+        delete(self.terminal, options, self.manager, describe)
 
 
-class KnowsKeyring(Protocol):
-    """An object with a ``keyring_name`` method, such as a key store or key manager."""
+# --- The steps that ``cluster authority`` shares ---
 
-    def keyring_name(self) -> str: ...
+
+def back_up(terminal: Terminal, options: KeyBackupOptions, custody: KeyCustody) -> None:
+    custody.require_backup_possible(options.name, options.out)
+    name = safe_text(options.name)
+    prompt = f"Passphrase for {custody.kind.noun} {name}"
+    passphrase = passphrases.ask_secret(terminal, prompt, options.passphrase_fd)
+    paths = [safe_text(str(path)) for path in custody.backup_files(options.out)]
+    places = "\nand its certificate to ".join(paths)
+    show_code = partial(
+        passphrases.show_recovery_code,
+        terminal,
+        files="files" if paths[1:] else "file",
+        heading=f"Saved the backup of {name} to {places}.",
+    )
+    custody.back_up(options.name, passphrase, options.out, show_code)
+
+
+def delete(
+    terminal: Terminal,
+    options: KeyDeleteOptions,
+    custody: KeyCustody,
+    describe: Callable[[], None],
+) -> None:
+    """Delete a key or a CA. ``describe`` prints it before the user is asked to confirm."""
+    typed = options.confirm
+    name = safe_text(options.name)
+    if warning := custody.deletion_warning(options.name):
+        terminal.warn(warning)
+    if reminder := custody.backup_reminder(options.name):
+        terminal.remark(str(reminder))
+    if typed is None:
+        describe()
+        terminal.flush()
+        typed = terminal.ask(f"Type the name {name} to delete the {custody.kind.noun}: ")
+    remark = custody.delete(options.name, typed)
+    terminal.show(f"Deleted the {custody.kind.noun} {name}.")
+    if remark:
+        terminal.remark(str(remark))
 
 
 def protection_of(
-    terminal: Terminal, options: NewKeyOptions | KeyRestoreOptions, manager: KnowsKeyring
+    terminal: Terminal, options: NewKeyOptions | KeyRestoreOptions, manager: KeyCustody
 ) -> Protection:
     """Return the key protection that the options select.
 
@@ -357,9 +362,7 @@ def _matches_options(options: SmartCardOptions, card: Card, key: CardKey) -> boo
     )
 
 
-def _fields(
-    key_info: KeyInfo, backup: key_management.LastBackup | None
-) -> dict[str, str | None]:
+def _fields(key_info: KeyInfo, backup: LastBackup | None) -> dict[str, str | None]:
     return {
         "name": key_info.name,
         "fingerprint": key_info.fingerprint.hex(),

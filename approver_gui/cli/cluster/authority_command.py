@@ -15,6 +15,8 @@ from approver_gui.cli.approver.keys_command import (
     NewKeyOptions,
     SmartCardOptions,
     ask_of_backup,
+    back_up,
+    delete,
     protection_of,
     select_card_key,
 )
@@ -29,7 +31,8 @@ from approver_gui.cluster.chains import require_compared
 from approver_gui.cluster.issuing import CaRequest, inspect_csr, require_sound
 from approver_gui.cluster.reading import MAX_FILE_BYTES, read_chain
 from approver_gui.errors import RefusedError, UsageError
-from approver_gui.flows.approving.key_management import LastBackup
+from approver_gui.flows.approving.custody import LastBackup
+from approver_gui.flows.approving.key_management import MAX_KEY_FILE_BYTES
 from approver_gui.flows.files import (
     companion_file,
     read_file,
@@ -38,9 +41,9 @@ from approver_gui.flows.files import (
     write_file,
 )
 from approver_gui.flows.setup.authority_management import (
-    MAX_KEY_FILE_BYTES,
     AuthorityManager,
     backup_certificate_path,
+    inspect_ca_backup,
 )
 from approver_gui.keys.passphrase import FILE_NAME, refuse_secret_in
 from approver_gui.keys.pem import private_block
@@ -170,6 +173,7 @@ def request_certificate(
         passphrase = ask_passphrase(terminal, name, options.passphrase_fd)
         request = manager.below.ask_again(name, passphrase, options.subject.named(name), out)
     else:
+        manager.require_new_name(name)
         subject = options.subject.named(name)
         bits = options.bits
         protection = protection_of(terminal, options, manager)
@@ -243,7 +247,7 @@ def run(terminal: Terminal, command_line: CommandLine, manager: AuthorityManager
         case "cluster authority export":
             _export(terminal, command_line.options(KeyExportOptions), manager)
         case "cluster authority backup":
-            _back_up(terminal, command_line.options(KeyBackupOptions), manager)
+            back_up(terminal, command_line.options(KeyBackupOptions), manager)
         case "cluster authority restore":
             _restore(terminal, command_line.options(_RestoreCaOptions), manager)
         case "cluster authority delete":
@@ -313,6 +317,7 @@ def _sign(terminal: Terminal, options: SignCsrOptions, ca_manager: AuthorityMana
 
 
 def _create(terminal: Terminal, options: _MakeCaOptions, ca_manager: AuthorityManager) -> None:
+    ca_manager.require_new_name(options.name)
     subject = options.subject.named(options.name)
     protection = protection_of(terminal, options, ca_manager)
     passphrase = ask_new_passphrase(terminal, options)
@@ -346,7 +351,8 @@ def _complete(
 def _use_card(
     terminal: Terminal, options: _CardCaOptions, ca_manager: AuthorityManager
 ) -> None:
-    card_key = select_card_key(terminal, options, ca_manager.cards_put_in(options.module))
+    card_key = select_card_key(terminal, options, ca_manager.inserted_cards(options.module))
+    ca_manager.require_new_name(card_key.name)
     subject = options.subject.named(card_key.name)
     prompt = f"PIN for smart card {safe_text(card_key.label)}"
     pin = passphrases.ask_secret(terminal, prompt, options.passphrase_fd)
@@ -362,6 +368,7 @@ def _use_card(
 def _import(
     terminal: Terminal, options: _ImportCaOptions, ca_manager: AuthorityManager
 ) -> None:
+    ca_manager.require_new_name(options.name)
     protection = protection_of(terminal, options, ca_manager)
     block = private_block(read_file(options.key, MAX_KEY_FILE_BYTES), AUTHORITY)
     certificate = read_file(options.certificate, MAX_FILE_BYTES)
@@ -405,8 +412,9 @@ def _list(terminal: Terminal, options: JsonOptions, ca_manager: AuthorityManager
         show_card(terminal, "CA", ca_info)
         if ca_manager.needs_backup(ca_info.name):
             name = safe_text(ca_info.name)
+            lack = "no current backup" if ca_info.name in backups else "no backup"
             terminal.remark(
-                f"{name} has no backup: approver-gui cluster authority backup {name} --out FILE"
+                f"{name} has {lack}: approver-gui cluster authority backup {name} --out FILE"
             )
     if not inventory.ca_infos:
         terminal.show("There are no CAs on this computer yet.")
@@ -434,33 +442,14 @@ def _export(
     terminal.show(f"Saved the certificate of {safe_text(ca_info.name)} to {out}.")
 
 
-def _back_up(
-    terminal: Terminal, options: KeyBackupOptions, ca_manager: AuthorityManager
-) -> None:
-    name = options.name
-    out = options.out
-    ca_manager.ca_info(name)
-    require_free(out)
-    passphrase = ask_passphrase(terminal, name, options.passphrase_fd)
-    heading = (
-        f"Saved the backup of {safe_text(name)} to {safe_text(str(out))}\nand its certificate"
-        f" to {safe_text(str(backup_certificate_path(out)))}."
-    )
-    ca_manager.back_up(
-        name,
-        passphrase,
-        out,
-        lambda code: passphrases.show_recovery_code(terminal, code, "files", heading),
-    )
-
-
 def _restore(
     terminal: Terminal, options: _RestoreCaOptions, ca_manager: AuthorityManager
 ) -> None:
     path = options.file
     certificate = options.certificate or backup_certificate_path(path)
     protection = protection_of(terminal, options, ca_manager)
-    read_file(path, MAX_KEY_FILE_BYTES)
+    backup = inspect_ca_backup(path)
+    ca_manager.require_new_name(options.name or backup.name)
     read_file(certificate, MAX_FILE_BYTES)
     code, passphrase = ask_of_backup(terminal, options)
     ca_info = ca_manager.restore(
@@ -472,21 +461,15 @@ def _restore(
 def _delete(
     terminal: Terminal, options: KeyDeleteOptions, ca_manager: AuthorityManager
 ) -> None:
-    name = options.name
-    typed = options.confirm
-    if typed is None:
+    def describe() -> None:
         for ca_info in ca_manager.ca_infos():
-            if ca_info.name == name:
+            if ca_info.name == options.name:
                 show_card(terminal, "CA to be deleted permanently", ca_info)
         terminal.remark(
             "Clusters signed by this CA keep working, but it cannot sign any others."
         )
-        terminal.flush()
-        typed = terminal.ask(f"Type the name {safe_text(name)} to delete the CA: ")
-    remark = ca_manager.delete(name, typed)
-    terminal.show(f"Deleted the CA {safe_text(name)}.")
-    if remark:
-        terminal.remark(str(remark))
+
+    delete(terminal, options, ca_manager, describe)
 
 
 def _fields(ca_info: CaInfo, backup: LastBackup | None) -> dict[str, object]:

@@ -13,13 +13,13 @@ from functools import partial
 from pathlib import Path, PureWindowsPath
 
 from approver_gui.errors import FileAccessError, JournalError, KeyStoreError
-from approver_gui.flows.approving.key_management import (
+from approver_gui.flows.approving.custody import (
+    APPROVAL_KEYS,
     INTERRUPTED_CHANGE,
-    KeyBackupFile,
-    KeyManager,
     RecordedBackup,
     recorded_backups,
 )
+from approver_gui.flows.approving.key_management import KeyBackupFile, KeyManager
 from approver_gui.flows.backup.creating import is_backup_folder_available
 from approver_gui.flows.backup.status import BackupConfig
 from approver_gui.flows.backup.with_keys import BackupFolder, find_backups
@@ -72,7 +72,7 @@ class KeyCoverage:
             self.keys = {
                 it.name: it.fingerprint for it in keys if it.protection is not Protection.CARD
             }
-            self._recorded = recorded_backups(journal) if self.keys else {}
+            self._recorded = recorded_backups(journal, APPROVAL_KEYS) if self.keys else {}
 
     def gaps(self, folder: Path, records_key: bytes = b"") -> dict[str, KeyGap]:
         """Return the keys that a folder lacks, or has only with another code or passphrase.

@@ -21,14 +21,12 @@ from approver_gui.errors import (
     WrongPassphraseError,
 )
 from approver_gui.flows import files
+from approver_gui.flows.approving.custody import backup_digest, journalled_task, proposed_name
 from approver_gui.flows.approving.key_management import (
     MAX_KEY_FILE_BYTES,
     KeyBackupFile,
     KeyManager,
-    backup_digest,
     inspect_backup,
-    journalled_task,
-    proposed_name,
 )
 from approver_gui.flows.backup.archive import (
     OpenedBackup,
@@ -76,10 +74,8 @@ def keys_to_offer(store: KeyStore, journal: Journal, wanted: str = "") -> dict[s
 
     That is the ``wanted`` key or, without one, each key that has no up-to-date backup.
     """
-    done: set[str] = set()
-    with suppress(JournalError):  # A broken journal is backed up too.
-        backups = KeyManager(store, journal).last_backups()
-        done = {name for name, last in backups.items() if last.opens_as_now}
+    backups = KeyManager(store, journal).known_backups()  # A broken journal is backed up too.
+    done = {name for name, last in backups.items() if last.opens_as_now}
     names = (key.name for key in store.key_infos() if key.protection is not Protection.CARD)
     return {name: name == wanted if wanted else name not in done for name in names}
 

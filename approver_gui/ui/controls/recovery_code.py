@@ -4,12 +4,12 @@
 import re
 from functools import partial
 from pathlib import Path
-from typing import Protocol
 
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from approver_gui.errors import ApproverError, WrongPassphraseError
+from approver_gui.flows.approving.custody import KeyCustody
 from approver_gui.keys.sealed import confirmation_problem, is_code
 from approver_gui.signing.messages import Secret
 from approver_gui.ui.controls.dialogs import SecretField, TaskDialog
@@ -99,16 +99,6 @@ class RecoveryCodeField(QWidget):
         self.show_again.setVisible(is_hidden)
 
 
-class BackupWriter(Protocol):
-    """The backup actions that ``KeyManager`` and ``AuthorityManager`` have in common."""
-
-    def begin_backup(self, name: str, passphrase: Secret, path: Path) -> Secret: ...
-
-    def confirm_backup(self, name: str, path: Path) -> None: ...
-
-    def discard_backup(self, name: str, path: Path) -> None: ...
-
-
 class RecoveryCodeDialog(TaskDialog):
     """A dialog that writes a backup and shows its recovery code.
 
@@ -122,7 +112,7 @@ class RecoveryCodeDialog(TaskDialog):
         self,
         question: str,
         worker: Worker,
-        writer: BackupWriter,
+        custody: KeyCustody,
         name: str,
         path: Path,
         *,
@@ -130,7 +120,7 @@ class RecoveryCodeDialog(TaskDialog):
     ) -> None:
         super().__init__(question, tr("Write backup"), parent)
         self._run = worker.run
-        self._writer = writer
+        self._custody = custody
         self._name = name
         self._path = path
         text = tr(
@@ -165,11 +155,11 @@ class RecoveryCodeDialog(TaskDialog):
         path = self._path
         if self._recovery.has_code():
             self._run(
-                partial(self._writer.confirm_backup, name, path), self.succeed, self._lost
+                partial(self._custody.confirm_backup, name, path), self.succeed, self._lost
             )
         else:
             secret = self.passphrase.secret()
-            begin = partial(self._writer.begin_backup, name, secret, path)
+            begin = partial(self._custody.begin_backup, name, secret, path)
             self._run(begin, self._show, self.fail, (secret,))
 
     def reject(self) -> None:
@@ -196,7 +186,7 @@ class RecoveryCodeDialog(TaskDialog):
             self.go_on()
             self.reject()
 
-        discard = partial(self._writer.discard_backup, self._name, self._path)
+        discard = partial(self._custody.discard_backup, self._name, self._path)
         self._set_working(working=True)
         self._run(discard, discarded, self._lost)
 

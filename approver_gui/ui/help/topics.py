@@ -55,7 +55,7 @@ TOPICS: dict[str, str] = {
     "WarningsView": "certificates",
     "BackupView": "setup#back-up-the-issuing-ca",
     "RecoveryCodeView": "setup#back-up-the-issuing-ca",
-    "_CaPassphraseDialog": "tasks#change-your-passphrase",
+    "PassphraseDialog": "tasks#change-your-passphrase",
     "AuthoritiesDialog": "setup#back-up-the-issuing-ca",
     "RequestCertificateDialog": "setup#using-a-ca-chain",
     "SignCaRequestDialog": "setup#using-a-ca-chain",

@@ -7,7 +7,8 @@ from datetime import timedelta
 import pytest
 
 from approver_gui.errors import FileAccessError, RefusedError, WrongPassphraseError
-from approver_gui.flows.approving.key_management import KeyManager, last_backups
+from approver_gui.flows.approving.custody import APPROVAL_KEYS, recorded_backups
+from approver_gui.flows.approving.key_management import KeyManager
 from approver_gui.flows.backup.archive import open_backup
 from approver_gui.flows.backup.creating import back_up_automatically
 from approver_gui.flows.backup.key_coverage import KeyCoverage
@@ -27,6 +28,12 @@ from tests.keys.stand_ins import FAST_ARGON2, OTHER_PASSPHRASE, PASSPHRASE, secr
 pytestmark = pytest.mark.long
 
 PASSPHRASES = {"ann": PASSPHRASE, "bob": OTHER_PASSPHRASE}
+
+
+def last_backups(journal):
+    """Return the journal's last backup of each key, whichever keys the home has."""
+    recorded = recorded_backups(journal, APPROVAL_KEYS)
+    return {name: backups[-1].summary() for name, backups in recorded.items() if backups}
 
 
 def store_of(home: RecordsHome) -> KeyStore:

@@ -17,10 +17,10 @@ from approver_gui.keys.lost_accents import TypedSecret
 from approver_gui.keys.passphrase import REASON, refuse_secret_in
 from approver_gui.keys.store import Protection
 from approver_gui.text import say
-from approver_gui.ui.approver.keys.dialogs import PassphraseDialog
 from approver_gui.ui.controls.dead_keys import can_compose
 from approver_gui.ui.controls.dialogs import SecretField
 from approver_gui.ui.controls.panels import MessagePanel
+from approver_gui.ui.controls.passphrase_dialog import PassphraseDialog
 from tests.keys.stand_ins import PASSPHRASE, Clock, a_store, secret, wait_left
 from tests.ui.base_driver import type_twice
 

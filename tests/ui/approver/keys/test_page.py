@@ -27,13 +27,13 @@ from approver_gui.ui.approver.keys.dialogs import (
     ImportKeyDialog,
     NewKeyDialog,
     NewKeyStepsDialog,
-    PassphraseDialog,
     RestoreDialog,
 )
 from approver_gui.ui.approver.keys.page import KeysPage
 from approver_gui.ui.controls.blocks import Disclosure
 from approver_gui.ui.controls.dialogs import SecretField, TaskDialog
 from approver_gui.ui.controls.panels import MessageBar, Panel
+from approver_gui.ui.controls.passphrase_dialog import PassphraseDialog
 from approver_gui.ui.controls.password_fields import NewPassphraseField, ProtectionChoice
 from approver_gui.ui.coordinator.fields import NewHsmPasswordField
 from tests.flows.harness import pem_of

@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QPushButton
 
 from approver_gui.ui.controls.dialogs import if_open
 from approver_gui.ui.controls.panels import MessagePanel
+from approver_gui.ui.controls.passphrase_dialog import PassphraseDialog
 from approver_gui.ui.controls.recovery_code import RecoveryCodeDialog
 from approver_gui.ui.coordinator.setup.authority_dialogs import (
     ImportCaCertificateDialog,
@@ -16,7 +17,6 @@ from approver_gui.ui.coordinator.setup.authority_dialogs import (
     MakeDialog,
     RestoreAuthorityDialog,
     SignCaRequestDialog,
-    _CaPassphraseDialog,
 )
 from tests.cluster.authority_harness import a_request
 from tests.flows.setup.harness import authority_pair
@@ -73,7 +73,7 @@ def test_ca_that_lost_its_accents_opens_and_gets_a_new_passphrase(stage, below):
     stage.settle()
     below.close()
     below.parent().findChild(MessagePanel, "lost_accents").findChild(QPushButton).click()
-    change = stage.dialog(_CaPassphraseDialog)
+    change = stage.dialog(PassphraseDialog)
     listed = change.parent()
     change.old.setText(accented)
     type_twice(change.passphrase, accented)
@@ -234,6 +234,16 @@ def test_discarded_backup_leaves_no_file_and_does_not_count(stage, filled, tmp_p
     assert backup_cells(filled) == {"issuing": "no backup", "root": "no backup", "waiting": ""}
     filled.choose("waiting")
     assert not filled.back_up.isVisible()
+
+
+def test_backup_is_marked_as_outdated_after_a_change_of_passphrase(stage, filled):
+    filled.manager.back_up("root", secret(), stage.drive / "root.json")
+    filled.change_passphrase("root")
+    change = stage.dialog(PassphraseDialog)
+    change.old.setText(PASSPHRASE)
+    type_twice(change.passphrase, "four other unrelated words")
+    stage.confirm(change)
+    assert backup_cells(filled)["root"].endswith("before a change of passphrase")
 
 
 def test_subordinate_ca_signs_on_another_computer_after_restoring(stage, filled, offline):
