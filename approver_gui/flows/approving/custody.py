@@ -41,7 +41,7 @@ from approver_gui.text import Sentence, say
 
 
 @dataclass(frozen=True, slots=True, eq=False, repr=False)
-class KeyKind:
+class CustodyTerms:
     """The journal's names and the messages that differ between approval keys and CA keys."""
 
     noun: str  # for the command line
@@ -58,7 +58,7 @@ class KeyKind:
     not_deleted: tuple[Sentence, Sentence]  # a title and a hint
 
 
-APPROVAL_KEYS = KeyKind(
+APPROVAL_KEYS = CustodyTerms(
     noun="key",
     name_fact="key",
     fingerprint_fact="fingerprint",
@@ -143,7 +143,7 @@ class RecordedBackup:
         )
 
 
-def recorded_backups(journal: Journal, kind: KeyKind) -> dict[str, list[RecordedBackup]]:
+def recorded_backups(journal: Journal, kind: CustodyTerms) -> dict[str, list[RecordedBackup]]:
     """Return each key's backups, oldest first, by the key's name.
 
     Records that were saved with a key end before that backup's last entry. If they are
@@ -265,7 +265,7 @@ class KeyCustody:
     RefusedError if a name contains the passphrase, KeyStoreError and FileAccessError.
     """
 
-    def __init__(self, kind: KeyKind, store: KeyStore, journal: Journal) -> None:
+    def __init__(self, kind: CustodyTerms, store: KeyStore, journal: Journal) -> None:
         self.kind = kind
         self._store = store
         self._journal = journal
