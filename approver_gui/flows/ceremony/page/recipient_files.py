@@ -16,7 +16,7 @@ from typing import assert_never
 
 from approver_gui.errors import FileAccessError
 from approver_gui.flows.ceremony.batch import Execution
-from approver_gui.flows.ceremony.model import Executed
+from approver_gui.flows.ceremony.model import Ceremony, Executed
 from approver_gui.flows.ceremony.operations.artefacts import public_key_pem
 from approver_gui.flows.ceremony.operations.kinds import SignPayload
 from approver_gui.flows.ceremony.operations.payload import Payload, PayloadSource
@@ -40,6 +40,15 @@ from approver_gui.text import Sentence, say
 _KEY_ENDING = ".pub.pem"
 _RECENT_MECHANISMS = (Mechanism.ED25519PH, Mechanism.ML_DSA)
 _OPENSSL_LIMIT_BYTES = 2**31  # for ``pkeyutl -rawin`` before OpenSSL 4.1
+_VERIFY_RECEIPT = say(
+    "For a file of 2 GiB or more, OpenSSL before 4.1 reports a genuine signature as false, so"
+    " recipients verify the receipt. Replace RECEIPT with its file, ROSTER with the approvers'"
+    " public keys, and M with the quorum."
+)
+_USE_NEWER_OPENSSL = say(
+    "Use OpenSSL 4.1 or newer. For a file of 2 GiB or more, earlier versions report a genuine"
+    " signature as false."
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,6 +61,7 @@ class RecipientFiles:
     public_pem: bytes = field(repr=False)
     key_name: str
     signature_name: str
+    has_receipt: bool  # A key without a quorum gives none.
 
     @property
     def command(self) -> str | None:
@@ -59,7 +69,7 @@ class RecipientFiles:
         payload = self.payload
         is_digest = payload.given is PayloadSource.DIGEST
         file = _shell_word(payload.name)
-        if self._is_too_large_for_openssl:
+        if self._is_too_large_for_openssl and self.has_receipt:
             options = f"--roster ROSTER --need M --payload {file}"
             return f"approver-gui receipt verify RECEIPT {options}"
         key = _shell_word(self.key_name)
@@ -93,11 +103,7 @@ class RecipientFiles:
                 " Recipients can check the receipt with approver-gui receipt verify."
             ).format(mechanism=self.payload.mechanism.words)
         if self._is_too_large_for_openssl:
-            return say(
-                "For a file of 2 GiB or more, OpenSSL before 4.1 reports a genuine signature as"
-                " false, so recipients verify the receipt. Replace RECEIPT with its file,"
-                " ROSTER with the approvers' public keys, and M with the quorum."
-            )
+            return _VERIFY_RECEIPT if self.has_receipt else _USE_NEWER_OPENSSL
         if self.payload.mechanism in _RECENT_MECHANISMS:
             return say("Use OpenSSL 3.5 or newer.")
         if self.payload.mechanism is Mechanism.ED25519:
@@ -136,6 +142,7 @@ def _files_of(execution: Execution) -> RecipientFiles | None:
         execution.public_pem,
         key_name=portable_file_name(operation.key.label or "key") + _KEY_ENDING,
         signature_name=propose_name(portable_file_name(payload.name), _form(payload)),
+        has_receipt=isinstance(execution, Ceremony),
     )
 
 

@@ -129,3 +129,12 @@ def test_receipt_replaces_openssl_if_it_would_refuse_a_large_file(coordinator, m
     assert ("2 GiB" in str(files.limitation)) == is_refused
     assert files.command.startswith("approver-gui receipt verify" if is_refused else "openssl")
     assert "tool.zip" in files.command.split()
+
+
+def test_large_file_without_a_receipt_needs_a_newer_openssl(coordinator):
+    coordinator.log_in()
+    (files,) = recipient_files([execute(coordinator, ecdsa_payload())])
+    payload = replace(files.payload, mechanism=Mechanism.ED25519PH, size=2**31)
+    files = replace(files, payload=payload, has_receipt=False)
+    assert files.command.startswith("openssl")
+    assert "Use OpenSSL 4.1" in str(files.limitation)
