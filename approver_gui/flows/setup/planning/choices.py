@@ -22,6 +22,7 @@ from approver_gui.flows.setup.planning.draft import (
     quorum_choices,
 )
 from approver_gui.keys.algorithms import ClusterMode, KeyKind
+from approver_gui.keys.quorum import Quorum
 from approver_gui.text import Sentence, grouped, say
 
 DraftGetter = Callable[[PlanDraft], Any]
@@ -55,9 +56,11 @@ def _choice(
     return DraftChoice(attrgetter(name), put or setter(name), options)
 
 
-def _quorum(name: str, people: str, put: DraftSetter | None = None) -> DraftChoice:
+def _quorum(
+    name: str, quorum: Callable[[PlanDraft], Quorum], put: DraftSetter | None = None
+) -> DraftChoice:
     def options(draft: PlanDraft) -> Options:
-        able = len(getattr(draft, people))
+        able = quorum(draft).votes
         labels: dict[int, Sentence | str] = {}
         for needed in sorted({*quorum_choices(able), getattr(draft, name)}):
             label = say("{needed} of {able}")
@@ -143,9 +146,11 @@ HOST_PREFIX = DraftChoice(
 )
 AUTHORITY = DraftChoice(_authority, _with_authority, _authority_options)
 YEARS = _choice("years", lambda _draft: {n: str(n) for n in range(1, MOST_YEARS + 1)})
-ADMIN_QUORUM = _quorum("admin_quorum", "admins", PlanDraft.with_admin_quorum)
-USE_QUORUM = _quorum("use", "approvers", PlanDraft.with_approvals)
-MANAGE_QUORUM = _quorum("manage", "approvers")
+ADMIN_QUORUM = _quorum(
+    "admin_quorum", lambda draft: draft.planned_admins, PlanDraft.with_admin_quorum
+)
+USE_QUORUM = _quorum("use", lambda draft: draft.planned_approvers, PlanDraft.with_approvals)
+MANAGE_QUORUM = _quorum("manage", lambda draft: draft.planned_approvers)
 PURPOSE = _choice("purpose", lambda _draft: _PURPOSES, PlanDraft.with_purpose)
 OWNER = _choice("owner", lambda draft: {name: name for name in draft.crypto_users})
 KIND = _choice("kind", lambda draft: {k: _kind_name(k) for k in (*draft.kinds(), draft.kind)})
