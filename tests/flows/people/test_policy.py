@@ -115,7 +115,10 @@ def test_latest_roster_can_be_imported_after_rollback_to_old_copy(coordinator):
     with pytest.raises(RefusedError, match="P7"):  # saving with an outdated policy is refused
         coordinator.keeper.save(a_roster().proved(["crypto-user/user1"], coordinator.clock()))
     noted = coordinator.journal.path.read_bytes()
-    coordinator.journal.set_aside()  # resets the policy history
+    coordinator.journal.set_aside()
+    with pytest.raises(RefusedError, match="P7"):
+        coordinator.keeper.load()
+    coordinator.journal.path.unlink()  # resets the policy history
     assert coordinator.keeper.load() == a_roster()
     coordinator.journal.path.write_bytes(noted)
     review = coordinator.keeper.review(latest)
@@ -141,7 +144,7 @@ def test_review_refuses_a_roster_that_is_outdated_diverged_or_for_another_cluste
     other.change(STRICTER_POLICY)
     with pytest.raises(RefusedError, match="P8"):
         other.keeper.review(coordinator.path)
-    other.journal.set_aside()  # the roster still contains its own policy
+    other.journal.path.unlink()  # the roster still contains its own policy
     with pytest.raises(RefusedError, match="has forked"):
         other.keeper.review(coordinator.path)
 
