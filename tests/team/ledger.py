@@ -107,6 +107,7 @@ class Reply:
     reached: set[str] = field(default_factory=set)  # the coordinators who have received it
     overridden: set[str] = field(default_factory=set)  # the coordinators who overrode it
     is_forgotten: bool = False  # whether the approver has restored an earlier backup
+    is_archived: bool = False  # whether the approver has archived the journal since
 
     def __repr__(self) -> str:
         verb = "rejection" if self.rejection else "consent"
@@ -419,6 +420,16 @@ class Ledger:
                 return f"of the receipt for {seen.handout}"
         return ""
 
+    def note_archiving(self, name: str) -> None:
+        """Note that a computer has archived its journal. It must forget nothing."""
+        for reply in self.replies_by(name):
+            reply.is_archived = True
+
+    def needs_review(self, approver: str, token: Handout) -> bool:
+        """Return whether an approver has consented to an operation, but only in an archive."""
+        consents = [it for it in self.replies_by(approver, token.operation) if not it.rejection]
+        return bool(consents) and all(reply.is_archived for reply in consents)
+
     def due_replies(self, approver: str, now: datetime) -> list[Reply]:
         """Return the valid replies that are still unsaved although their drive is back."""
         latest = {reply.handout.operation: reply for reply in self.replies_by(approver)}
@@ -501,6 +512,7 @@ class Ledger:
         seen = [replace(it) for it in self.seen_receipts if it.approver == name]
         reached = {reply for reply in replies if name in reply.reached}
         overridden = {reply for reply in replies if name in reply.overridden}
+        archived = {reply for reply in replies if reply.is_archived}
         progress = {job: self._progress(job) for job in self.jobs}
 
         def rewind() -> None:
@@ -508,6 +520,7 @@ class Ledger:
                 reply.reached -= {name} if reply not in reached else set()
                 reply.overridden -= {name} if reply not in overridden else set()
                 reply.is_forgotten |= reply.approver == name and reply not in replies
+                reply.is_archived &= reply.approver != name or reply in archived
             self.closed -= {it for it in self.closed - closed if it.approver == name}
             self._receipts_met[name] = {*met}
             others = [it for it in self.seen_receipts if it.approver != name]

@@ -237,6 +237,17 @@ class TeamMachine(RuleBasedStateMachine):
                 self.team.review(replies[0].approver, token)
         self.complete(job, plan)
 
+    @rule(job=choices, plan=rounds, is_damaged=st.booleans())
+    def repeat_after_archiving(self, job, plan, is_damaged):
+        """Archive the journals of everyone who knows a job, and then repeat it."""
+        earlier = pick(self.ledger.jobs, job)
+        names = [
+            reply.approver for reply in self.ledger.replies if reply.handout.job is earlier
+        ]
+        for name in dict.fromkeys((earlier.coordinator, *names)):
+            self.team.archive_journal_of(name, is_damaged=is_damaged)
+        self.repeat_operation(job, plan)
+
     @rule(coordinator=coordinators, front_end=front_ends)
     def reject_with_an_older_roster(self, coordinator, front_end):
         job = self.team.new_job(coordinator, RENT, has_request=False)
@@ -313,6 +324,10 @@ class TeamMachine(RuleBasedStateMachine):
     @rule(name=approvers | coordinators)
     def restart(self, name):
         self.team.restart(name)
+
+    @rule(name=approvers | coordinators, is_damaged=st.booleans())
+    def archive_journal(self, name, is_damaged):
+        self.team.archive_journal_of(name, is_damaged=is_damaged)
 
     @precondition(lambda self: self.team.attempts)
     @rule()

@@ -146,6 +146,36 @@ def test_late_rejection_reaches_the_other_coordinator_through_the_executor(tmp_p
     assert team.counts[ExecutorInvariant.REJECTION_IS_SHOWN.name] == 1
 
 
+@pytest.mark.long
+@pytest.mark.parametrize("front_end", [FrontEnd.WINDOW, FrontEnd.COMMAND])
+def test_decisions_outlast_the_archiving_of_every_journal(tmp_path, front_end):
+    def archive_all():
+        for name in ("north", *APPROVERS):
+            team.archive_journal_of(name, is_damaged=front_end is FrontEnd.WINDOW)
+
+    with closing(Team(tmp_path, rejection_blocks=False, shares_mount=False)) as team:
+        job = team.new_job("north", RENT, has_request=True)
+        team.send_request(job, front_end, [team.shared])
+        (request,) = team.ledger.latest(job)
+        team.reply("user2", request)
+        team.reply("user4", request, rejects=True, fate=Fate.DELETED)
+        for approvers in (APPROVERS[:2], APPROVERS[::-1]):
+            assert job.is_open  # The rejection applies until user4 approves.
+            archive_all()
+            team.issue_token(job, front_end, [team.shared])
+            (token,) = team.ledger.latest(job)
+            for approver in approvers:
+                team.reply(approver, token, front_end=front_end)
+            archive_all()
+            if front_end is FrontEnd.WINDOW:
+                team.scan("north")
+            team.execute(job, overrides=False)
+
+    assert job.signed
+    assert team.counts[Invariant.ARCHIVE_IS_NO_REVIEW.name] == 3
+    assert team.counts[Invariant.REPEAT_IS_WARNED.name] == 3
+
+
 def test_unsaved_rejection_is_saved_when_its_drive_returns(tmp_path):
     with closing(Team(tmp_path, rejection_blocks=False, shares_mount=True)) as team:
         job, (red, blue) = team.new_job("north", RENT, has_request=True), team.drives

@@ -50,6 +50,7 @@ class ShownChecks:
 
     warnings: dict[str, str]
     stops: dict[str, str]
+    is_confirmation: bool  # whether an earlier review replaces this one
 
 
 @dataclass(frozen=True)
@@ -64,7 +65,7 @@ def _checks_of(opened: TokenOpened) -> ShownChecks:
         {f.check_id: str(f.words) for f in findings if f.verdict is verdict}
         for verdict in (Verdict.DOUBT, Verdict.STOP)
     )
-    return ShownChecks(warnings, stops)
+    return ShownChecks(warnings, stops, opened.is_confirmation)
 
 
 class ApproverComputer:
@@ -112,6 +113,11 @@ class ApproverComputer:
             context.look_for_keys()
             self._window = PageWindow(context, ApprovePage(context))
         return self._window
+
+    def archive_journal(self) -> None:
+        """Do what the Journal page does, in the window if that is open."""
+        journal = Journal(self._places.journal_file, self.home.clock)
+        (self.window.context.journal if self.has_window else journal).set_aside()
 
     def _return_to_inbox(self) -> None:
         self.window.dismiss()
@@ -247,12 +253,14 @@ class ApproverComputer:
         assert ended.code == ExitCode.DONE, ended.err
 
     def run_inspect(self, path: Path) -> ShownChecks:
-        checks = self.home.run("inspect", path, "--json").json["checks"]
+        fields = self.home.run("inspect", path, "--json").json
+        checks = fields["checks"]
         return ShownChecks(
             *(
                 {check["id"]: check["words"] for check in checks if check["verdict"] == verdict}
                 for verdict in ("doubt", "stop")
-            )
+            ),
+            is_confirmation=bool(fields["reviewed_at"]) and ".request" not in path.name,
         )
 
     def run_decision(self, path: Path, rejection: str, typed_name: str = "") -> None:
