@@ -252,7 +252,7 @@ def test_returning_drive_gets_its_withdrawal_notice(payment, restarts):
 @pytest.mark.long
 def test_coordinator_is_asked_to_tell_those_who_scanned_a_qr_code(payment):
     send_to_folder(payment)
-    payment.user.click("Show QR code")
+    payment.user.choose_from_more("Show QR code")
     payment.user.click("Close")
     payment.discard("Withdraw request")
     payment.user.read("Approvers who scanned the QR code get no withdrawal notice")
