@@ -23,6 +23,7 @@ from cryptography.hazmat.primitives.asymmetric.utils import (
 from cryptography.hazmat.primitives.hashes import SHA256, SHA384, SHA512
 
 from approver_gui.errors import KeyStoreError
+from approver_gui.hashing import Hasher
 from approver_gui.keys.algorithms import Hash, KeyKind, Mechanism
 from approver_gui.system import pip_command
 from approver_gui.text import say, verbatim
@@ -78,7 +79,7 @@ class _Mu:
 def digester(mechanism: str, hash_function: str, key: Public) -> HashFunction:
     """Return an incremental hash whose digest can later be used to verify a signature."""
     if mechanism != Mechanism.ML_DSA:
-        return hashlib.new(hash_function)
+        return Hasher(hash_function)
     if not isinstance(key, LatticePublic):
         raise TypeError("ml-dsa requires an ML-DSA key")
     return _Mu(key)

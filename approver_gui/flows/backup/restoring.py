@@ -7,7 +7,6 @@ first, and the journal last. While that marker exists, nothing else starts and t
 accepts no entry, so repeating the restore completes it.
 """
 
-import hashlib
 import json
 import os
 import re
@@ -30,6 +29,7 @@ from approver_gui.flows.backup.contents import JOURNAL, local_files, local_name,
 from approver_gui.flows.backup.creating import SEAL, last_seal_in
 from approver_gui.flows.backup.status import BackupConfig, decisions_in
 from approver_gui.flows.files import changing, numbered, read_in_pieces, writing
+from approver_gui.hashing import Hasher
 from approver_gui.home_lock import only_user_of_home
 from approver_gui.journal import MAX_LINE_BYTES, Fact, Journal, JournalEvent
 from approver_gui.journal.verifier import blocks_of, reading
@@ -325,7 +325,7 @@ def _digest(path: Path) -> str:
 
 
 def _hash(chunks: Iterable[bytes]) -> str:
-    digest = hashlib.sha256()
+    digest = Hasher()
     for chunk in chunks:
         digest.update(chunk)
     return digest.hexdigest()
