@@ -23,16 +23,28 @@ _FONTS = {
 """The author and the SPDX licence of each bundled font."""
 
 
-def bill(tree: Path, copied: Mapping[str, str], version: str, made_at: int) -> str:
+def bill(
+    tree: Path,
+    copied: Mapping[str, str],
+    licences: Mapping[str, str],
+    version: str,
+    made_at: int,
+) -> str:
     """Return the SBOM of a tree of packages as JSON.
 
     Args:
         tree: The folder into which the wheels were unpacked.
         copied: The package URL of each library that does not come from a wheel.
+        licences: The licence of Python and of each of its libraries, by package URL.
         version: The program's version.
         made_at: The build time as a Unix timestamp.
     """
-    components = [*_distributions(tree), *_libraries(tree, copied), *_fonts(tree)]
+    components = [
+        *_runtimes(licences),
+        *_distributions(tree),
+        *_libraries(tree, copied),
+        *_fonts(tree),
+    ]
     document = {
         "bomFormat": "CycloneDX",
         "specVersion": "1.5",
@@ -51,6 +63,20 @@ def bill(tree: Path, copied: Mapping[str, str], version: str, made_at: int) -> s
         "components": components,
     }
     return json.dumps(document, indent=1, ensure_ascii=False) + "\n"
+
+
+def _runtimes(licences: Mapping[str, str]) -> Iterator[dict[str, Any]]:
+    """Yield an SBOM component for Python and for each of its libraries."""
+    for purl, licence in sorted(licences.items()):
+        name, _at, version = purl.partition("?")[0].rpartition("/")[2].partition("@")
+        yield {
+            "type": "library",
+            "bom-ref": purl,
+            "name": name,
+            "version": version,
+            "purl": purl,
+            "licenses": [{"license": {"name": licence}}],
+        }
 
 
 def _distributions(tree: Path) -> Iterator[dict[str, Any]]:

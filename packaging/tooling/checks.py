@@ -14,6 +14,7 @@ from pathlib import Path
 
 from tooling.machine import tell
 from tooling.processes import ROOT, empty_home, offscreen, patience
+from tooling.python_version import WINDOWS_PYTHON
 
 FUZZ_MINUTES = 10.0
 # the option that seeds all randomness in the tests; see tests/randomness.py
@@ -27,7 +28,8 @@ _QUICK = {
     "ruff format --check": ("ruff", "format", "--check", "."),
 }
 _FOR_WINDOWS = (
-    *("--platform", "win32", "--cache-dir", ".mypy_cache/win32"),
+    *("--platform", "win32", "--python-version", WINDOWS_PYTHON),
+    *("--cache-dir", ".mypy_cache/win32"),
     *("--follow-imports", "silent", "--exclude", "approver_gui/hsm/", "approver_gui"),
 )
 """The mypy options for checking the approver's code for Windows.

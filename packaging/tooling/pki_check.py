@@ -64,7 +64,7 @@ def install(folder: Path) -> Path:
     arguments = ["install", *LOCKED_ONLY, "--no-warn-script-location", "-r", str(PKILINT_LOCK)]
     run_pip(pip, folder / "pkilint/bin/python", arguments, scratch)
     packages = conda_source.locked(openssl_lock)
-    conda_source.fetch(pip, packages, ROOT / "build/conda", scratch, conda_source.LINUX)
+    conda_source.fetch(pip, packages, scratch, conda_source.LINUX)
     (scratch / "openssl").rename(folder / "openssl")
     shutil.rmtree(scratch)
     stamp.write_text(digest, "utf-8")

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Helpers that run processes in the checkout, optionally offscreen."""
 
+import fcntl
 import os
 import signal
 import subprocess
@@ -9,6 +10,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from types import MappingProxyType
+
+from tooling.machine import SetUpError, tell
 
 ROOT = Path(__file__).resolve().parents[2]
 LAUNCHERS = ROOT / "build/programs/bin"
@@ -97,3 +100,24 @@ def patience(
             except subprocess.TimeoutExpired:
                 process.send_signal(signal.SIGTERM)
         raise
+
+
+@contextmanager
+def exclusive(folder: Path, name: str, refusal: str = "") -> Iterator[None]:
+    """Hold a lock file in a folder for the duration of the ``with`` block.
+
+    If another process holds the lock, this waits for it, unless ``refusal`` is given.
+
+    Raises:
+        SetUpError: With the message ``refusal``, if it is given and the lock is held.
+    """
+    folder.mkdir(exist_ok=True)
+    with (folder / f"{name}.lock").open("w", encoding="utf-8") as lock_file:
+        try:
+            fcntl.flock(lock_file, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            if refusal:
+                raise SetUpError(refusal, "Then run the command again.") from None
+            tell("waiting for another dev.py process in this checkout to finish")
+            fcntl.flock(lock_file, fcntl.LOCK_EX)
+        yield

@@ -25,7 +25,6 @@ PIN = re.compile(r"([a-z0-9-]+)==([0-9][0-9a-z.]*)(?: ; ([^\\]+?))? *(?:\\|$)")
 HASH = re.compile(r"--hash=sha256:[0-9a-f]{64}")
 MARKERS = {
     None,
-    "python_full_version < '3.12'",
     "sys_platform == 'linux'",
     "sys_platform == 'win32'",
     "platform_python_implementation != 'PyPy'",
@@ -68,10 +67,10 @@ def test_lock_pins_every_package_with_hashes_and_has_no_urls_or_options(part: st
         ("dev", PROJECT["dependency-groups"]["tools"]),
     ],
 )
-def test_locked_versions_satisfy_the_project_requirements(part, requirements):
+def test_each_lower_bound_is_the_locked_version(part, requirements):
     locked = pins(part)
     for requirement in map(Requirement, requirements):
-        assert locked[requirement.name.lower()][0] in requirement.specifier, requirement
+        assert str(requirement.specifier) == f">={locked[requirement.name.lower()][0]}"
 
 
 def test_run_and_aws_lock_files_together_contain_every_optional_dependency():

@@ -14,6 +14,7 @@ import _cffi_backend
 import Crypto
 import PySide6
 import pytest
+from deb import interpreter
 from deb.installed_check import SENDERS
 from deb.manual import commands, completion, manual
 from deb.package import TEMPLATES, TREE, About, add_manual, close, dress
@@ -41,7 +42,7 @@ needs_dpkg = pytest.mark.skipif(shutil.which("dpkg-deb") is None, reason="needs 
 def test_pinned_requirements_do_not_depend_on_build_host():
     lock = (ROOT / "packaging/locks/requirements.lock").read_text("utf-8")
     packages = {package.name: package for package in pinned(lock)}
-    assert {"backports-tarfile", "pyside6-essentials", "secretstorage"} <= set(packages)
+    assert {"pyside6-essentials", "secretstorage"} <= set(packages)
     assert not {"pycparser", "pywin32-ctypes"} & set(packages)
     for package in packages.values():
         assert re.fullmatch(r"\S+==\S+( --hash=sha256:[0-9a-f]{64})+", package.requirement())
@@ -195,7 +196,7 @@ def test_sbom_lists_every_package_and_library(tmp_path: Path):
     (tmp_path / "libown.so.1").write_bytes(b"own")
     (tmp_path / "libcopied.so.0").write_bytes(b"copied")
     origin = "pkg:deb/debian/libcopied0@1.5-2"
-    sbom = json.loads(bill(tmp_path, {"libcopied.so.0": origin}, "1.2.3", 0))
+    sbom = json.loads(bill(tmp_path, {"libcopied.so.0": origin}, {}, "1.2.3", 0))
     package, copied, own = sbom["components"]
     assert (package["purl"], package["licenses"]) == (
         "pkg:pypi/one@2.0",
@@ -207,7 +208,7 @@ def test_sbom_lists_every_package_and_library(tmp_path: Path):
 
 
 def test_sbom_and_copyright_file_name_the_licence_of_each_bundled_font():
-    fonts = json.loads(bill(ROOT / "resources", {}, "1.2.3", 0))["components"]
+    fonts = json.loads(bill(ROOT / "resources", {}, {}, "1.2.3", 0))["components"]
     assert len(fonts) == len(list((ROOT / "resources/fonts").glob("*.?tf"))) > 0
     licences = [font["licenses"][0]["license"]["id"] for font in fonts]
     assert licences == ["Bitstream-Vera", "OFL-1.1", "OFL-1.1"]
@@ -279,3 +280,20 @@ def test_release_signature_verifies_with_openssl(tmp_path: Path):
     assert subprocess.run(verify, check=False, capture_output=True).returncode == 0
     file.write_bytes(b"changed")
     assert subprocess.run(verify, check=False, capture_output=True).returncode != 0
+
+
+def test_bill_lists_python_with_its_licence(tmp_path):
+    (python,) = (package for package in interpreter.packages() if package.name == "python")
+    licences = {python.purl("linux-64"): "Python-2.0"}
+
+    (component,) = json.loads(bill(tmp_path, {}, licences, "1.2.3", 0))["components"]
+
+    assert (component["name"], component["version"]) == ("python", python.version)
+    assert component["licenses"] == [{"license": {"name": "Python-2.0"}}]
+
+
+def test_launchers_use_the_bundled_python():
+    first_line = f"#!/usr/lib/approver-gui/{interpreter.PROGRAM} -ISB\n"
+    for name in ("deb/start", "live/test_console.py"):
+        assert (ROOT / "packaging" / name).read_text("utf-8").startswith(first_line)
+    assert "python3" not in (ROOT / "packaging/deb/control").read_text("utf-8")
