@@ -12,8 +12,8 @@ class Hasher:
     def __init__(self, name: str = "sha256") -> None:
         from cryptography.hazmat.primitives import hashes  # A bare token does not need it.
 
-        algorithms = {"sha256": hashes.SHA256, "sha384": hashes.SHA384, "sha512": hashes.SHA512}
-        self._hash = hashes.Hash(algorithms[name]())
+        algorithms = (hashes.SHA256(), hashes.SHA384(), hashes.SHA512())
+        self._hash = hashes.Hash({it.name: it for it in algorithms}[name])
 
     def update(self, data: bytes, /) -> None:
         self._hash.update(data)
