@@ -7,12 +7,12 @@ from pathlib import Path
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from approver_gui.journal import JournalEvent
-from approver_gui.keys.store import KeyStore, no_keyring
+from approver_gui.keys.store import KeyStore, Protection, no_keyring
 from approver_gui.ui.backup.banner import BackupBanner
 from approver_gui.ui.backup.dialogs import RestoreRecordsDialog
 from approver_gui.ui.shell.window import BaseWindow
 from tests.journeys.window_user import Effort, WindowUser
-from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE
+from tests.keys.stand_ins import FAST_ARGON2, OTHER_PASSPHRASE, PASSPHRASE, secret
 from tests.ui.base_driver import BaseDriver
 from tests.ui.stage import Stage
 
@@ -102,23 +102,29 @@ def every_backup_scene(stage: Stage, size: tuple[int, int]) -> Iterator[tuple[st
     away.rename(folder)
     banner.look()
     stage.settle()
-    yield from _test_scenes(stage, code)
+    yield from _test_scenes(stage, folder, code)
     yield from _restore_scenes(stage, folder, code)
 
 
-def _test_scenes(stage: Stage, code: str) -> Iterator[tuple[str, QWidget]]:
+def _test_scenes(stage: Stage, folder: Path, code: str) -> Iterator[tuple[str, QWidget]]:
     user = user_of(stage)
+    name = "head-of-the-treasury-department"
+    store = KeyStore(stage.folder / "other-keys", no_keyring, stage.clock, FAST_ARGON2)
+    store.create(name, secret(), Protection.PASSPHRASE_ONLY)
+    key_file = folder / f"{name}.key-backup.json"
+    key_file.write_bytes(store.backup(name, secret(), secret(code)).data)
     stage.context.backup_test_asked.emit()
     user.settle()
     dialog = user.front
     yield "backups: test", dialog
     dialog.code.setText(code)
-    for name, passphrase in (("failed", OTHER_PASSPHRASE), ("passed", PASSPHRASE)):
+    for result, passphrase in (("failed", OTHER_PASSPHRASE), ("passed", PASSPHRASE)):
         for field in user.controls(QLineEdit, "Passphrase"):
             field.setText(passphrase)
         stage.click(dialog.primary)
-        yield f"backups: test {name}", dialog
+        yield f"backups: test {result}", dialog
     dialog.reject()
+    key_file.unlink()
 
 
 def _restore_scenes(stage: Stage, folder: Path, code: str) -> Iterator[tuple[str, QWidget]]:
