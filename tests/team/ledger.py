@@ -12,7 +12,15 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from enum import Enum
 
-from tests.team.places import FileFacts, FileKind, Location, Place, files_in, read_facts
+from tests.team.places import (
+    FileFacts,
+    FileKind,
+    Location,
+    Place,
+    files_in,
+    read_facts,
+    withdrawn_by,
+)
 
 APPROVERS = ("user1", "user2", "user3", "user4")
 REQUESTERS = {"north": "user1", "south": "user2"}  # the HSM user of each coordinator
@@ -51,6 +59,7 @@ class Job:
     has_request: bool
     requester: str  # the HSM user that its requests and tokens name
     signed: set[str] = field(default_factory=set)  # the names of the payloads
+    is_withdrawn: bool = False
     is_lost: bool = False  # whether a new computer cannot continue it
     is_forgotten: bool = False  # whether that computer's backup lacks some of its events
 
@@ -59,7 +68,7 @@ class Job:
 
     @property
     def is_open(self) -> bool:
-        return not (self.signed or self.is_lost)
+        return not (self.signed or self.is_withdrawn or self.is_lost)
 
 
 @dataclass(frozen=True)
@@ -240,6 +249,26 @@ class Ledger:
         """Return the digests of the tokens that have a receipt in a folder."""
         receipts = self._find(FileKind.RECEIPT, self._by_digest)
         return {self.files[at].digest for at in receipts if at.folder == folder}
+
+    def notices(self) -> Iterator[tuple[Location, Handout]]:
+        """Yield the folder of each withdrawal notice, with each handout that it names."""
+        for at, data in self.contents.items():
+            if at.relative.name.endswith(".withdrawn.txt"):
+                digests = withdrawn_by(data)
+                named = (it for it in self.handouts if digests.issuperset(it.digests))
+                yield from ((at.folder, handout) for handout in named)
+
+    def without_notice(self, coordinator: str) -> list[Location]:
+        """Return the copies of a coordinator's withdrawn handouts that have no notice."""
+        notices = set(self.notices())
+        return [
+            at
+            for handout in self.handouts
+            if handout.job.coordinator == coordinator
+            if handout.job.is_withdrawn and not handout.job.is_lost
+            for at in self.locations_of(handout)
+            if (at.folder, handout) not in notices
+        ]
 
     def receipt_folders(self, token: Handout) -> set[Location]:
         """Return the folders of a token's job, except those that another job has finished.
@@ -430,6 +459,19 @@ class Ledger:
         consents = [it for it in self.replies_by(approver, token.operation) if not it.rejection]
         return bool(consents) and all(reply.is_archived for reply in consents)
 
+    def colleagues_rejections(self, approver: str, folder: Location, handout: Handout):
+        """Return the rejections of a request or token that must be a warning in a folder."""
+        replies = [reply for reply in self.replies if reply.handout.payload == handout.payload]
+        if any(reply.approver == approver and not reply.rejection for reply in replies):
+            return []  # The approver may have acknowledged them.
+        return [
+            reply
+            for reply in replies
+            if reply.rejection and reply.handout is handout and reply.approver != approver
+            if folder in (at.folder for at in self.copies_of(reply))
+            if not self._is_revoked(reply)
+        ]
+
     def due_replies(self, approver: str, now: datetime) -> list[Reply]:
         """Return the valid replies that are still unsaved although their drive is back."""
         latest = {reply.handout.operation: reply for reply in self.replies_by(approver)}
@@ -474,7 +516,8 @@ class Ledger:
             elif reply is not self.replies_by(approver, operation)[-1]:
                 continue
             elif not reply.rejection:
-                if now < handout.until and not self._has_met_receipt(approver, operation):
+                is_wanted = now < handout.until and not handout.job.is_withdrawn
+                if is_wanted and not self._has_met_receipt(approver, operation):
                     yield operation, f"{reply} is waiting for a token"
             elif any(it.handout.job is handout.job and it.after is reply for it in seen):
                 yield operation, f"it was executed despite {reply}"
@@ -488,7 +531,11 @@ class Ledger:
         """Return whether any request or token of an operation has ended for an approver."""
         return (
             self._has_met_receipt(approver, operation)
-            or any(now >= h.until for h in self.handouts if h.operation == operation)
+            or any(
+                now >= h.until or h.job.is_withdrawn
+                for h in self.handouts
+                if h.operation == operation
+            )
             or any(
                 reply in self.closed
                 or (reply.rejection and (reply.has_left or self._is_revoked(reply)))
@@ -533,4 +580,4 @@ class Ledger:
 
     def _progress(self, job: Job) -> tuple[int, ...]:
         handouts = sum(handout.job is job for handout in self.handouts)
-        return handouts, len(self.destinations[job]), len(job.signed)
+        return handouts, len(self.destinations[job]), len(job.signed), job.is_withdrawn

@@ -282,6 +282,28 @@ class TeamMachine(RuleBasedStateMachine):
     def decide(self, job, decision):
         self.apply(pick(self.ledger.jobs, job), decision)
 
+    @rule(
+        job=choices,
+        subject=subjects,
+        front_end=front_ends,
+        places=destinations,
+        decision=decisions,
+        connected=connected,
+    )
+    def withdraw_request(self, job, subject, front_end, places, decision, connected):
+        """Withdraw an open or new request, let its drives return, and look at it."""
+        team, jobs = self.team, [job for job in self.open_jobs() if job.has_request]
+        if jobs:
+            job = pick(jobs, job)
+        else:
+            job = self.new_job("north", subject, front_end, places, decision)
+        team.connect_only(self.places(connected), job.coordinator)
+        team.withdraw(job, front_end)
+        team.connect_only(team.drives, job.coordinator)
+        team.scan(job.coordinator)
+        for handout in self.ledger.latest(job):
+            team.review(decision.approver, handout)
+
     @precondition(lambda self: self.team.delayed)
     @rule(delayed=choices, by_hand=seldom)
     def deliver_reply(self, delayed, by_hand):

@@ -176,6 +176,32 @@ def test_decisions_outlast_the_archiving_of_every_journal(tmp_path, front_end):
     assert team.counts[Invariant.REPEAT_IS_WARNED.name] == 3
 
 
+@pytest.mark.long
+@pytest.mark.parametrize("subject", [RENT, BATCH, PAYOUT], ids=lambda it: it.kind.value)
+@pytest.mark.parametrize("front_end", [FrontEnd.WINDOW, FrontEnd.COMMAND])
+def test_withdrawal_reaches_both_drives_and_ends_no_rejection(tmp_path, subject, front_end):
+    with closing(Team(tmp_path, rejection_blocks=False, shares_mount=True)) as team:
+        job, (red, blue) = team.new_job("north", subject, has_request=True), team.drives
+        team.send_request(job, front_end, [red, team.shared])
+        request = team.ledger.latest(job)[-1]
+        team.reply("user4", request, rejects=True)
+        team.reply("user3", request)
+        team.issue_token(job, front_end, [blue])
+        team.withdraw(job, front_end)
+        team.connect_only([red], "north")
+        team.scan("north")
+        assert team.ledger.without_notice("north") == []
+        for handout in (request, *team.ledger.latest(job)):
+            team.review("user2", handout)
+        team.look("user3", [red])
+
+        again = team.new_job("north", subject, has_request=False)
+        team.issue_token(again, FrontEnd.WINDOW, [team.shared])
+        assert "Objection" in team.coordinators["north"].with_token
+
+    assert team.counts[Invariant.COLLEAGUE_IS_HEARD.name]
+
+
 def test_unsaved_rejection_is_saved_when_its_drive_returns(tmp_path):
     with closing(Team(tmp_path, rejection_blocks=False, shares_mount=True)) as team:
         job, (red, blue) = team.new_job("north", RENT, has_request=True), team.drives

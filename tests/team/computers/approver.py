@@ -12,7 +12,7 @@ from approver_gui.cli.exit_codes import ExitCode
 from approver_gui.flows.approving.checks.judging import TokenOpened
 from approver_gui.flows.approving.code_exchange import content_of, keep_received, pack_files
 from approver_gui.flows.approving.flow import ApproverFlow
-from approver_gui.flows.approving.inbox.rows import InboxNote, InboxState
+from approver_gui.flows.approving.inbox.rows import InboxNote, InboxRow, InboxState
 from approver_gui.journal import Journal
 from approver_gui.keys.store import no_keyring
 from approver_gui.signing.approval import Decision
@@ -42,6 +42,7 @@ class ShownRow:
     is_done: bool
     is_stop: bool
     text: str
+    waits_for: str  # the digest of the request or token that it offers or has accepted
 
 
 @dataclass(frozen=True)
@@ -57,6 +58,12 @@ class ShownChecks:
 class ShownReview:
     findings: tuple[tuple[str, str, str], ...]  # the ID, mark and message of each
     is_confirmation: bool
+
+
+def _awaited_digest(row: InboxRow) -> str:
+    if row.state not in (InboxState.REVIEW, InboxState.CONFIRM) or row.reminder or row.receipt:
+        return ""
+    return row.acceptance.request if row.acceptance else row.file.digest
 
 
 def _checks_of(opened: TokenOpened) -> ShownChecks:
@@ -133,6 +140,7 @@ class ApproverComputer:
                 row.state is InboxState.DONE and not row.pending,
                 row.note is InboxNote.MISMATCH,
                 f"{row.operation_id} {row.name}: {row.state.value}, {row.note.name}",
+                _awaited_digest(row),
             )
             for row in self.window.page.finder.inbox.rows
         ]

@@ -16,6 +16,7 @@ from queue import SimpleQueue
 from threading import Thread
 
 from PySide6.QtCore import QCoreApplication, QEvent, QEventLoop, QTimer
+from PySide6.QtGui import QAction
 from PySide6.QtWidgets import (
     QAbstractButton,
     QApplication,
@@ -187,6 +188,12 @@ class PageWindow:
         button.click()
         self.settle()
         return True
+
+    def trigger(self, action: QAction) -> None:
+        assert action.isEnabled(), action.text()
+        self._answers.start()
+        action.trigger()
+        self.settle()
 
     @property
     def dialog(self) -> QDialog | None:
