@@ -105,6 +105,70 @@ def test_rejection_ends_if_its_user_approves_the_next_token(terminal):
     assert (ended.code, ended.json["rejections"]) == (DONE, [])
 
 
+def return_sheets(terminal, *names):
+    def put():
+        sheet = parse_operation(terminal.token.with_suffix(".sheet.json").read_bytes())
+        (terminal.drive / "z.sheet.json").write_bytes(approved_sheet(sheet, *names))
+
+    return put
+
+
+def sign_with_sheets(terminal) -> None:
+    script = [return_sheets(terminal, "user2", "user3"), both_approve(terminal)]
+    assert terminal.sign(meanwhile=script).code == DONE
+    next_run(terminal)
+
+
+def next_run(terminal) -> None:
+    terminal.next_token()
+    terminal.out = terminal.out.with_stem(f"{terminal.out.stem}-next")
+
+
+def test_late_sheet_is_waited_for(terminal):
+    sign_with_sheets(terminal)
+    late = return_sheets(terminal, "user2", "user3")
+    ended = terminal.sign(
+        "--json", meanwhile=[both_approve(terminal), *[lambda: None] * 3, late]
+    )
+    assert "Not executing yet. An approval covers only the token" in ended.err
+    assert (ended.code, ended.json["token_only"]) == (DONE, [])
+
+
+def test_missing_usual_sheet_needs_a_reason_once_until_another_is_returned(terminal):
+    def sign_without_sheets(*options):
+        script = [return_sheets(terminal, "user2"), both_approve(terminal)]
+        ended = terminal.sign("--json", *options, meanwhile=script)
+        next_run(terminal)
+        return ended
+
+    sign_with_sheets(terminal)
+    with pytest.raises(RefusedError, match=r"not the sheet: user3\..*--override-reason"):
+        sign_without_sheets("--wait", "5")
+    next_run(terminal)
+    ended = sign_without_sheets("--override-reason", "OpenSSL")
+    assert (ended.code, ended.json["override_reason"]) == (DONE, "OpenSSL")
+    ended = sign_without_sheets()
+    assert (ended.code, ended.json["override_reason"]) == (DONE, None)
+    sign_with_sheets(terminal)
+    with pytest.raises(RefusedError, match="not the sheet: user3"):
+        sign_without_sheets("--wait", "5")
+
+
+def test_old_image_with_a_reused_token_name_does_not_block(terminal):
+    (terminal.drive / "token.user1.rejected.png").write_bytes(b"blurred")
+    assert terminal.sign(meanwhile=[both_approve(terminal)]).code == DONE
+
+
+def test_closed_subfolder_that_appears_during_the_run_blocks(terminal, close_folder):
+    close_folder(terminal.drive / "old")
+    script = [lambda: close_folder(terminal.drive / "user1"), both_approve(terminal)]
+    with pytest.raises(RefusedError) as refusal:
+        terminal.sign("--wait", "5", meanwhile=script)
+    assert str(refusal.value.detail) == (
+        f"{terminal.drive / 'user1'} may contain a rejection, but this account cannot open it."
+    )
+
+
 def test_rejection_stops_only_its_own_file_of_a_batch(tmp_path):
     terminal = BatchTerminal(tmp_path)
     script = [reject(terminal, "tokens/*/?-b-????????.json"), terminal.approve(*"abc")]

@@ -314,6 +314,23 @@ def test_status_reports_stored_rejections_and_withdrawal(tmp_path):
     assert (refusal.code, "was withdrawn" in refusal.err) == (REFUSED, True)
 
 
+@pytest.mark.parametrize("is_stored", [True, False])
+@pytest.mark.parametrize("rejecter", ["user1", "stranger"])
+def test_status_exits_with_3_if_enough_accept_but_one_rejects(tmp_path, rejecter, is_stored):
+    terminal, coordinator = ExecuteHarness(tmp_path), Console(tmp_path / "coordinator")
+    options = ("--unshare", "user3", "--key", "release-key", "--out", terminal.drive)
+    request = run_in_session(
+        terminal, coordinator, request_command.create, ("request", "create"), *options
+    ).json["requests"][0]["file"]
+    console = coordinator if is_stored else Console(tmp_path / "other")
+    status = "request", "status", request, "--roster", terminal.roster, "--json"
+    save_replies(Path(request), "user2", "user3")
+    assert console.run(*status, "--watch", terminal.drive).code == DONE
+    save_replies(Path(request), rejecter, make=rejection_of)
+    ended = console.run(*status, "--watch", terminal.drive)
+    assert (ended.code, ended.json["ready"]) == (REFUSED, False)
+
+
 def test_status_names_a_missing_roster_and_checks_the_rejection_again(tmp_path):
     terminal, coordinator = ExecuteHarness(tmp_path), Console(tmp_path / "coordinator")
     options = ("--unshare", "user3", "--key", "release-key", "--out", terminal.drive)
