@@ -150,7 +150,7 @@ def test_stored_entries_match_journal_and_detect_later_changes(long_journal):
     long_journal.write_bytes(long_journal.read_bytes() + b'{"act":"tok\n')
     index = EntryIndex()
     list(JournalCheck(long_journal, place=index.note).steps())
-    stored, whole = StoredEntries(long_journal, index), examine(long_journal).entries
+    stored, whole = StoredEntries({long_journal: index}), examine(long_journal).entries
     assert (len(stored), tuple(stored), stored[7]) == (len(whole), whole, whole[7])
     matcher = EntryMatcher(words("17th"), utc)
     assert list(stored.found(matcher)) == [matcher.finds(entry) for entry in whole]

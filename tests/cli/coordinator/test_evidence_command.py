@@ -293,6 +293,15 @@ def test_logs_are_compared_with_journal(console, logged):
     assert console.run("logs", logged, "--beside-journal").code == FILE
 
 
+def test_logs_are_compared_with_an_archived_journal_too(console, logged):
+    journal = Journal(console.places.journal_file, console.clock)
+    journal.set_aside()
+    journal.record("login_tried", username="user2", role="crypto-user")
+    ended = console.run("logs", logged, "--beside-journal", "--events", "--json")
+    matched = [row for row in ended.json["rows"] if row["kind"] == "matched"]
+    assert (ended.code, [row["act"] for row in matched]) == (DONE, ["logged_in"])
+
+
 def test_comparison_with_the_journal_names_the_logs_users(console, logged):
     creation = an_event(2, at=console.clock() - timedelta(seconds=30), opcode="CN_CREATE_USER")
     logged.write_text(f"{logged.read_text()}{creation}Target User Name : Ann\n")
