@@ -50,15 +50,14 @@ def test_count_of_files_to_review_excludes_finished_ones(approver):
     user.read("^To review: 2$")
 
 
-def test_policy_change_needs_no_review_once_others_have_approved_it(tmp_path):
+def test_policy_change_stays_to_review_because_other_signatures_cannot_be_verified(tmp_path):
     approver, token = InboxHarness(tmp_path), a_policy_token()
     (approver.operation / "policy.json").write_bytes(policy.dump(token))
     for name in ("user2", "user3"):
-        assert [state for state, _note in approver.notes(approver.drive)] == ["REVIEW"]
         signature = SheetSignature("", key_of(name).sign_sheet(encoding(token.body)))
         reply = approver.operation / f"policy.{name}.signed.json"
         reply.write_bytes(policy.dump(token.signed(signature)))
-    assert approver.notes(approver.drive) == [("DONE", "NOT_NEEDED")]
+    assert [state for state, _note in approver.notes(approver.drive)] == ["REVIEW"]
 
 
 @pytest.mark.parametrize("is_installed", [True, False])
