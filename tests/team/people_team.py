@@ -46,6 +46,7 @@ class PeopleInvariant(Enum):
     DOUBT_IS_SHOWN = "Any other key is lost only after a warning that it could not be checked"
     ADMINS_REMAIN = "The admins can meet their quorum"
     POLICY_IS_MENTIONED = "Whoever deletes a person whom the policy requires is warned"
+    POLICY_STAYS_POSSIBLE = "A known key falls below the policy only if it is abandoned by name"
     HARMLESS_IS_DONE = "An approved change that loses nothing is made"
     MOVE_IS_FINISHED = "A person is added, removed or replaced if nothing prevents it"
     FINISHED_IS_TRUE = (
@@ -225,12 +226,16 @@ class PeopleTeam:
 
     # --- Single changes ---
 
+    def _blocked(self, computer: str, change: Change, truth: Truth) -> set[str]:
+        machine = self.computers[computer]
+        return truth.blocked_by(change, machine.roster().policy, machine.trusted(self._keys))
+
     def _may_fail(self, computer: str, change: Change, abandoned: Collection[str]) -> bool:
         truth = self.truth
         belief = self.knowledge[computer].belief(truth)
-        endangered = truth.endangered_by(change)
+        endangered = truth.endangered_by(change) | self._blocked(computer, change, truth)
         if not change.key:  # The owner's session lists the key.
-            endangered |= belief.endangered_by(change)
+            endangered |= belief.endangered_by(change) | self._blocked(computer, change, belief)
         logins = {user for _name, user in self._sessions} | {it.user for it in self.waiting}
         is_in_use = change.verb is Verb.PASSWORD and change.target in logins
         # A runner may have a session or an admin's token.
@@ -267,7 +272,8 @@ class PeopleTeam:
         if (user := self._free_user(change)) is None:
             return None
         truth, machine = self.truth, self.computers[computer]
-        abandoned = sorted(truth.endangered_by(change))[:1] if how.abandons else []
+        endangered = truth.endangered_by(change) | self._blocked(computer, change, truth)
+        abandoned = sorted(endangered)[:1] if how.abandons else []
         self._begin(f"{computer}: {user} starts {change}, {how.front_end.value}, {abandoned=}")
         token, approvers = machine.new_folder() / "token.json", set(truth.approvers(change))
         if change.verb is Verb.PASSWORD:
@@ -318,7 +324,12 @@ class PeopleTeam:
 
     def change(self, computer: str, change: Change, how: How) -> bool:
         """Make a change from start to finish, and return whether the cluster executed it."""
+        machine = self.computers[computer]
+        is_approved = machine.roster().policy.required_persons <= machine.voters(self._keys)
+        blocked = self.knowledge[computer].certain(self._blocked(computer, change, self.truth))
         self.finish(errand := self.start(computer, change, how))
+        if errand and is_approved and blocked - {*errand.abandoned}:
+            self.require(not errand.is_done, PeopleInvariant.POLICY_STAYS_POSSIBLE, blocked)
         if errand and not errand.is_done and change.verb is Verb.DELETE:
             truth = self.truth
             feared = self.knowledge[computer].belief(truth).endangered_by(change)
@@ -355,6 +366,10 @@ class PeopleTeam:
                 and policy.required_persons <= approvers - {move.leaving}
             )
             is_lost = truth.endangered_by(change) or belief.endangered_by(change)
+            known = trusted | {move.joining}
+            is_lost = is_lost or any(
+                it.blocked_by(change, policy, known) for it in (truth, belief)
+            )
             if (
                 is_lost
                 or truth.endangers_admins(change)

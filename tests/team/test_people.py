@@ -309,6 +309,16 @@ def test_loss_through_an_outdated_listing_follows_a_warning(team, front_end):
     assert team.counts[PeopleInvariant.DOUBT_IS_SHOWN.name] == 1
 
 
+@pytest.mark.parametrize("front_end", FRONT_ENDS, ids=lambda it: it.value)
+def test_removal_below_the_policys_minimum_needs_the_keys_label(team, front_end):
+    team.change_policy("north", 3, "")
+    assert team.change("north", Change(Verb.DELETE, "user4"), How(front_end))
+    unshare = Change(Verb.UNSHARE, "user3", "treasury")
+    assert not team.change("north", unshare, How(front_end))
+    assert team.counts[PeopleInvariant.POLICY_STAYS_POSSIBLE.name] == 1
+    assert team.change("north", unshare, How(front_end, abandons=True))
+
+
 def test_stop_from_an_outdated_listing_ends_when_the_owner_logs_in(team):
     how, users = How(FrontEnd.COMMAND), frozenset(APPROVERS[1:])
     team.generate(TrueKey("payroll", "user2", users, use=3, manage=2))

@@ -17,11 +17,12 @@ from approver_gui.flows.people.roster import (
     warnings,
 )
 from approver_gui.journal import JournalEvent
-from approver_gui.keys.roster import ChangeKind, Roster, RosterUser, dump
+from approver_gui.keys.roster import ChangeKind, Roster, RosterUser, dump, terms_of
 from approver_gui.signing.checks import Verdict
 from approver_gui.tokens.voters import Policy
 from tests.flows.cluster_harness import a_roster
 from tests.flows.people.harness import USER3_ID, RosterEnv, refusal
+from tests.flows.people.rosters import EMPTY_POLICY, with_policy_step
 from tests.hsm.approvers import key_of
 from tests.tokens.policies import PAYMENTS
 
@@ -189,6 +190,21 @@ def test_import_is_recorded_and_refused_if_the_roster_changed_after_the_review(c
     assert refusal(people.accept, review, named, coordinator.flow)[0] == str(
         coordinator.keeper.changed_meanwhile().title
     )
+
+
+@pytest.mark.parametrize(
+    ("signers", "count"), [(("user1", "user2"), 1), (("user2", "user3"), 0)]
+)
+def test_import_warns_of_a_change_that_relied_on_the_keys_owner(coordinator, signers, count):
+    before, after = (
+        terms_of(it, a_roster()) for it in (Policy(excludes_requester=True), Policy(2))
+    )
+    first = with_policy_step(a_roster(), EMPTY_POLICY, before)
+    path = coordinator.write_file(
+        with_policy_step(first, before, after, signers, requester="boss")
+    )
+    warnings = map(str, coordinator.people.review_file(SignedOut(), path).warnings)
+    assert sum("only with that of user1" in it for it in warnings) == count
 
 
 def test_review_warns_if_a_required_approver_would_lose_their_key(coordinator):

@@ -245,7 +245,9 @@ class PolicyOffice:
         self._folder, self._numbers = home.folder, count(1)
         self._folder.mkdir()
         journal = Journal(self._folder / "journal.jsonl", home.clock)
-        self._keeper = RosterFile(self._folder / "roster.json", journal)
+        self._keeper = RosterFile(
+            self._folder / "roster.json", journal, key_owners=lambda: [OWNER]
+        )
         self._policies = PolicyEditor(self._keeper, journal, home.clock)
         roster = first.stored()
         members = tuple(replace(user, person=user.username) for user in roster.members)
