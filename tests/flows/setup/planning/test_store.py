@@ -179,6 +179,19 @@ def test_draft_is_prefilled_from_a_cluster_that_another_computer_set_up(harness,
     assert (moved.authority, moved.requires_sheet) == (AuthoritySource.CREATE, True)
 
 
+def test_plan_that_omits_destroyable_accepts_an_existing_key_in_the_form(harness, tmp_path):
+    assert harness.with_key().key.destroyable
+    key = harness.flow().at_tool.find_key(login("user1"), CLUSTER_CONFIG.key.label)
+    blank = a_draft(tmp_path, users=0).with_connection(harness.target.connection)
+    draft = inspect_cluster(blank, ports_of(harness), (key.public, key.private))
+
+    opened = draft_of(replace(draft, destroyable=None).plan(), blank)
+    opened = replace(opened.with_facts(draft.known), keys=draft.keys)
+
+    assert (opened.destroyable, problems(opened)) == (None, ())
+    assert problems(replace(opened, destroyable=False))
+
+
 def test_large_cluster_prefills_only_admins_and_the_keys_users(harness, tmp_path):
     harness.with_key()
     facts = open_setup(harness.target, ports_of(harness)).read_facts()
