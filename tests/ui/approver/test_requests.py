@@ -87,8 +87,9 @@ def test_opening_a_folder_opens_only_a_token_that_is_unexpired_and_undecided(app
     approver.open_files(approver.drive)
     assert isinstance(page.state, NoToken)
     assert listed(page) == [("march.txt", "Waiting for receipt")]
-    assert "already been decided, or have expired by this computer's clock" in visible_text(
-        page
+    assert (
+        "already been decided or withdrawn, or have expired by this computer's clock"
+        in visible_text(page)
     )
 
 
