@@ -182,7 +182,7 @@ class RejectionStore:
                     self.add_returned(file, roster)
 
     def archived(self) -> Iterator[RejectionFile]:
-        """Yield the stored rejections that the journal lacks, because it has been archived."""
+        """Yield the stored rejections that the journal lacks, as after a reset."""
         known = self.index.rejection_ids
         for path in sorted(self.folder.glob("*.rejected.json")):
             if path.name.partition(".")[0] not in known:
@@ -198,7 +198,7 @@ class RejectionStore:
         """Return the rejections that apply to a ceremony or, by default, to the next token.
 
         Those of the ``known`` rejections that are not in the journal are included. This happens
-        if version 0.2.0 received them, or if the journal was archived.
+        if version 0.2.0 received them, or if the journal was reset or damaged.
         """
         record = self.record_for(sheet)
         files = {rejection_id(file): file for file in known}
