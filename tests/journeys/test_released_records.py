@@ -113,7 +113,7 @@ def test_payment_is_compared_with_the_payee_list(
     approver, march, payee, account, days, warning
 ):
     bank, _, number = account.rpartition("/")
-    row = f"{payee},{bank},{number},810.00,EUR"
+    row = f"{payee},{bank},{number},81.00,EUR"
     payload = f"Name,Bank code,Account,Amount,Currency\n{row}\n".encode()
     sheet = request_file.parse_request(march.read_bytes()).sheet
     approver.clock.now += (later := timedelta(days))

@@ -493,6 +493,8 @@ def test_banner_title_reports_that_the_token_differs_from_the_reviewed_request(v
     accept_request(harness)
     view.show_opened(open_token(harness, requester="user8"), (), harness.clock())
     assert view.warning.title.startswith("Differs from the request that you reviewed")
+    assert "can go out twice" in visible_text(view.warning)
+    assert view.warning.different.isVisible()
 
 
 def test_row_warnings_count_as_accepted_only_when_every_row_is_ticked(view, harness):
