@@ -23,6 +23,7 @@ from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.serialization import Encoding
 
 from approver_gui.keys.certifying import key_usage
+from approver_gui.keys.x509_files import X509Certificate
 from approver_gui.parsing.der import BIT_STRING, SEQUENCE, element, elements
 from approver_gui.signing.rsa_key import EXPONENT, KEY_BITS
 
@@ -150,4 +151,4 @@ def _version_1(certificate: x509.Certificate, issuer: RSAPrivateKey) -> bytes:
     body = element(SEQUENCE, b"".join(plain))
     bits = element(BIT_STRING, b"\0" + issuer.sign(body, PKCS1v15(), SHA256()))
     der = element(SEQUENCE, body + plain[1] + bits)  # plain[1] is the signature algorithm
-    return x509.load_der_x509_certificate(der).public_bytes(Encoding.PEM)
+    return X509Certificate(der).pem
