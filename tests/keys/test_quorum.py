@@ -130,6 +130,18 @@ def test_key_quorum_applies_each_rule(team, expected):
     assert summary(quorum_of(key(), team)) == expected
 
 
+def test_changed_team_is_counted_again():
+    team = team_of()
+    assert quorum_of(key(), team).votes == 3
+    assert team == team_of()
+    assert quorum_of(key(), replace(team, members=team.members[:1])).names == ("ann",)
+
+
+def test_single_admin_meets_a_policy_if_no_approvals_are_needed():
+    team = team_of(user("boss", role=ADMIN), **SEPARATED)
+    assert planned_quorum(ClusterQuorum("user", 0), team).is_met
+
+
 def test_only_the_users_of_a_key_count():
     assert quorum_of(key(users="ben cus zoe"), team_of()).names == ("ben", "cus")
     roster = roster_of().with_shares([("0x1", ["cus"], ["ann"])])
@@ -322,6 +334,12 @@ def test_change_quorum_counts_the_people_of_the_policy(before, keys, requesters,
     assert (" ".join(quorum.names), quorum.spare) == expected
 
 
+def test_change_quorum_has_no_person_or_role_for_an_unnamed_user():
+    quorum = change_quorum(terms(user("al", "", "")))
+    assert (quorum.approvers[0].person, quorum.approvers[0].role) == (None, None)
+    assert (quorum.cluster_spare, quorum.without_policy.unmet) == (2, ())
+
+
 def test_change_quorum_needs_the_keys_of_required_persons_and_roles():
     required = {"required_persons": frozenset({"Ann"}), "required_roles": frozenset({ADMIN})}
     assert change_quorum(terms(OFFICER, **required)).is_met
@@ -423,6 +441,13 @@ ADOPTIONS = {
     "leaver signs": (THREE, "cus ann ben", {"without": "ben"}, "adopted"),
     "leaver signs, and another could": (THREE, "cus ben", {"without": "ben"}, "missing"),
     "deleted user": (THREE, "cus ann", {"deleted": "ben"}, "reason"),
+    "only the owner's accounts stay": (WITH_TWIN, "cus ann", {"without": "ben"}, "reason"),
+    "owner has no key": (
+        THREE,
+        "ann",
+        {"without": "ben", "requester": "cus", "owners": "zoe"},
+        "ask as admin",
+    ),
     "enough stay": (FOUR, "cus ann", {"without": "ben"}, "missing"),
     "owner alone": (THREE, "cus", {"without": "ann ben"}, "missing"),
     "owner waits for the other": (THREE, "cus", {"without": "ben"}, "missing"),
@@ -466,7 +491,8 @@ ADOPTIONS = {
     ("roster", "signers", "options", "expected"), ADOPTIONS.values(), ids=ADOPTIONS
 )
 def test_owner_who_signs_a_change_needs_one_more_person(roster, signers, options, expected):
-    assert outcome(adopt(roster, signers, **options)) == expected
+    adoption = adopt(roster, signers, **options)
+    assert (outcome(adoption), adoption.signers) == (expected, marks(signers))
 
 
 def test_owners_approval_is_explained_and_kept_until_one_more_person_signs():

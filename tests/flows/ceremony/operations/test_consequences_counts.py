@@ -775,7 +775,9 @@ def test_removal_below_the_policys_quorum_is_refused(change, key, roster, is_sto
     found = found_for([change], key, roster=roster)
     assert require_no_loss(found, ["pay"]) == (("pay",) if is_stop else ())
     if is_stop:
-        with pytest.raises(KeyLossError, match="A policy change repairs this"):
+        # Without a required person, the policy could no longer be changed either.
+        advice = "Change the policy first" if roster.policy.required_persons else "repairs this"
+        with pytest.raises(KeyLossError, match=advice):
             require_no_loss(found)
         assert [it.verdict for it in found if it.key] == [STOP]
 
