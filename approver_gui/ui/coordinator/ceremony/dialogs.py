@@ -7,7 +7,7 @@ from pathlib import Path
 
 from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtGui import QFont
-from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
+from PySide6.QtWidgets import QCheckBox, QWidget
 
 from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.approving.code_exchange import left_out_words
@@ -30,13 +30,10 @@ from approver_gui.flows.gate.objections import (
     Clearance,
     Kind,
     Remedy,
-    decide,
     messages_of,
-    remedy_of,
 )
 from approver_gui.text import SHOWN_WORDS, Sentence, grouped_hex, say, to_pgp_words
 from approver_gui.tokens.codec import comparison_digest, token_start
-from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
 from approver_gui.ui.controls.blocks import ComparisonPhrase
 from approver_gui.ui.controls.dialogs import PlainDialog, TaskDialog, ask_folder, ask_to_discard
 from approver_gui.ui.controls.fields import ComboBox
@@ -60,6 +57,7 @@ from approver_gui.ui.controls.widgets import (
     set_property,
 )
 from approver_gui.ui.controls.worker import Timer
+from approver_gui.ui.coordinator.ceremony.answer_dialog import AnswerDialog
 from approver_gui.ui.coordinator.ceremony.forms.signing_form import OutputChoice
 from approver_gui.ui.coordinator.ceremony.texts import (
     format_countdown,
@@ -172,7 +170,7 @@ class ContentDialog(PlainDialog):
         self.content.show_content(content)
 
 
-class ConfirmExecutionDialog(TaskDialog):
+class ConfirmExecutionDialog(AnswerDialog):
     """A dialog that shows the final check's objections, and asks for any reason they need."""
 
     def __init__(
@@ -187,9 +185,7 @@ class ConfirmExecutionDialog(TaskDialog):
             question = tr("Execute despite the rejection?")
         elif warnings:
             question = tr("Execute despite the warning?")
-        super().__init__(question, tr("Execute anyway"), parent, role="")
-        self._objections = check.objections
-        self._execute = execute
+        super().__init__(question, tr("Execute anyway"), check.objections, execute, parent)
         is_one = len(ceremonies) == 1 or bool(transaction_of(ceremonies[0].operation))
         if is_one:
             self.note(translate(sentence_of_whole(ceremonies[0])))
@@ -198,22 +194,22 @@ class ConfirmExecutionDialog(TaskDialog):
         objections.show_ceremonies(ceremonies, with_titles=not is_one)
         if warnings:
             self.put_above(MessagePanel("doubt", "", "\n\n".join(map(translate, warnings))))
-        self.reason = QLineEdit(maxLength=MAX_REASON_CHARACTERS)
         if is_rejected:
             self.note(
                 tr("The journal, report and receipt record the rejection and your reason.")
             )
-        if needs_reason := remedy_of(check.objections) is Remedy.REASON:
-            self.field(tr("Reason for executing anyway"), self.reason)
-        (self.reason if needs_reason else self.cancel).setFocus()
+        self.add_answers(tr("Reason for executing anyway"))
+        self._offer_earlier_answer(check)
 
-    def is_complete(self) -> bool:
-        return self.is_filled_in()
-
-    def act(self) -> None:
-        clearance = decide(self._objections, self.reason.text(), self._objections)
-        self.succeed()
-        self._execute(clearance)
+    def _offer_earlier_answer(self, check: FinalCheck) -> None:
+        """Fill in the answer from before the token, unless more needs a reason now."""
+        answers = [it.clearance for it in check.ceremonies if it.clearance]
+        answered = {objection for answer in answers for objection in answer.objections}
+        if answers and answered.issuperset(
+            it for it in check.objections if it.remedy is Remedy.REASON
+        ):
+            self.reason.setText(answers[0].reason)
+            self.different.setChecked(all(answer.is_different for answer in answers))
 
 
 def ask_to_cancel(parent: QWidget, *, is_batch: bool) -> bool:

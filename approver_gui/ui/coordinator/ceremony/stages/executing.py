@@ -20,7 +20,8 @@ from approver_gui.flows.ceremony.page.execution_steps import (
 )
 from approver_gui.flows.ceremony.page.state import batch_status, idle_batch
 from approver_gui.flows.gate.collector import ReplyCollector
-from approver_gui.flows.gate.objections import Clearance, decide
+from approver_gui.flows.gate.objections import UNANSWERED, Clearance
+from approver_gui.ui.coordinator.ceremony.answer_dialog import RepeatDialog
 from approver_gui.ui.coordinator.ceremony.dialogs import ConfirmExecutionDialog
 from approver_gui.ui.coordinator.ceremony.model import CeremonyModel, PagePart
 
@@ -40,7 +41,7 @@ class BatchRunner(PagePart):
 
     def add(self, batch: Batch) -> None:
         """Add a batch to the list, and request tokens for its remaining files."""
-        self.begin(replace(batch, id=f"files {next(self._numbers)}"), decide((), "", ()))
+        self.begin(replace(batch, id=f"files {next(self._numbers)}"), UNANSWERED)
 
     def retry(self) -> None:
         """Request new tokens for the unsigned files, or for every part of a transaction."""
@@ -49,7 +50,7 @@ class BatchRunner(PagePart):
                 status.batch.transaction
             ):  # The log would describe approvals that no longer count.
                 self._model.set(self._state.with_event_log(status.batch.id, CeremonyEventLog()))
-            self.begin(status.batch.again(status.undone), decide((), "", ()))
+            self.begin(status.batch.again(status.undone), UNANSWERED)
 
     def stop(self) -> None:
         self._stopped.add(self._state.chosen)
@@ -68,6 +69,8 @@ class BatchRunner(PagePart):
         run = previous.remaining(status)
         if run is None or batch_id in self._stopped:
             self._end(batch_id, None)
+            if run is None and previous.ready is None:
+                self._ask_about_repeats(batch_id)
             return
 
         def done(step: BatchStep) -> None:
@@ -81,6 +84,17 @@ class BatchRunner(PagePart):
         self._context.do(
             partial(run.take_step, batch=status.batch), done, partial(self._end, batch_id)
         )
+
+    def _ask_about_repeats(self, batch_id: str) -> None:
+        """Offer to request the files that were left out because they repeat signed ones."""
+        status = batch_status(self._state, batch_id)
+
+        def request(clearance: Clearance) -> None:
+            batch = batch_status(self._state, batch_id).batch.again(status.repeats)
+            self.begin(replace(batch, clearance=clearance), UNANSWERED)
+
+        if objections := [it for error in status.repeats.values() for it in error.objections]:
+            RepeatDialog(objections, request, self._page, at_once=status.batch.at_once).open()
 
     def _end(self, batch_id: str, error: ApproverError | None) -> None:
         state = self._state
@@ -130,7 +144,7 @@ class ExecutionStage(PagePart):
             if check.objections:
                 ConfirmExecutionDialog(check, execute, self._page).open()
             else:
-                execute(decide((), "", ()))
+                execute(UNANSWERED)
 
         self._model.set(replace(self._state, acting=self._state.chosen, trouble=None))
         step = partial(

@@ -27,11 +27,13 @@ from approver_gui.flows.ceremony.reviews.replies import ReplyState, ReviewStatus
 from approver_gui.flows.ceremony.reviews.requests import needs_password
 from approver_gui.flows.ceremony.reviews.store import StoredRequest
 from approver_gui.flows.ceremony.withdrawal_notices import record_code_shown
+from approver_gui.flows.gate.objections import UNANSWERED, Clearance
 from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, say
 from approver_gui.ui.controls.dialogs import ask_to_discard
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.worker import ignore
+from approver_gui.ui.coordinator.ceremony.answer_dialog import ask_about_repeats
 from approver_gui.ui.coordinator.ceremony.model import CeremonyModel, PagePart
 from approver_gui.ui.coordinator.ceremony.request_view import (
     RequestCodeDialog,
@@ -315,15 +317,18 @@ class ReviewStage(PagePart):
         if needs_password(pair[0]):
             self._request_token(group)
         elif not self._acting:
-            self._issue(group)
+            self._issue(group, clearance=ceremony.clearance or UNANSWERED)
 
-    def _issue(self, group: RequestGroup, password: Secret | None = None) -> None:
+    def _issue(self, group: RequestGroup, password: Secret | None = None, *, clearance: Clearance = UNANSWERED) -> None:
         is_batch = len(group.requests) > 1 or group.requests[0].sheet.is_transaction
 
         def step(flow: CoordinatorFlow) -> object:
             if is_batch:
                 return self.reviews.batch(group.requests, flow.session.require_login())
-            return self.reviews.issue(flow, group.requests[0], password)
+            return self.reviews.issue(flow, group.requests[0], password, clearance=clearance)
+
+        def retry(answer: Clearance) -> None:
+            self._issue(group, clearance=answer)
 
         def ended(result: object) -> None:
             self._acting = ""
@@ -331,7 +336,8 @@ class ReviewStage(PagePart):
             if isinstance(result, ApproverError):
                 if password:
                     password.wipe()
-                self._model.fail(result)
+                if not ask_about_repeats(result, retry, self._page):
+                    self._model.fail(result)
             elif is_batch:
                 self.batch_prepared.emit(result)
 

@@ -32,8 +32,10 @@ from approver_gui.flows.ceremony.transactions import finished_transaction
 from approver_gui.flows.exchange.places import is_available
 from approver_gui.flows.files import free_name, portable_file_name
 from approver_gui.flows.folder_timeout import require_response
+from approver_gui.flows.gate.objections import UNANSWERED, Clearance
 from approver_gui.text import Sentence, say
 from approver_gui.ui.controls.dialogs import ask_new_file
+from approver_gui.ui.coordinator.ceremony.answer_dialog import ask_about_repeats
 from approver_gui.ui.controls.theme import tr
 from approver_gui.ui.controls.worker import Worker
 from approver_gui.ui.coordinator.ceremony.dialogs import SaveBatchDialog, ask_to_remove
@@ -86,12 +88,18 @@ class OutcomeStage(PagePart):
             self._review.reissue(ceremony)
         elif ceremony and may_repeat(ceremony):
             reason = ceremony.sheet.sheet.reason
-            repeat = partial(self._repeat, ceremony)
+            repeat = partial(self._repeat, ceremony, ceremony.clearance or UNANSWERED)
             self._files.repeat_if_unchanged(ceremony.operation, reason, ceremony.id, repeat)
 
-    def _repeat(self, ceremony: Ceremony) -> None:
+    def _repeat(self, ceremony: Ceremony, clearance: Clearance) -> None:
+        def failed(error: ApproverError) -> None:
+            if not ask_about_repeats(error, partial(self._repeat, ceremony), self._page):
+                self._model.fail(error)
+
         if ceremony.id not in self._state.successors:  # A batch may have repeated it meanwhile.
-            self._model.run(partial(request_again, ceremony=ceremony))
+            self._model.clear_error()
+            step = partial(request_again, ceremony=ceremony, clearance=clearance)
+            self._context.do(step, failed=failed)
 
     def repeat_transaction(self, retry: Callable[[], None]) -> None:
         """Call ``retry`` for the selected transaction, unless its file has changed."""
