@@ -319,7 +319,13 @@ class ReviewStage(PagePart):
         elif not self._acting:
             self._issue(group, clearance=ceremony.clearance or UNANSWERED)
 
-    def _issue(self, group: RequestGroup, password: Secret | None = None, *, clearance: Clearance = UNANSWERED) -> None:
+    def _issue(
+        self,
+        group: RequestGroup,
+        password: Secret | None = None,
+        *,
+        clearance: Clearance = UNANSWERED,
+    ) -> None:
         is_batch = len(group.requests) > 1 or group.requests[0].sheet.is_transaction
 
         def step(flow: CoordinatorFlow) -> object:

@@ -35,9 +35,9 @@ from approver_gui.flows.folder_timeout import require_response
 from approver_gui.flows.gate.objections import UNANSWERED, Clearance
 from approver_gui.text import Sentence, say
 from approver_gui.ui.controls.dialogs import ask_new_file
-from approver_gui.ui.coordinator.ceremony.answer_dialog import ask_about_repeats
 from approver_gui.ui.controls.theme import tr
 from approver_gui.ui.controls.worker import Worker
+from approver_gui.ui.coordinator.ceremony.answer_dialog import ask_about_repeats
 from approver_gui.ui.coordinator.ceremony.dialogs import SaveBatchDialog, ask_to_remove
 from approver_gui.ui.coordinator.ceremony.model import CeremonyModel, PagePart
 from approver_gui.ui.coordinator.ceremony.outcome_view import OutcomeView
