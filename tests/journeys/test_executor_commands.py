@@ -24,6 +24,7 @@ from tests.cli.codes import CLUSTER, DONE, REFUSED, USAGE
 from tests.cli.console import piped
 from tests.cli.request_steps import save_replies
 from tests.coins import wallet
+from tests.flows.approving.payment_attempts import SALARIES, as_csv
 from tests.flows.executor.harness import LABEL, OWNER, ExecutorHost, secrets_of
 from tests.hsm.ssh_server import SshServer, why_no_ssh
 from tests.journeys.executor_client import (
@@ -122,6 +123,15 @@ def test_rejection_reaches_the_executor_despite_override_reason(coordinator):
     ended = coordinator.sign("--override-reason", "urgent", by=(), rejected_by=["user3"])
     assert (ended.code, refused_checks(coordinator.executor_host)) == (CLUSTER, ["E4"])
     assert "--override-reason is ignored" in ended.err
+
+
+def test_repeated_payment_file_needs_a_reason_through_an_executor(coordinator):
+    coordinator.payload.write_bytes(as_csv(SALARIES, ""))
+    assert coordinator.sign().code == DONE
+    refused = coordinator.sign("--different")
+    assert (refused.code, "is identical to the earlier file" in refused.err) == (REFUSED, True)
+    assert coordinator.sign("--override-reason", "The bank refused it").code == DONE
+    assert execution_count(coordinator.executor_host) == 2
 
 
 def test_damaged_rejection_blocks_until_removed(coordinator):
