@@ -221,10 +221,10 @@ def test_waiting_deletion_is_refused_after_another_admin_was_deleted(coordinator
     first = log_in("admin")
     waiting = coordinator.ready(a_user_deletion("officer1"))
     second = log_in("officer1")
-    second.execute(coordinator.ready(a_user_deletion("officer2")).id)
+    execute_ceremony(second, coordinator.ready(a_user_deletion("officer2")).id)
     second.session.close()
     with pytest.raises(RefusedError, match="lock out all admins"):
-        first.execute(waiting.id)
+        execute_ceremony(first, waiting.id)
     assert coordinator.asked_for(requests.DeleteUser) == 1
 
 
@@ -233,7 +233,7 @@ def test_waiting_unshare_is_refused_after_a_user_was_deleted(coordinator, log_in
     waiting = coordinator.ready(UnshareKeyFrom(coordinator.key("seal-key"), "user2"))
     log_in("admin").run(USER3)
     with pytest.raises(KeyLossError):
-        owner.execute(waiting.id)
+        execute_ceremony(owner, waiting.id)
 
 
 @pytest.mark.parametrize("is_answered", [True, False])
@@ -246,7 +246,7 @@ def test_waiting_deletion_is_refused_after_an_unshare(coordinator, log_in, is_an
         coordinator.faults[requests.UnshareKey] = fail_after(unknown_outcome())
     coordinator.execute(coordinator.ready(UnshareKeyFrom(coordinator.key("seal-key"), "user3")))
     with pytest.raises(KeyLossError, match="seal-key"):
-        admin.execute(waiting.id)
+        execute_ceremony(admin, waiting.id)
 
 
 def test_abandoned_key_stays_abandoned_until_execution(coordinator, log_in):
