@@ -2,10 +2,12 @@
 """Tests for decisions that were interrupted just after their journal entry."""
 
 import shutil
+from pathlib import Path
 
 import pytest
 
 from approver_gui.errors import FileAccessError, RefusedError
+from approver_gui.flows.approving.batch_checks import plan_batch
 from approver_gui.flows.approving.flow import ApproverFlow
 from approver_gui.flows.approving.inbox.reader import InboxReader
 from approver_gui.flows.approving.profiles.earlier_payloads import EarlierPayloads
@@ -151,12 +153,75 @@ def test_reply_is_not_returned_if_the_copy_of_its_files_is_damaged(approver):
         approver.flow.replies.files(entry)
 
 
+def test_damaged_copy_does_not_withhold_a_rejection(approver):
+    opened = approver.review(SALARIES)
+    with pytest.raises(KeyboardInterrupt):
+        interrupted_flow(approver).record_rejection(
+            opened, "Wrong row", "user1", username="user1", passphrase=secret()
+        )
+    payload_copies(approver)[0].write_bytes(b"")
+    return_as_qr_code(approver, approver.entries()[-1])
+    assert payload_copies(approver) == []
+
+
+@pytest.mark.parametrize("spoil", [Path.unlink, lambda path: path.write_bytes(b"")])
+def test_batch_completes_a_decision_without_a_usable_copy(approver, spoil):
+    """Version 0.12.0 stored no copy, and a power failure can damage one."""
+    opened = approver.review(SALARIES)
+    interrupt(approver, opened)
+    spoil(payload_copies(approver)[0])
+
+    ((again, entry),) = plan_batch(approver.flow, [opened.path], ACKNOWLEDGED).signed_before
+
+    assert approver.flow.finish(again, entry, approver.folder).exists()
+    assert is_in_history(approver, opened)
+
+
+def test_interrupted_approval_reaches_the_history_after_its_token_has_expired(approver):
+    interrupt(approver, approver.review(SALARIES))
+    approver.clock.move(days=1)
+    approver.flow.replies.sweep(approver.clock())
+    assert warnings_of(approver.review(NEW_AMOUNT)) == ["question"]
+    assert payload_copies(approver) == []
+
+
+def test_interrupted_acceptance_stays_out_of_the_history_once_it_is_withdrawn(approver):
+    opened = approver.review(SALARIES, is_request=True)
+    interrupt(approver, opened)
+    approver.flow.withdraw(*approver.flow.awaiting_token())
+    assert not is_in_history(approver, opened)
+    assert payload_copies(approver) == []
+
+
+def test_late_steps_withdraw_no_acceptance_that_the_approver_was_not_asked_about(approver):
+    (obstacle := approver.folder / "history").write_text("")
+    approver.accept_file(SALARIES, "first")
+    approver.accept_file(NEW_AMOUNT, "second")
+    obstacle.unlink()
+
+    approver.flow.sweep()
+
+    assert payload_copies(approver) == []
+    assert len(approver.flow.awaiting_token()) == 2
+
+
+def test_failed_steps_are_retried_at_a_sweep_and_not_for_every_file(approver):
+    (obstacle := approver.folder / "history").write_text("")
+    opened = approver.approve_file(SALARIES).opened
+    obstacle.unlink()
+    approver.review(invoices(8))
+    assert not is_in_history(approver, opened)
+    approver.flow.sweep()
+    assert is_in_history(approver, opened)
+
+
 def test_copy_of_the_payload_ends_with_the_steps_or_with_the_token(approver):
     approver.approve_file(SALARIES)
     approver.reject(approver.review(invoices(8)))
     assert payload_copies(approver) == []
 
     interrupt(approver, approver.review(NEW_AMOUNT))
+    payload_copies(approver)[0].write_bytes(b"{")
     approver.flow.sweep()
     assert len(payload_copies(approver)) == 1
     approver.clock.move(days=1)
