@@ -4,6 +4,7 @@
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
+from datetime import datetime
 from pathlib import Path
 
 from approver_gui.errors import ApproverError, FileAccessError, KeyStoreError
@@ -11,7 +12,10 @@ from approver_gui.flows.approving.key_management import KeyBackupFile, inspect_b
 from approver_gui.flows.backup import archive, with_keys
 from approver_gui.flows.backup.key_coverage import KeyCoverage
 from approver_gui.flows.backup.restoring import count_decisions
+from approver_gui.journal import Journal
 from approver_gui.keys.sealed import AUTHORITY, PURPOSES
+from approver_gui.keys.store import KeyStore, no_keyring
+from approver_gui.settings import AppFolders
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.messages import Secret
 from approver_gui.signing.rsa_key import KeyPurpose
@@ -99,7 +103,9 @@ def check_backup(
     contents: BackupContents,
     records_code: Secret,
     key_secrets: Sequence[KeySecrets | None],
-    coverage: KeyCoverage,
+    *,
+    places: AppFolders,
+    journal: Journal,
     check_certificate: CertificateCheck | None,
 ) -> list[CheckResult]:
     """Decrypt the records and each key, and describe what a restore would find.
@@ -124,8 +130,9 @@ def check_backup(
         else:
             code = secrets.code or records_code
             results.append(_check_key(key, secrets.passphrase, code, check_certificate))
+    results += _replaced_keys(contents, places)
     if opened:
-        results += _missing_keys(contents, opened, coverage)
+        results += _missing_keys(contents, opened, KeyCoverage(places, journal))
     return results
 
 
@@ -170,6 +177,20 @@ def _check_key(
     message = say("{key} opens from {file}. Key fingerprint: {words}")
     words = first_words(file.fingerprint)
     return Verdict.GOOD, message.format(key=key.title, file=file.path.name, words=words)
+
+
+def _replaced_keys(contents: BackupContents, places: AppFolders) -> Iterator[CheckResult]:
+    """Yield a warning for each key of this computer if the backup has only its namesake."""
+    message = say(
+        "{key} in this backup is not the one on this computer. It only has the same name."
+    )
+    present = {key.files[0].fingerprint for key in contents.keys}
+    for key in contents.keys:
+        folder = places.authorities_folder if key.is_ca else places.keys_folder
+        store = KeyStore(folder, no_keyring, datetime.now, purpose=key.purpose)
+        key_infos = store.inventory().key_infos
+        if any(it.name == key.name and it.fingerprint not in present for it in key_infos):
+            yield Verdict.DOUBT, message.format(key=key.title)
 
 
 def _missing_keys(

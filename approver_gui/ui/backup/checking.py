@@ -16,7 +16,6 @@ from approver_gui.flows.backup.checking import (
     check_backup,
     list_contents,
 )
-from approver_gui.flows.backup.key_coverage import KeyCoverage
 from approver_gui.flows.folder_timeout import in_folder, require_response
 from approver_gui.journal import Journal
 from approver_gui.settings import AppFolders
@@ -157,8 +156,14 @@ class BackupTestDialog(TaskDialog):
 
         def check() -> list[CheckResult]:
             require_response(contents.place)
-            coverage = KeyCoverage(self._places, self._journal)
-            return check_backup(contents, code, key_secrets, coverage, self._check_certificate)
+            return check_backup(
+                contents,
+                code,
+                key_secrets,
+                places=self._places,
+                journal=self._journal,
+                check_certificate=self._check_certificate,
+            )
 
         secrets = [code]
         for included in filter(None, key_secrets):

@@ -8,6 +8,7 @@ from PySide6.QtWidgets import QAbstractButton, QLineEdit
 
 from approver_gui.journal import JournalEvent
 from approver_gui.keys.sealed import new_recovery_code
+from approver_gui.keys.store import Protection
 from tests.journeys.released_homes import extract_folder
 from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE, secret
 from tests.ui.backup.steps import back_up, user_of, with_backups
@@ -158,3 +159,26 @@ def test_folder_without_a_backup_cannot_be_tested(stage):
     user.click_and_choose("Choose folder", stage.drive)
     assert "No backup in this folder" in user.text
     assert not user.controls(QAbstractButton, "Test backup")
+
+
+def test_backup_of_an_earlier_key_with_the_same_name_gets_a_warning(stage):
+    manager = stage.context.manager
+    path = stage.drive / "user1.key-backup.json"
+    code = manager.back_up("user1", secret(), path).reveal().decode()
+    user = user_of(with_backups(stage))
+
+    def test_file():
+        user.choose_from_menu("Test backup")
+        user.click_and_choose("Choose file", path)
+        user.type("Passphrase for key", PASSPHRASE)
+        user.type("Recovery code for key", code, enter=True)
+
+    test_file()
+    assert heading(user) == PASSED
+    user.click("Done")
+
+    manager.delete("user1", "user1")
+    manager.create("user1", secret(), Protection.PASSPHRASE_ONLY)
+    test_file()
+    assert heading(user) == f"{PASSED}, with warnings"
+    assert "Key user1 in this backup is not the one on this computer" in user.text
