@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for the sampling, test selection and results of ``dev.py mutate``."""
 
+import importlib
 import json
 import os
 import re
@@ -81,6 +82,17 @@ def test_mutant_runs_the_nearest_tests_that_reach_it_fastest_first(line, tests):
 )
 def test_only_a_failed_test_counts_as_caught(tmp_path, action, timeout_s, result):
     assert run_forked(action, tmp_path, timeout_s) is result
+
+
+def test_child_imports_the_mutated_copy_instead_of_the_checkout(tmp_path):
+    (tmp_path / "approver_gui").mkdir()
+    (tmp_path / "approver_gui/__init__.py").touch()
+    (tmp_path / "approver_gui/system.py").write_text("EXIT_CODE = 1\n")
+
+    def action():
+        return importlib.import_module("approver_gui.system").EXIT_CODE
+
+    assert run_forked(action, tmp_path, 600) is MutantResult.CAUGHT
 
 
 @pytest.mark.long
