@@ -309,12 +309,12 @@ def truncate_to_seconds(moment: datetime) -> datetime:
 
 # --- Signing the CSR of a cluster or a subordinate CA ---
 
-Judge = Callable[[bytes, bytes, bytes, datetime], tuple[Finding, ...]]
+type Judge = Callable[[bytes, bytes, bytes, datetime], tuple[Finding, ...]]
 """A function that checks a signed certificate.
 
 Its arguments are the CSR, the certificate and the issuing certificate as PEM, and the time.
 """
-Make = Callable[[UnlockedKey, bytes, bytes, datetime, datetime], bytes]
+type Make = Callable[[UnlockedKey, bytes, bytes, datetime, datetime], bytes]
 
 
 class AuthoritySigner:

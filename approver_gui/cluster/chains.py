@@ -372,7 +372,7 @@ _CHAINS = {
     RootOwner.AWS: say("AWS's chain"),
     RootOwner.MANUFACTURER: say("The manufacturer's chain"),
 }
-_Link = tuple[Sentence, Certificate, Certificate]
+type _Link = tuple[Sentence, Certificate, Certificate]
 """A certificate's display name, the certificate and its issuer."""
 
 

@@ -13,7 +13,7 @@ from approver_gui.coins.refusals import TransactionError
 from approver_gui.signing.checks import stop
 from approver_gui.text import say
 
-_HashFunction = Callable[[bytes], bytes]
+type _HashFunction = Callable[[bytes], bytes]
 
 
 def sha256(data: bytes) -> bytes:

@@ -246,7 +246,7 @@ class EthereumNetwork:
         return self._tokens.get(contract, Asset(contract, 0, _UNKNOWN_TOKEN))
 
 
-Network = BitcoinNetwork | EthereumNetwork
+type Network = BitcoinNetwork | EthereumNetwork
 BITCOIN = BitcoinNetwork("bitcoin", Sentence("Bitcoin"), "bc", 0, 5)
 NAMED_NETWORKS: tuple[Network, ...] = (
     BITCOIN,

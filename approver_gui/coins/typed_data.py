@@ -41,7 +41,7 @@ _INTEGER_TYPES = {
 _VALUE_TYPES = {"address", "bool", "string", "bytes", *_INTEGER_TYPES} | {
     f"bytes{size}" for size in range(1, WORD_BYTES + 1)
 }
-_Types = Mapping[str, Mapping[str, str]]
+type _Types = Mapping[str, Mapping[str, str]]
 """The type of each field of each struct, in the declared order."""
 
 

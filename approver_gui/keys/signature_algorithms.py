@@ -36,7 +36,7 @@ Private = (
 Public = rsa.RSAPublicKey | ec.EllipticCurvePublicKey | ed25519.Ed25519PublicKey | LatticePublic
 
 MU_BYTES = 64
-_Hash = SHA256 | SHA384 | SHA512
+type _Hash = SHA256 | SHA384 | SHA512
 _HASHES: dict[str, _Hash] = {"sha256": SHA256(), "sha384": SHA384(), "sha512": SHA512()}
 DIGEST_INFO = {
     "sha256": bytes.fromhex("3031300d060960864801650304020105000420"),

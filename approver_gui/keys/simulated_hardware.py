@@ -34,7 +34,7 @@ _VERSION = 0xA0
 _SERIAL_OF_HARDWARE = 1
 _EXTENSIONS = 0xA3
 
-NewKey = Callable[[], RSAPrivateKey]
+type NewKey = Callable[[], RSAPrivateKey]
 
 
 @dataclass(frozen=True, slots=True)

@@ -41,7 +41,7 @@ MAX_CPU_S, PIXELS_PER_EXTRA_S = 4, 10_000_000  # the time limit for each image
 _KINDS = (b"png", b"jpeg", b"bmp", b"webp")
 _SMALLER = 4  # the camera preview has a quarter of the frame's width and height
 _BINARIZERS = (zxingcpp.Binarizer.LocalAverage, zxingcpp.Binarizer.GlobalHistogram)
-Tell = Callable[[bytes, bytes], None]
+type Tell = Callable[[bytes, bytes], None]
 
 
 def texts(image: object, binarizer: zxingcpp.Binarizer) -> Iterable[str]:

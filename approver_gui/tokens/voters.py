@@ -124,5 +124,5 @@ class SigningMistake:
     signed_digest: bytes | None = None  # set if a different digest was signed
 
 
-Diagnose = Callable[[Approver, bytes, bytes], SigningMistake | None]
+type Diagnose = Callable[[Approver, bytes, bytes], SigningMistake | None]
 """A function from the expected signer, digest and signature to the likely mistake, or None."""

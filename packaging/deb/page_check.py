@@ -38,7 +38,7 @@ from approver_gui.ui.shell.window import BaseWindow, Tabs
 TIMEOUT_MS = 120_000
 # The offscreen platform plugin logs this for window manager features that it lacks.
 _HARMLESS_WARNING = "This plugin does not support"
-_Pages = Iterator[tuple[str, Callable[[], object]]]
+type _Pages = Iterator[tuple[str, Callable[[], object]]]
 
 
 class PageError(Exception):

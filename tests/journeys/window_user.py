@@ -10,7 +10,6 @@ import re
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import TypeVar
 
 import pytest
 from PySide6.QtCore import QCoreApplication, QEvent, Qt
@@ -32,8 +31,6 @@ from approver_gui.ui.controls.blocks import MoreMenu
 from approver_gui.ui.controls.worker import Timer, workers_of
 from tests.ui.base_driver import BaseDriver
 
-T = TypeVar("T")
-W = TypeVar("W", bound=QWidget)
 PATIENCE_MS = 30_000
 MOST_TABS = 60
 
@@ -84,7 +81,7 @@ class WindowUser:
         labels = filter(QLabel.isVisible, self.front.findChildren(QLabel))
         return "\n".join(filter(None, (plain(label.text()) for label in labels)))
 
-    def controls(self, kind: type[W], label: str = "") -> list[W]:
+    def controls[W: QWidget](self, kind: type[W], label: str = "") -> list[W]:
         """Return the visible and enabled controls that have a label."""
         return [
             control
@@ -94,14 +91,14 @@ class WindowUser:
             and any(re.match(label, text) for text in (*labels_of(control), ""))
         ]
 
-    def find(self, kind: type[W], label: str, index: int = 0) -> W:
+    def find[W: QWidget](self, kind: type[W], label: str, index: int = 0) -> W:
         return self.wait(lambda: self.controls(kind, label)[index:], label)[0]
 
     def read(self, pattern: str) -> re.Match[str]:
         """Wait until the visible text contains a pattern, and return the match."""
         return self.wait(lambda: re.search(pattern, self.text, re.MULTILINE), pattern)
 
-    def wait(self, look: Callable[[], T], what: str) -> T:
+    def wait[T](self, look: Callable[[], T], what: str) -> T:
         """Wait until ``look`` returns a true value while the window is idle, and return it.
 
         Polling timers are triggered early, so that the test does not wait for them.

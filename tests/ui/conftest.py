@@ -2,7 +2,6 @@
 """Fixtures shared by the UI tests."""
 
 from collections.abc import Callable, Iterator
-from typing import TypeVar
 
 import pytest
 from PySide6.QtCore import QCoreApplication, QEvent, Qt
@@ -21,7 +20,6 @@ from tests.hsm.approvers import key_of
 from tests.keys.stand_ins import Clock, secret
 from tests.ui.stage import Stage
 
-W = TypeVar("W", bound=QWidget)
 Approvers = Callable[..., Stage]
 
 
@@ -82,7 +80,7 @@ def dark(qapp: QApplication) -> Iterator[None]:
 
 
 @pytest.fixture
-def show(qtbot: QtBot) -> Callable[[W], W]:
+def show[W: QWidget](qtbot: QtBot) -> Callable[[W], W]:
     """Return a function that shows a widget and keeps it alive until the test ends."""
 
     kept: list[QWidget] = []  # Qt deletes the children of an unreferenced parent

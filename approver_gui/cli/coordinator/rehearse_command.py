@@ -23,7 +23,7 @@ from approver_gui.text import safe_text, say
 _MAX_SHOWN = 400
 
 
-Perform = Callable[
+type Perform = Callable[
     [Path, Path | None, Callable[[RehearsalStep], None]], Sequence[RehearsalStep]
 ]
 """A function that runs the rehearsal.

@@ -253,7 +253,7 @@ def journalled_task(journal: Journal, act: Task, **facts: Fact) -> AbstractConte
     return log_task(journal.record, act, TaskOutcome.FAILED, **facts)
 
 
-ShowCode = Callable[[Secret], None]
+type ShowCode = Callable[[Secret], None]
 """A callback that shows a backup's recovery code and raises if it cannot."""
 
 

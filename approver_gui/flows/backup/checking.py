@@ -23,7 +23,7 @@ from approver_gui.text import Sentence, first_words, say
 
 CertificateCheck = Callable[[Path, bytes], object]
 """A function that raises unless a CA's backup has a certificate for a SubjectPublicKeyInfo."""
-CheckResult = tuple[Verdict, Sentence]
+type CheckResult = tuple[Verdict, Sentence]
 
 
 @dataclass(frozen=True, slots=True)

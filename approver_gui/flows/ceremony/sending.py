@@ -78,8 +78,8 @@ from approver_gui.signing.token_file import ServiceToken
 from approver_gui.text import Sentence, say
 from approver_gui.tokens.codec import parse
 
-_Execution = Ceremony | DirectOperation
-_Outcome = Executed | SignatureUnverified
+type _Execution = Ceremony | DirectOperation
+type _Outcome = Executed | SignatureUnverified
 _JOINED = Sentence("{first} {second}")
 # AWS does not publish the message for an approval from a deleted user.
 _APPROVAL_REFUSALS = (

@@ -24,7 +24,7 @@ from approver_gui.payloads.preview import (
 )
 from approver_gui.text import Sentence, say
 
-_Fault = tuple[int, Sentence]
+type _Fault = tuple[int, Sentence]
 """The index of a row, and its fault."""
 
 _ROUTING_DIGITS = 9

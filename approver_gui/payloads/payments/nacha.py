@@ -52,7 +52,7 @@ _OFFSET = re.compile(r"\bOFF-?SET\b", re.IGNORECASE)
 _NOT_ASCII = re.compile(r"[^\0-\x7f]")
 _AT_BANK = say("{account} at {bank}")
 _IN_BATCH = say("Batch {number}: {what}")
-_Payments = Mapping[AchEntry, Payment]
+type _Payments = Mapping[AchEntry, Payment]
 
 
 def read_nacha(text: str, preamble: str = "") -> PayloadPreview:

@@ -59,7 +59,7 @@ _LEAST_NAME, _LEAST_OPTIONAL, _LEAST_FINDINGS = 110, 130, 170
 _MUTED_KINDS = ("last", "date", "status", "optional")
 _GROUP = re.compile(r"[^,]{1,4},?|,")
 """The pieces into which a word is broken if it is longer than a line."""
-_SortKey = tuple[int, Decimal, str]
+type _SortKey = tuple[int, Decimal, str]
 
 
 @dataclass(frozen=True, slots=True)

@@ -68,7 +68,7 @@ _MAX_FIELD_LABELS = 16
 _SHORT_TEXT = MAX_LABEL_CHARACTERS
 _CAPTION_WIDTH = 130
 
-Cells = Sequence[Value]
+type Cells = Sequence[Value]
 
 
 def cell_text(value: Value) -> str:

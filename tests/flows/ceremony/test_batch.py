@@ -28,7 +28,6 @@ from tests.flows.cluster_harness import (
 from tests.hsm.approvers import approved
 
 
-
 def make(source):
     return ecdsa(source.data, source.name)
 

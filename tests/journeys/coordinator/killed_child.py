@@ -10,7 +10,6 @@ import sys
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import TypeVar
 
 from approver_gui.flows.ceremony.coordinator import CoordinatorFlow
 from approver_gui.flows.ceremony.operations.kinds import (
@@ -36,7 +35,6 @@ from tests.hsm.hostile import LONG_TIMEOUTS
 from tests.keys.stand_ins import FAST_ARGON2
 from tests.kill_server import NEVER, die, serve
 
-A = TypeVar("A")
 KEY = "release-key"
 SHARED_LATER, OTHER = "user4", "user5"
 
@@ -100,7 +98,7 @@ class ApprovedHsm:
             else FileHsm(Cluster.open(file, safe=ClusterKeys(FAST_ARGON2)))
         )
 
-    def ask(self, request: Request[A]) -> A:
+    def ask[A](self, request: Request[A]) -> A:
         answer = self._hsm.ask(request)
         if isinstance(request, GenerateToken):
             merged_file(self._folder).write_bytes(approved(answer, *USERS[:2]))

@@ -12,7 +12,7 @@ from approver_gui.flows.ceremony.page.state import CeremonyPageState
 from approver_gui.flows.exchange.places import Destination
 from approver_gui.text import Sentence, say
 
-FolderGroup = Sequence[Ceremony]  # the ceremonies that share a folder
+type FolderGroup = Sequence[Ceremony]  # the ceremonies that share a folder
 DueCopy = tuple[str, bool]  # an automatic copy: the ceremony ID, and whether it is the receipt
 
 

@@ -22,7 +22,7 @@ from approver_gui.flows.exchange.unread import (
 from approver_gui.flows.folder_timeout import SilentFolderError, in_folder, watching
 from approver_gui.tokens.sheet import OperationRequest
 
-PendingOperations = Mapping[str, OperationRequest]
+type PendingOperations = Mapping[str, OperationRequest]
 """The sheets of the operations that have not been executed, by operation ID."""
 UnreadEntries = Mapping[str, Collection[Path]]
 """The unread images and subfolders, by operation ID."""

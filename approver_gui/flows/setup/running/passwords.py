@@ -21,7 +21,7 @@ from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, say
 
 IDLE_LIMIT = timedelta(minutes=15)
-Holder = UserConfig | None
+type Holder = UserConfig | None
 """The user whose password is meant, or None for the issuing CA's passphrase."""
 ISSUING_CA: Holder = None
 

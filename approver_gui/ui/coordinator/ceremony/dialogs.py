@@ -293,7 +293,7 @@ class MediumField(QWidget):
         self.changed.emit()
 
 
-HandedOut = Callable[[str, Sequence[CopiedToken], Sentence], None]
+type HandedOut = Callable[[str, Sequence[CopiedToken], Sentence], None]
 """The callback that is run after tokens have been copied.
 
 It receives the ceremony or batch ID, the token copies and a message about them.

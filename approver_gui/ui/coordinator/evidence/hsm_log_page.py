@@ -288,8 +288,8 @@ LOOK_MS = 100
 """The interval between progress updates. Each update briefly delays the reading."""
 DETAIL_PX = 110
 LEAST_TABLE_PX = 220
-RowFilter = tuple[str, frozenset[MatchKind]]
-CompareLogs = Callable[[ProgressCallback, IsCancelled], LogComparison | None]
+type RowFilter = tuple[str, frozenset[MatchKind]]
+type CompareLogs = Callable[[ProgressCallback, IsCancelled], LogComparison | None]
 
 
 def _clean_result() -> str:

@@ -24,7 +24,7 @@ from approver_gui.ui.controls.worker import Worker
 from approver_gui.ui.coordinator.ceremony.forms.operation_forms import KeyChoice
 from approver_gui.ui.coordinator.context import CoordinatorContext
 
-FindPurposes = Callable[[], Sequence[Purpose | None]]
+type FindPurposes = Callable[[], Sequence[Purpose | None]]
 
 
 class DefaultKey(QObject):
