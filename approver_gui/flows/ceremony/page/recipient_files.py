@@ -5,6 +5,7 @@ OpenSSL reads only binary signatures, and ECDSA signatures only in DER. Sources:
 and openssl-pkeyutl(1).
 """
 
+import hashlib
 import os
 import shlex
 from collections.abc import Callable, Iterable
@@ -70,7 +71,8 @@ class RecipientFiles:
         is_digest = payload.given is PayloadSource.DIGEST
         file = _shell_word(payload.name)
         if self._is_too_large_for_openssl and self.has_receipt:
-            options = f"--roster ROSTER --need M --payload {file}"
+            fingerprint = hashlib.sha256(public_der(self.public_pem)).hexdigest()
+            options = f"--roster ROSTER --need M --payload {file} --hsm-key {fingerprint}"
             return f"approver-gui receipt verify RECEIPT {options}"
         key = _shell_word(self.key_name)
         signature = _shell_word(self.signature_name)

@@ -131,6 +131,15 @@ def test_receipt_replaces_openssl_if_it_would_refuse_a_large_file(coordinator, m
     assert "tool.zip" in files.command.split()
 
 
+def test_receipt_command_accepts_only_the_key_that_signed(coordinator):
+    coordinator.log_in()
+    ceremony = execute(coordinator, ecdsa_payload())
+    (files,) = recipient_files([ceremony])
+    payload = replace(files.payload, mechanism=Mechanism.ED25519PH, size=2**31)
+    fingerprint = ceremony.sheet.sheet.key.fingerprint.hex()
+    assert replace(files, payload=payload).command.endswith(f"--hsm-key {fingerprint}")
+
+
 def test_large_file_without_a_receipt_needs_a_newer_openssl(coordinator):
     coordinator.log_in()
     (files,) = recipient_files([execute(coordinator, ecdsa_payload())])
