@@ -11,9 +11,12 @@ from pytestqt.qtbot import QtBot
 
 from approver_gui.airgap import Airgap
 from approver_gui.flows.approving.key_management import FirstSteps
+from approver_gui.flows.approving.replies import signed_rejection
+from approver_gui.flows.exchange.withdrawals import dump_notice
 from approver_gui.flows.receipts.receipt_file import dump
 from approver_gui.settings import Settings
 from approver_gui.text import say
+from approver_gui.tokens.codec import parse
 from approver_gui.ui.approver.combine_page import SaveRejectedDialog
 from approver_gui.ui.approver.inbox.dialogs import ReplyCodeDialog, UnlistedFilesDialog
 from approver_gui.ui.approver.keys.dialogs import (
@@ -177,6 +180,32 @@ def _checksum_scenes(stage: Stage) -> Iterator[Scene]:
     review.compare_requested.emit("0" * 64)
     stage.settle()
     yield "binary: mismatch", stage.window
+
+
+def every_claim_scene(stage: Stage, size: tuple[int, int]) -> Iterator[Scene]:
+    """Yield the inbox and the review of requests that were rejected or withdrawn."""
+    stage.install_keys("user1")
+    stage.drives = [stage.drive]
+    stage.open_window(size=size)
+    accepted, rejected = (send_request(stage, name) for name in ("march", LONG_NAME))
+    stage.open_files(accepted)
+    stage.approve("Confirmed by phone")
+    request = parse(rejected.read_bytes())
+    reason = "The supplier says that its bank account has not changed. " * 3
+    reply = signed_rejection(key_of("user2"), request, "user2", reason.strip(), stage.clock())
+    stage.write_file(reply, "user2.rejected.json")
+    stage.open_files(rejected)
+    yield "review: rejected by a colleague", stage.window
+    digests = (parse(path.read_bytes()).digest.hex() for path in (accepted, rejected))
+    stage.write_file(dump_notice("0123abcd", digests), "0123abcd.withdrawn.txt")
+    stage.open_files(rejected)
+    stage.activate()
+    yield "review: rejected and withdrawn", stage.window
+    yield from dialogs_opened_by(stage, stage.page.review.approve.click)
+    stage.click(stage.page.queue.back)
+    poll(stage)
+    stage.click(stage.page.blank.requests.more_done)
+    yield "inbox: withdrawn", stage.window
 
 
 def every_practice_scene(

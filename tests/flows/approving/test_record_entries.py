@@ -166,8 +166,8 @@ def test_service_approval_is_pending_until_it_is_matched_or_closed(feeder):
     for digest, act in zip("bcd", endings, strict=True):
         feeder.add(act, digests=(digest,))
     assert [astuple(item) for item in feeder.summary.pending()] == [
-        (1, first.at, "a", "x, y", "Pay"),
-        (3, NOW + 3 * SECOND, "b", "", None),
+        (1, first.at, "a", "x, y", "Pay", False),
+        (3, NOW + 3 * SECOND, "b", "", None, False),
     ]
 
 
