@@ -31,11 +31,11 @@ from tests.flows.backup.homes import RecordsHome
 from tests.flows.ceremony.replies import rejection_of
 from tests.flows.cluster_harness import a_roster
 from tests.flows.evidence.exports import (
-    PAYMENTS_TEMPLATE,
     YEAR_OPTIONS,
     StoringCoordinator,
     index_rows,
     operation_rows,
+    payment_csv,
     row_warnings,
     update_checksums,
 )
@@ -95,7 +95,7 @@ def test_export_of_a_year_verifies_in_an_empty_home_by_its_instructions(
     ):
         assert text in verified.out
     for row, amount in zip((rows[3], rows[0], rows[2]), (300, 100, 200), strict=True):
-        (payload := export_folder.parent / "pay.csv").write_bytes(PAYMENTS_TEMPLATE % amount)
+        (payload := export_folder.parent / "pay.csv").write_bytes(payment_csv(amount))
         values = {"RECEIPT": row["receipt"], "ROSTER": row["roster"], "FILE": payload}
         values["NUMBER"] = needed_in(Path(row["report"]))
         ended = auditor.run(*(values.get(word, word) for word in single), "--strict")
@@ -267,7 +267,7 @@ def test_unrecorded_roster_is_found_among_the_kept_ones(tmp_path, auditor, expor
     assert "was not recorded" in warning
     assert auditor.run("report", "--verify", export_folder).code == DONE
     row = index_rows(export_folder)[0]
-    (payload := tmp_path / "pay.csv").write_bytes(PAYMENTS_TEMPLATE % 1)
+    (payload := tmp_path / "pay.csv").write_bytes(payment_csv(1))
     files = (
         export_folder / row["receipt"],
         "--roster",

@@ -25,10 +25,10 @@ from approver_gui.tokens.voters import Policy
 from tests.cli.console import Console
 from tests.flows.backup.homes import RecordsHome
 from tests.flows.evidence.exports import (
-    PAYMENTS_TEMPLATE,
     StoringCoordinator,
     index_rows,
     operation_rows,
+    payment_csv,
     update_checksums,
 )
 from tests.hsm.approvers import key_of
@@ -440,7 +440,7 @@ def test_year_has_the_files_and_fingerprints_of_each_operation(
     assert (result.operations, result.holds, len(result.notes)) == (6, True, 1)
     rows, rosters = operation_rows(export_folder), set()
     for row, name, amount in zip(rows, year_home[1], (100, 9000, 200, 300), strict=True):
-        assert row["sha256"].removeprefix("'") == sha256(PAYMENTS_TEMPLATE % amount).hexdigest()
+        assert row["sha256"].removeprefix("'") == sha256(payment_csv(amount)).hexdigest()
         assert row["report"] == f"reports/{name}.html"
         report = (export_folder / row["report"]).read_text("utf-8")
         assert 'lang="de"' in report
