@@ -37,7 +37,7 @@ from approver_gui.flows.ceremony.operations.changed_files import (
 from approver_gui.flows.ceremony.operations.kinds import SignPayload
 from approver_gui.flows.ceremony.operations.signatures import OutputForm, artefact_name
 from approver_gui.flows.ceremony.rejections import objections
-from approver_gui.flows.ceremony.sheets import CopiedToken
+from approver_gui.flows.ceremony.sheets import CopiedToken, excused_words
 from approver_gui.flows.cluster.missed_hsms import without_advice
 from approver_gui.flows.exchange.nearby_files import sheet_path_for
 from approver_gui.flows.folder_timeout import ask_quickly
@@ -275,8 +275,10 @@ def objection_lines(ceremony: Ceremony) -> list[str]:
     lines = [f"*** REJECTED *** {message}" for message in rejections]
     if ceremony.override_reason is not None:
         lines.append(str(objections.override_words(ceremony.override_reason)))
-    if ceremony.token_only:
-        lines.append(f"WARNING: {objections.token_only_words(ceremony.token_only)}")
+    if ceremony.unexcused:
+        lines.append(f"WARNING: {objections.token_only_words(ceremony.unexcused)}")
+    if ceremony.excused:
+        lines.append(f"Note: {excused_words(ceremony.excused)}")
     return lines
 
 

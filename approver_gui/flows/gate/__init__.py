@@ -7,5 +7,6 @@ coordinator code.
 
 To add an objection, add its ``Kind`` with a row in ``REMEDY`` and ``_WORDING``, create it where
 its facts are known (for an execution, in ``flows/ceremony/final_check.py``), and give it a row
-in the parity test.
+and an honest twin in ``tests/journeys/parity/test_parity.py``. That table checks that every
+front end applies the same remedy.
 """

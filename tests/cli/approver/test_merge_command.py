@@ -257,7 +257,7 @@ def rejection_of(digest):
         ("original.user3.rejected.json", "other", DONE, False),
         ("original.user3.rejected.json", "damaged", REFUSED, False),
         ("payments.rejected.json", "damaged", DONE, True),
-        ("original.user3.rejected.png", "damaged", DONE, True),
+        ("original.user3.rejected.png", "damaged", REFUSED, False),
     ],
 )
 def test_merge_and_tally_read_the_folders_of_their_files(

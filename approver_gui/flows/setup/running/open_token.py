@@ -74,6 +74,8 @@ class TokenExchange:
         self._collector = ReplyCollector(drives=drives)
         if isinstance(pending, OpenCeremony):
             pending.collector = self._collector
+        elif isinstance(pending, PolicyRenewal):
+            pending.watch_with(self._collector)
         self._returned: dict[str, bytes] = {}
         self._changes = self._competing_changes()
 
@@ -119,7 +121,7 @@ class TokenExchange:
         self._saved = None
         try:
             require_response(folder)
-            if isinstance(self.pending, OpenCeremony):
+            if isinstance(self.pending, OpenCeremony | PolicyRenewal):
                 self._collector.begin(folder.absolute())
             saved = self.pending.hand_out(folder)
         except FileAccessError as error:
@@ -169,6 +171,10 @@ class TokenExchange:
     def _is_removed(self) -> bool:
         saved, is_connected = self._saved, os.path.isdir(self._folder)  # noqa: PTH112 -- never raises
         return bool(saved and is_connected and not os.path.lexists(saved.path))
+
+    def read_also(self, folders: Iterable[Path]) -> None:
+        """Let the final check search these folders for rejections too."""
+        self._collector.nearby += (folder.absolute() for folder in folders)
 
     def add(self, files: Files) -> None:
         """Accept the files that answer this token, and ignore all others."""

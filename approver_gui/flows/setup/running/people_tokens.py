@@ -11,6 +11,7 @@ from approver_gui.flows.ceremony.coordinator import CoordinatorFlow
 from approver_gui.flows.ceremony.session import require_signed_challenge
 from approver_gui.flows.ceremony.sheets import CopiedToken, write_token_files
 from approver_gui.flows.exchange.returned import without_rejections
+from approver_gui.flows.gate.collector import ReplyCollector
 from approver_gui.flows.gate.objections import Objection, decide
 from approver_gui.flows.people.policy import PolicyEditor
 from approver_gui.flows.setup.config import UserConfig
@@ -39,6 +40,10 @@ class PolicyRenewal:
         self._files = [("", self.file)]
         self.approvals = changing.collect(self._files)
         self.clearance = decide((), "", shown=())
+
+    def watch_with(self, collector: ReplyCollector) -> None:
+        """Let the final check see the drives, and the files that ``collector`` waits for."""
+        self._changing.watcher = collector
 
     def check_objections(self) -> tuple[Objection, ...]:
         """Return the objections. With enough approvals, the final check runs again first."""

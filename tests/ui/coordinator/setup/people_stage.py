@@ -17,6 +17,9 @@ class PeopleStage(SetupStage):
     def open_people(self, size: tuple[int, int] = (1024, 600)) -> PeoplePage:
         """Set up the cluster, and connect to it without a login."""
         self.harness.with_key()
+        return self.show_people(size)
+
+    def show_people(self, size: tuple[int, int] = (1024, 600)) -> PeoplePage:
         controller = self.open_window(size=size, tab=0)
         controller.connecting.connect_to(self.harness.target.connection)
         self.settle()

@@ -265,6 +265,9 @@ class ReplyIntake(PagePart):
 
         def add(drop: ScannedDrop) -> None:
             self._watch.record_drop(drop, op_ids)
+            if op_ids:
+                folders = (path if path in drop.folders else path.parent for path in paths)
+                self._watch.nearby.update(map(Path.absolute, folders))
             groups = self._requests.groups.values()
             found: list[File] = []
             refusal: RefusedError | None = None

@@ -69,6 +69,7 @@ class DriveWatch(FolderWatch):
         self.unread: UnreadEntries = {}
         self._unread_replies = UnreadReplies()  # only for the worker
         self._collector = ReplyCollector()  # for the scans; each final check has its own
+        self.nearby: set[Path] = set()  # the folders from which replies were added by hand
         self._names: dict[Path, str] = {}
         self._collecting: frozenset[str] = frozenset()
         self._ids: frozenset[str] = frozenset()
@@ -109,6 +110,7 @@ class DriveWatch(FolderWatch):
         """Create a collector for the final check, from what the scans have found so far."""
         return ReplyCollector(
             [self.folder] if self.folder else [],
+            sorted(self.nearby),
             drives=self._list_media,
             snapshots=filter(None, (self.watch, *self.others)),
             names=self._seen,
@@ -121,6 +123,8 @@ class DriveWatch(FolderWatch):
         if (frozenset(collecting), ids) != (self._collecting, self._ids):
             self._collecting = frozenset(collecting)
             self._ids = ids
+            if not collecting:
+                self.nearby.clear()
             self._timer.setInterval(_COLLECTING_MS if collecting else LOOK_MS)
             if ids:
                 self.look_again()

@@ -157,9 +157,11 @@ def test_deleting_user_requires_typing_the_name(admin_ui):
     assert "This computer has not seen the keys of user3." in admin_ui.panel
     assert not page.ask.isEnabled()
     assert not page.review.isEnabled()
-    page.panel.consent.unchecked.click()
+    page.panel.consent.reason.setText("The owner agreed")
     admin_ui.ask()
-    assert admin_ui.asked_for == DeleteUserOperation("user3", Role.CRYPTO_USER)
+    assert admin_ui.asked_for == DeleteUserOperation(
+        "user3", Role.CRYPTO_USER, override_reason="The owner agreed"
+    )
     assert form.typed.text() == ""
 
 
