@@ -79,9 +79,8 @@ class TwoCoordinators(Team):
     def pay(self):
         number = next(self._numbers)
         text = payroll_csv(self).replace("Salary", f"Salary {number}")
-        assert self.execute(
-            "--sign", write_text_file(f"{number}.csv", text), "--key", "payroll"
-        ).exists()
+        path = write_text_file(f"{number}.csv", text)
+        assert self.execute("--sign", path, "--key", "payroll", "--different").exists()
 
     def continue_plan(self, code):
         passwords = (f'{user} = "{password}"' for user, password in self.passwords.items())

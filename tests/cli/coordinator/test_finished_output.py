@@ -263,7 +263,9 @@ def test_batch_warns_only_of_the_crls_that_share_a_number(tmp_path):
         "--certificate",
         write_input(terminal, "ca.pem", certificate_of(own)),
     )
-    ended = terminal.sign_all(*options, meanwhile=[terminal.approve(*"def")])
+    ended = terminal.sign_all(
+        *options, "--override-reason", "A test", meanwhile=[terminal.approve(*"def")]
+    )
     assert sorted(it.name for it in terminal.out.glob("*.crl")) == ["d.crl", "e.crl", "f.crl"]
     assert "e.crl and d.crl are different CRLs with the same number, 4." in ended.err
     assert ended.err.count("the same number") == 2  # d.crl and e.crl each name the other
@@ -310,7 +312,7 @@ def test_crl_with_a_used_number_is_saved_but_exits_with_3(terminal):
         terminal,
         "b.crl",
         crl_draft(own, 2, number=4),
-        *options,
+        *(*options, "--override-reason", "A test"),
         warning="and a.crl are",
         code=REFUSED,
     )

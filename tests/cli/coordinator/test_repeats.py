@@ -6,6 +6,7 @@ import re
 import pytest
 from cryptography import x509
 
+from approver_gui.flows.cluster.cluster_connection import Local
 from approver_gui.flows.gate.objections import ObjectionError
 from approver_gui.hsm.requests import GenerateToken, Sign
 from tests.cli.codes import DONE, REFUSED
@@ -20,6 +21,7 @@ from tests.cli.execute_harness import (
 from tests.cli.request_steps import create_request
 from tests.flows.approving.payment_attempts import NEW_AMOUNT, SALARIES, as_csv, invoices
 from tests.flows.cluster_harness import ecdsa
+from tests.flows.evidence.exports import StoringCoordinator
 from tests.pki.foreign_drafts import certificate_of, crl_draft
 
 FIRST, CORRECTED, OTHER = (as_csv(rows, "") for rows in (SALARIES, NEW_AMOUNT, invoices(1000)))
@@ -91,6 +93,22 @@ def test_batch_signs_only_one_of_two_versions(tmp_path, key):
     assert (ended.code, terminal.saved()) == (REFUSED, ["a.json.sig.b64", "c.json.sig.b64"])
     assert "b.json repeats payments in the earlier file a.json" in ended.out
     assert terminal.waits < 10
+
+
+def test_restored_backup_remembers_the_signed_payments(tmp_path):
+    old, new = (StoringCoordinator(tmp_path / name) for name in ("old", "new"))
+    old.sign(100, "user1", "user2")
+    new.flow.session.close()
+    (drive := tmp_path / "backup").mkdir()
+    backup = Console(old.folder).run("backup", "create", "--out", drive, "--json").json
+    restored = Console(new.folder).run(
+        "backup", "restore", backup["file"], "--set-aside", typed=[backup["recovery_code"]]
+    )
+    assert restored.code == DONE, restored.err
+    new.flow.session.recognition.approach(Local())
+    new.log_in()
+    with pytest.raises(ObjectionError, match="is identical to the earlier file"):
+        new.request(new.payment(100))
 
 
 def test_crl_that_was_saved_elsewhere_is_restored_as_the_refusal_says(terminal):

@@ -15,6 +15,7 @@ from approver_gui.flows.ceremony.operations.signatures import OutputForm
 from approver_gui.hsm.requests import GenerateToken, Sign
 from approver_gui.text import say
 from approver_gui.ui.coordinator.ceremony.dialogs import (
+    ConfirmExecutionDialog,
     HandOutBatchDialog,
     SaveBatchDialog,
 )
@@ -178,6 +179,11 @@ def test_saved_crls_that_share_a_number_are_reported(batch_ui, coordinator_ui):
     batch_ui.settle()
     batch_ui.approve(*coordinator_ui.state.ceremonies)
     batch_ui.press(batch_ui.bar.act)
+    assert "b.der has CRL number 4" in " ".join(batch_ui.statuses)
+    batch_ui.press(batch_ui.bar.act)
+    dialog = coordinator_ui.dialog(ConfirmExecutionDialog)
+    dialog.reason.setText("A test")
+    batch_ui.press(dialog.primary)
     batch_ui.bar.save.click()
     batch_ui.press(coordinator_ui.dialog(SaveBatchDialog).primary)
     assert batch_ui.page.unsaved() == 0
