@@ -44,7 +44,14 @@ from approver_gui.flows.evidence.report_html import report_html
 from approver_gui.flows.files import MARK
 from approver_gui.hsm import audit_log
 from approver_gui.hsm.audit_pages import log_files
-from approver_gui.journal import Journal, JournalEvent, JournalSummary, LogTail, summarise
+from approver_gui.journal import (
+    Journal,
+    JournalEvent,
+    JournalSummary,
+    LogTail,
+    archives_of,
+    summarise,
+)
 from approver_gui.keys.roster import Roster
 from approver_gui.settings import AppFolders
 from approver_gui.text import grouped_hex, safe_text, say, utc
@@ -112,6 +119,7 @@ def _report_on(
     if options.close_warning is not None:
         _close_warnings(journal, row.operation_id, options.close_warning)
     summary = summarise(journal.path)
+    broken = _broken_archives(journal.path, row)
     is_ceremony = isinstance(ceremony, JournalledCeremony)
     entries = entries_about(journal, ceremony.id) if is_ceremony else (row.first,)
     context = reports.ReportContext(
@@ -143,12 +151,23 @@ def _report_on(
         fields["late_rejections"] = [late_fields(rejection) for rejection in late]
         fields["unverified_rejections"] = [*map(str, unverified_at_execution(entries))]
         fields["rehearsal"] = context.is_embedded
-        terminal.show_json({"format": REPORT_FORMAT, "holds": summary.holds, **fields})
+        holds = summary.holds and not broken
+        terminal.show_json({"format": REPORT_FORMAT, "holds": holds, **fields})
     elif options.out:
         terminal.show(f"Saved the report to {safe_text(str(options.out))}.")
     else:
         _show_report(terminal, ceremony_report)
-    return _journal_exit_code(terminal, summary)
+    for archive in broken:
+        name = safe_text(archive.name)
+        terminal.remark(f"approver-gui: the archived journal {name} failed verification.")
+    code = _journal_exit_code(terminal, summary)
+    return ExitCode.FILE if broken else code
+
+
+def _broken_archives(current: Path, row: EvidenceRow) -> list[Path]:
+    """Return the archives that fail verification, and may contain a row's entries."""
+    archives = archives_of(current, all_archives=True)[: row.first.age]
+    return [archive for archive in archives if not summarise(archive).holds]
 
 
 def _close_warnings(journal: Journal, op_id: str, reason: str) -> None:

@@ -80,6 +80,20 @@ def test_list_report_and_export_agree_across_archives(coordinator, export_folder
         assert (ended.code, ended.json["stands"]) == (DONE, row["outcome"])
 
 
+def test_report_fails_if_its_row_is_in_a_broken_archive(coordinator):
+    journal = Journal(coordinator.places.journal_file, coordinator.clock)
+    last = coordinator.run("report", *YEAR_OPTIONS, "--json").json["rows"][-1]
+    journal.path.write_bytes(journal.path.read_bytes().replace(b'"user1"', b'"user7"'))
+    archive = journal.set_aside()
+    ended = coordinator.run("report", last["id"], "--json")
+    assert ended.json["approvers"] == ["user7", "user2"]
+    assert (ended.code, ended.json["holds"]) == (FILE, False)
+    assert archive.name in ended.err
+    later = journal.record(JournalEvent.RULES_CHANGED, operation="Loosen the policy?")
+    ended = coordinator.run("report", later.seal[:12])
+    assert (ended.code, ended.err) == (DONE, "")
+
+
 def test_report_on_a_policy_change_names_the_change_and_its_approvers(coordinator):
     first, *_, second, _ = coordinator.run("report", *YEAR_OPTIONS, "--json").json["rows"]
     out = coordinator.run("report", second["id"]).out
