@@ -200,11 +200,14 @@ def test_inspect_recognises_a_rejection_without_writing_and_sign_refuses(tmp_pat
         ((JournalEvent.KEY_RESTORED, JournalEvent.RECORDS_RESTORED), False),
     ],
 )
+@pytest.mark.parametrize("archives", [False, True])
 def test_missing_records_are_reported_only_if_the_key_was_restored_without_them(
-    approver, acts, is_missing
+    approver, acts, is_missing, archives
 ):
     for act in acts:
         approver.journal.record(act, fingerprint="ab" * 32)
+        if archives:
+            approver.journal.set_aside()
     assert bool(KeyManager(approver.store, approver.journal).missing_records()) is is_missing
     assert [mark for mark, _words in said(approver.open_request(), "V4")] == [
         "note"

@@ -81,6 +81,20 @@ def test_decision_in_a_new_journal_is_unsaved(old):
     assert old.decide() == backup_status(old.places).first_unsaved
 
 
+def test_archived_decision_is_unsaved_until_the_next_backup(old):
+    old.decide()
+    old.back_up()
+    first = old.decide()
+    old.journal.set_aside()
+    assert backup_status(old.places).last_unsaved == first
+    last = old.decide()
+    old.journal.set_aside()
+    status = backup_status(old.places)
+    assert (status.first_unsaved, status.last_unsaved) == (first, last)
+    old.back_up()
+    assert backup_status(old.places).first_unsaved is None
+
+
 @pytest.mark.parametrize("content", ["{", "[]", '{"key": "00"}', '{"length": "x"}'])
 def test_damaged_configuration_needs_a_new_code(old, content):
     old.back_up()
