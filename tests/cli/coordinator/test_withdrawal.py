@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 
 from approver_gui.cli.coordinator import request_command
+from approver_gui.cli.signals import StoppedError
 from approver_gui.flows.ceremony.withdrawal_notices import save_notices
 from approver_gui.flows.exchange.returned import signature_damage
 from approver_gui.flows.exchange.withdrawals import dump_notice
@@ -109,6 +110,17 @@ def test_execute_withdraws_its_token_when_the_wait_ends(terminal):
     sentence, line = notice.splitlines()
     assert "withdrawn token 1 of operation" in sentence
     assert line == f"withdrawn: {parse(terminal.token.read_bytes()).digest.hex()}"
+
+
+def test_execute_withdraws_its_token_when_it_is_interrupted(terminal):
+    def interrupt():
+        raise StoppedError
+
+    terminal.token = terminal.drive / "token.json"
+    with pytest.raises(StoppedError):
+        terminal.sign(meanwhile=[interrupt])
+    (notice,) = notices(terminal.drive)
+    assert parse(terminal.token.read_bytes()).digest.hex() in notice
 
 
 def test_expired_token_gets_no_notice(terminal):
