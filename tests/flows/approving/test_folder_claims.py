@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from approver_gui.errors import RefusedError
+from approver_gui.errors import RefusedError, TokenFileError
 from approver_gui.flows.approving.batch_checks import plan_batch
 from approver_gui.flows.approving.inbox.request_list import list_chosen
 from approver_gui.flows.approving.record import records_of
@@ -111,6 +111,11 @@ def test_accepted_request_is_moved_down_only_if_the_notice_names_it(approver):
     withdraw(request, token)
     assert approver.notes(approver.drive) == [WITHDRAWN]
     assert len(approver.flow.awaiting_token()) == 1
+
+
+def test_opening_a_notice_says_what_it_is(approver):
+    with pytest.raises(TokenFileError, match="withdrawal notice"):
+        approver.flow.open(withdraw(approver.open_request()))
 
 
 def test_notice_closes_no_approval(approver):
