@@ -546,3 +546,61 @@ def test_new_roster_warns_once_of_a_change_that_relied_on_the_owner(
     assert len(warnings) == count
     assert all("number 2 has enough approvals only with that of cus" in it for it in warnings)
     assert not list(adoption_warnings(changed, changed, owners))
+
+
+# --- Random teams ---
+
+NAMES = ("cus", "ann", "ben", "dan", "eve")
+
+
+def a_random_roster(dice):
+    """Return a team in which some people have two accounts, with one key or with two."""
+    members = [user("cus")]
+    for name in NAMES[1 : dice.randint(2, len(NAMES))]:
+        role = dice.choice((CRYPTO_USER, CRYPTO_USER, CRYPTO_USER, ADMIN))
+        other = dice.choice(members)
+        unusual = (
+            user(name, "", role),
+            user(name, other.person, role),
+            replace(other, username=name, role=role),
+            keyless(name, name.title(), role),
+        )
+        members.append(dice.choice(unusual) if dice.random() < 0.4 else user(name, role=role))
+    policy = Policy(
+        needed=dice.choice((2, 2, 3)),
+        required_roles=frozenset(dice.choice(((), (), (), (ADMIN,), (CRYPTO_USER,)))),
+        required_persons=frozenset(dice.choice(((), (), (), ("Ann",), ("Cus",)))),
+        excludes_requester=dice.random() < 0.7,
+        one_vote_a_person=dice.random() < 0.5,
+    )
+    return Roster(tuple(members), policy=policy)
+
+
+def test_random_team_has_the_votes_that_the_token_counter_accepts(dice):
+    token = a_service_token(service=USAGE, requester="cus")
+    signatures = {key_of(name).public: key_of(name).sign(token.digest) for name in NAMES}
+    for _ in range(200):
+        roster = a_random_roster(dice)
+        members = (it for it in roster.members if it.key)
+        approvals = tuple(Approval(it.username, it.role, signatures[it.key]) for it in members)
+        signed = replace(token, approvals=approvals)
+        voters = roster.voters(USAGE, None)
+        tally = approval_count.count(signed, (), voters, roster.policy, roster.diagnose)
+        quorum = quorum_of(key(), Team.of(roster))
+        assert (quorum.votes, quorum.is_met) == (len(tally.votes), tally.is_complete), roster
+
+
+def test_random_team_that_could_store_a_change_can_adopt_it_with_a_reason_at_most(dice):
+    for _ in range(100):
+        roster = a_random_roster(dice)
+        requester = dice.choice(("admin", "admin", "cus", "ann"))
+        leaver = dice.choice(("", "ann", "ben"))
+        staying = {it.key for it in roster.members if it.username != leaver}
+        signers = " ".join(name for name in NAMES if key_of(name).public in staying)
+        options = {"requester": requester, "without": leaver}
+        stored = a_step(roster, signers, **options).votes
+        quorum = change_quorum(terms_of(roster.policy, roster), marks(signers), [requester])
+        assert (quorum.votes, quorum.is_met) == (len(stored.approvers), not stored.missing)
+        owners = dice.choice(("", "cus", "cus ann"))
+        adoption = adopt(roster, signers, owners, **options)
+        assert bool(adoption.votes.missing) == bool(stored.missing), (roster, options, owners)
