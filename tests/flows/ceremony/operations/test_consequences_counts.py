@@ -742,43 +742,45 @@ def test_change_reports_the_policy_only_for_the_keys_that_it_affects():
 
 SEPARATED = {"excludes_requester": True}
 UNSHARE_CY = UnshareKeyFrom(PAY, "cy")
+REPAIRS = "A policy change repairs this"
+CHANGE_FIRST = "Change the policy first"
+ADD_KEYS = "First have the other users register"
 REMOVALS = {
-    "deletion": (leave("cy"), record(), team(**SEPARATED), True),
-    "unsharing": (UNSHARE_CY, record(), team(**SEPARATED), True),
-    "only management": (UNSHARE_CY, record(use=0, manage=2), team(**SEPARATED), True),
-    "minimum": (leave("cy"), record(), team(needed=3), True),
-    "required person": (leave("cy"), record(), team(**NEEDS_CY), True),
-    "unregistered owner": (leave("cy"), record(owners="ida"), team(**SEPARATED), True),
-    "unknown key": (leave("cy"), record("cy eve"), team(**TWO), True),
-    "spare approver": (leave("cy"), record("bob cy dan"), team(**SEPARATED), False),
-    "no policy": (leave("cy"), record("cy eve"), team(), False),
-    "existing shortfall": (leave("cy"), record(), team(needed=3, **SEPARATED), False),
+    "deletion": (leave("cy"), record(), team(**SEPARATED), REPAIRS),
+    "unsharing": (UNSHARE_CY, record(), team(**SEPARATED), REPAIRS),
+    "only management": (UNSHARE_CY, record(use=0, manage=2), team(**SEPARATED), REPAIRS),
+    "minimum": (leave("cy"), record(), team(needed=3), REPAIRS),
+    # In the next two cases, the policy could no longer be changed either.
+    "minimum of everyone": (leave("cy"), record("bob cy dan"), team(needed=4), CHANGE_FIRST),
+    "required person": (leave("cy"), record(), team(**NEEDS_CY), CHANGE_FIRST),
+    "unregistered owner": (leave("cy"), record(owners="ida"), team(**SEPARATED), ADD_KEYS),
+    "unknown key": (leave("cy"), record("cy eve"), team(**TWO), ADD_KEYS),
+    "spare approver": (leave("cy"), record("bob cy dan"), team(**SEPARATED), None),
+    "no policy": (leave("cy"), record("cy eve"), team(), None),
+    "existing shortfall": (leave("cy"), record(), team(needed=3, **SEPARATED), None),
     "frozen key": (
         leave("cy"),
         record(can_sign=False, is_modifiable=False),
         team(**SEPARATED),
-        False,
+        None,
     ),
     "new password": (
         a_password_change("max"),
         record("max"),
         team(member("max"), **TWO),
-        False,
+        None,
     ),
 }
 
 
-@pytest.mark.parametrize(
-    ("change", "key", "roster", "is_stop"), REMOVALS.values(), ids=REMOVALS
-)
-def test_removal_below_the_policys_quorum_is_refused(change, key, roster, is_stop):
+@pytest.mark.parametrize(("change", "key", "roster", "advice"), REMOVALS.values(), ids=REMOVALS)
+def test_removal_below_the_policys_quorum_is_refused(change, key, roster, advice):
     found = found_for([change], key, roster=roster)
-    assert require_no_loss(found, ["pay"]) == (("pay",) if is_stop else ())
-    if is_stop:
-        # Without a required person, the policy could no longer be changed either.
-        advice = "Change the policy first" if roster.policy.required_persons else "repairs this"
-        with pytest.raises(KeyLossError, match=advice):
+    assert require_no_loss(found, ["pay"]) == (("pay",) if advice else ())
+    if advice:
+        with pytest.raises(KeyLossError, match=advice) as refusal:
             require_no_loss(found)
+        assert "although this blocks pay" in str(refusal.value.hint)
         assert [it.verdict for it in found if it.key] == [STOP]
 
 

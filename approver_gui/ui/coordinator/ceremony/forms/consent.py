@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The confirmations for an operation that loses a key, or that cannot be checked."""
+"""The confirmations for an operation that loses or blocks a key, or that cannot be checked."""
 
 from collections.abc import Sequence
 
 from PySide6.QtCore import QSignalBlocker, Signal
 from PySide6.QtWidgets import QLineEdit, QWidget
 
+from approver_gui.flows.ceremony.operations.consequences import Consequence
 from approver_gui.text import Sentence, safe_text
 from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
 from approver_gui.ui.controls.layouts import clear, vbox
@@ -23,6 +24,7 @@ class ConsentFields(QWidget):
         self.labels: dict[str, QLineEdit] = {}
         self.unchecked = CheckBox(tr("Continue without a complete check"))
         self.unchecked.toggled.connect(self.changed)
+        self._lost: frozenset[str] = frozenset()  # the labels whose loss is permanent
         self._asked: object = None
         self._is_unknown = False
         self._fields = vbox(spacing=6)
@@ -38,13 +40,15 @@ class ConsentFields(QWidget):
     def ask(
         self,
         operation: Sentence | None,
-        labels: Sequence[str],
+        losses: Sequence[Consequence],
         *,
         is_unknown: bool,
         needs_reason: bool = False,
     ) -> None:
         """Show the fields for an operation. Answers never carry over to another one."""
-        asked = (operation, tuple(labels), is_unknown, needs_reason)
+        labels = tuple(loss.name for loss in losses)
+        self._lost = frozenset(loss.name for loss in losses if loss.is_permanent)
+        asked = (operation, labels, self._lost, is_unknown, needs_reason)
         if asked == self._asked:
             return
         self._asked = asked
@@ -53,7 +57,9 @@ class ConsentFields(QWidget):
         self.labels = {}
         clear(self._fields)
         for label in dict.fromkeys(labels):
-            text = tr("To abandon key {label} permanently, type its label")
+            text = tr("To continue although this blocks key {label}, type its label")
+            if label in self._lost:
+                text = tr("To abandon key {label} permanently, type its label")
             caption = Label(text.format(label=safe_text(label)), role="small", wrap=True)
             field = self.labels[label] = QLineEdit()
             caption.setBuddy(field)
@@ -74,9 +80,11 @@ class ConsentFields(QWidget):
 
     def missing(self) -> str:
         """Return why the operation cannot start yet, or "" if it can."""
-        if lost := [label for label in self.labels if label not in self.abandoned()]:
-            text = tr("Key {label} would be lost. See the summary.")
-            return text.format(label=safe_text(lost[0]))
+        if labels := [label for label in self.labels if label not in self.abandoned()]:
+            text = tr("Key {label} would be blocked. See the summary.")
+            if labels[0] in self._lost:
+                text = tr("Key {label} would be lost. See the summary.")
+            return text.format(label=safe_text(labels[0]))
         if self._is_unknown and not self.unchecked.isChecked():
             return tr("Confirm the warning in the summary.")
         if self._needs_reason and not self.reason.text().strip():

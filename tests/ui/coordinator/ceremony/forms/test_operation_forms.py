@@ -19,7 +19,8 @@ from approver_gui.flows.ceremony.operations.kinds import (
 from approver_gui.hsm.requests import ListKeys
 from approver_gui.hsm.types import Role, Service
 from approver_gui.keys.algorithms import KeyKind
-from tests.flows.cluster_harness import fail_before, hsm_refusal, password_of
+from approver_gui.tokens.voters import Policy
+from tests.flows.cluster_harness import a_roster, fail_before, hsm_refusal, password_of
 from tests.ui.base_driver import type_twice
 from tests.ui.coordinator.shown_pages import OperationPageDriver
 from tests.ui.findings import texts
@@ -249,6 +250,27 @@ def test_new_key_is_protected_from_deletion_by_default(operation_ui, coordinator
     }
 
 
+def test_deletion_below_the_policys_quorum_is_not_called_a_permanent_loss(recognising_ui):
+    recognising_ui.log_in("user3")
+    keeper = recognising_ui.context.keeper
+    keeper.load()
+    roster = replace(a_roster(), policy=Policy(excludes_requester=True))
+    keeper.save(roster, [member.user_id for member in roster.members])
+    recognising_ui.do(lambda flow: flow.session.close())
+    driver = OperationPageDriver(recognising_ui, "admin")
+    page, form = driver.page, driver.page.delete_user
+    page.choose(form)
+    form.user.setCurrentText("user3 (crypto-user)")
+    form.typed.setText("user3")
+    assert "To continue although this blocks key release-key" in driver.panel
+    assert "permanent" not in driver.panel
+    assert page.missing.text() == "Key release-key would be blocked. See the summary."
+    for label, field in page.panel.consent.labels.items():
+        field.setText(label)
+    driver.ask()
+    assert driver.asked_for == DeleteUserOperation("user3", Role.CRYPTO_USER)
+
+
 def test_admin_must_type_the_label_of_each_key_that_a_deletion_loses(recognising_ui):
     recognising_ui.log_in("user2")
     recognising_ui.context.do(lambda flow: flow.session.close())
@@ -263,6 +285,7 @@ def test_admin_must_type_the_label_of_each_key_that_a_deletion_loses(recognising
     form.user.setCurrentText("user2 (crypto-user)")
     form.typed.setText("user2")
     assert "Use of key release-key: 2 approvals would be required" in driver.panel
+    assert "To abandon key release-key permanently" in driver.panel
     assert [*page.panel.consent.labels] == ["release-key", "seal-key"]
     for label, field in page.panel.consent.labels.items():
         field.setText(label[:-1])
