@@ -9,6 +9,7 @@ import pytest
 from approver_gui.errors import HsmSessionLostError, JournalError
 from approver_gui.flows.ceremony.model import Connected, SignedOut
 from approver_gui.hsm.requests import ListUsers
+from approver_gui.ui.coordinator.ceremony.stages.drive_watch import DriveWatch
 from approver_gui.ui.coordinator.context import FolderWatch
 
 
@@ -49,20 +50,13 @@ def test_waiting_signal_is_emitted_even_if_request_fails(coordinator_ui):
 
 
 class WatchRecorder:
-    """Wraps a FolderWatch and records the signals that it emits."""
+    """Wraps a DriveWatch and records the files that it reports."""
 
     def __init__(self, coordinator_ui) -> None:
         self.stage = coordinator_ui
-        self.asked = 0
-        self.watch = FolderWatch(
-            coordinator_ui.context.worker, self._media, coordinator_ui.context
-        )
+        self.watch = DriveWatch(coordinator_ui.context, tuple, coordinator_ui.context)
         self.fresh: list[str] = []
         self.watch.fresh.connect(lambda files: self.fresh.extend(name for name, _ in files))
-
-    def _media(self):
-        self.asked += 1
-        return (self.stage.drive,)
 
     def look(self, times: int = 1) -> None:
         for _ in range(times):
@@ -75,11 +69,12 @@ def recorder(coordinator_ui) -> WatchRecorder:
     return WatchRecorder(coordinator_ui)
 
 
-def test_folder_watch_reports_each_file_once_unless_it_is_excluded(recorder, coordinator_ui):
+def test_drive_watch_reports_each_file_once_unless_it_is_excluded(recorder, coordinator_ui):
     watch = recorder.watch
     assert watch.watch is None
     watch.leave_out(coordinator_ui.write_file(b"{}", "before.json"), b"{}")
     watch.choose(coordinator_ui.drive)
+    watch.follow(["0123abcd"], ())
     coordinator_ui.settle()
     watch.leave_out(coordinator_ui.write_file(b"[]", "after.json"), b"[]")
     coordinator_ui.write_file(b"{}", "a.json")
@@ -91,8 +86,10 @@ def test_folder_watch_reports_each_file_once_unless_it_is_excluded(recorder, coo
 
 
 def test_pending_scan_is_discarded_if_folder_is_no_longer_watched(recorder, coordinator_ui):
-    coordinator_ui.write_file(b"{}", "a.json")
     recorder.watch.choose(coordinator_ui.drive)
+    recorder.watch.follow(["0123abcd"], ())
+    recorder.look(1)
+    coordinator_ui.write_file(b"{}", "a.json")
     recorder.look(1)
     recorder.watch.look()
     recorder.watch.choose(None)
@@ -101,12 +98,19 @@ def test_pending_scan_is_discarded_if_folder_is_no_longer_watched(recorder, coor
     assert recorder.watch.watch is None
 
 
-def test_folder_watch_polls_while_it_is_enabled(recorder, coordinator_ui):
-    recorder.watch.turn(on=True)
-    recorder.watch.turn(on=True)
-    recorder.watch.look()  # only one scan runs at a time
+def test_folder_watch_polls_while_it_is_enabled(coordinator_ui):
+    listings = []
+
+    def media():
+        listings.append((coordinator_ui.drive,))
+        return listings[-1]
+
+    watch = FolderWatch(coordinator_ui.context.worker, media, coordinator_ui.context)
+    watch.turn(on=True)
+    watch.turn(on=True)
+    watch.look()  # only one scan runs at a time
     coordinator_ui.settle()
-    assert (recorder.asked, recorder.watch.media) == (1, (coordinator_ui.drive,))
-    assert recorder.watch._timer.isActive()
-    recorder.watch.turn(on=False)
-    assert not recorder.watch._timer.isActive()
+    assert listings == [watch.media] == [(coordinator_ui.drive,)]
+    assert watch._timer.isActive()
+    watch.turn(on=False)
+    assert not watch._timer.isActive()

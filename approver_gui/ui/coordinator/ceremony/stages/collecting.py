@@ -227,7 +227,8 @@ class ReplyIntake(PagePart):
 
     def new_collector(self) -> ReplyCollector:
         """Create the collector that checks for late replies just before an execution."""
-        return self._watch.new_collector(is_importing=self.importer.has_queued)
+        ids = {it.operation_id for it in self._state.shown if isinstance(it, Ceremony)}
+        return self._watch.new_collector(ids, is_importing=self.importer.has_queued)
 
     def take_files(self, files: Sequence[Path | File]) -> None:
         """Add signed files, or the contents of folders, to the selection.

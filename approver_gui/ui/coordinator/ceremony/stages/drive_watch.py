@@ -1,13 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """The coordinator's remembered drive or folder, and the other places where replies can be."""
 
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import NamedTuple
 
-from PySide6.QtCore import QObject
+from PySide6.QtCore import QObject, Signal
 
 from approver_gui.errors import JournalError
 from approver_gui.flows.ceremony.final_check import new_rejections
@@ -26,20 +26,16 @@ from approver_gui.flows.ceremony.rejections.store import RejectionStore
 from approver_gui.flows.exchange.operation_names import drive_folder
 from approver_gui.flows.exchange.places import is_available
 from approver_gui.flows.exchange.unread import content_id
-from approver_gui.flows.exchange.watched_folder import (
-    Files,
-    FolderContent,
-    FolderScan,
-    scan_with_timeout,
-)
+from approver_gui.flows.exchange.watched_folder import Files, FolderContent, FolderScan
 from approver_gui.flows.files import drive_name
 from approver_gui.flows.folder_timeout import watching
-from approver_gui.flows.gate.collector import ReplyCollector
+from approver_gui.flows.gate.collector import Baselines, ReplyCollector
 from approver_gui.tokens.documents import may_be_rejection
 from approver_gui.ui.controls.worker import Worker
 from approver_gui.ui.coordinator.context import LOOK_MS, CoordinatorContext, FolderWatch
 
 _COLLECTING_MS = 1000  # A reply needs two scans, and should appear within two seconds.
+_MAX_OWN = 1000
 
 
 class _DriveScan(NamedTuple):
@@ -49,10 +45,14 @@ class _DriveScan(NamedTuple):
     scans: list[FolderScan]  # the chosen folder's first; empty if no replies are expected
     unread: UnreadEntries
     rejections: Files  # the new ones
+    baselines: Mapping[str, Baselines]
 
 
 class DriveWatch(FolderWatch):
     """A watcher for all the places in which a reply to an open operation can be."""
+
+    fresh = Signal(list)  # new, completely written files as (name, content)
+    unreadable = Signal(list)  # unreadable files as (name, error), each reported once
 
     def __init__(
         self,
@@ -70,6 +70,8 @@ class DriveWatch(FolderWatch):
         self._unread_replies = UnreadReplies()  # only for the worker
         self._collector = ReplyCollector()  # for the scans; each final check has its own
         self.nearby: set[Path] = set()  # the folders from which replies were added by hand
+        self._baselines: Mapping[str, Baselines] = {}  # by operation ID
+        self._own: WrittenFiles = ()
         self._names: dict[Path, str] = {}
         self._collecting: frozenset[str] = frozenset()
         self._ids: frozenset[str] = frozenset()
@@ -106,16 +108,20 @@ class DriveWatch(FolderWatch):
         """Return the name that the file manager shows for a drive or folder."""
         return self._names.get(root) or root.name or str(root)
 
-    def new_collector(self, *, is_importing: bool) -> ReplyCollector:
-        """Create a collector for the final check, from what the scans have found so far."""
-        return ReplyCollector(
+    def new_collector(self, ids: Collection[str], *, is_importing: bool) -> ReplyCollector:
+        """Create a collector for the final check of these operations, from the scans so far."""
+        baselines = (it for op_id, it in self._baselines.items() if op_id in ids)
+        collector = ReplyCollector(
             [self.folder] if self.folder else [],
             sorted(self.nearby),
             drives=self._list_media,
             snapshots=filter(None, (self.watch, *self.others)),
             names=self._seen,
             is_importing=is_importing,
+            baselines=next(baselines, None),  # A batch's operations begin together.
         )
+        collector.scanned |= self._collector.scanned
+        return collector
 
     def follow(self, collecting: Collection[str], finished: Collection[str]) -> None:
         """Set the IDs of the operations that expect replies, and of others to be found."""
@@ -137,6 +143,17 @@ class DriveWatch(FolderWatch):
         super().choose(root)
         settings = self._context.settings.changed(hand_over_folder=str(root or ""))
         self._context.change_settings(settings)
+
+    def _first_snapshot(self, folder: Path) -> FolderContent:
+        snapshot = FolderContent(folder)
+        for path, data in self._own:
+            snapshot = snapshot.with_own(path, data)
+        return snapshot
+
+    def leave_out(self, path: Path, data: bytes) -> None:
+        """Record a file written by Approver GUI, so that it is not reported as new."""
+        self._own = (*self._own, (path, data))[-_MAX_OWN:]
+        self.watch = self.watch and self.watch.with_own(path, data)
 
     def record_drop(self, drop: ScannedDrop, ids: Collection[str] = ()) -> None:
         """Update ``unread`` after files or folders were added to these operations."""
@@ -188,21 +205,30 @@ class DriveWatch(FolderWatch):
             )
         except JournalError:  # The next action reports it.
             located = FoundFolders(root if root and is_available(root) else None, {}, {})
-        known = {it.folder: it for it in filter(None, (*others, watch))}
         folders = (
             dict.fromkeys(filter(None, (root, *located.places.folders))) if collecting else ()
         )
-        scans = [scan_with_timeout(known.get(it) or FolderContent(it)) for it in folders]
+        scans = self._collector.poll_snapshots(folders, filter(None, (*others, watch)))
         fresh = (data for _name, data in (*rejections, *(f for it in scans for f in it.fresh)))
         self._unread_replies.add_read(map(content_id, filter(may_be_rejection, fresh)))
         unread = self._unread_replies.look(pending, located.places)
-        return _DriveScan(media, names, located, scans, unread, rejections)
+        baselines = self._next_baselines(collecting, located.root)
+        return _DriveScan(media, names, located, scans, unread, rejections, baselines)
+
+    def _next_baselines(self, ids: Collection[str], root: Path | None) -> dict[str, Baselines]:
+        """List the chosen folder for the operations that have not seen it yet."""
+        baselines = {op_id: self._baselines.get(op_id, {}) for op_id in ids}
+        if root and any(root not in baseline for baseline in baselines.values()):
+            present = self._collector.baseline_of(root)
+            return {op_id: {**present, **earlier} for op_id, earlier in baselines.items()}
+        return baselines
 
     def _take_scan(
         self, asked: FolderContent | None, own: WrittenFiles, result: _DriveScan
     ) -> None:
         self._is_scanning, self.media = False, result.media
         self._names |= result.names
+        self._baselines = result.baselines
         if result.rejections:  # also if the scan is outdated, as their drive may have left
             self.fresh.emit([*result.rejections])
         if own is not self._own:  # Files were written during the scan.
