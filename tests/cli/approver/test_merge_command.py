@@ -276,6 +276,20 @@ def test_merge_and_tally_read_the_folders_of_their_files(
     assert ("may be a rejection" in merged.err) is warns
 
 
+@pytest.mark.parametrize(
+    ("name", "size", "advice"),
+    [
+        ("original.user3.rejected.json", None, "Resolve the objection with the approver."),
+        ("original.user3.rejected.json", 9, "If it is not a rejection, remove the file."),
+        ("original.user3.rejected.png", 9, "Scan the image"),
+    ],
+)
+def test_merge_says_how_to_resolve_an_objection(coordinator, name, size, advice):
+    coordinator.put(name, rejection_of(ORIGINAL.digest)[:size])
+    files = map(coordinator.sign, ("user1", "user2"))
+    assert advice in coordinator.merge(*files, more=()).out
+
+
 def test_merge_records_the_reason_for_an_override_and_does_not_print_blocked(coordinator):
     data = rejection_of(ORIGINAL.digest)
     files = *map(coordinator.sign, ("user1", "user2")), coordinator.put("no.json", data)

@@ -1,20 +1,29 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for the gate's decision."""
 
+from datetime import UTC, datetime
+from pathlib import Path
+
 import pytest
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.gate.objections import (
     REMEDY,
+    REPEATS,
+    UNANSWERED,
     Kind,
     Objection,
     ObjectionError,
     Remedy,
     decide,
     messages_of,
+    rejection_words,
     remedy_of,
+    silent_words,
+    unreadable_words,
 )
 from approver_gui.text import Sentence
+from approver_gui.tokens.rejection import Rejection, RejectionFile
 from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
 
 WAITING = (Kind.EXECUTOR_REJECTION, Kind.UNREAD_FILE)
@@ -141,3 +150,58 @@ def test_window_gets_the_strictest_remedy_and_each_message_once():
     objections += an_objection(id="1"), an_objection(id="2")
     assert (remedy_of([]), remedy_of(objections)) == (Remedy.NONE, Remedy.REASON)
     assert [*map(str, messages_of(objections))] == ["No.", "Absent."]
+
+
+@pytest.mark.parametrize("kind", Kind)
+def test_answer_different_payments_passes_only_matching_payments_also_when_renewed(kind):
+    objections = [an_objection(kind)]
+    expected = kind in SHOWN or kind is Kind.SIGNED_PAYMENTS
+    answer = decide((), "", None, is_different=True)
+    try:
+        renewed = answer.renew(objections)
+    except RefusedError:
+        assert not expected
+    else:
+        assert expected
+        assert renewed.renew(objections).is_different is True
+
+
+@pytest.mark.parametrize("kind", Kind)
+def test_refusal_is_complete_and_offers_different_only_for_matching_payments(kind):
+    objections = (an_objection(kind),)
+    error = refusal(objections, "", () if kind in SHOWN else None)
+    assert all(isinstance(it, Sentence) for it in (error.title, error.detail, error.hint))
+    assert "None" not in str(error)
+    assert ("add --different" in str(error)) is (kind is Kind.SIGNED_PAYMENTS)
+    assert kind in SHOWN or error.objections == objections
+
+
+def test_repeats_are_the_signed_payments_and_crls():
+    payments = [kind for kind in Kind if an_objection(kind).is_about_payments]
+    assert payments == [Kind.SIGNED_FILE, Kind.SIGNED_PAYMENTS]
+    assert [*REPEATS] == [*payments, Kind.SIGNED_CRL]
+
+
+def test_title_and_advice_do_not_identify_an_objection():
+    assert an_objection(title=Sentence("A"), advice=Sentence("B")) == an_objection()
+
+
+def test_messages_of_every_kind_are_ordered_like_the_kinds():
+    objections = [an_objection(kind, kind.name) for kind in reversed(Kind)]
+    assert [*map(str, messages_of(objections))] == [kind.name for kind in Kind]
+
+
+def test_unanswered_clearance_covers_no_objection():
+    assert UNANSWERED.renew(()).objections == ()
+    for kind in Kind:
+        with pytest.raises(RefusedError):
+            UNANSWERED.renew([an_objection(kind)])
+    assert (UNANSWERED.reason, UNANSWERED.is_different) == ("", False)
+
+
+def test_messages_name_their_subject_because_they_also_identify_objections():
+    rejection = Rejection(bytes(32), "ann", "Forged", datetime(2026, 1, 1, tzinfo=UTC))
+    message = rejection_words(RejectionFile(rejection, b"", b""))
+    assert str(message) == "ann rejected this operation: Forged"
+    assert str(unreadable_words(Path("a.json"))).startswith("a.json may be a rejection")
+    assert str(silent_words(Path("usb"))).startswith("usb is not responding")
