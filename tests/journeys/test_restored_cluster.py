@@ -533,7 +533,7 @@ def test_reviewed_deletion_keeps_the_reason_that_was_given_with_its_request(tmp_
         flow.session.open_session()
         flow.session.log_in("admin", Role.ADMIN, Secret(PASSWORD))
         (plain,) = reviews.create(flow, [deletion], "Leaves")
-        with pytest.raises(RefusedError, match="Cannot check this deletion"):
+        with pytest.raises(RefusedError, match="Cannot check this change"):
             reviews.issue(flow, plain)
         (urgent,) = reviews.create(flow, [with_override(deletion, "Stolen")], "At once")
         assert reviews.issue(flow, urgent).ceremonies[-1].operation.override_reason == "Stolen"

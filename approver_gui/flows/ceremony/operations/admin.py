@@ -138,7 +138,7 @@ class DeleteUserOperation(_UserOperation):
         say("Check whether the user has been removed from the list of users."),
         say("Look for CN_DELETE_USER in the HSM's audit log."),
     )
-    # the reason for deleting a user although the keys were not listed since a restore
+    # the reason for deleting a user although the effect on the keys cannot be checked
     override_reason: str = field(default="", compare=False, repr=False, kw_only=True)
 
     def request(self, approval: bytes | None) -> Request[object]:

@@ -16,9 +16,12 @@ from approver_gui.flows.ceremony.operations.consequences import (
     RosterEdit,
     consequences,
     has_one_key,
+    override_facts,
     require_no_loss,
     standing,
+    unchecked_objections,
     warnings_of,
+    with_override,
     worst_of,
 )
 from approver_gui.flows.ceremony.operations.kinds import (
@@ -369,6 +372,14 @@ OWNER = (
 
 def switch(name, value="false"):
     return ChangeKeyAttribute(PAY, name, value)
+
+
+@pytest.mark.parametrize("change", [switch("sign"), UnshareKeyFrom(PAY, "bob"), leave("dan")])
+def test_uncertain_change_has_an_objection_and_keeps_its_reason_for_the_journal(change):
+    known = KnownKeys((record(use=0, is_modifiable=None, is_consistent=False),))
+    objections = unchecked_objections(change, cluster(), known, NO_ROSTER)
+    assert UNCERTAIN in [str(objection.message) for objection in objections]
+    assert override_facts(with_override(change, " Urgent ")) == {"unchecked_reason": "Urgent"}
 
 
 @pytest.mark.parametrize(

@@ -7,53 +7,48 @@ from PySide6.QtCore import QSignalBlocker, Signal
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from approver_gui.flows.ceremony.operations.consequences import Consequence
+from approver_gui.flows.gate.objections import Objection, ObjectionError, decide
 from approver_gui.text import Sentence, safe_text
 from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
 from approver_gui.ui.controls.layouts import clear, vbox
 from approver_gui.ui.controls.theme import tr
-from approver_gui.ui.controls.widgets import CheckBox, Label
+from approver_gui.ui.controls.widgets import Label
 
 
 class ConsentFields(QWidget):
-    """A field for the label of each lost key, and a check box or reason for an unknown cost."""
+    """A field for the label of each lost key, and a reason for an unknown cost."""
 
     changed = Signal()
 
     def __init__(self) -> None:
         super().__init__()
         self.labels: dict[str, QLineEdit] = {}
-        self.unchecked = CheckBox(tr("Continue without a complete check"))
-        self.unchecked.toggled.connect(self.changed)
         self._lost: frozenset[str] = frozenset()  # the labels whose loss is permanent
         self._asked: object = None
-        self._is_unknown = False
+        self._objections: Sequence[Objection] = ()
         self._fields = vbox(spacing=6)
-        text = tr("Reason for deleting the user without this check")
+        text = tr("Reason for continuing without this check")
         self._reason_caption = Label(text, role="small", wrap=True)
         self.reason = QLineEdit(maxLength=MAX_REASON_CHARACTERS)
         self.reason.setAccessibleName(text)
         self.reason.textChanged.connect(self.changed)
         self._reason_caption.setBuddy(self.reason)
-        self._needs_reason = False
-        vbox(self, self._fields, self.unchecked, self._reason_caption, self.reason, spacing=6)
+        vbox(self, self._fields, self._reason_caption, self.reason, spacing=6)
 
     def ask(
         self,
         operation: Sentence | None,
         losses: Sequence[Consequence],
-        *,
-        is_unknown: bool,
-        needs_reason: bool = False,
+        objections: Sequence[Objection],
     ) -> None:
         """Show the fields for an operation. Answers never carry over to another one."""
         labels = tuple(loss.name for loss in losses)
         self._lost = frozenset(loss.name for loss in losses if loss.is_permanent)
-        asked = (operation, labels, self._lost, is_unknown, needs_reason)
+        asked = (operation, labels, self._lost, tuple(objections))
         if asked == self._asked:
             return
         self._asked = asked
-        self._is_unknown = is_unknown
-        self._needs_reason = needs_reason
+        self._objections = objections
         self.labels = {}
         clear(self._fields)
         for label in dict.fromkeys(labels):
@@ -67,13 +62,11 @@ class ConsentFields(QWidget):
             field.textChanged.connect(self.changed)
             self._fields.addWidget(caption)
             self._fields.addWidget(field)
-        with QSignalBlocker(self.unchecked), QSignalBlocker(self.reason):
-            self.unchecked.setChecked(False)
+        with QSignalBlocker(self.reason):
             self.reason.clear()
-        self._reason_caption.setVisible(needs_reason)
-        self.reason.setVisible(needs_reason)
-        self.unchecked.setVisible(is_unknown)
-        self.setVisible(bool(labels) or is_unknown or needs_reason)
+        self._reason_caption.setVisible(bool(objections))
+        self.reason.setVisible(bool(objections))
+        self.setVisible(bool(labels or objections))
 
     def abandoned(self) -> tuple[str, ...]:
         return tuple(label for label, field in self.labels.items() if field.text() == label)
@@ -85,8 +78,8 @@ class ConsentFields(QWidget):
             if labels[0] in self._lost:
                 text = tr("Key {label} would be lost. See the summary.")
             return text.format(label=safe_text(labels[0]))
-        if self._is_unknown and not self.unchecked.isChecked():
-            return tr("Confirm the warning in the summary.")
-        if self._needs_reason and not self.reason.text().strip():
+        try:
+            decide(self._objections, self.reason.text(), self._objections)
+        except ObjectionError:
             return tr("Have the keys listed first, or enter a reason in the summary.")
         return ""
