@@ -234,6 +234,11 @@ def test_plan_counts_users_who_have_no_account_or_key_yet():
     assert planned_quorum(key(users="new other"), with_role).is_met
 
 
+def test_plan_counts_an_admin_who_has_the_name_of_a_crypto_user():
+    quorum = planned_quorum(ClusterQuorum("user", 2, ["ann", "boss"]), team_of())
+    assert [(it.name, it.role) for it in quorum.approvers] == [("ann", ADMIN), ("boss", ADMIN)]
+
+
 def test_requesters_are_barred_only_if_the_policy_says_so():
     users = [Approver("a", person="A"), Approver("b", unapproved_person="A"), Approver("c")]
     assert barred_users(Policy(), ["a"], users) == set()
