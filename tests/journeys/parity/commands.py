@@ -1,0 +1,282 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The parity table's commands. Each driver makes one attempt, with or without a reason."""
+
+from collections.abc import Callable
+from contextlib import closing
+from functools import partial
+
+from approver_gui.cli.coordinator import execute_command, request_command
+from approver_gui.cli.coordinator.execute_session import ExecuteContext
+from approver_gui.coins.secp256k1 import public_key_of
+from approver_gui.flows.ceremony.reviews.requests import RequestStore
+from approver_gui.flows.cluster.cluster_connection import Embedded
+from approver_gui.flows.cluster.cluster_selection import ClusterRecognition
+from approver_gui.hsm.requests import DeleteUser, Sign
+from approver_gui.keys.algorithms import KeyKind
+from approver_gui.keys.roster import dump
+from tests.cli.codes import DONE
+from tests.cli.console import CommandResult, Console, output_of
+from tests.cli.roster_console import RosterConsole
+from tests.coins.wallet import bitcoin_payment
+from tests.flows import cluster_harness
+from tests.flows.cluster_harness import ADMINS, DOCUMENT, CoordinatorHarness, a_roster
+from tests.flows.executor.served import OWNER, ServedExecutor
+from tests.flows.setup.harness import SetupHarness
+from tests.hsm.approvers import key_of, public_pem, signed
+from tests.journeys.parity import sites
+from tests.journeys.parity.exchange import Exchange
+from tests.journeys.parity.terms import Outcome, Subject
+
+_WAIT = "--wait", 12  # seconds on the test's clock; enough to give up on a damaged file
+
+
+def _outcome(exchange: Exchange, ended: CommandResult, went_ahead: object) -> Outcome:
+    return Outcome(bool(went_ahead), output_of(ended), exchange.entries(), ended.code)
+
+
+def _override(reason: str) -> tuple[str, ...]:
+    return ("--override-reason", reason) if reason else ()
+
+
+def _pause(exchange: Exchange, pass_time: Callable[[float], None]) -> Callable[[float], None]:
+    """Return the function that a waiting command calls between its looks."""
+    script = exchange.play()
+
+    def pause(seconds: float) -> None:
+        pass_time(seconds)
+        next(script, None)
+        exchange.before_each_look()
+
+    return pause
+
+
+# --- execute and request status ---
+
+
+class _Coordinator:
+    """A coordinator's terminal, with a cluster in memory that may be behind an executor."""
+
+    def __init__(self, exchange: Exchange, executor: ServedExecutor | None = None) -> None:
+        self.exchange, self._executor = exchange, executor
+        self.harness = CoordinatorHarness(exchange.folder)
+        self.payload = exchange.folder / "payment.txt"
+        self.payload.write_bytes(DOCUMENT)
+        self.roster = exchange.folder / "roster.json"
+        self.roster.write_bytes(dump(executor.roster if executor else a_roster()))
+        self.out = exchange.folder / "out"
+        self.out.mkdir()
+        self._host = executor or self.harness
+        if files := exchange.situation.files:
+            key = cluster_harness.public_key_of(self._host.cluster.state, "release-key")
+            earlier, payload = files(key)
+            self._sign_earlier(earlier)
+            self.payload.write_bytes(payload)
+        exchange.begin()
+
+    def _sign_earlier(self, data: bytes) -> None:
+        exchange = self.exchange
+        self.exchange = exchange.earlier()
+        self.payload.write_bytes(data)
+        ended = self.execute("", *self.signing, "--out", self.exchange.folder / "signature")
+        assert ended.code == DONE, ended.err
+        self._host.asked.clear()
+        self.exchange = exchange
+
+    def signatures(self) -> int:
+        """Return how many signatures the cluster was asked for."""
+        return sum(isinstance(request, Sign) for request in self._host.asked)
+
+    def run(self, command: Callable, *argv: object, who="user1") -> CommandResult:
+        if not self._executor:
+            return self._run(command, argv, who, self.harness._connect)
+        with sites.executor_session(self._executor) as session:
+            return self._run(command, argv, OWNER, lambda: session)
+
+    def _run(
+        self, command: Callable, argv: tuple, who: str, connect: Callable
+    ) -> CommandResult:
+        exchange, harness = self.exchange, self.harness
+        recognition = ClusterRecognition(exchange.places, harness.clock)
+        recognition.approach(Embedded(self.payload.with_name("cluster.json")))
+        context = ExecuteContext(
+            connect,
+            recognition.journal,
+            harness.clock,
+            exchange.places.roster_file,
+            _pause(exchange, harness.pass_time),
+            recognition=recognition,
+            requests=RequestStore.of(exchange.places),
+            is_executor=bool(self._executor),
+            drives=exchange.drives,
+        )
+        role = "admin" if who in ADMINS else "crypto-user"
+        login = "--connect", "embedded:x", "--as", who, "--role", role, "--roster", self.roster
+        return sites.run_command(command, context, *argv, *login, password=f"word of {who}")
+
+    def execute(self, reason: str, *operation: object, token="token.json", **more):
+        exchange = self.exchange
+        watched = exchange.mail if exchange.situation.by_mail else exchange.drive
+        folders = "--out-token", exchange.drive / token, "--watch", watched
+        argv = "execute", *operation, *folders, *_WAIT, *_override(reason)
+        return self.run(execute_command.run, *argv, **more)
+
+    @property
+    def signing(self) -> tuple[object, ...]:
+        return "--sign", self.payload, "--key", "release-key"
+
+    def request(self) -> None:
+        argv = "request", "create", *self.signing, "--out", self.exchange.drive
+        ended = self.run(request_command.create, *argv)
+        assert ended.code == DONE, ended.err
+
+
+def execute_token(exchange: Exchange, reason: str) -> Outcome:
+    if exchange.situation.subject.is_deletion:
+        return _execute_deletion(exchange, reason)
+    coordinator = _Coordinator(exchange)
+    out = coordinator.out / "signature"
+    ended = coordinator.execute(reason, *coordinator.signing, "--out", out)
+    assert coordinator.signatures() == out.exists()
+    return _outcome(exchange, ended, out.exists())
+
+
+def _execute_deletion(exchange: Exchange, reason: str) -> Outcome:
+    coordinator = _Coordinator(exchange)
+    coordinator.harness.raise_m()
+    exchange.approvers, exchange.role = ADMINS[1:], "admin"
+    if exchange.situation.subject is Subject.CHECKED_DELETION:
+        free = "--sign", coordinator.payload, "--key", "free-key"
+        listed = coordinator.execute("", *free, "--out", coordinator.out / "signature")
+        assert listed.code == DONE, listed.err
+    ended = coordinator.execute(reason, "--delete-user", "user3", who="admin")
+    return _outcome(exchange, ended, coordinator.harness.asked_for(DeleteUser))
+
+
+def execute_batch(exchange: Exchange, reason: str) -> Outcome:
+    """Sign two files. The situation is about the second."""
+    coordinator = _Coordinator(exchange)
+    files = exchange.folder / "files"
+    files.mkdir()
+    (files / "a.txt").write_text("The first file")
+    coordinator.payload.rename(files / "b.txt")
+    operation = "--sign", files, "--key", "release-key", "--out", coordinator.out
+    ended = coordinator.execute(reason, *operation, token="")
+    assert coordinator.signatures() == len([*coordinator.out.glob("*.sig.b64")])
+    return _outcome(exchange, ended, (coordinator.out / "b.txt.sig.b64").exists())
+
+
+def execute_transaction(exchange: Exchange, reason: str) -> Outcome:
+    """Sign a transaction, by default with two inputs. The situation is about the second."""
+    coordinator = _Coordinator(exchange)
+    subject, cluster = exchange.situation.subject, coordinator.harness.cluster
+    cluster_harness._make(cluster, "coin-key", KeyKind.K256, subject.quorum)
+    if subject.is_transaction:
+        network, parts, data = "eip155:1", 1, sites.ethereum_transaction(subject)
+    else:
+        point = public_key_of(cluster_harness.public_key_of(cluster.state, "coin-key"))
+        network, parts, data = "bitcoin", 2, bitcoin_payment(point, 2)
+    file, out = exchange.folder / "transaction", coordinator.out / "signed"
+    file.write_bytes(data)
+    operation = "--sign-transaction", file, "--network", network, "--key", "coin-key"
+    ended = coordinator.execute(reason, *operation, "--out", out)
+    assert coordinator.signatures() == (parts if out.exists() else 0)
+    return _outcome(exchange, ended, out.exists())
+
+
+def execute_with_executor(exchange: Exchange, reason: str) -> Outcome:
+    coordinator = _Coordinator(exchange, ServedExecutor(exchange.folder / "executor"))
+    out = coordinator.out / "signature"
+    ended = coordinator.execute(reason, *coordinator.signing, "--out", out)
+    assert coordinator.signatures() == out.exists()
+    return _outcome(exchange, ended, out.exists())
+
+
+def request_status(exchange: Exchange, _reason: str) -> Outcome:
+    coordinator = _Coordinator(exchange)
+    coordinator.request()
+    request, watched = exchange.token, exchange.drive
+    if exchange.situation.by_mail:
+        request, watched = exchange.copy_token(), exchange.mail
+    argv = "request", "status", request, "--watch", watched, "--roster", coordinator.roster
+    run = partial(sites.run_program, exchange.folder / "home", drives=exchange.drives)
+    for _look in exchange.play():
+        run(*argv)
+    ended = run(*argv, "--json")
+    return _outcome(exchange, ended, ended.json["ready"])
+
+
+# --- The set-up and the policy ---
+
+
+def _run_setup(harness: SetupHarness, exchange: Exchange, reason: str, **more) -> CommandResult:
+    more.setdefault("pause", _pause(exchange, lambda s: harness.clock.move(seconds=s)))
+    return sites.run_setup(harness, *_WAIT, *_override(reason), drives=exchange.drives, **more)
+
+
+def cluster_setup(exchange: Exchange, reason: str) -> Outcome:
+    """Finish a set-up with its test signature."""
+    with closing(SetupHarness(exchange.folder)) as harness:
+        sites.set_up_to_the_key(harness)
+        exchange.begin()
+        ended = _run_setup(harness, exchange, reason, rehearse=True)
+    return _outcome(exchange, ended, harness.asked_for(Sign))
+
+
+def policy_in_cluster_setup(exchange: Exchange, reason: str) -> Outcome:
+    """Replace a lost key. The change of people ends with a policy change."""
+    with closing(SetupHarness(exchange.folder)) as harness:
+        sites.prepare_lost_key(harness, exchange)
+        exchange.begin()
+        wait_for_approvals = _pause(exchange, lambda s: harness.clock.move(seconds=s))
+
+        def pause(seconds: float) -> None:
+            if any(exchange.drive.glob("policy-*")):
+                wait_for_approvals(seconds)
+                return
+            token = min(exchange.drive.glob("registration-*.json"))
+            (exchange.drive / "new.json").write_bytes(signed(token.read_bytes(), sites.NEW_KEY))
+            (exchange.drive / "new.pem").write_bytes(public_pem(sites.NEW_KEY))
+
+        lost_key = key_of("user2").public.fingerprint().hex()
+        ended = _run_setup(harness, exchange, reason, lost_key=lost_key, pause=pause)
+    return _outcome(exchange, ended, exchange.has_second_policy())
+
+
+def policy_adopt(exchange: Exchange, reason: str) -> Outcome:
+    home = exchange.folder / "home"
+    RosterConsole(Console(home), exchange.folder)
+    sites.save_first_policy(home, exchange.situation.subject)
+    exchange.begin()
+    run = partial(sites.run_program, home, "roster", "policy", drives=exchange.drives)
+    change = exchange.drive / "change.json"
+    asked = run("change", "--sheet", "required", "--as", "admin", "--out", change)
+    assert asked.code == DONE, asked.err
+    copy = exchange.copy_token()
+    for _look in exchange.play():
+        run("adopt", copy)
+    ended = run("adopt", *exchange.approvals, *_override(reason))
+    return _outcome(exchange, ended, exchange.has_second_policy())
+
+
+# --- merge and tally ---
+
+
+def _count(exchange: Exchange, command: str, *options: object) -> CommandResult:
+    exchange.begin()
+    roster = sites.save_token_to_merge(exchange)
+    run = partial(sites.run_program, exchange.folder / "home", drives=exchange.drives)
+    for _look in exchange.play():
+        pass
+    files = exchange.token, *exchange.approvals
+    return run(command, *files, "--roster", roster, "--need", 2, *options)
+
+
+def merge(exchange: Exchange, reason: str) -> Outcome:
+    out = exchange.folder / "merged.json"
+    ended = _count(exchange, "merge", "--out", out, *_override(reason))
+    return _outcome(exchange, ended, out.exists())
+
+
+def tally(exchange: Exchange, _reason: str) -> Outcome:
+    ended = _count(exchange, "tally", "--json")
+    return _outcome(exchange, ended, not ended.json["blocked_by_policy"])
