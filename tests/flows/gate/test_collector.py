@@ -12,7 +12,12 @@ from approver_gui.flows.exchange.listing import MAX_NAMES
 from approver_gui.flows.exchange.places import Destination, ReplyPlaces
 from approver_gui.flows.exchange.rejection_reader import FolderReading, UnreadEntry, UnreadKind
 from approver_gui.flows.exchange.unread import content_id
-from approver_gui.flows.exchange.watched_folder import PATIENCE_LOOKS, FileKinds, FolderContent
+from approver_gui.flows.exchange.watched_folder import (
+    MAX_FILES_A_LOOK,
+    PATIENCE_LOOKS,
+    FileKinds,
+    FolderContent,
+)
 from approver_gui.flows.gate.collector import ReplyCollector, read_replies
 from approver_gui.flows.gate.objections import Kind
 from approver_gui.tokens import operation_file, rejection
@@ -95,6 +100,12 @@ def test_files_of_all_followed_folders_are_returned(tmp_path):
     for name in ("a", "b"):
         collector.follow(put(tmp_path / name / f"{name}.json", TOKEN).parent, FileKinds.TOKENS)
     assert [name for name, _data in collector.poll(read_all=True).files] == ["a.json", "b.json"]
+
+
+def test_all_replies_of_a_full_folder_are_read_at_once(tmp_path):
+    for number in range(MAX_FILES_A_LOOK + 1):
+        put(tmp_path / f"{number}.json", TOKEN)
+    assert len(read_replies(tmp_path)) == MAX_FILES_A_LOOK + 1
 
 
 def test_missing_folder_is_reported_once(tmp_path):

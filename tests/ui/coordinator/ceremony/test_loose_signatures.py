@@ -167,7 +167,7 @@ def test_batch_assigns_each_signature_to_its_token_and_signs_without_a_question(
     assert batch.statuses == ["signed"] * 3
 
 
-def test_execute_counts_signatures_and_still_warns_about_missing_sheets(tmp_path):
+def test_execute_counts_signatures_and_notes_the_missing_sheets(tmp_path):
     command = ExecuteHarness(tmp_path)
 
     def hand_in():
@@ -179,7 +179,7 @@ def test_execute_counts_signatures_and_still_warns_about_missing_sheets(tmp_path
 
     result = command.sign("--json", meanwhile=[hand_in])
     assert (result.code, result.json["token_only"]) == (0, ["user2", "user3"])
-    assert "WARNING: These users approved the token but not the sheet" in result.err
+    assert "Note: This computer has no record of a sheet from user2, user3." in result.err
     assert "c.sig" not in result.err
     assert "user1.sig: This file looks like a damaged signature" in result.err
     assert "It is in hex" in " ".join(result.err.split())
