@@ -27,6 +27,7 @@ from approver_gui.flows.evidence.history import (
     EvidenceRow,
     JournalledCeremony,
     PastPolicyChange,
+    broken_archives,
     entries_about,
     transaction_ceremonies,
 )
@@ -49,7 +50,6 @@ from approver_gui.journal import (
     JournalEvent,
     JournalSummary,
     LogTail,
-    archives_of,
     summarise,
 )
 from approver_gui.keys.roster import Roster
@@ -119,7 +119,7 @@ def _report_on(
     if options.close_warning is not None:
         _close_warnings(journal, row.operation_id, options.close_warning)
     summary = summarise(journal.path)
-    broken = _broken_archives(journal.path, row)
+    broken = broken_archives(journal.path, row)
     is_ceremony = isinstance(ceremony, JournalledCeremony)
     entries = entries_about(journal, ceremony.id) if is_ceremony else (row.first,)
     context = reports.ReportContext(
@@ -162,12 +162,6 @@ def _report_on(
         terminal.remark(f"approver-gui: the archived journal {name} failed verification.")
     code = _journal_exit_code(terminal, summary)
     return ExitCode.FILE if broken else code
-
-
-def _broken_archives(current: Path, row: EvidenceRow) -> list[Path]:
-    """Return the archives that fail verification, and may contain a row's entries."""
-    archives = archives_of(current, all_archives=True)[: row.first.age]
-    return [archive for archive in archives if not summarise(archive).holds]
 
 
 def _close_warnings(journal: Journal, op_id: str, reason: str) -> None:
