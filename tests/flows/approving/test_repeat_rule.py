@@ -1,13 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """Tests for the question whether a payment file replaces another, and its two answers."""
 
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 
 import pytest
 
 from approver_gui.flows.approving.batch_checks import plan_batch
 from approver_gui.flows.approving.batches import confirmable_together
 from approver_gui.signing.checks import Verdict
+from tests.flows.approving.baselines import load_baseline
 from tests.flows.approving.payment_attempts import (
     NAMES,
     SALARIES,
@@ -155,6 +156,19 @@ def test_monthly_instalments_raise_nothing(approver, reference):
     assert live_through(approver, files) == []
 
 
+@pytest.mark.parametrize("booking_days", [0, 2])
+def test_statement_of_approved_runs_does_not_shorten_the_interval(approver, booking_days):
+    statements = []
+    for pause in (30, 30, 2):
+        statements.append(as_csv(staff(), approver.clock().date() + timedelta(booking_days)))
+        approver.approve_file(staff())
+        approver.clock.move(days=pause)
+    for number, statement in enumerate(statements):
+        load_baseline(approver, statement.decode(), f"statement-{number}.csv")
+    assert warnings_of(approver.review(staff(percent=97))) == QUESTION
+    assert "question" in warnings_of(approver.review(staff(), due_in=6))
+
+
 # --- The answers ---
 
 
@@ -229,6 +243,24 @@ def test_different_payments_lead_to_the_question_about_the_next_file(approver):
     assert waiting(approver) == ["holiday", "new"]
 
 
+@pytest.mark.parametrize(
+    ("extra_pay", "rows"),
+    [
+        (staff("Bonus", 50), staff("Bonus", 97)),
+        (staff("Bonus", 50), (*staff(), *staff("Bonus", 50))),
+        (HOLIDAY_PAY, (*staff(), *HOLIDAY_PAY)),
+    ],
+    ids=["never called different", "merged", "merged after the answer"],
+)
+def test_question_about_the_closest_file_hides_no_other_one(approver, extra_pay, rows):
+    approver.complete(staff(), "salaries")
+    approver.approve_different(extra_pay, "extra", is_request=True)
+    opened = approver.accept_file(rows, "new").opened
+    assert warnings_of(opened) == ["S10", *QUESTION]
+    assert "also repeats payments in salaries." in words_of(opened, "S10")
+    assert warnings_of(approver.review(rows, "new")) == []
+
+
 def test_merged_file_replaces_both_of_its_halves(approver):
     approver.accept_file(staff()[:3], "first")
     approver.accept_file(staff()[3:], "second")
@@ -278,15 +310,26 @@ def test_respelt_date_or_decimal_is_no_change(tmp_path, cells, expected):
         (staff(), staff("Salary March corrected", 80), 1, 0),
         (invoices(100), (invoices(100)[0]._replace(amount=9), *invoices(9000)[1:]), 0, 0),
         (staff(), staff("Bonus")[:1], 0, 0),
+        ((*staff(), *TOP_UP), TOP_UP, 0, 0),
+        (staff(), staff(), 7, 1),
         (staff(), staff("Holiday pay", 50), 0, 2),
         (invoices(100), invoices(9000), 0, 2),
         (staff("Rent"), staff("Rent"), 30, 2),
     ],
-    ids=["amounts", "added word", "invoice", "total", "extra pay", "invoices", "next month"],
+    ids=[
+        *("amounts", "added word", "invoice", "total", "one of a payee's rows", "date"),
+        *("extra pay", "invoices", "next month"),
+    ],
 )
 def test_batch_compares_its_files_by_the_same_rule(approver, first, second, due_in, ready):
     paths = send_payments(approver, first), send_payments(approver, second, due_in=due_in)
     assert len(plan_batch(approver.flow, paths, USER1).ready) == ready
+
+
+def test_batch_signs_two_weeks_of_a_known_weekly_routine(approver):
+    assert live_through(approver, [(staff("Wages"), 7)] * 3) == []
+    paths = [send_payments(approver, staff("Wages"), due_in=days) for days in (0, 7)]
+    assert len(plan_batch(approver.flow, paths, USER1).ready) == 2
 
 
 def test_batch_leaves_out_the_original_of_a_flagged_correction(approver):

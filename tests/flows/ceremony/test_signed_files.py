@@ -220,6 +220,23 @@ def test_file_is_compared_for_thirty_days(custodian, payments):
     assert isinstance(approved(custodian, data).stage, ReadyToExecute)
 
 
+def test_file_with_an_outdated_date_counts_as_due_when_it_is_signed(custodian):
+    due = custodian.clock().date() - timedelta(60)
+    sign(custodian, as_csv(TOP_UP, ""))
+    sign(custodian, as_csv(SALARIES, due))
+    pass_days(custodian, 1)
+    assert refusal(custodian, as_csv(SALARIES, due)).kind is Kind.SIGNED_FILE
+    assert refusal(custodian, as_csv(NEW_AMOUNT, due)).kind is Kind.SIGNED_PAYMENTS
+    pass_days(custodian, 27)
+    assert isinstance(approved(custodian, as_csv(SALARIES, due)).stage, ReadyToExecute)
+
+
+def test_file_with_negative_amounts_is_not_signed_twice_on_one_day(custodian):
+    data = as_csv([row._replace(amount=-row.amount) for row in SALARIES], "")
+    sign(custodian, data)
+    assert refusal(custodian, data).kind is Kind.SIGNED_FILE
+
+
 # --- Failures ---
 
 SALARY_FILE = as_csv(SALARIES, "")

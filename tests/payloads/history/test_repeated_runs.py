@@ -37,6 +37,23 @@ def test_run_without_stored_references_matches_by_a_similar_total(amount, shared
     assert finder([1], "Bonus", amount).shared_payments(earlier) == shared
 
 
+def test_files_overlap_exactly_if_the_rule_finds_a_repeat(dice):
+    references = ("", "Wages", "Loan 20417", "Invoice 4711", "Invoice 4712", "Inv 4711 new")
+
+    def random_finder():
+        payee = Payee(dice.choice(("Alder", "Birch")), dice.choice("12"))
+        amount = Decimal(dice.choice((5, 95, 100)))
+        payment = Payment(1, payee, amount, "EUR", dice.choice(references))
+        return RepeatFinder([payment], (), TODAY)
+
+    for _ in range(500):
+        first, second = random_finder(), random_finder()
+        history = second.own_history
+        later = RepeatFinder(first.payees[0].payments, [history], TODAY)
+        is_repeat = later.shared_payments(history) or later.early_totals(later.payees[0])
+        assert first.overlaps(second) == bool(is_repeat)
+
+
 def test_every_payment_is_shared_if_the_earlier_file_was_too_long_to_store():
     salt, history = finder(range(7, 11)).own_history
     earlier = salt, replace(history, is_truncated=True)
