@@ -19,6 +19,7 @@ from PySide6.QtWidgets import (
     QToolButton,
 )
 
+from approver_gui.ui.approver.review.warning_banner import WarningBanner
 from approver_gui.ui.controls.blocks import MoreMenu
 from approver_gui.ui.controls.dialogs import PlainDialog
 from approver_gui.ui.controls.layouts import vbox
@@ -97,6 +98,15 @@ def test_double_click_repeats_only_an_ordinary_button(window, text, role, count)
     click(target)
     click(target, after_ms=100)
     assert clicks.count() == count
+
+
+def test_double_click_gives_the_answer_different_payments_once(window):
+    banner = WarningBanner()
+    target = place(window, banner.different)
+    clicks = QSignalSpy(target.clicked)
+    click(target)
+    click(target, after_ms=100)
+    assert clicks.count() == 1
 
 
 def test_double_click_in_a_menu_does_not_press_the_button_behind_it(window, qapp):
