@@ -67,7 +67,7 @@ class FolderResult:
     finished_earlier: tuple[batch.BatchFile, ...] = ()  # skipped, because their results verify
 
 
-Result = FolderResult | TransactionResult | batch.Execution
+type Result = FolderResult | TransactionResult | batch.Execution
 
 
 def outcome(result: Result) -> tuple[ExitCode, str]:

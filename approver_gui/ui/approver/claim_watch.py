@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Notice a rejection or withdrawal that arrives while a review is open."""
 
+__lazy_modules__ = ["approver_gui.flows.approving.folder_claims"]
+
 from collections.abc import Sequence
 
 from PySide6.QtCore import QObject, Signal
