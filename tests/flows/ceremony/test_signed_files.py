@@ -115,6 +115,15 @@ def test_correction_needs_a_reason_or_different_payments(custodian, payments, fi
     assert (facts["different_payments"], "override_reason" in facts) == (True, False)
 
 
+def test_different_payments_does_not_pass_a_second_export_of_a_file(custodian, payments):
+    sign(custodian, payments(SALARIES))
+    error = refusal(custodian, payments(SALARIES[::-1]), DIFFERENT)
+    assert "has the same payments and date" in str(error.detail)
+    extra_pay = [row._replace(reference="Holiday pay") for row in SALARIES]
+    sign(custodian, payments(extra_pay), DIFFERENT)
+    assert custodian.asked_for(Sign) == 2
+
+
 @pytest.mark.parametrize("kind", [it for it in Kind if it is not Kind.SIGNED_PAYMENTS])
 def test_different_payments_changes_no_other_decision(kind):
     def is_passed(clearance):
