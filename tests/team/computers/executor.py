@@ -37,7 +37,7 @@ from tests.hsm.approvers import approved, key_of
 from tests.hsm.harness import register
 from tests.keys.stand_ins import PASSPHRASE
 from tests.team.computers.backups import Verdicts
-from tests.team.computers.coordinator import TeamCluster, payment_file
+from tests.team.computers.coordinator import TeamCluster, payee_list
 from tests.team.computers.front_ends import PATIENCE_S, Home, RunningCommand
 from tests.team.executor_ledger import HOST, Forgery, Rules
 from tests.team.ledger import APPROVERS, OWNER, REQUESTERS
@@ -224,7 +224,7 @@ class ExecutorComputer:
             _merged([it for it in documents if field in it])
             for field in ("approval_data", "payloadType")
         )
-        evidence = requests.SignEvidence(sheet, payment_file(payload))
+        evidence = requests.SignEvidence(sheet, payee_list(payload))
         unused = Mechanism.ECDSA, Hash.SHA256, KeyFilter("0x1"), b""
         try:
             connection.ask(requests.Sign(*unused, approval=token, evidence=evidence))
