@@ -19,7 +19,7 @@ from approver_gui.journal import Entry, JournalEvent
 from approver_gui.text import Sentence, say, verbatim
 
 # The journal's wording for a folder in which no rejection was seen.
-_SILENT_FOLDER = " is not responding and was not read. It may contain a rejection."
+_UNREAD_FOLDER = " not read. It may contain a rejection."  # a silent or crowded one
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,7 +89,7 @@ def unverified_at_execution(entries: Iterable[Entry]) -> list[Sentence]:
         if it.event in (JournalEvent.EXECUTION_BEGUN, JournalEvent.EXECUTION_REFUSED)
     ]
     texts = (text for step in steps[-1:] for text in step.texts("findings"))
-    return [verbatim(text) for text in texts if not text.endswith(_SILENT_FOLDER)]
+    return [verbatim(text) for text in texts if not text.endswith(_UNREAD_FOLDER)]
 
 
 def _position(entry: Entry | None) -> float:

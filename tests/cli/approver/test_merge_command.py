@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from approver_gui.cli.approver import merge_command
+from approver_gui.flows.exchange.listing import MAX_NAMES
 from approver_gui.flows.merging.combiner import Combiner
 from approver_gui.journal import Journal, JournalEvent
 from approver_gui.keys.roster import Roster, RosterUser, dump
@@ -288,6 +289,20 @@ def test_merge_says_how_to_resolve_an_objection(coordinator, name, size, advice)
     coordinator.put(name, rejection_of(ORIGINAL.digest)[:size])
     files = map(coordinator.sign, ("user1", "user2"))
     assert advice in coordinator.merge(*files, more=()).out
+
+
+@pytest.mark.long
+def test_merge_needs_a_reason_if_a_folder_is_too_large_to_read(coordinator):
+    files = coordinator.sign("user1"), coordinator.sign("user2")
+    for number in range(MAX_NAMES):
+        (coordinator.folder / f".{number}").touch()
+
+    refused = coordinator.merge(*files, more=())
+
+    assert (refused.code, coordinator.out.exists()) == (REFUSED, False)
+    assert f"{coordinator.folder} has more than 20000 entries" in refused.out + refused.err
+    assert "Move the unrelated files" in refused.out
+    assert coordinator.merge(*files, more=("--override-reason", "All agreed")).code == DONE
 
 
 def test_merge_records_the_reason_for_an_override_and_does_not_print_blocked(coordinator):

@@ -151,6 +151,12 @@ def test_crowded_folder_is_unread(tmp_path):
     assert message.startswith(f"{tmp_path.name} has more than 20000 files")
 
 
+def test_crowded_folder_needs_a_reason_only_if_the_operation_uses_it(tmp_path):
+    used, other = tmp_path / "replies", tmp_path / "replies" / "photos"
+    objections = ReplyCollector(nearby=[used]).objections(FolderReading(crowded={used, other}))
+    assert [it.kind for it in objections] == [Kind.SILENT_FOLDER, Kind.UNRELATED_SILENT_FOLDER]
+
+
 def test_files_that_are_still_being_added_are_unread():
     assert unread(ReplyCollector()) == []
     assert unread(ReplyCollector(is_importing=True)) == ["Files are still being added."]
