@@ -38,7 +38,9 @@ from tests.team.people_ledger import Change, Knowledge, Move, Signer, TrueKey, T
 from tests.team.team import FrontEnd
 
 MOST_STOPS = 40
-_UNCHECKED = re.compile("has not seen the keys|other computers (cannot be|were not) checked")
+# A deletion without a reason is refused if this becomes true while its token is waiting.
+_UNSEEN = "has not seen the keys"
+_UNCHECKED = re.compile(f"{_UNSEEN}|other computers (cannot be|were not) checked")
 
 
 class PeopleInvariant(Enum):
@@ -307,8 +309,10 @@ class PeopleTeam:
         may_fail |= self._may_fail(errand.computer, errand.change, errand.abandoned)
         approve(errand.token, self._keys.signers(errand.approvers))
         self._screen = errand.screen
+        start = errand.screen.tell()
         errand.command.poll()
         errand.command.interrupt()
+        may_fail |= _UNSEEN in errand.screen.getvalue()[start:]
         self._conclude(errand, may_fail=may_fail)
 
     def _conclude(self, errand: Errand, *, may_fail: bool) -> None:
@@ -420,7 +424,7 @@ class PeopleTeam:
         detail = f"{move} ends at {run}, with {truth}:\n{procedure.screen.getvalue()}"
         # An admin has one token at a time, and the other computer's change may be holding it.
         is_held = self.procedures and "has an active token" in str(run)
-        if procedure.is_disturbed or is_held:
+        if procedure.is_disturbed or is_held or (run.has_failed and _UNSEEN in str(run)):
             return
         if procedure.is_possible:
             self.require(run.is_finished, PeopleInvariant.MOVE_IS_FINISHED, detail)

@@ -45,6 +45,11 @@ def with_same_mfa_key(cluster_state: ClusterState, username: str) -> ClusterStat
     return replace(cluster_state, users=tuple(users))
 
 
+def an_unchecked_deletion(name: str = "user3") -> DeleteUserOperation:
+    """Return a crypto user's deletion, with the reason that it needs without a key listing."""
+    return DeleteUserOperation(name, Role.CRYPTO_USER, override_reason="The owner agreed")
+
+
 def a_user_deletion(name: str, role: Role = Role.ADMIN) -> DeleteUserOperation:
     return DeleteUserOperation(name, role)
 

@@ -15,7 +15,6 @@ from approver_gui.errors import FileAccessError, HsmRefusedError
 from approver_gui.flows.ceremony.operations.admin import (
     ChangePasswordOperation,
     CreateUserOperation,
-    DeleteUserOperation,
     SetQuorum,
 )
 from approver_gui.flows.ceremony.operations.kinds import ChangeKeyAttribute, UnshareKeyFrom
@@ -57,6 +56,7 @@ from approver_gui.journal.entry import NO_SEAL, Entry, Fact, with_hash
 from approver_gui.keys.simulated_keys import ClusterKeys
 from approver_gui.signing.key_file import Secret
 from tests.cases import cases
+from tests.flows.ceremony.cluster_states import an_unchecked_deletion
 from tests.flows.ceremony.executing import execute_ceremony
 from tests.flows.cluster_harness import (
     CoordinatorHarness,
@@ -487,7 +487,7 @@ OPERATIONS: dict[str, Callable[[LoggedCoordinator], object]] = {
     "CN_CREATE_CO": lambda _: CreateUserOperation(
         "officer9", Role.ADMIN, password_of("officer9")
     ),
-    "CN_DELETE_USER": lambda _: DeleteUserOperation("user3", Role.CRYPTO_USER),
+    "CN_DELETE_USER": lambda _: an_unchecked_deletion(),
     "CN_CHANGE_PSWD": lambda _: ChangePasswordOperation(
         "user2", Role.CRYPTO_USER, password_of("new")
     ),

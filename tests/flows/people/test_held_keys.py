@@ -8,7 +8,6 @@ import pytest
 from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony.operations.admin import (
     CreateUserOperation,
-    DeleteUserOperation,
 )
 from approver_gui.flows.cluster.cluster_selection import ClusterJournal
 from approver_gui.flows.cluster.roster_keeper import RosterFile
@@ -19,6 +18,7 @@ from approver_gui.journal import JournalEvent
 from approver_gui.keys.roster import Roster, RosterUser, dump
 from approver_gui.tokens.sheet import SheetCluster
 from approver_gui.tokens.voters import Policy
+from tests.flows.ceremony.cluster_states import an_unchecked_deletion
 from tests.flows.cluster_harness import a_roster, password_of
 from tests.flows.people.harness import USER3_ID, RosterEnv
 from tests.hsm.approvers import key_of
@@ -89,7 +89,7 @@ def test_key_in_a_policy_is_refused_without_the_journal(env, tmp_path):
 def test_deleted_users_key_is_refused_for_a_new_user_of_the_same_name(env):
     env.desk.log_in("admin")
     assert error_for(env, USER3_ID) is None
-    env.flow.run(DeleteUserOperation("user3", Role.CRYPTO_USER), abandon=("release-key",))
+    env.flow.run(an_unchecked_deletion(), abandon=("release-key",))
     env.flow.run(CreateUserOperation("user3", Role.CRYPTO_USER, password_of("user3")))
     assert env.keeper.load().members == a_roster().members
     assert USER3_ID in str(error_for(env, USER3_ID))

@@ -86,9 +86,9 @@ class ChangeHarness:
             WantedPolicy(policy)
         )
 
-    def open(self, change: PeopleChange, shown=()) -> PeopleRunner:
+    def open(self, change: PeopleChange, shown=(), options=None) -> PeopleRunner:
         ports, connection = self.setup.site.context().ports, self.setup.plan.target.connection
-        self.runner = PeopleRunner(change, connection, ports, self.drive, shown=shown)
+        self.runner = PeopleRunner(change, connection, ports, self.drive, options, shown)
         return self.runner
 
     def until(self, is_wanted, *, restarts: bool = False) -> stops.Progress:

@@ -17,6 +17,7 @@ from approver_gui.flows.ceremony.operations.admin import (
     SetQuorum,
 )
 from approver_gui.flows.ceremony.operations.checks import approvals_needed
+from approver_gui.flows.ceremony.operations.consequences import with_override
 from approver_gui.flows.ceremony.sheets import attached_files
 from approver_gui.flows.setup.config import UserConfig
 from approver_gui.flows.setup.people.change import Newcomer, PeopleChange
@@ -43,6 +44,8 @@ from tests.flows.ceremony.executing import execute_ceremony
 from tests.hsm.approvers import approved_sheet, key_of, public_pem, signed
 from tests.keys.stand_ins import PASSPHRASE
 from tests.team.people_ledger import Change, Keyring, Move, Signer, Verb, role_of
+
+UNCHECKED_REASON = "The owners agreed"
 
 # --- The approvers ---
 
@@ -135,6 +138,8 @@ class RunningOperation:
             raise preview.refusal
         print(preview.sentence, *preview.cautions, sep="\n", file=self._screen)
         state = flow.refresh_and_check(operation, abandoned)
+        if preview_of(operation, state).objections:
+            operation = with_override(operation, UNCHECKED_REASON)
         if not approvals_needed(operation, state.cluster_state, state.user):
             flow.run(operation, abandon=abandoned)
             self.code = ExitCode.DONE
@@ -209,7 +214,7 @@ class RunningMove:
             case VisitStop():
                 runner.begin_visit(Secret(PASSPHRASE))
             case ReviewStop():
-                runner.confirm()
+                runner.confirm(UNCHECKED_REASON if stop.needs_reason else "")
             case RegistrationStop(user=user, key_fingerprint=None):
                 runner.add_files(sign_registration(stop.token.saved.path, keys[user.username]))
             case RegistrationStop():

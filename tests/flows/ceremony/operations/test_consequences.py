@@ -40,6 +40,7 @@ from tests.flows.ceremony.cluster_states import (
     a_user,
     a_user_creation,
     a_user_deletion,
+    an_unchecked_deletion,
     with_same_mfa_key,
 )
 from tests.flows.ceremony.executing import execute_ceremony
@@ -216,6 +217,18 @@ def test_admin_cannot_delete_the_last_approver_unless_the_keys_are_abandoned(log
     } == {*LABELS}
 
 
+def test_deletion_needs_a_reason_on_a_computer_that_has_listed_no_keys(coordinator, log_in):
+    flow = log_in("admin")
+    with pytest.raises(RefusedError, match="has not seen the keys of user3"):
+        flow.run(USER3)
+    coordinator.raise_m()
+    with pytest.raises(RefusedError, match="has not seen the keys of user3"):
+        flow.request(USER3)
+    execute_ceremony(flow, coordinator.ready(an_unchecked_deletion()).id)
+    (begun,) = flow.session.journal.find(JournalEvent.EXECUTION_BEGUN)
+    assert begun.text("unchecked_reason") == "The owner agreed"
+
+
 def test_waiting_deletion_is_refused_after_another_admin_was_deleted(coordinator, log_in):
     coordinator.raise_m()
     first = log_in("admin")
@@ -240,7 +253,7 @@ def test_waiting_unshare_is_refused_after_a_user_was_deleted(coordinator, log_in
 def test_waiting_deletion_is_refused_after_an_unshare(coordinator, log_in, is_answered):
     coordinator.raise_m()
     admin = log_in("admin")
-    waiting = coordinator.ready(USER2)
+    waiting = coordinator.ready(an_unchecked_deletion("user2"))
     log_in("user1")
     if not is_answered:
         coordinator.faults[requests.UnshareKey] = fail_after(unknown_outcome())
@@ -265,7 +278,7 @@ def test_missing_or_damaged_record_is_rebuilt_from_the_journal(log_in):
     done = task_event(Task.KEY_MAKING, TaskOutcome.DONE)
     flow.session.journal.record(done, share_with=("user2", "user3"), **facts)
     flow.session.journal.record(done, **{**facts, "key": "0xb", "cluster": "another"})
-    flow.run(USER3)
+    flow.run(an_unchecked_deletion())
     flow.run(a_user_creation("user3"))
     store = flow.session.recognition.known_keys
     store.path.write_text("{")

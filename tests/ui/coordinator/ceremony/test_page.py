@@ -14,7 +14,6 @@ from PySide6.QtWidgets import QFileDialog, QMessageBox
 from approver_gui.flows.ceremony.model import Deadline, DeadlineSource, VoidReason
 from approver_gui.flows.ceremony.operations.admin import (
     CreateUserOperation,
-    DeleteUserOperation,
 )
 from approver_gui.flows.files import unreadable
 from approver_gui.hsm.answers import Signature
@@ -29,6 +28,7 @@ from approver_gui.ui.coordinator.ceremony.dialogs import (
 )
 from approver_gui.ui.coordinator.ceremony.page import CeremonyPage
 from approver_gui.ui.coordinator.ceremony.stages.hand_over import ReceiptCodeDialog
+from tests.flows.ceremony.cluster_states import an_unchecked_deletion
 from tests.flows.cluster_harness import (
     a_roster,
     alter_response,
@@ -295,7 +295,7 @@ def test_retry_is_not_offered_if_operation_password_was_wiped(coordinator_ui):
     coordinator_ui.log_in("admin")
     page = coordinator_ui.show(CeremonyPage(coordinator_ui.context, tuple))
     for operation, is_offered in (
-        (DeleteUserOperation("user3", Role.CRYPTO_USER), True),
+        (an_unchecked_deletion(), True),
         (CreateUserOperation("user9", Role.CRYPTO_USER, password_of("user9")), False),
     ):
         coordinator_ui.context.do(lambda flow: flow.delete_tokens())

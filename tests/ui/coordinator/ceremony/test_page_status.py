@@ -7,14 +7,13 @@ import pytest
 
 from approver_gui.flows.approving.replies import signed_rejection
 from approver_gui.flows.ceremony.operation_folders import send_tokens
-from approver_gui.flows.ceremony.operations.admin import DeleteUserOperation
 from approver_gui.flows.ceremony.operations.kinds import SignPayload
 from approver_gui.flows.ceremony.page.status import NextAction
-from approver_gui.hsm.types import Role
 from approver_gui.signing.token_file import MAX_FILE_BYTES, Approval
 from approver_gui.tokens.codec import dump
 from approver_gui.ui.coordinator.ceremony.dialogs import ShowCodeDialog
 from tests.builders import NOW
+from tests.flows.ceremony.cluster_states import an_unchecked_deletion
 from tests.flows.ceremony.replies import REJECTION_REASON, token_rejection
 from tests.flows.cluster_harness import ecdsa
 from tests.hsm.approvers import approved, approved_sheet, key_of
@@ -209,7 +208,7 @@ def test_cancelled_token_blocks_a_new_one_while_it_is_valid(coordinator_ui, end)
     window.do(lambda flow: flow.session.log_out())
     window.stage.harness.raise_m()
     window.stage.log_in("admin")
-    ceremony = window.begin(DeleteUserOperation("user3", Role.CRYPTO_USER))
+    ceremony = window.begin(an_unchecked_deletion())
     window.do(lambda flow: flow.forget(ceremony.id))
     assert "stays valid" in visible_text(window.page.outcome.problems)
     assert current_status(window).next_action is NextAction.NONE

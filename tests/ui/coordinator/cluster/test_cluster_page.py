@@ -7,7 +7,6 @@ import pytest
 from PySide6.QtCore import Qt
 
 from approver_gui.flows.ceremony.model import VoidReason
-from approver_gui.flows.ceremony.operations.admin import DeleteUserOperation
 from approver_gui.hsm.answers import KeyPage, LiveToken
 from approver_gui.hsm.requests import (
     DeleteTokens,
@@ -15,13 +14,14 @@ from approver_gui.hsm.requests import (
     ListTokens,
     ListUsers,
 )
-from approver_gui.hsm.types import Role, TokenScope
+from approver_gui.hsm.types import TokenScope
 from approver_gui.ui.coordinator.cluster.cluster_page import (
     MOST_PANELS,
     MOST_ROWS,
     ClusterPage,
     DeleteTokensDialog,
 )
+from tests.flows.ceremony.cluster_states import an_unchecked_deletion
 from tests.flows.cluster_harness import alter_response, fail_before, hsm_refusal
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.findings import rows, visible_text
@@ -206,7 +206,7 @@ def test_key_that_was_extractable_is_not_shown_as_simply_non_extractable(coordin
 def test_deleting_tokens_requires_typed_confirmation(coordinator_ui, page):
     coordinator_ui.harness.raise_m()
     coordinator_ui.log_in("admin")
-    ceremony = coordinator_ui.request(DeleteUserOperation("user3", Role.CRYPTO_USER))
+    ceremony = coordinator_ui.request(an_unchecked_deletion())
     for scope, message in (
         (TokenScope.USER, "Ceremonies that will end: 1"),
         (TokenScope.ALL, "No ceremony in this window needs a token."),

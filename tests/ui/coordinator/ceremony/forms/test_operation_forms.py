@@ -20,6 +20,7 @@ from approver_gui.hsm.requests import ListKeys
 from approver_gui.hsm.types import Role, Service
 from approver_gui.keys.algorithms import KeyKind
 from approver_gui.tokens.voters import Policy
+from tests.flows.ceremony.cluster_states import an_unchecked_deletion
 from tests.flows.cluster_harness import a_roster, fail_before, hsm_refusal, password_of
 from tests.ui.base_driver import type_twice
 from tests.ui.coordinator.shown_pages import OperationPageDriver
@@ -277,9 +278,7 @@ def test_admin_must_type_the_label_of_each_key_that_a_deletion_loses(recognising
     recognising_ui.settle()
     driver = OperationPageDriver(recognising_ui, "admin")
     page, form = driver.page, driver.page.delete_user
-    recognising_ui.context.do(
-        lambda flow: flow.run(DeleteUserOperation("user3", Role.CRYPTO_USER))
-    )
+    recognising_ui.context.do(lambda flow: flow.run(an_unchecked_deletion()))
     recognising_ui.settle()
     page.choose(form)
     form.user.setCurrentText("user2 (crypto-user)")
