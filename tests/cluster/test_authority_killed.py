@@ -87,7 +87,7 @@ def test_killed_ca_creation_leaves_complete_ca_unfinished_ca_or_nothing(place, a
     if action is complete_one:
         template = authorities_in(place.parent / "template")
         protection = Protection.PASSPHRASE_ONLY
-        template._store.import_pem("theirs", pem_of(a_key()), None, secret(), protection)
+        template.keys.import_pem("theirs", pem_of(a_key()), None, secret(), protection)
     seen = set()
     for run in killed_at_every_step(action, place, lambda: reset_folder(place)):
         inventory = recover(place)

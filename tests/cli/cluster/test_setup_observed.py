@@ -191,7 +191,7 @@ def test_a_plan_uses_the_stored_key_list_if_the_owner_uses_mfa(tmp_path):
 
 @pytest.mark.long
 def test_a_plan_warns_if_its_key_was_deleted(tmp_path):
-    site = finished_site(tmp_path)
+    site = finished_site(tmp_path, key_lines="destroyable = true\n")
     with closing(session_of(site, "user1").session) as session:
         for key_class in KeyClass.PRIVATE, KeyClass.PUBLIC:
             session.ask(DeleteKey(KeyFilter(label="release-key", key_class=key_class)))
