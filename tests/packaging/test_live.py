@@ -40,7 +40,7 @@ LISTED = read_list(LOCK.read_text("utf-8"))
 
 def test_package_list_has_required_packages_and_no_network_or_login_tools():
     names = {package.name for package in LISTED.of(SYSTEM)}
-    assert {"libc6", "python3.11-minimal", "xserver-xorg-core", "pcscd", "tzdata"} <= names
+    assert {"libc6", "libffi8", "xserver-xorg-core", "pcscd", "tzdata"} <= names
     assert [name for name in names if name.startswith("linux-image-6")]
     never = {"ifupdown", "iproute2", "dhcpcd", "isc-dhcp-client", "wpasupplicant", "bluez"}
     never |= {"openssh-server", "login", "util-linux", "bash", "busybox", "passwd", "sudo"}
