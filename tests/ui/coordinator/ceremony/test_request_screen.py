@@ -20,6 +20,7 @@ from approver_gui.ui.coordinator.ceremony.request_view import (
     RequestTokenDialog,
 )
 from tests.flows.cluster_harness import ecdsa
+from tests.hsm.approvers import approved_sheet
 from tests.ui.coordinator.ceremony.page_steps import show_request
 from tests.ui.coordinator.ceremony.reply_files import (
     acceptance_file,
@@ -72,6 +73,7 @@ def test_reviews_of_a_request_are_collected_and_kept_after_its_token_expires(win
     window.press(page.outcome.again)
     ceremony = page.board.ceremony
     window.add(("a.json", stage.signed_by(ceremony, "user2", "user3")))
+    window.add(("a.sheet.json", approved_sheet(ceremony.sheet, "user2", "user3")))
     window.press(page.view.act)
     assert page.outcome.headline.text() == "Signed and verified"
     assert page.requests.groups == {}
