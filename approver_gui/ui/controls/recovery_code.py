@@ -19,7 +19,7 @@ from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import Label, button, set_property
 from approver_gui.ui.controls.worker import Worker
 
-CODE_PX = 340
+CODE_PX = 324
 """The width at which a whole recovery code is visible, at the default font size."""
 
 
@@ -58,9 +58,8 @@ class RecoveryCodeField(QWidget):
         caption = Label(tr("Type the code from your written copy"), wrap=True)
         caption.setBuddy(self.written)
         self.written.setAccessibleName(caption.text())
-        shown = hbox(self.code, self.show_again, None, spacing=16)
-        typed = vbox(None, caption, self.written, spacing=6)
-        vbox(self, Label(message, wrap=True), shown, typed, spacing=16)
+        typed = vbox(None, caption, self.written, hbox(self.show_again, None), spacing=6)
+        vbox(self, Label(message, wrap=True), self.code, typed, spacing=16)
         self._render()
 
     def show_code(self, code: Secret) -> None:
