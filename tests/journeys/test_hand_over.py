@@ -94,7 +94,7 @@ class PaymentJourney:
             person.type("HSM user name", name)
             person.type("Passphrase for key", PASSPHRASE)
             person.click("Accept")
-            self._finish(person, "Request accepted", "To confirm")
+            self._finish(person, "Operation accepted", "To confirm")
 
     def confirm(self, name: str) -> None:
         words = words_in(self.user)
@@ -277,4 +277,4 @@ def test_rejection_that_arrives_during_the_passphrase_needs_a_reason(payment):
         person.type("Reason for accepting anyway", "The bank confirmed the account")
         person.type("Passphrase for key", PASSPHRASE)
         person.click("Accept with warning")
-        person.read("Request accepted")
+        person.read("Operation accepted")

@@ -241,13 +241,13 @@ SAMPLES = (
     PracticeSample(
         say("Monthly salaries for 60 employees"),
         _salaries,
-        say("This request was genuine: every account and amount matched last month's run."),
+        say("This operation was genuine: every account and amount matched last month's run."),
         previous=_salaries,
     ),
     PracticeSample(
         say("Checksums for the new release of Example App"),
         _release,
-        say("This request was genuine. Always compare real checksums with the build."),
+        say("This operation was genuine. Always compare real checksums with the build."),
         is_carried=True,
     ),
     PracticeSample(
@@ -267,8 +267,8 @@ SAMPLES = (
         say("Checksums for a security update of Example App"),
         _update,
         say(
-            "The request was replaced on its way to you. No check can detect this. Only the"
-            " words showed that it was not the coordinator's request."
+            "The operation was replaced on its way to you. No check can detect this. Only the"
+            " words showed that it was not the coordinator's."
         ),
         is_tampered=True,
         consequence=say("You could have helped to sign an attacker's installer."),
@@ -278,7 +278,7 @@ SAMPLES = (
         say("Certificate for the issuing CA of example.com"),
         _issuing_ca,
         say(
-            "This request was genuine: the CA can issue only end-entity certificates under"
+            "This operation was genuine: the CA can issue only end-entity certificates under"
             " example.com. Always read what a certificate can do, and confirm the SHA-256 of"
             " its public key with the key's owner."
         ),
@@ -288,8 +288,8 @@ SAMPLES = (
         say("USDC payment from the company's Safe to Sample Logistics AG"),
         _safe_payment,
         say(
-            "This request was genuine, but its payee was new. A transaction cannot be reversed,"
-            " so confirm every character of a new address with its owner."
+            "This operation was genuine, but its payee was new. A transaction cannot be"
+            " reversed, so confirm every character of a new address with its owner."
         ),
     ),
 )

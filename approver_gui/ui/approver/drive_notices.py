@@ -101,7 +101,7 @@ class StickNotice(Surface):
         names = [tr("USB drive {name}").format(name=name) for name in drives]
         names += [tr("Folder {path}").format(path=folder)] if folder else []
         title = " \u00b7 ".join(names) or tr("No drive or folder yet")
-        words = tr("New requests, tokens and receipts appear here automatically.")
+        words = tr("New operations, tokens and receipts appear here automatically.")
         label = tr("Change drive or folder...")
         if not names:
             words = tr("Plug in a USB drive, or choose the folder that the coordinator uses.")

@@ -31,7 +31,7 @@ class LessonAction(Enum):
             LessonAction.COPY: tr("Copy to the practice drive"),
             LessonAction.CARRY_REQUEST: tr("Carry the drive to the approver"),
             LessonAction.CARRY_REPLY: tr("Carry the drive back"),
-            LessonAction.OPEN: tr("Open the request"),
+            LessonAction.OPEN: tr("Open the operation"),
             LessonAction.WORDS_MATCH: tr("The words match"),
             LessonAction.WORDS_DIFFER: tr("The words differ"),
             LessonAction.DECIDE: tr("Go to the approver"),
@@ -76,7 +76,7 @@ def lesson_step(
     )
     if sample.is_tampered and is_signed:
         parts = (
-            tr("That was a mistake: you accepted a request that had been tampered with."),
+            tr("That was a mistake: you accepted an operation that had been tampered with."),
             translate(sample.consequence) if sample.consequence else "",
             translate(sample.lesson),
         )
@@ -97,7 +97,7 @@ def lesson_step(
     step = _plain_step(stage)
     if stage is PracticeStage.ACCEPTED and answer is None:
         text = tr(
-            "You accepted the request without answering whether the words match. Always"
+            "You accepted the operation without answering whether the words match. Always"
             " compare them first. Next, the coordinator requests the token."
         )
         return replace(step, text=text, kind="doubt")
@@ -107,10 +107,10 @@ def lesson_step(
 def _arrival(sample: PracticeSample, stage: PracticeStage) -> str:
     if sample.is_carried and stage is PracticeStage.REVIEW:
         return tr(
-            "The approver's window has read the drive and lists the request. You never need to"
-            " choose a file."
+            "The approver's window has read the drive and lists the operation. You never need"
+            " to choose a file."
         )
-    return tr("A request is waiting in the approver's window.")
+    return tr("An operation is waiting in the approver's window.")
 
 
 def _review_step(sample: PracticeSample, answer: LessonAction | None) -> LessonStep:
@@ -124,13 +124,13 @@ def _review_step(sample: PracticeSample, answer: LessonAction | None) -> LessonS
         return LessonStep(text, match, differ, shows_words=True)
     if sample.substitute and answer is match:
         text = tr(
-            "Look again: the words differ, so this is not the coordinator's request. Reject it"
-            " and call the coordinator."
+            "Look again: the words differ, so this is not the coordinator's operation. Reject"
+            " it and call the coordinator."
         )
         return LessonStep(text, LessonAction.REJECT, kind="stop", shows_words=True)
     if sample.substitute:
         text = tr(
-            "Correct: the words differ, so this is not the coordinator's request. Reject it"
+            "Correct: the words differ, so this is not the coordinator's operation. Reject it"
             " and call the coordinator."
         )
         return LessonStep(text, LessonAction.REJECT, kind="good", shows_words=True)
@@ -138,7 +138,7 @@ def _review_step(sample: PracticeSample, answer: LessonAction | None) -> LessonS
         text = tr("Look again: all eight words are the same, in the same order.")
         return LessonStep(text, match, kind="doubt", shows_words=True)
     text = tr(
-        "Correct: you both have the same request. That does not make its content right, so"
+        "Correct: you both have the same operation. That does not make its content right, so"
         " read it, then accept or reject it."
     )
     return LessonStep(text, LessonAction.DECIDE)
@@ -149,20 +149,20 @@ def _plain_step(stage: PracticeStage) -> LessonStep:
         PracticeStage.COPY: (
             tr(
                 "Real approvers are offline, so this time you carry the files. First, the"
-                " coordinator copies the request to a drive."
+                " coordinator copies the operation to a drive."
             ),
             LessonAction.COPY,
         ),
         PracticeStage.CARRY_REQUEST: (
             tr(
-                "The request is on the practice drive, in one folder for this operation. Take"
-                " the drive to the approver's computer."
+                "The operation is on the practice drive, in its own folder. Take the drive to"
+                " the approver's computer."
             ),
             LessonAction.CARRY_REQUEST,
         ),
         PracticeStage.CARRY_REPLY: (
             tr(
-                "Your reply is saved on the practice drive, next to the request. The"
+                "Your reply is saved on the practice drive, in the operation's folder. The"
                 " coordinator does not have it until you return the drive."
             ),
             LessonAction.CARRY_REPLY,

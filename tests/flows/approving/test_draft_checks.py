@@ -207,7 +207,7 @@ def test_coordinator_preview_says_when_an_unread_public_key_is_checked():
     payload = of_data("root.der", tbs_csr(), Mechanism.ECDSA, Hash.SHA256)
     findings = preview_draft(OperationDraft(sheet, payload)).findings
     assert [(f.mark, str(f.words)) for f in findings if f.check_id == "K2"] == [
-        ("note", "The public key is checked when you send the request.")
+        ("note", "The public key is checked when you send the operation.")
     ]
 
 

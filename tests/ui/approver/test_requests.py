@@ -123,7 +123,7 @@ def test_batch_needs_the_passphrase_once_to_accept_and_once_to_confirm(approver)
     assert "request_accepted" not in approver.acts()
     sign_accepted(approver)
     assert approver.outcomes() == ["accepted", "rejected", "accepted"]
-    assert page.done.headline.text() == "2 requests accepted"
+    assert page.done.headline.text() == "2 operations accepted"
     codes = [content_of(reply.code) for reply in page.done.replies]
     assert [bool(code.answer) for code in codes] == [True, True, False]
     page.done.next_reply.click()

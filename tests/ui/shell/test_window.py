@@ -79,8 +79,8 @@ def test_text_size_shortcuts_apply_immediately_and_are_saved(approver, qapp):
 def test_status_line_omits_a_message_only_while_the_page_shows_it(approver):
     controller, status = approver.controller, approver.window.statusBar()
     controller.say("An earlier message")
-    controller.say("No open requests")
+    controller.say("No open operations")
     assert status.currentMessage() == ""
     controller.turn_to(1)
-    controller.say("No open requests")
-    assert status.currentMessage() == "No open requests"
+    controller.say("No open operations")
+    assert status.currentMessage() == "No open operations"

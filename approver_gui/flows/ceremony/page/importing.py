@@ -76,7 +76,7 @@ MAX_FILES = 50_000
 MAX_IMAGES = 64
 """The number of dropped files that are opened to recognise an image. The rest go by name."""
 File = tuple[str, bytes]
-_NOT_A_REPLY = say("These files are damaged or are not replies to an open request: {files}")
+_NOT_A_REPLY = say("These files are damaged or are not replies to an open operation: {files}")
 
 
 class FileToImport(NamedTuple):

@@ -88,7 +88,7 @@ class OperationDialog(TaskDialog):
             self.open_receipt.setFocus()
         self.note(f"{shown_id(row.operation_id)} \u00b7 {state_of(row)}: {note_of(row, now)}.")
         self.show_file = button(
-            tr("Show request") if row.file and row.file.is_request else tr("Show token")
+            tr("Show operation") if row.file and row.file.is_request else tr("Show token")
         )
         if row.receipt:
             self.show_file.setText(tr("Show receipt"))

@@ -30,11 +30,11 @@ def question_above_card(opened: TokenOpened) -> str:
     if attached and (attached.seen.is_unverified or attached.file.sheet.signs_digest):
         question = say("Approve signing this digest with {key}?")
         if opened.is_request:
-            question = say("Accept the request to sign this digest with {key}?")
+            question = say("Accept signing this digest with {key}?")
     else:
         question = say("Approve signing this file with {key}?")
         if opened.is_request:
-            question = say("Accept the request to sign this file with {key}?")
+            question = say("Accept signing this file with {key}?")
     return translate(question.format(key=dict(opened.question.values)["key"]))
 
 

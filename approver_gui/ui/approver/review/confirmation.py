@@ -263,13 +263,13 @@ class ConfirmationView(QWidget):
         tokens = self.tokens
         is_alone = len(self.tokens) == 1
         count = sum(len(opened.parts) for opened in tokens)
-        title = tr("Identical to the request that you reviewed at {time}")
+        title = tr("Identical to the operation that you reviewed at {time}")
         if review.is_approval:
             title = tr("Identical to the operation that you approved at {time}")
         title = title.format(time=local_time(review.at))
         text = tr("Same content, same key, same cluster.")
         if not is_alone:
-            title = tr("{count} tokens are identical to requests that you reviewed")
+            title = tr("{count} tokens are identical to operations that you reviewed")
             title = title.format(count=count)
         repeats = [opened.repeat_warning for opened in tokens if opened.repeat_warning]
         self._match.show_lines([("", title)] if repeats and not self._is_low else [])

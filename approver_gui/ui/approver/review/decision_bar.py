@@ -96,9 +96,9 @@ class DecisionBar(EdgeFrame):
         if issued:
             self.countdown.show_age(issued, now)
         if until:
-            text = tr("This request is open until {time}.")
+            text = tr("Open for review until {time}.")
             if now >= until:
-                text = tr("This request expired at {time}.")
+                text = tr("The review period ended at {time}.")
                 if self._is_open:
                     announce(self, text.format(time=local_time(until)))
             self._is_open = now < until

@@ -321,7 +321,7 @@ class PublishCrlDialog(OrderDialog):
         if ca.has_crl_under_review:
             text = tr(
                 "Another CRL is still under review. Both would have the same number, and each"
-                " would lack the other's new revocations. Finish or withdraw that request"
+                " would lack the other's new revocations. Finish or withdraw that operation"
                 " first."
             )
             self.warn(text)

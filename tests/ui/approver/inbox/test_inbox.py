@@ -79,7 +79,7 @@ def test_operation_keeps_one_row_and_one_id_from_request_to_approval(approver):
     assert inbox_states(approver) == ["To confirm"]
     assert f"eject the drive {approver.drive.name}" in first_inbox_row(approver).detail.text()
     approver.click(first_inbox_row(approver).open)
-    assert page.done.headline.text() == "Request accepted"
+    assert page.done.headline.text() == "Operation accepted"
     approver.click(page.done.next)
     approver.drives.clear()
     assert (inbox_states(approver), first_inbox_row(approver).open.isEnabled()) == (

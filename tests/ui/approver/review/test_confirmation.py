@@ -85,7 +85,7 @@ def test_confirmation_summarises_the_earlier_review_and_needs_only_the_passphras
     opened = open_token(harness, reason="Another reason")
     view = confirm(opened)
     for text in (
-        "Identical to the request that you reviewed at 2026-",
+        "Identical to the operation that you reviewed at 2026-",
         "Checked with accounting",
         "the reason is now Another reason",
         "key-usage (code 5)",

@@ -484,7 +484,7 @@ def harness(tmp_path) -> Harness:
 
 def test_request_has_no_countdown_and_is_accepted_instead_of_approved(view, harness):
     view.show_opened(harness.flow.open(send_request(harness)), harness.store.key_infos(), NOW)
-    assert "No time limit yet.\nThis request is open until 2026-03-21" in visible_text(view.bar)
+    assert "No time limit yet.\nOpen for review until 2026-03-21" in visible_text(view.bar)
     assert (view.approve.text(), view.headline.text()) == ("Accept...", "EUR 1,204.50")
     assert not view.card.decoded.isVisible()
 
