@@ -105,14 +105,13 @@ def approve_release(journey: SetupJourney, name: str, checksums: str) -> None:
 
 
 def sign_and_publish(journey: SetupJourney, folder: Path) -> str:
-    """Save the recipients' files next to the release, and return the command that is shown."""
+    """Save the recipients' files next to the release, and return the saved command."""
     user = journey.user
     user.click(f"Sign {FILE_COUNT} files now")
-    user.click("For recipients")
-    user.click_and_choose("Save to folder", folder)
-    command = user.find(QPlainTextEdit, "OpenSSL command").toPlainText()
-    user.click("Close")
-    return command
+    user.click(f"Save {FILE_COUNT} signatures")
+    user.click_and_choose("Choose a folder", folder)
+    user.click("Save the signatures in")
+    return (folder / user.read(r"run the command in (\S+)")[1]).read_text()
 
 
 @pytest.mark.parametrize(

@@ -74,7 +74,6 @@ TOPICS: dict[str, str] = {
     "TransactionOutcomeView": "transactions#receipts",
     "ShowCodeDialog": "coordinator-reference#qr-codes",
     "RequestCodeDialog": "coordinator-reference#qr-codes",
-    "RecipientDialog": "coordinator-reference#verification-for-recipients",
     "ReceiptCodeDialog": "coordinator-reference#qr-codes",
     "RegisterAnchorForm": "coordinator-reference#mutual-tls",
     "DeregisterAnchorForm": "coordinator-reference#mutual-tls",

@@ -11,3 +11,11 @@ def openssl_succeeds(command: str, folder: Path) -> bool:
         ["bash", "-c", command], cwd=folder, capture_output=True, check=False
     )
     return result.returncode == 0
+
+
+def saved_command_succeeds(path: Path) -> bool:
+    assert "openssl " in path.read_text()
+    result = subprocess.run(
+        ["bash", path.name], cwd=path.parent, capture_output=True, check=False
+    )
+    return result.returncode == 0

@@ -8,7 +8,7 @@ and openssl-pkeyutl(1).
 import hashlib
 import os
 import shlex
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import partial
@@ -19,11 +19,11 @@ from approver_gui.errors import FileAccessError
 from approver_gui.flows.ceremony.batch import Execution
 from approver_gui.flows.ceremony.model import Ceremony, Executed
 from approver_gui.flows.ceremony.operations.artefacts import public_key_pem
+from approver_gui.flows.ceremony.operations.changed_files import Origins, changed_files
 from approver_gui.flows.ceremony.operations.kinds import SignPayload
 from approver_gui.flows.ceremony.operations.payload import Payload, PayloadSource
 from approver_gui.flows.ceremony.operations.signatures import (
     OutputForm,
-    SignatureStore,
     content,
     propose_name,
     save,
@@ -39,6 +39,7 @@ from approver_gui.keys.signatures import SignatureEncodings
 from approver_gui.text import Sentence, say
 
 _KEY_ENDING = ".pub.pem"
+_COMMAND_ENDING = ".verify.txt"
 _RECENT_MECHANISMS = (Mechanism.ED25519PH, Mechanism.ML_DSA)
 _OPENSSL_LIMIT_BYTES = 2**31  # for ``pkeyutl -rawin`` before OpenSSL 4.1
 _VERIFY_RECEIPT = say(
@@ -148,13 +149,64 @@ def _files_of(execution: Execution) -> RecipientFiles | None:
     )
 
 
-def save_recipient_files(
-    files: RecipientFiles, folder: Path, journal: Journal, store: SignatureStore | None
-) -> RecipientFiles:
-    """Save the public key and the signature, and return them with the names that were used.
+@dataclass(frozen=True, slots=True)
+class Verification:
+    """The saved files with which recipients verify one or more signatures."""
 
-    An identical file is reused, and no file is overwritten. Raises FileAccessError.
+    files: tuple[RecipientFiles, ...]
+    copies: tuple[str, ...]  # the names of the approved copies of files that have changed
+    lacks_copy: bool  # whether a file that has changed was too large to keep
+    command_name: str = ""  # of the file with the command; "" if there is no command
+
+    @property
+    def command(self) -> str:
+        """One command for all files. With ``&&``, a later success cannot hide a failure."""
+        return " &&\n".join(filter(None, (file.command for file in self.files)))
+
+    @property
+    def limitations(self) -> tuple[Sentence, ...]:
+        return tuple(dict.fromkeys(filter(None, (file.limitation for file in self.files))))
+
+
+def save_verification(
+    files: Sequence[RecipientFiles],
+    origins: Mapping[str, Origins],
+    folder: Path,
+    journal: Journal,
+) -> Verification:
+    """Save the public key, the binary signatures, the command and the copies of changed files.
+
+    ``origins`` has the chosen files by execution ID. An identical file is reused, and no file
+    is overwritten. Raises FileAccessError.
     """
+    require_response(folder)
+    saved = []
+    copies = []
+    lacks_copy = False
+    for file in files:
+        signed = file
+        if changed_files(origins.get(file.execution_id, ())):
+            if (data := file.payload.given_bytes) is None:
+                lacks_copy = True
+            else:
+                signed = _save_copy(file, data, folder)
+                copies.append(signed.payload.name)
+        saved.append(_save_key_and_signature(signed, folder, journal))
+    verification = Verification(tuple(saved), tuple(copies), lacks_copy)
+    if not verification.command:
+        return verification
+    comments = "".join(f"# {limitation}\n" for limitation in verification.limitations)
+    script = f"{comments}{verification.command}\n".encode()
+    stem = portable_file_name(saved[0].payload.name) if len(saved) == 1 else "signatures"
+    paths = names_in(folder, stem, _COMMAND_ENDING)
+    path = _write_once(paths, script, partial(write_file, data=script))
+    return replace(verification, command_name=path.name)
+
+
+def _save_key_and_signature(
+    files: RecipientFiles, folder: Path, journal: Journal
+) -> RecipientFiles:
+    """Save the public key and the signature, and return them with the names that were used."""
     # The user may have supplied the key in an encoding that OpenSSL does not read.
     pem = public_key_pem(public_der(files.public_pem))
     key_stem = files.key_name.removesuffix(_KEY_ENDING)
@@ -166,8 +218,6 @@ def save_recipient_files(
     paths = names_in(folder, stem, propose_name(stem, form).removeprefix(stem))
     write = partial(save, files.encodings, form, journal=journal, ceremony=files.execution_id)
     path = _write_once(paths, content(files.encodings, form), write)
-    if store is not None:
-        store.saved(files.execution_id)
     return replace(files, key_name=key_path.name, signature_name=path.name)
 
 
@@ -208,36 +258,12 @@ def _shell_word(untrusted_name: str) -> str:
     return f"$'{''.join(escaped)}'"
 
 
-# --- The copy of the signed content that recipients get if the chosen file has changed ---
-
-
-def with_copy_name(files: RecipientFiles) -> RecipientFiles:
-    """Return the files with the names that the copy and its signature have by default."""
-    stem, ending = _copy_name(files)
-    return _renamed(files, stem + ending)
-
-
-def save_copy(files: RecipientFiles, data: bytes, folder: Path) -> RecipientFiles:
-    """Save the signed content, and return the files with a command that verifies it.
-
-    An identical file is reused, and no file is overwritten. Raises FileAccessError.
-    """
-    stem, ending = _copy_name(files)
-    require_response(folder)
-    path, exists = place_for(folder, stem + ending, data, ending)
-    if not exists:
-        write_file(path, data)
-    return _renamed(files, path.name)
-
-
-def _copy_name(files: RecipientFiles) -> tuple[str, str]:
-    """Return the stem and the ending, such as ``pay-approved`` and ``.csv``."""
+def _save_copy(files: RecipientFiles, data: bytes, folder: Path) -> RecipientFiles:
+    """Save the signed content, such as ``pay-approved.csv``, and return the files for it."""
     name = Path(portable_file_name(files.payload.name))
     stem = name.stem.removesuffix(".tar")
-    return f"{stem}-approved", name.name.removeprefix(stem)
-
-
-def _renamed(files: RecipientFiles, name: str) -> RecipientFiles:
-    ending = files.signature_name.removeprefix(portable_file_name(files.payload.name))
-    payload = replace(files.payload, name=name)
-    return replace(files, payload=payload, signature_name=name + ending)
+    ending = name.name.removeprefix(stem)
+    path, exists = place_for(folder, f"{stem}-approved{ending}", data, ending)
+    if not exists:
+        write_file(path, data)
+    return replace(files, payload=replace(files.payload, name=path.name))

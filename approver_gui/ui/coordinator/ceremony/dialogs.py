@@ -617,7 +617,7 @@ class SaveBatchDialog(CopyDialog):
         context: CoordinatorContext,
         found: BatchStatus,
         watch: FolderWatch,
-        done: Callable[[Batch], None],
+        done: Callable[[Batch, Path], None],
         parent: QWidget | None,
     ) -> None:
         self._status = found
@@ -675,6 +675,6 @@ class SaveBatchDialog(CopyDialog):
 
         def saved(after: Batch) -> None:
             self.succeed()
-            self._done(after)
+            self._done(after, folder)
 
         context.worker.run(job, saved, self.fail)

@@ -17,7 +17,6 @@ from approver_gui.flows.ceremony.late_rejections import (
 from approver_gui.flows.ceremony.model import Ceremony, ReadyToExecute
 from approver_gui.flows.ceremony.operations.kinds import SignPayload
 from approver_gui.flows.ceremony.page.execution_steps import is_vetoed, signable
-from approver_gui.flows.ceremony.page.recipient_files import recipient_files
 from approver_gui.flows.ceremony.page.status import NextAction
 from approver_gui.flows.ceremony.rejections.objections import rejected_by
 from approver_gui.flows.gate.objections import rejection_words
@@ -42,6 +41,7 @@ from approver_gui.ui.coordinator.ceremony.texts import (
     missing,
     signing_details,
 )
+from approver_gui.ui.coordinator.ceremony.verification_row import VerificationRow
 from approver_gui.ui.coordinator.ceremony.widgets import (
     CeremonyStep,
     CeremonyViewState,
@@ -154,15 +154,15 @@ class BatchBar(Footer):
         super().__init__()
         self.like = QAction(tr("Sign more files like these..."), self)
         self.away = QAction(tr("Remove from list"), self)
-        more.add_group(self.like, self.away)
+        self.save_again = QAction(tr("Save the signatures again..."), self)
+        more.add_group(self.save_again, self.like, self.away)
         self.missing = Label(role="muted")
-        self.for_recipients = button(tr("For recipients..."))
         self.new_button = action_button(new)
         self.again = button("")
         self.save = button("")
         self.stop = button(tr("Stop batch"))
         self.act = button("")
-        ending = (self.for_recipients, self.new_button, self.again, self.save)
+        ending = (self.new_button, self.again, self.save)
         right = (self.missing, more, *ending, self.stop, self.act)
         self.lines.addLayout(FlowLayout(clock, *right, apart=len(right), spacing=12))
 
@@ -190,9 +190,7 @@ class BatchBar(Footer):
         can_continue = is_open and bool(status.undone) and not status.is_blocked
         self.again.setVisible(is_idle and can_continue)
         self.again.setText(_retry_label(status))
-        is_finished = not live and not is_acting
-        executions = (file.execution for file in status.file_statuses)
-        self.for_recipients.setVisible(is_finished and bool(recipient_files(executions)))
+        self.save_again.setVisible(status.signed > 0 and not (unsaved or is_acting))
         self.new_button.setVisible(is_idle and not (live or unsaved))
         self.like.setVisible(is_idle and not live)
         self.away.setVisible(is_idle and not live and not status.batch.at_once)
@@ -252,7 +250,8 @@ class BatchView(LiveView):
         self._whose = Label(role="small", wrap=True)
         self.read_aloud.setVisible(False)
         hints = vbox(None, self._whose, Label(text, role="small", wrap=True), spacing=0)
-        self.lay_out((self.table, hints), self.bar)
+        self.verification = VerificationRow()
+        self.lay_out((self.table, hints, self.verification), self.bar)
 
     def _status(self, file: BatchFileStatus) -> tuple[Sentence, Verdict | None]:
         late = [it for it in self._late if file.execution and it.ceremony == file.execution.id]
@@ -275,8 +274,6 @@ class BatchView(LiveView):
             self.table.show_rows(self.rows.rows)  # The table caches its texts.
         if late:
             self.headline.show_text(f"{self.headline.text()}. {progress}")
-        if any(rejection.is_executed for rejection in late):
-            self.bar.for_recipients.hide()
         if late_verdict(late) is Verdict.STOP and not self.bar.save.isHidden():
             self.bar.missing.tell(tr("Includes a rejected file"))
 

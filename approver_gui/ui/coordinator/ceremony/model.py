@@ -14,7 +14,7 @@ from approver_gui.flows.approving.related_files import AttachedSheet
 from approver_gui.flows.ceremony.coordinator import CoordinatorFlow
 from approver_gui.flows.ceremony.model import Ceremony
 from approver_gui.flows.ceremony.page.event_log import NewEvents
-from approver_gui.flows.ceremony.page.recipient_files import RecipientFiles
+from approver_gui.flows.ceremony.page.recipient_files import Verification
 from approver_gui.flows.ceremony.page.reply_notes import ReplyNote
 from approver_gui.flows.ceremony.page.state import CeremonyPageState
 from approver_gui.flows.ceremony.reviews.requests import ceremony_preview
@@ -49,7 +49,7 @@ class CeremonyModel(QObject):
         self.notes = tuple[ReplyNote, ...]()
         self.unread: UnreadEntries = {}
         self.changed_files: Origins = ()
-        self.verifiable = dict[str, RecipientFiles]()  # as last saved, by execution ID
+        self.verifications = dict[str, Verification]()  # as last saved, by the item's ID
         self.contents = DecodedContents(self)
 
     def set(self, state: CeremonyPageState) -> None:

@@ -31,7 +31,6 @@ from approver_gui.flows.ceremony.outcomes import result_detail
 from approver_gui.flows.ceremony.page.drive_copies import HandOverState
 from approver_gui.flows.ceremony.page.event_log import CeremonyEventLog
 from approver_gui.flows.ceremony.page.execution_steps import may_repeat
-from approver_gui.flows.ceremony.page.recipient_files import RecipientFiles, recipient_files
 from approver_gui.flows.ceremony.page.state import template_of
 from approver_gui.flows.ceremony.page.status import (
     NextAction,
@@ -40,7 +39,7 @@ from approver_gui.flows.ceremony.receipts import receipt_of
 from approver_gui.flows.ceremony.via_executor import without_known_rejections
 from approver_gui.text import grouped_hex, safe_text
 from approver_gui.ui.controls.blocks import action_button
-from approver_gui.ui.controls.layouts import FlowLayout, clear, hbox, marked, vbox, widget_of
+from approver_gui.ui.controls.layouts import FlowLayout, clear, marked, vbox, widget_of
 from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.theme import fixed_font, tr, translate
 from approver_gui.ui.controls.widgets import (
@@ -54,6 +53,7 @@ from approver_gui.ui.controls.widgets import (
     text_view,
 )
 from approver_gui.ui.coordinator.ceremony.texts import time_and_zone
+from approver_gui.ui.coordinator.ceremony.verification_row import VerificationRow
 from approver_gui.ui.coordinator.ceremony.widgets import (
     DRIVE_CHARACTERS,
     CeremonyStep,
@@ -229,14 +229,9 @@ class OutcomeView(EndedView):
         self.receipt = QAction(tr("Save receipt as..."), self)
         self.more.add_group(self.save_here, self.save, self.copy, self.form.menuAction())
         self.more.add_group(self.receipt, self.receipt_code, self.report)
-        row = ResultRow("", self.for_recipients, self.save_button)
-        self._how_to_verify = Label(role="small", wrap=True)
-        self.command = Label(fixed=True, wrap=True, focus=True)
-        self._command_text = ""
-        copy = button(tr("Copy"), lambda: copy_text(self._command_text, copy), role="link")
-        lines = vbox(None, self._how_to_verify, self.command, spacing=2)
-        self._verification = widget_of(hbox(lines, copy, grows=0))
-        self._lay_out_result(row, self._verification, self._checklist)
+        self.verification = VerificationRow()
+        row = ResultRow("", self.save_button)
+        self._lay_out_result(row, self.verification, self._checklist)
 
     def _create_signature_controls(self) -> None:
         self.form = _FormatMenu(self)
@@ -248,14 +243,8 @@ class OutcomeView(EndedView):
         self.technical.addWidget(self.signature)
         self.copy = QAction(tr("Copy to clipboard"), self)
         self.copy.triggered.connect(lambda: copy_text(self.signature.toPlainText(), self.more))
-        self.for_recipients = button(tr("For recipients..."))
 
     # --- Rendering ---
-
-    def show_late(self, late: Sequence[LateRejection]) -> None:
-        super().show_late(late)
-        if any(rejection.is_executed for rejection in late):
-            self.for_recipients.hide()
 
     def show_outcome(
         self,
@@ -284,17 +273,6 @@ class OutcomeView(EndedView):
         if saved_path and self._is_numbered_crl(execution, saved_path):
             advice = tr("Publish the CRL under its old name, which is the one in its URL.")
             self.advice.tell(advice)
-
-    def show_command(self, saved: RecipientFiles | None) -> None:
-        """Show how OpenSSL verifies the files that were saved, if it can."""
-        self._command_text = (saved and saved.command) or ""
-        self._verification.setVisible(bool(self._command_text))
-        self.command.show_text(self._command_text)
-        limitation = translate(saved.limitation) if saved else ""
-        advice = tr(
-            "To verify it, run this in a folder with the saved files and the signed file:"
-        )
-        self._how_to_verify.show_text(f"{limitation} {advice}".strip())
 
     def _is_numbered_crl(self, execution: Execution, path: Path) -> bool:
         forms = self._receipt.forms if self._receipt else None
@@ -330,7 +308,6 @@ class OutcomeView(EndedView):
         receipt = stage.receipt if isinstance(stage, Executed) else None
         for part in (self.signature, self.copy, self.form.menuAction()):
             part.setVisible(bool(receipt and receipt.forms))
-        self.for_recipients.setVisible(bool(recipient_files([execution])))
         if receipt is not self._receipt:
             if receipt:
                 self.form.offer(receipt.output)

@@ -215,7 +215,6 @@ class CeremonyPage(FileDropPage):
             (view.again, self.ending.request_again),
             (view.save, lambda: saver.save_result(view)),
             (view.save_here, lambda: saver.save_result(view, self.hand_over.receipt_folder())),
-            (view.for_recipients, saver.offer_recipient_files),
             (view.receipt, saver.save_receipt),
         )
         return view
@@ -232,7 +231,7 @@ class CeremonyPage(FileDropPage):
             (view.bar.stop, self.execution.batches.stop),
             (view.bar.again, self.execution.batches.retry),
             (view.bar.save, self.saver.save_batch),
-            (view.bar.for_recipients, self.saver.offer_recipient_files),
+            (view.bar.save_again, self.saver.save_batch),
             (view.bar.away, self.ending.remove),
             (view.bar.like, self.ending.sign_more),
         )
@@ -389,21 +388,26 @@ class CeremonyPage(FileDropPage):
             view = self._with_hand_over(self.outcome)
             self.ending.show(self.outcome, execution)
         if isinstance(view, ScrolledView):
-            page_status = self.collecting.status()
-            if view is self._views.currentWidget():  # The next screen restates old problems.
-                self._announce_problems(page_status)
-            self._shown = (page_status, self.hand_over.state())
-            view.show_status(page_status)
-            view.withdraw.setVisible(self.requests.of_ended_tokens() is not None)
-            view.view_review.setVisible(view.withdraw.isVisible())
-            shown = {execution.id for execution in state.shown}
-            late = [it for it in self.late.rejections if it.ceremony in shown]
-            view.explain_late([it for it in late if it not in self.late.shown])
-            view.show_late(late)
+            self._show_status(view)
+        if isinstance(view, OutcomeView | BatchView):
+            view.verification.show_verification(self._model.verifications.get(state.chosen))
         if isinstance(view, EndedView):
             view.show_comparing(is_comparing=self.files.is_comparing)
         self._show_watched(view)
         self._views.setCurrentWidget(view)
+
+    def _show_status(self, view: ScrolledView) -> None:
+        page_status = self.collecting.status()
+        if view is self._views.currentWidget():  # The next screen restates old problems.
+            self._announce_problems(page_status)
+        self._shown = (page_status, self.hand_over.state())
+        view.show_status(page_status)
+        view.withdraw.setVisible(self.requests.of_ended_tokens() is not None)
+        view.view_review.setVisible(view.withdraw.isVisible())
+        shown = {execution.id for execution in self.board.shown}
+        late = [it for it in self.late.rejections if it.ceremony in shown]
+        view.explain_late([it for it in late if it not in self.late.shown])
+        view.show_late(late)
 
     def _show_watched(self, view: QWidget | None) -> None:
         if isinstance(view, LiveView):

@@ -11,12 +11,12 @@ from approver_gui.flows.ceremony.operations.payload import of_data
 from approver_gui.flows.ceremony.operations.signatures import OutputForm
 from approver_gui.flows.ceremony.page.recipient_files import (
     recipient_files,
-    save_recipient_files,
+    save_verification,
 )
 from approver_gui.hsm.types import MAX_PAYLOAD_BYTES, Hash, Mechanism
 from approver_gui.keys.algorithms import KeyKind
 from tests.flows.ceremony.executing import execute_ceremony
-from tests.flows.ceremony.recipients import openssl_succeeds
+from tests.flows.ceremony.recipients import openssl_succeeds, saved_command_succeeds
 from tests.keys.stand_ins import openssl
 
 pytestmark = pytest.mark.linux_only("the commands are for a Unix shell")
@@ -37,7 +37,7 @@ def execute(coordinator, payload, key="release-key"):
 def publish(coordinator, execution, folder):
     (files,) = recipient_files([execution])
     (folder / files.payload.name).write_bytes(files.payload.given_bytes)
-    return save_recipient_files(files, folder, coordinator.journal, None)
+    return save_verification([files], {}, folder, coordinator.journal)
 
 
 def ecdsa_payload(name="tool.zip", data=DATA):
@@ -64,13 +64,14 @@ def test_command_verifies_only_the_signed_file(coordinator, tmp_path, kind, payl
     coordinator.make_key("new-key", kind)
     coordinator.log_in()
     files = publish(coordinator, execute(coordinator, payload, "new-key"), tmp_path)
-    assert ("-rawin" in str(files.command)) == ("Use OpenSSL 3" in str(files.limitation))
+    script = (tmp_path / "a.verify.txt").read_text()
+    assert ("-rawin" in str(files.command)) == ("Use OpenSSL 3" in script)
     version = [int(number) for number in re.findall(rb"\d+", openssl("version"))]
-    if "OpenSSL 3.5" in str(files.limitation) and version < [3, 5]:
+    if "OpenSSL 3.5" in script and version < [3, 5]:
         pytest.skip("needs OpenSSL 3.5")
-    assert openssl_succeeds(files.command, tmp_path)
+    assert saved_command_succeeds(tmp_path / "a.verify.txt")
     (tmp_path / "a").write_bytes(b"?" + payload.given_bytes[1:])
-    assert not openssl_succeeds(files.command, tmp_path)
+    assert not saved_command_succeeds(tmp_path / "a.verify.txt")
 
 
 def test_command_quotes_unusual_file_names(coordinator, tmp_path):
@@ -79,7 +80,7 @@ def test_command_quotes_unusual_file_names(coordinator, tmp_path):
     for name in ("it's $HOME; *.zip", "-help", "-", "gr\xfc\xdfe", "a\n1\xa0'\u202e", "a:b"):
         (tmp_path / name).write_bytes(DATA)
         renamed = replace(files, payload=ecdsa_payload(name))
-        command = save_recipient_files(renamed, tmp_path, coordinator.journal, None).command
+        command = save_verification([renamed], {}, tmp_path, coordinator.journal).command
         assert command.isprintable()
         assert openssl_succeeds(command, tmp_path), command
 
@@ -87,7 +88,8 @@ def test_command_quotes_unusual_file_names(coordinator, tmp_path):
 def test_identical_files_are_reused_and_others_are_kept(coordinator, tmp_path):
     coordinator.log_in()
     execution = execute(coordinator, ecdsa_payload())
-    others = [tmp_path / "release-key.pub.pem", tmp_path / "tool.zip.sig.der"]
+    names = ("release-key.pub.pem", "tool.zip.sig.der", "tool.zip.verify.txt")
+    others = [tmp_path / name for name in names]
     for path in others:
         path.write_bytes(bytes(100))
     files = publish(coordinator, execution, tmp_path)

@@ -87,7 +87,7 @@ def test_each_step_of_an_honest_ceremony_is_short_and_has_one_main_button(stage)
     assert_calm(page, "Save to stick")
     stage.press(page.outcome.save_button)
     assert_calm(page, "New operation...", most_words=70)  # with the OpenSSL command
-    assert page.outcome.for_recipients.isVisible()
+    assert page.outcome.verification.isVisible()
 
 
 def test_rare_actions_are_in_the_menu(stage):

@@ -12,7 +12,6 @@ from approver_gui.flows.ceremony.operations.signatures import OutputForm
 from approver_gui.hsm.requests import ListUsers
 from approver_gui.hsm.types import Hash
 from approver_gui.ui.controls.worker import ignore
-from approver_gui.ui.coordinator.ceremony.recipient_dialog import RecipientDialog
 from tests.coins.wallet import ETHER, ethereum_payment
 from tests.flows.ceremony.recipients import openssl_succeeds
 from tests.flows.ceremony.replies import REJECTION_REASON, token_rejection
@@ -37,14 +36,12 @@ def token_files(folder):
 
 
 def save_for_recipients(window):
-    """Save the recipients' files, and return the dialog's text, its command and the folder."""
+    """Save the recipients' files, and return the page's text, its command and the folder."""
     (folder := window.stage.folder / "out").mkdir()
-    window.press(window.page.outcome.for_recipients)
-    dialog = window.stage.dialog(RecipientDialog)
-    window.stage.choose(folder)
-    window.press(dialog.primary)
-    dialog.copy.click()
-    return visible_text(dialog), QApplication.clipboard().text(), folder
+    window.stage.choose(folder / "pay.csv.sig.b64")
+    window.press(window.page.outcome.save)
+    window.press(window.page.outcome.verification.copy)
+    return window.text, QApplication.clipboard().text(), folder
 
 
 # --- The form ---
@@ -180,7 +177,7 @@ def test_signature_after_a_new_token_verifies_against_the_corrected_file(window,
     text, command, out = save_for_recipients(window)
     (out / "pay.csv").write_bytes(NEW)
     assert openssl_succeeds(command, out)
-    assert "has changed" not in text + window.text
+    assert "has changed" not in text
 
 
 def test_corrected_file_keeps_its_key_although_another_was_last_used_for_its_purpose(window):
@@ -344,7 +341,7 @@ def test_recipients_get_the_approved_content_if_the_file_has_changed(window):
     window.sign(ceremony)
     assert f"{CHANGED} The signature is for the approved content" in window.text
     text, command, folder = save_for_recipients(window)
-    assert "Give that copy to recipients." in text
+    assert "Give recipients the signed content, which was saved as pay-approved.csv." in text
     assert command.endswith("-signature pay-approved.csv.sig.der pay-approved.csv")
     assert openssl_succeeds(command, folder)
     assert window.pay.read_bytes() == NEW
@@ -365,6 +362,6 @@ def test_recipients_are_only_told_if_the_changed_file_was_too_large_to_keep(wind
     window.press(window.form.ask)
     window.write(NEW)
     text, command, folder = save_for_recipients(window)
-    assert f"{CHANGED} No copy of a file over 16 MiB is kept" in text
+    assert "No copy of a file over 16 MiB is kept" in text
     assert command.endswith(" pay.csv")
-    assert len([*folder.iterdir()]) == 2
+    assert not [*folder.glob("*-approved*")]

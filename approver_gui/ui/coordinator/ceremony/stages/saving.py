@@ -23,9 +23,9 @@ from approver_gui.flows.ceremony.operations.signatures import (
 from approver_gui.flows.ceremony.page.execution_steps import may_repeat, request_again
 from approver_gui.flows.ceremony.page.headlines import deciding_part
 from approver_gui.flows.ceremony.page.recipient_files import (
-    RecipientFiles,
+    Verification,
     recipient_files,
-    save_recipient_files,
+    save_verification,
 )
 from approver_gui.flows.ceremony.page.state import idle_batch
 from approver_gui.flows.ceremony.transactions import finished_transaction
@@ -41,7 +41,6 @@ from approver_gui.ui.coordinator.ceremony.answer_dialog import ask_about_repeats
 from approver_gui.ui.coordinator.ceremony.dialogs import SaveBatchDialog, ask_to_remove
 from approver_gui.ui.coordinator.ceremony.model import CeremonyModel, PagePart
 from approver_gui.ui.coordinator.ceremony.outcome_view import OutcomeView
-from approver_gui.ui.coordinator.ceremony.recipient_dialog import RecipientDialog
 from approver_gui.ui.coordinator.ceremony.stages.drive_watch import DriveWatch
 from approver_gui.ui.coordinator.ceremony.stages.file_watch import ChosenFileWatch
 from approver_gui.ui.coordinator.ceremony.stages.reviewing import OpenRequests, ReviewStage
@@ -80,7 +79,6 @@ class OutcomeStage(PagePart):
             is_request_open=bool(ceremony and self._requests.is_open(ceremony)),
             is_replaced=self._context.sent_files.is_replaced(execution),
         )
-        view.show_command(self._model.verifiable.get(execution.id))
 
     def request_again(self) -> None:
         ceremony = self._state.ceremony
@@ -156,7 +154,7 @@ class ResultSaver(PagePart):
         super().__init__(model)
         self._watch = watch
         self._error: ApproverError | None = None
-        self._comparer = Worker(self)
+        self._comparer = Worker(self)  # A large file must not delay the session.
         self._comparer.crashed.connect(self._context.worker.crashed)
 
     def _fail(self, error: ApproverError) -> None:
@@ -197,7 +195,7 @@ class ResultSaver(PagePart):
         journal = self._context.journal
         signatures = self._context.signature_store
 
-        def step() -> tuple[Path, Path | None, list[RecipientFiles]]:
+        def step() -> tuple[Path, Path | None]:
             path = target
             require_response(folder or path.parent)
             if folder:
@@ -205,24 +203,19 @@ class ResultSaver(PagePart):
             save(forms, form, path, journal, execution.id)
             if signatures is not None:
                 signatures.saved(execution.id)
-            receipt_path = None if folder else receipts.save_next_to(execution, path, journal)
-            verifiable = [
-                save_recipient_files(files, path.parent, journal, signatures)
-                for files in recipient_files([execution])
-            ]
-            return path, receipt_path, verifiable
+            return path, None if folder else receipts.save_next_to(execution, path, journal)
 
-        def done(saved: tuple[Path, Path | None, list[RecipientFiles]]) -> None:
-            path, receipt_path, verifiable = saved
-            self._model.verifiable.update((it.execution_id, it) for it in verifiable)
+        def done(saved: tuple[Path, Path | None]) -> None:
+            path, receipt_path = saved
             if receipt_path:
                 message = say("The receipt was saved next to the signature: {name}")
                 self._report_saved(execution.id, message.format(name=receipt_path.name))
-            self.mark_saved(execution.id, path)
+            self._mark_saved(execution.id, path)
+            self._save_verification(execution.id, [execution], path.parent)
 
         self._context.worker.run(step, done, self._fail)
 
-    def mark_saved(self, execution_id: str, path: Path) -> None:
+    def _mark_saved(self, execution_id: str, path: Path) -> None:
         """Record that an execution's signature or artefact has been saved."""
         self._model.set(self._state.with_saved_result(execution_id, path))
         message = say("The signature was saved to {path}, read back and compared.")
@@ -241,19 +234,36 @@ class ResultSaver(PagePart):
                 partial(duplicate_crls, paths), show, self._model.noticed.emit
             )
 
-    def offer_recipient_files(self) -> None:
-        if files := recipient_files(self._state.shown):
-            sent = self._context.sent_files
-            origins = {execution.id: sent.origins(execution) for execution in self._state.shown}
-            dialog = RecipientDialog(self._context, files, self._page, origins, self._comparer)
-            dialog.saved.connect(self.mark_saved)
-            dialog.open()
+    def _save_verification(
+        self, item_id: str, executions: Sequence[Execution], folder: Path
+    ) -> None:
+        def done(saved: Verification) -> None:
+            self._model.verifications[item_id] = saved
+            self._model.set(self._state)
+
+        if files := recipient_files(executions):
+            origins = {it.id: self._context.sent_files.origins(it) for it in executions}
+            job = partial(save_verification, files, origins, folder, self._context.journal)
+            self._comparer.run(job, done, self._fail)
 
     def save_batch(self) -> None:
-        if status := idle_batch(self._state):
-            SaveBatchDialog(
-                self._context, status, self._watch, self._on_batch_saved, self._page
-            ).open()
+        """Save the unsaved signatures, or a further copy of all of them."""
+        if (status := idle_batch(self._state)) is None:
+            return
+        if not status.unsaved:
+            items = tuple(replace(item, saved=None) for item in status.batch.items)
+            status = overview(replace(status.batch, items=items), self._state.all_executions)
+
+        def done(batch: Batch, folder: Path) -> None:
+            self._on_batch_saved(batch)
+            executions = [
+                execution
+                for at, execution in batch.among(self._state.all_executions).items()
+                if (path := batch.items[at].saved) and path.parent == folder
+            ]
+            self._save_verification(batch.id, executions, folder)
+
+        SaveBatchDialog(self._context, status, self._watch, done, self._page).open()
 
     def _on_batch_saved(self, batch: Batch) -> None:
         self._model.set(self._state.with_saved_batch(batch))
