@@ -34,6 +34,7 @@ from approver_gui.flows.ceremony.page.execution_steps import may_repeat
 from approver_gui.flows.ceremony.page.state import template_of
 from approver_gui.flows.ceremony.page.status import (
     NextAction,
+    PageStatus,
 )
 from approver_gui.flows.ceremony.receipts import receipt_of
 from approver_gui.flows.ceremony.via_executor import without_known_rejections
@@ -43,6 +44,7 @@ from approver_gui.ui.controls.layouts import FlowLayout, clear, marked, vbox, wi
 from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.theme import fixed_font, tr, translate
 from approver_gui.ui.controls.widgets import (
+    Heading,
     Icon,
     Label,
     button,
@@ -58,6 +60,7 @@ from approver_gui.ui.coordinator.ceremony.widgets import (
     DRIVE_CHARACTERS,
     CeremonyStep,
     Footer,
+    ProblemPanels,
     ResultRow,
     ScrolledView,
 )
@@ -98,6 +101,10 @@ class EndedView(ScrolledView):
     def __init__(self) -> None:
         super().__init__()
         self._mark = Icon("good", size=28)
+        self.headline = Heading()
+        set_property(self.headline, "role", "finding")
+        self.problems = ProblemPanels()
+        self.late_panel = MessagePanel("stop")
         self.by = Label(role="muted", wrap=True)
         self.panel = MessagePanel("stop")
         self.advice = Label(wrap=True, focus=True)
@@ -124,6 +131,11 @@ class EndedView(ScrolledView):
         parts = (self._comparing, self.more, self.new_button, self.again)
         controls = FlowLayout(*parts, apart=len(parts), spacing=12)
         self.bar.lines.addLayout(controls)
+
+    def show_status(self, status: PageStatus) -> None:
+        self.headline.show_text(translate(status.headline))
+        self.problems.show_problems(status.problems)
+        super().show_status(status)
 
     def _lay_out_result(self, row: ResultRow, *below: QWidget) -> None:
         self.result_row = row

@@ -100,20 +100,25 @@ class WatchedFolderState:
 
 
 class DropBox(DropArea):
-    """The drop area for replies, with the choice of a folder to watch for them."""
+    """The drop area for replies, with the choice of a folder to watch for them.
+
+    If it ``is_destination``, the token is saved to that folder too, so there is always one.
+    """
 
     folder_chosen = Signal(object)  # the folder to watch, or None to stop watching
     folder_asked = Signal()  # the user wants to choose a folder in a dialog
 
-    def __init__(self) -> None:
-        text = tr("Drop or paste replies here")
+    def __init__(self, *, is_destination: bool = False) -> None:
+        text = tr("Drop replies here") if is_destination else tr("Drop or paste replies here")
         super().__init__(text)
+        self._no_folder = () if is_destination else (None,)
         self._choices: tuple[Path | None, ...] = ()
         self.note = Label(role="small", wrap=True)
-        self.watch = ComboBox(tr("Folder to watch for signed files"))
+        name = tr("Token destination") if is_destination else ""
+        self.watch = ComboBox(name or tr("Folder to watch for signed files"))
         self.watch.setMaximumWidth(scaled(WATCH_PX))
         self.watch.activated.connect(self._on_chosen)
-        caption = Label(tr("Watch"), role="small")
+        caption = Label(name or tr("Watch"), role="small")
         caption.setBuddy(self.watch)
         watched = widget_of(hbox(caption, self.watch, spacing=12))
         hint = FlowLayout(Label(text, role="small"), watched, apart=1)
@@ -130,17 +135,19 @@ class DropBox(DropArea):
         self.note.tell(_note(watched.watch))
         folder = watched.watch.folder if watched.watch else None
         known = tuple(dict.fromkeys((*watched.media, *((folder,) if folder else ()))))
-        choices = (None, *known)
+        choices = (*self._no_folder, *known)
         if choices != self._choices:
             self._choices = choices
             self.watch.clear()
-            self.watch.addItem(tr("No folder"))
-            for at, path in enumerate(known, 1):
+            if self._no_folder:
+                self.watch.addItem(tr("No folder"))
+            for at, path in enumerate(known, len(self._no_folder)):
                 self.watch.addItem(button_words(path.name or str(path)).replace("&&", "&"))
                 tip = Qt.ItemDataRole.ToolTipRole
                 self.watch.setItemData(at, safe_text(str(path)), tip)
             self.watch.addItem(tr("Choose a folder..."))
-        self.watch.setCurrentIndex(choices.index(folder))
+        if choices:
+            self.watch.setCurrentIndex(choices.index(folder))
 
     def show_adding(self, progress: ImportProgress | None) -> None:
         for widget in (self._bar, self._count, self.cancel):
@@ -559,6 +566,72 @@ class Footer(EdgeFrame):
         self.lines.setContentsMargins(side, 8, side, 8)
 
 
+# --- The card that collects replies ---
+
+
+class ReplyCard(QWidget):
+    """The card that collects replies, on the Requests tab, in a set-up and for people changes.
+
+    The buttons next to the headline send the token, and then add the replies. The owner
+    connects the actions, and highlights one of ``next_actions``.
+    """
+
+    def __init__(self, box: DropBox) -> None:
+        super().__init__()
+        self.box = box
+        self.headline = Heading()
+        set_property(self.headline, "role", "finding")
+        self.detail = Label(role="muted", wrap=True, focus=True)
+        self.segments = ApprovalSegments()
+        self.late_panel = MessagePanel("stop")
+        self.problems = ProblemPanels()
+        self.approver_statuses = ApproverCards()
+        self.hand_out = QAction(tr("Copy to USB drive..."), self)
+        self.show_code = QAction(tr("Show QR code..."), self)
+        self.add_files = QAction(tr("Add files..."), self)
+        self.read_code = QAction(tr("Scan QR code..."), self)
+        self.send_button = action_button(self.hand_out)
+        self.add_button = action_button(self.add_files)
+        self._sending = [self.send_button]
+        self._adding = [self.add_button]
+        self.next_actions = {
+            self.send_button: NextAction.SEND,
+            self.add_button: NextAction.ADD_REPLIES,
+        }
+
+    def lay_out(self, parts: Iterable[QWidget | QLayout], *, has_codes: bool) -> None:
+        """Lay out the card with ``parts`` below the approvers."""
+        if has_codes:
+            self._sending.insert(0, action_button(self.show_code))
+            self._adding.insert(0, action_button(self.read_code))
+        title = vbox(None, self.headline, self.detail, spacing=0)
+        self.lead = hbox(title, FlowLayout(*self._sending, *self._adding), spacing=12, grows=0)
+        notices = (self.late_panel, self.problems)
+        self.lines = vbox(
+            self, self.lead, self.segments, *notices, self.approver_statuses, *parts, self.box
+        )
+
+    def show_status(self, status: PageStatus, *, lacks_replies: bool) -> None:
+        self.headline.show_text(translate(status.headline))
+        self.detail.tell(translate(status.detail))
+        self.segments.setVisible(status.is_sent)
+        self.problems.show_problems(status.problems)
+        self.approver_statuses.show_lines(approver_lines(status.people))
+        self.approver_statuses.setVisible(bool(status.people))
+        is_sending = status.next_action is NextAction.SEND or not status.is_sent
+        is_adding = status.next_action is NextAction.ADD_REPLIES or lacks_replies
+        for control in self._adding:
+            control.setVisible(is_adding and not is_sending)
+        for control in self._sending:
+            control.setVisible(is_sending)
+
+
+def highlight(actions: Mapping[QPushButton, NextAction], next_action: NextAction) -> None:
+    """Make the button for the next step the main button."""
+    for control, action in actions.items():
+        set_property(control, "role", "primary" if action is next_action else "")
+
+
 # --- Screens ---
 
 DRIVE_CHARACTERS = 14
@@ -602,15 +675,15 @@ class ScrolledView(QWidget):
     Rare actions are in the menu ``more``. Only the button for the next step is highlighted.
     """
 
+    headline: Heading
+    problems: ProblemPanels
+    late_panel: MessagePanel
+
     def __init__(self) -> None:
         super().__init__()
         self.title = Heading()
         self.summary = Label(role="muted", wrap=True)
         self.steps = CeremonyStepBar()
-        self.headline = Heading()
-        set_property(self.headline, "role", "finding")
-        self.problems = ProblemPanels()
-        self.late_panel = MessagePanel("stop")
         self.more = MoreMenu()
         self.new = QAction(tr("New operation..."), self)
         self.withdraw = QAction(tr("Withdraw request..."), self)  # after its tokens have ended
@@ -730,15 +803,9 @@ class ScrolledView(QWidget):
         self.facts.show_text(f"{what.format(id=execution.id)}\n{in_line(facts(operation))}")
 
     def show_status(self, status: PageStatus) -> None:
-        """Show the headline and the open problems, and highlight the next step."""
-        self.headline.show_text(translate(status.headline))
-        self.problems.show_problems(status.problems)
-        self._highlight(status.next_action)
+        """Highlight the next step. A subclass first shows the headline and the problems."""
+        highlight(self._next_actions, status.next_action)
         set_tab_order([*reading_order(self._card)])  # New rows would follow the footer.
-
-    def _highlight(self, next_action: NextAction) -> None:
-        for control, action in self._next_actions.items():
-            set_property(control, "role", "primary" if action is next_action else "")
 
     def explain_late(self, late: Sequence[LateRejection]) -> None:
         """Show the reasons for rejections that arrived after the execution."""
@@ -750,7 +817,7 @@ class ScrolledView(QWidget):
         if late:
             self.headline.show_text(translate(late_status(late)))
             if late_verdict(late) is Verdict.STOP:
-                self._highlight(NextAction.NONE)
+                highlight(self._next_actions, NextAction.NONE)
 
     def show_log(self, event_log: CeremonyEventLog) -> None:
         self.event_table.show_event_log(event_log)
@@ -762,16 +829,20 @@ class ScrolledView(QWidget):
 class LiveView(ScrolledView):
     """The base class for the screens that collect replies from approvers.
 
-    The buttons next to the headline send the token, and then add the replies. The button that
-    executes has its own place in the footer, so a reply never moves it under the pointer.
+    The button that executes has its own place in the footer, so a reply never moves it under
+    the pointer.
     """
 
     def __init__(self, box: DropBox) -> None:
         super().__init__()
+        self.card = card = ReplyCard(box)
         self.box = box
-        self.detail = Label(role="muted", wrap=True, focus=True)
-        self.segments = ApprovalSegments()
-        self.approver_statuses = ApproverCards()
+        self.headline, self.detail, self.segments = card.headline, card.detail, card.segments
+        self.problems, self.late_panel = card.problems, card.late_panel
+        self.approver_statuses = card.approver_statuses
+        self.hand_out, self.show_code = card.hand_out, card.show_code
+        self.add_files, self.read_code = card.add_files, card.read_code
+        self.send_button, self.add_button = card.send_button, card.add_button
         self.phrase = ComparisonPhrase()
         self._top.addWidget(self.phrase)
         self.clock = Countdown()
@@ -779,22 +850,10 @@ class LiveView(ScrolledView):
         self.technical.addWidget(self.clock.until)
         self._lacks_replies = True
         self._create_actions()
-        self.send_button = action_button(self.hand_out)
-        self.add_button = action_button(self.add_files)
-        self._sending = [self.send_button]
-        self._adding = [self.add_button]
-        if supports_qr_codes():
-            self._sending.insert(0, action_button(self.show_code))
-            self._adding.insert(0, action_button(self.read_code))
-        self._next_actions[self.send_button] = NextAction.SEND
-        self._next_actions[self.add_button] = NextAction.ADD_REPLIES
+        self._next_actions |= card.next_actions
 
     def _create_actions(self) -> None:
-        self.hand_out = QAction(tr("Copy to USB drive..."), self)
         self.copy_options = QAction(tr("Copy with options..."), self)
-        self.show_code = QAction(tr("Show QR code..."), self)
-        self.add_files = QAction(tr("Add files..."), self)
-        self.read_code = QAction(tr("Scan QR code..."), self)
         self.read_aloud = QAction(tr("Read aloud"), self)
         self.give_up = QAction(tr("Cancel operation..."), self)
         self._send_actions = (self.hand_out, self.copy_options, self.show_code)
@@ -805,14 +864,13 @@ class LiveView(ScrolledView):
 
     def lay_out(self, parts: Iterable[QWidget | QLayout], footer: QWidget) -> None:
         """Lay out the screen with ``parts`` below the approvers."""
-        words = vbox(None, self.headline, self.detail, spacing=0)
-        lead = hbox(words, FlowLayout(*self._sending, *self._adding), spacing=12, grows=0)
-        self._stackable.append(lead)
-        above = (lead, self.segments, self.late_panel, self.problems, self.approver_statuses)
-        super().lay_out((*above, *parts, self.period, self.box, self._receipt_row), footer)
+        self.card.lay_out((*parts, self.period), has_codes=supports_qr_codes())
+        self._stackable.append(self.card.lead)
+        super().lay_out((self.card, self._receipt_row), footer)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
+        self.card.lines.setSpacing(self._card.spacing())
         self.phrase.setMinimumWidth(scaled(_PHRASE_PX) if self._is_wide else 0)
 
     def show_hand_over(self, op_id: str, state: HandOverState) -> None:
@@ -822,16 +880,7 @@ class LiveView(ScrolledView):
         self.hand_out.setText(text.format(drive=name))
 
     def show_status(self, status: PageStatus) -> None:
-        self.detail.tell(translate(status.detail))
-        self.segments.setVisible(status.is_sent)
-        self.approver_statuses.show_lines(approver_lines(status.people))
-        self.approver_statuses.setVisible(bool(status.people))
-        is_sending = status.next_action is NextAction.SEND or not status.is_sent
-        is_adding = status.next_action is NextAction.ADD_REPLIES or self._lacks_replies
-        for control in self._adding:
-            control.setVisible(is_adding and not is_sending)
-        for control in self._sending:
-            control.setVisible(is_sending)
+        self.card.show_status(status, lacks_replies=self._lacks_replies)
         super().show_status(status)  # This also puts the new seats in the Tab order.
 
     def show_around(self, state: CeremonyViewState, *, lacks_replies: bool) -> None:
