@@ -5,6 +5,8 @@ Before writing to a drive, Approver GUI must ask the init process to make it wri
 """
 
 import os
+import subprocess
+import sys
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import nullcontext
@@ -95,6 +97,20 @@ def test_writing_to_a_writable_folder_does_not_contact_the_init_process(monkeypa
 
 def test_eject_drive_releases_the_usb_drive(first_process, sticks, tmp_path):
     eject_drive(tmp_path)
+    assert sticks.released == [tmp_path]
+
+
+def test_init_process_answers_a_program_until_it_exits(sticks, tmp_path, monkeypatch):
+    questions = Questions(sticks, tmp_path / "run", os.getuid())
+    monkeypatch.setenv("APPROVER_LIVE", str(tmp_path / "run"))
+    script = (
+        "import pathlib, sys; from approver_gui.flows.files import eject_drive;"
+        "eject_drive(pathlib.Path(sys.argv[1]))"
+    )
+    root = Path(__file__).parents[2]
+    with subprocess.Popen([sys.executable, "-c", script, tmp_path], cwd=root) as program:
+        questions.answer_until_exit(program, tmp_path)
+    assert program.returncode == 0
     assert sticks.released == [tmp_path]
 
 
