@@ -9,7 +9,7 @@ import pytest
 from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony.returned_files import is_damaged_reply
 from approver_gui.flows.ceremony.reviews.replies import parse_reply
-from approver_gui.flows.exchange.nearby_files import documents
+from approver_gui.flows.exchange.nearby_files import documents, related_files
 from approver_gui.flows.exchange.places import ReplyPlaces
 from approver_gui.flows.exchange.rejection_reader import RejectionReader
 from approver_gui.flows.merging.input_files import MAX_FILES, InputFile, InputKind, read_inputs
@@ -72,7 +72,7 @@ def test_resaved_rejection_is_recognised_by_every_reader(data, tmp_path):
     assert not is_damaged_reply(path.name, data)
     assert token_of([a_service_token(requester="user9"), TOKEN], path.name, data) is TOKEN
     assert InputFile(path.name, data).kind is InputKind.REJECTION
-    assert list(documents([path])) == [(path, REJECTION)]
+    assert list(documents(related_files(path))) == [(path, REJECTION)]
     assert reading_of(tmp_path).rejections[path].file == REJECTION
 
 

@@ -19,7 +19,7 @@ from approver_gui.flows.ceremony.model import VoidReason
 from approver_gui.flows.ceremony.record import CoordinatorIndex, index_of
 from approver_gui.flows.ceremony.sheets import place_for
 from approver_gui.flows.exchange.listing import list_folder
-from approver_gui.flows.exchange.nearby_files import documents
+from approver_gui.flows.exchange.nearby_files import documents, examined
 from approver_gui.flows.exchange.operation_names import operation_id
 from approver_gui.flows.exchange.places import Destination, ReplyPlaces, reply_places
 from approver_gui.flows.exchange.withdrawals import (
@@ -203,6 +203,6 @@ def _is_due(
     digests = withdrawal.digests
     if not is_expected and withdrawn_digests(listing).issuperset(digests):
         return False
-    names = sorted(it.name for it in listing.files if it.name.startswith(stems))
-    files = documents([folder / name for name in names], len(names))
+    named = examined(it for it in listing.files if it.name.startswith(stems))
+    files = documents(named, len(named))
     return any(subject_of(file).hex() in digests for _path, file in files)
