@@ -24,6 +24,8 @@ from approver_gui.text import Figures, Sentence, say
 
 _SHORT_LIST = 10
 """A table with up to this many rows is shown together with the other sections."""
+_ID_FIELDS = ("PmtId/EndToEndId", "PmtId/InstrId", "PmtId/TxId", "PmtId/UETR")
+"""The ISO 20022 fields that only identify a payment, and cannot redirect it."""
 RowMarks = dict[int, list[RowMark]]
 """The marks of each payment, by payment number."""
 
@@ -138,12 +140,15 @@ class MainList:
         return Figures(f"{amounts.shown(value)} {currency}".strip())
 
     def further_fields(self, row: int) -> Iterator[tuple[Value, Value]]:
-        """Yield a payment's fields that no other column of the table shows."""
+        """Yield a payment's fields that no other column of the table shows, except its IDs."""
+        section, _line = self._places[row]
         payment = self.payments[row]
         payee = payment.payee
         shown = ("", payee.name, payee.account, payment.reference, payment.currency)
         for heading, value in self.fields(row):
-            if value not in shown and not _is_amount(value, payment.amount):
+            # The author of a CSV file can give any heading to any column.
+            is_id = heading in _ID_FIELDS and heading not in section.columns
+            if not (is_id or value in shown or _is_amount(value, payment.amount)):
                 yield heading, value
 
 

@@ -103,7 +103,7 @@ def overview(attached_sheet: AttachedSheet) -> OperationOverview:
     sheet = attached_sheet.file.sheet
     preview = attached_sheet.preview
     if sheet.payload is None:
-        return _operation(sheet, attached_sheet.key_name)
+        return _operation(sheet, attached_sheet.sole_key_name)
     kicker = say("Sign file \u00b7 {name}").format(name=sheet.payload.name)
     size = say("{count} bytes").format(count=grouped(sheet.payload.size))
     if preview is None:
@@ -189,9 +189,7 @@ def _document(preview: PayloadPreview, kicker: Sentence, size: Sentence) -> Oper
 
 
 def _operation(sheet: OperationRequest, key_name: str) -> OperationOverview:
-    key: Value = sheet.key.reference if sheet.key else ""
-    if key_name:
-        key = say("{what} ({detail})").format(what=key, detail=key_name)
+    key = key_name or (sheet.key.reference if sheet.key else "")
     if sheet.operation not in _OPERATIONS:
         return OperationOverview(say("Sign"), CONTENT_NOT_SHOWN)
     kicker, headline, detail = _OPERATIONS[sheet.operation]
@@ -217,7 +215,10 @@ def operation_facts(attached_sheet: AttachedSheet) -> tuple[LabelledValue, ...]:
         facts.append((_ARGUMENTS.get(name, _VALUE.format(value=name)), text))
     if sheet.key:
         facts += (
-            (say("Key reference"), sheet.key.reference),
+            (
+                say("Key reference"),
+                None if attached_sheet.sole_key_name else sheet.key.reference,
+            ),
             (say("Key label"), sheet.key.label),
         )
     return tuple(

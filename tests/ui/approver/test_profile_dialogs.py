@@ -204,3 +204,14 @@ def test_profile_dialog_drops_its_question_if_closed_early(approver):
     dialog.load.click()
     assert close_early(approver, dialog) == []
     assert not approver.dialogs(BaselineDialog)
+
+
+def test_ethereum_fields_are_offered_only_for_a_key_that_may_sign_transactions(approver):
+    approver.page.edit_profile()
+    dialog = approver.dialog(KeyProfileDialog)
+    assert not dialog.assets.isVisible()
+    dialog.purpose.choose(Purpose.TRANSACTIONS)
+    assert dialog.assets.isVisible()
+    dialog.chains.setPlainText("100200=Example,EXA")
+    dialog.purpose.choose(Purpose.PAYMENTS)
+    assert dialog.assets.isVisible()

@@ -357,3 +357,29 @@ def test_narrow_table_shows_account_and_previous_amount_on_a_second_line(review,
     cells = [model.index(0, at).data() for at in visible]
     assert f"Person 1\n{model.entries.account(0)}" in cells
     assert "9,000.00\nusually 50.00" in cells
+
+
+def test_payment_ids_are_shown_only_for_the_selected_row_but_other_fields_stay(review, qtbot):
+    ids = b"<CdtTrfTxInf><PmtId><EndToEndId>E-17</EndToEndId></PmtId>"
+    file = payments(salary_rows(2)).replace(b"<CdtTrfTxInf>", ids)
+    view, _warnings = review(file)
+    assert column_by_title(view, "Other fields") == ["", ""]
+    qtbot.waitUntil(lambda: view.table.isColumnHidden(len(view.table.rows.columns) - 1))
+    view.table.selectRow(0)
+    assert "PmtId/EndToEndId: E-17" in view.row_detail.view.toPlainText()
+    view, _warnings = review(file.replace(b"</PmtId>", b"<Via>X1</Via></PmtId>", 1))
+    assert column_by_title(view, "Other fields") == ["PmtId/Via: X1", ""]
+
+
+def test_csv_column_that_is_named_like_a_payment_id_stays_visible(review):
+    file = f"Name,IBAN,Amount,PmtId/UETR\nAnn,{OTHER_IBAN},5.00,X1\n".encode()
+    assert column_by_title(review(file)[0], "Other fields") == ["PmtId/UETR: X1"]
+
+
+def test_flagged_payments_of_one_payee_are_counted_as_one_payee(review):
+    new = [("New firm", OTHER_IBAN, f"{number}0.00", "EUR", "") for number in (1, 2, 3)]
+    view, _warnings = review(
+        payments(salary_rows(4)), due_on(payments([*salary_rows(4), *new]))
+    )
+    assert view.flagged_rows.text() == "Flagged 3"
+    assert "Payees ticked: 0 of 1." in view.status.text()

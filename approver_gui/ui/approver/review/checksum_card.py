@@ -35,7 +35,7 @@ def question_above_card(opened: TokenOpened) -> str:
         question = say("Approve signing this file with {key}?")
         if opened.is_request:
             question = say("Accept signing this file with {key}?")
-    return translate(question.format(key=dict(opened.question.values)["key"]))
+    return translate(question.format(key=dict(opened.window_question.values)["key"]))
 
 
 class DecisionChecksumCard(Surface):

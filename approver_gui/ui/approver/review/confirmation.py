@@ -74,7 +74,7 @@ class ConfirmedToken(QWidget):
         self.words = ComparisonPhrase()
         show_comparison(self.words, opened)
         self.decoded = DecodedToken()
-        self.decoded.show_token(opened.token)
+        self.decoded.show_token(opened.token, opened.matching_sheet)
         self.headline: HeadlineView | None = None
         layout = vbox(self, spacing=_SPACING if is_alone else 6)
         if is_alone and opened.attached_sheet:

@@ -167,3 +167,16 @@ def test_journal_facts_include_a_key_request_hidden_in_a_registration_token():
     hidden = an_entry(approval_data(hsms=3, service_code=5, key_handle=0x220D))
     token = replace(a_registration_token(), entries=(hidden,))
     assert asked_facts(token)["hsm_key"] == "0x220d"
+
+
+def test_window_omits_the_reference_of_a_key_whose_label_is_confirmed(approver):
+    first = open_next(approver)
+    assert str(first.window_question).endswith("with key 0x220d?")
+    approver.approve(first, DESPITE_FINDINGS)
+    assert str(open_next(approver).window_question).endswith("with key release-key?")
+
+
+def test_window_keeps_the_reference_if_the_label_looks_like_one(approver):
+    request = february(key=SheetKey("0x220d", "0x2210"))
+    approver.approve(open_next(approver, request), DESPITE_FINDINGS)
+    assert str(open_next(approver, request).window_question).endswith("0x220d (0x2210)?")

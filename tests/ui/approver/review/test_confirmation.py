@@ -88,7 +88,7 @@ def test_confirmation_summarises_the_earlier_review_and_needs_only_the_passphras
         "Identical to the operation that you reviewed at 2026-",
         "Checked with accounting",
         "the reason is now Another reason",
-        "key-usage (code 5)",
+        "0x220d",
         "does not check what the token is used for",
         to_pgp_words(opened.comparison_digest)[7],
         "Each token has new words",

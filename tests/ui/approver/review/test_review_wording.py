@@ -16,6 +16,7 @@ from tests.builders import (
     a_service_token,
     an_entry,
 )
+from tests.flows.approving.operation import DESPITE_FINDINGS, a_sheet, write_token
 from tests.flows.approving.reviews import accept_request, open_token, send_request
 from tests.flows.harness import USER1, Harness
 from tests.keys.stand_ins import secret
@@ -154,3 +155,38 @@ def test_key_is_a_claim_unless_it_only_repeats_the_token(
     panel.show_claims(opened.attached_sheet, is_request=is_request)
     shown = [it.text() for it in panel.findChildren(Label)]
     assert [text for text in shown if "0x220d" in text] == ([claim] if claim else [])
+
+
+def approve_token(harness) -> None:
+    accept_request(harness)
+    harness.flow.approve(open_token(harness), USER1, secret(), keep_unlocked=False)
+
+
+def test_service_code_and_confirmed_keys_reference_are_only_in_the_details(show, harness):
+    card = visible_text(review(show, harness, open_token(harness)).card)
+    assert ("0x220d" in card, "code 5" in card) == (True, False)
+    approve_token(harness)
+    view = review(show, harness, open_token(harness))
+    assert "release-key" in visible_text(view.card.decoded)
+    assert "0x220d" not in visible_text(view.card)
+    view.card.details.click()
+    assert "key-usage (code 5)" in visible_text(view.statements)
+    assert "0x220d" in visible_text(view.statements)
+
+
+def test_decoded_values_are_complete_if_the_sheet_contradicts_the_token(show, harness):
+    approve_token(harness)
+    opened = open_token(harness, key=SheetKey("0x2210", "release-key"))
+    decoded = visible_text(review(show, harness, opened).card.decoded)
+    assert "key-usage (code 5)" in decoded
+    assert "0x220d" in decoded
+
+
+def test_reference_stays_visible_if_another_key_had_the_same_label(show, harness):
+    approve_token(harness)
+    data = a_record(service_code=5, key_handle=0x2210, requester="user9")
+    token = a_service_token(service="key-usage", key_reference="0x2210", data=data)
+    sheet = a_sheet(token, key=SheetKey("0x2210", "release-key"))
+    other = harness.flow.open(write_token(harness.drive, token, sheet))
+    harness.flow.approve(other, DESPITE_FINDINGS, secret(), keep_unlocked=False)
+    assert "0x220d" in visible_text(review(show, harness, open_token(harness)).card.decoded)
