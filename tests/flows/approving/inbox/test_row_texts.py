@@ -567,12 +567,10 @@ def test_each_reminder_opens_the_receipt_that_caused_it():
     ]
 
 
-def test_receipt_of_an_unknown_operation_is_reported_after_the_scans_problems():
+def test_receipt_of_other_peoples_operation_is_no_problem():
     earlier, unknown = say("Earlier"), receipt(T2, content=OTHER)
     result = inbox(token(), unknown, problems=(earlier,))
-    assert result.problems[0] is earlier
-    assert (result.problems[1].values, result.unchecked) == ((("file", str(unknown.path)),), ())
-    assert "is not listed because its token was not found" in str(result.problems[1])
+    assert (result.problems, result.unchecked) == ((earlier,), ())
 
 
 @pytest.mark.parametrize(

@@ -2,6 +2,7 @@
 """Tests for the approver's inbox: its states, receipts, problems and behaviour when polling."""
 
 import shutil
+from dataclasses import replace
 
 import pytest
 from PySide6.QtCore import Qt
@@ -24,6 +25,7 @@ from approver_gui.ui.approver.inbox.dialogs import OperationDialog, ReplyCodeDia
 from approver_gui.ui.approver.inbox.rows import MAX_ROWS
 from tests.builders import a_login_token, a_registration_token
 from tests.flows.approving.receipts import a_receipt, write_request
+from tests.flows.cluster_harness import a_roster
 from tests.keys.stand_ins import PASSPHRASE, secret
 from tests.ui.approver.requests import (
     confirm,
@@ -183,15 +185,23 @@ def test_automatic_receipt_check_uses_the_short_time_limit(inbox, silence):
     assert silent_folder_of(path)
 
 
-def test_receipt_for_an_unknown_token_is_reported(inbox):
+def test_receipt_for_an_unknown_token_is_reported_only_if_an_own_key_approved_it(inbox):
     receipt = approve_from_inbox(inbox)
     inbox.write_file(dump(receipt), "r.json")
     shutil.rmtree(inbox.drive / "key-usage-payment-0123abcd")
     assert (inbox_states(inbox), inbox.page.finder.inbox.problems) == (["Done"], ())
     files = inbox.page.finder._reader.scanner.files
-    other = build_inbox(files, (), OperationRecords(), inbox.clock(), verdicts={}, replies={})
-    (problem,) = other.problems
-    assert "r.json is not listed because its token was not found" in str(problem)
+
+    def problems(*keys):
+        empty = OperationRecords()
+        return build_inbox(
+            files, (), empty, inbox.clock(), verdicts={}, replies={}, keys=lambda: keys
+        ).problems
+
+    own = inbox.store.key_info("user1")
+    assert problems(replace(own, public=a_roster().members[-1].key)) == ()
+    (problem,) = problems(own)
+    assert "r.json has an approval by your key, but this journal has no record" in str(problem)
 
 
 def test_closing_without_receipt_is_recorded_and_a_late_receipt_is_still_checked(inbox):
