@@ -218,6 +218,7 @@ def test_untrusted_text_is_shown_without_markup_or_bidi_controls(approver):
     asked.close()
     approver.approve(typed="It is a test")
     approver.turn_to(2)
+    approver.click(approver.controller.journal.all_entries)
     rows = approver.controller.journal.rows
     cells = [rows.index(at, 3).data() for at in range(rows.rowCount())]
     assert any("\\u{202e}<b>gnp.json" in cell for cell in cells)

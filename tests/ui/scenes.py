@@ -445,6 +445,8 @@ def _journal(stage: Stage) -> Iterator[Scene]:
     stage.turn_to(2)
     stage.activate()  # a dialog was open
     yield "journal", stage.window
+    stage.click(stage.controller.journal.all_entries)
+    yield "journal: all entries", stage.window
     stage.controller.journal.filter.setText("no such thing")
     stage.settle()
     yield "journal: nothing found", stage.window

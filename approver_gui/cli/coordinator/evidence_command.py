@@ -110,7 +110,7 @@ def _report_on(
     tail = LogTail(journal.path, index.take, index.forget)
     deque(tail.steps(), maxlen=0)
     try:
-        row = _find(wanted, index)
+        row = _find(wanted, index, clock())
     except UsageError:
         _require_no_executor_entries(wanted, journal)
         raise
@@ -191,13 +191,13 @@ def _require_no_executor_entries(wanted: str, journal: Journal) -> None:
             )
 
 
-def _find(wanted: str, index: CeremonyIndex) -> EvidenceRow:
+def _find(wanted: str, index: CeremonyIndex, now: datetime) -> EvidenceRow:
     """Return the ceremony whose ID starts with ``wanted`` or, if none does, another row.
 
     If none matches, ``wanted`` may be an operation's ID, which selects its last ceremony.
     """
     start = wanted.lower().removeprefix(MARK)  # as copied from index.csv
-    rows = index.rows() if start else []
+    rows = index.rows(now) if start else []
     ceremonies = [row for row in rows if isinstance(row.subject, JournalledCeremony)]
     matches = (
         [row for row in ceremonies if row.subject.id.startswith(start)]

@@ -179,8 +179,8 @@ class PastRequest:
 
 
 _REQUEST_STATES = {
-    "request rejected": (say("request rejected"), say("An approver rejected this request.")),
-    "request withdrawn": (say("request withdrawn"), say("The request was withdrawn.")),
+    "request rejected": (say("rejected"), say("An approver rejected this request.")),
+    "request withdrawn": (say("withdrawn"), say("The request was withdrawn.")),
     "request rejected and withdrawn": (
         say("rejected and withdrawn"),
         say("An approver rejected this request, and it was withdrawn."),

@@ -73,10 +73,10 @@ def act_words(act: str) -> str:
     return translate(known) if known else act.replace("_", " ")
 
 
-def fact_words(facts: Mapping[str, Fact]) -> str:
+def fact_words(facts: Mapping[str, Fact], separator: str = " ") -> str:
     """Format an entry's facts on one line, with digests shortened."""
     return ", ".join(
-        f"{label_of(name)} {' '.join(_short(value) for value in values_of(name, fact))}"
+        f"{label_of(name)}{separator}{' '.join(map(_short, values_of(name, fact)))}"
         for name, fact in _in_order(facts)
     )
 

@@ -187,7 +187,7 @@ def test_report_is_built_from_journal_as_text_and_json(coordinator):
     )
     assert (done.code, unknown.code) == (DONE, DONE)
     assert f"Report on ceremony {coordinator.ids[0]}" in done.out
-    assert "good: The operation was executed: It was signed." in done.out
+    assert "good: It was signed." in done.out
     assert all(text in done.out for text in ("user2", "payment-0.json"))
     assert "the outcome is unknown" in unknown.out
     output = coordinator.run("report", coordinator.ids[1], "--json").json

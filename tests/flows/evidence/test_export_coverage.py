@@ -3,6 +3,7 @@
 
 import json
 import platform
+import re
 from datetime import date, timedelta
 
 import pytest
@@ -103,11 +104,31 @@ def test_ceremony_that_waited_during_a_restored_backup_is_unknown(home, tmp_path
     assert (ended.code, home.outcomes()) == (DONE, ["token issued, outcome unknown"])
     assert "restore" in reasons(ended)
     assert "outcome is unknown" in row_warnings(ended)[0]
-    report = Console(new.folder).run("report", ceremony.id, "--json").json
+    console = Console(new.folder)
+    console.clock = home.clock  # The token has not expired.
+    report = console.run("report", ceremony.id, "--json").json
     assert (report["stands"], bool(report["checks"])) == (home.outcomes()[0], True)
     assert (
         "Nothing was executed" not in (home.out / index_rows(home.out)[0]["report"]).read_text()
     )
+
+
+def test_token_is_reported_as_waiting_until_it_expires_and_its_export_verifies(home):
+    ceremony = home.request(home.payment(1))
+    console = Console(home.folder)
+    console.clock = home.clock
+    day = f"{home.clock():%F}"
+    for arguments in ((ceremony.id,), ("--from", day, "--to", day)):
+        printed = console.run("report", *arguments)
+        assert printed.code == DONE
+        assert " yet" in printed.out
+        assert not re.search("outcome (is )?unknown|Nothing was executed", printed.out)
+    report = console.run("report", ceremony.id, "--json").json
+    assert (report["stands"], report["checks"]) == ("token issued, not executed yet", [])
+    home.export(0, 0)
+    home.clock.move(minutes=11)
+    assert home.verify().code == DONE
+    assert "the outcome is unknown" in console.run("report", ceremony.id).out
 
 
 def test_unfinished_ceremony_in_an_export_of_version_0_4_0_verifies(home):

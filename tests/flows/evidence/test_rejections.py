@@ -59,8 +59,8 @@ def test_only_rejected_and_withdrawn_requests_are_listed(coordinator, evidence):
     coordinator.reviews.withdraw([withdrawn, both])
     rows = evidence()
     assert {name: row[0] for name, row in rows.items()} == {
-        withdrawn.id: "request withdrawn",
-        rejected.id: "request rejected",
+        withdrawn.id: "withdrawn",
+        rejected.id: "rejected",
         both.id: "rejected and withdrawn",
     }
     for text in ("user3: wrong account", "Month end", "still applies", "has no token"):
@@ -136,7 +136,7 @@ def test_rejected_request_from_version_0_2_is_listed(coordinator, evidence):
         JournalEvent.REVIEW_REPLY_ADDED, review_request=digest, rejections=("user3: forged",)
     )
     status, _verdict, html = evidence()[digest[:12]]
-    assert (status, "user3: forged" in html) == ("request rejected", True)
+    assert (status, "user3: forged" in html) == ("rejected", True)
 
 
 def test_late_rejection_that_cannot_be_verified_is_in_the_list_and_report(

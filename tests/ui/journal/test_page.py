@@ -40,8 +40,8 @@ def page(book, qtbot) -> Iterator[JournalPage]:
 
 
 @contextmanager
-def showing(book: Journal, qtbot: QtBot) -> Iterator[JournalPage]:
-    page = JournalPage(book, book.path)
+def showing(book: Journal, qtbot: QtBot, *, decisions: bool = False) -> Iterator[JournalPage]:
+    page = JournalPage(book, book.path, lists_decisions=decisions)
     page.resize(1000, 600)
     page.show()
     assert not page.chain.isVisible()  # not shown as verified before it is read
@@ -127,6 +127,58 @@ def test_unreadable_journal_is_not_shown_as_verified(page, book, qtbot):
     read(page, qtbot)
     assert not page.trouble.isVisible()
     assert page.chain.isVisible()
+
+
+# --- Decisions ---
+
+PAYMENT = {"payload_name": "pay.csv", "payment_total": "1,200.00 EUR", "requester": "carol"}
+PAY = '"pay.csv" (1,200.00 EUR) from carol'
+
+
+def test_each_decision_is_one_sentence(tmp_path, qtbot):
+    book = Journal(tmp_path / "j", Clock())
+    decisions = (
+        ("request_accepted", PAYMENT, f"You accepted {PAY}."),
+        ("token_signed", PAYMENT, f"You approved {PAY}."),
+        (
+            "token_rejected",
+            {**PAYMENT, "reason": "Wrong <b>\u202eIBAN"},
+            f"You rejected {PAY}. (reason: Wrong <b>\\u{{202e}}IBAN)",
+        ),
+        (
+            "token_signed",
+            {"operation": "Delete the user ben?", "overrule": "He has left"},
+            'You approved "Delete the user ben". (reason for overriding a Stop: He has left)',
+        ),
+        (
+            "token_signed",
+            {"payload_name": "a.psbt", "operation": "Pay 1 BTC?", "transaction_network": "m"},
+            'You approved a signature for "Pay 1 BTC".',
+        ),
+        ("token_signed", {"hsm_key": "0x2a"}, "You approved a token for key 0x2a."),
+        ("token_signed", {"kind": "registration"}, "You approved a key registration."),
+        ("receipt_mismatched", {"payload_name": "a"}, 'A receipt for "a" failed its checks.'),
+    )
+    for event, facts, _sentence in decisions:
+        book.record("token_opened", **facts)
+        book.record(event, **facts)
+    with showing(book, qtbot, decisions=True) as page:
+        assert _column(page, 4)[::-1] == [sentence for _event, _facts, sentence in decisions]
+
+
+def test_raw_entries_are_shown_on_request_and_a_broken_chain_always(book, qtbot):
+    _break(book)  # in an entry that is not a decision
+    with showing(book, qtbot, decisions=True) as page:
+        assert _column(page, 0) == ["3"]
+        assert [at for at in range(5) if not page.table.isColumnHidden(at)] == [1, 4]
+        assert "The hash chain is broken at line 2" in visible_text(page)
+        page.table.selectRow(0)
+        assert "file: /media/" in page.both.detail.toPlainText()
+        page.filter.setText("opened")
+        qtbot.waitUntil(lambda: "No decisions found" in visible_text(page))
+        page.all_entries.click()
+        qtbot.waitUntil(lambda: _column(page, 0) == ["2"])
+        assert [at for at in range(5) if page.table.isColumnHidden(at)] == [4]
 
 
 # --- Filter ---
