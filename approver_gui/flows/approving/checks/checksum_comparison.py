@@ -147,12 +147,13 @@ def compare_and_report(
         data = source.encode(errors="replace")
         reference = _Reference(_parse(data), data)
     content = attached.preview.raw if attached.preview else b""
-    own = _compare_file(attached, content, reference, is_chosen=True)
+    own = _compare_file(attached, content, reference, is_chosen=not origin.is_for_batch)
     batch = []
-    if reference.checksums or reference.is_on_drive:
+    if (reference.checksums and origin.compares_neighbours) or reference.is_on_drive:
         batch = time_limited(attached.path.parent, lambda: batch_of(attached))
     others = yield from time_limited_steps(
-        attached.path.parent, _compare_batch(batch, reference)
+        attached.path.parent,
+        _compare_batch(batch if origin.compares_neighbours else (), reference),
     )
     others = [it for it in others if not _is_compared_namesake(it.attached, attached, journal)]
 
@@ -174,12 +175,13 @@ def compare_and_report(
     has_match = any(
         it.is_match and not _has_mismatch(it.attached, journal) for it in (own, *others)
     )
+    is_refuted = is_withheld and not origin.is_for_batch and _has_mismatch(attached, journal)
     return ComparisonReport(
         related,
         own.result if isinstance(own.result, Sentence) else None,
         tuple(_warnings(own, others, reference, journal)),
         tuple(_unlisted_notes(own, others)),
-        is_unconfirmed and has_match and not (is_withheld and _has_mismatch(attached, journal)),
+        is_unconfirmed and has_match and not is_refuted,
         is_batch=bool(batch),
     )
 
@@ -672,6 +674,8 @@ def _compare_list(
         return message.format(found=found, wanted=function.words)
     if not candidates:
         has_names = any(checksum.name for checksum in comparable)
+        if not is_chosen:
+            unread = say("These checksums name no file. Use a list with the files' names.")
         return _not_listed(sheet, comparable) if has_names else unread
     return _compare_checksums(sheet, comparable, reference)
 

@@ -63,6 +63,8 @@ class ChecksumOrigin:
     places: tuple[Path, ...] = ()  # drives and shared folders that the caller knows of
     needs_confirmation: bool = False  # whether an unconfirmed match is left unrecorded
     is_confirmed: bool = False  # whether the approver says that it is from the author
+    is_for_batch: bool = False  # whether only a line with the file's name applies to it
+    compares_neighbours: bool = True  # whether a list also applies to the batch's other files
 
 
 def compared_hash(sheet: OperationRequest) -> Hash:
