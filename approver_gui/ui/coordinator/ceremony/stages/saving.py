@@ -210,12 +210,12 @@ class ResultSaver(PagePart):
             if receipt_path:
                 message = say("The receipt was saved next to the signature: {name}")
                 self._report_saved(execution.id, message.format(name=receipt_path.name))
-            self._mark_saved(execution.id, path)
+            self.mark_saved(execution.id, path)
             self._save_verification(execution.id, [execution], path.parent)
 
         self._context.worker.run(step, done, self._fail)
 
-    def _mark_saved(self, execution_id: str, path: Path) -> None:
+    def mark_saved(self, execution_id: str, path: Path) -> None:
         """Record that an execution's signature or artefact has been saved."""
         self._model.set(self._state.with_saved_result(execution_id, path))
         message = say("The signature was saved to {path}, read back and compared.")
