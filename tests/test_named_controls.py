@@ -273,7 +273,7 @@ def test_german_message_names_the_same_controls(language, controls):
     ("language", "correct", "wrong"),
     [
         ("en", "Log in on the Requests tab.", "Log in on the Ceremony tab."),
-        ("en", "Open the *People* page.", "Open the *Settings* page."),
+        ("en", "Open the *Team* page.", "Open the *Settings* page."),
         ("en", "Use Session > Issuing CAs.", "Use File > Issuing CAs."),
         ("en", "Use Session > Issuing CAs.", "Use Session > Import a CA."),
         ("en", "*Settings...* in the File menu", "*Settings...* in the Help menu"),
@@ -287,7 +287,7 @@ def test_german_message_names_the_same_controls(language, controls):
         ("en", "Click *Review again*.", "Click *Comparison words*."),
         ("en", "Choose 'Back up...' first.", "Choose 'Back up all...' first."),
         ("de", "im Reiter \u201eAnfragen\u201c", "im Reiter \u201eZeremonie\u201c"),
-        ("de", "auf der Seite Personen", "auf der Seite People"),
+        ("de", "auf der Seite Nachweise", "auf der Seite Evidence"),
         ("de", "unter Sitzung > Ausstellende CAs", "unter Datei > Ausstellende CAs"),
         (
             "de",

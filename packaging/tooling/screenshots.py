@@ -64,7 +64,7 @@ from approver_gui.ui.controls.theme import (
     translate,
 )
 from approver_gui.ui.coordinator.certificates.certificate_dialogs import IssueCertificateDialog
-from approver_gui.ui.coordinator.controller import CEREMONY, CERTIFICATES, CLUSTER, SETUP
+from approver_gui.ui.coordinator.controller import CEREMONY, CERTIFICATES, SETUP, TEAM
 from approver_gui.ui.practice.coordinator import ClusterPracticeGuide
 from approver_gui.ui.rehearsal.drivers import CoordinatorDriver
 from approver_gui.ui.rehearsal.window_driver import WindowDriver, dispose, offscreen_app
@@ -389,8 +389,8 @@ class CeremonyTour:
     def show_other_pages(self) -> None:
         controller = self.guide.controller
         file = changed_salaries(_now().date())
-        controller.turn_to(CLUSTER)
-        self.camera.take("cluster", self.coordinator)
+        controller.turn_to(TEAM)
+        self.camera.take("team", self.coordinator)
         write_ca_folder(ca_folder := self.session.folder / "example-root-ca", _now())
         controller.turn_to(CERTIFICATES)
         controller.certificates.open_folder(ca_folder)

@@ -30,10 +30,10 @@ class PeopleJourney(SetupJourney):
 
     @property
     def page(self):
-        return self.coordinator.window.controller.people
+        return self.coordinator.window.controller.team
 
     def start_replacement(self) -> None:
-        self.user.choose_from_menu("People")
+        self.user.choose_from_menu("Team")
         self.page.table.selectRow([row[1] for row in rows(self.page.rows)].index("robin"))
         self.own.clicks.append("robin")
         self.user.click("Replace person")

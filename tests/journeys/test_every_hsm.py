@@ -151,8 +151,8 @@ def test_people_tab_waits_for_a_new_hsm(setup_journey, simulated_aws):
     setup_journey.start()
     setup_journey.finish()
     user, file = setup_journey.user, simulated_aws.state_file
-    user.choose_from_menu("People")
-    page = setup_journey.coordinator.window.controller.people
+    user.choose_from_menu("Team")
+    page = setup_journey.coordinator.window.controller.team
     page.table.selectRow([row[1] for row in rows(page.rows)].index("robin"))
     simulated_aws.is_joining = True
     user.click("Replace person")

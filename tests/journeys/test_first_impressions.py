@@ -96,7 +96,7 @@ def test_key_form_says_that_the_quorum_is_permanent(coordinator):
 
 
 def test_people_tab_does_not_open_on_the_first_admin(coordinator):
-    coordinator.choose_from_menu("People")
+    coordinator.choose_from_menu("Team")
     table = coordinator.find(QTableView, "Users")
     assert table.rows.rows[0].username == "admin"
     assert table.current().username != "admin"

@@ -37,8 +37,7 @@ from approver_gui.journal import JournalEvent
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.messages import Secret
 from approver_gui.text import say
-from approver_gui.ui.coordinator.cluster.cluster_page import HsmGoneDialog, MissedHsmsPanel
-from approver_gui.ui.coordinator.controller import CLUSTER
+from approver_gui.ui.coordinator.cluster.cluster_details import HsmGoneDialog, MissedHsmsPanel
 from tests.cli.console import run_directly
 from tests.cli.plan_changes import finished_site, recorded_changes, site_with_lost_key
 from tests.cli.setup_site import PASSWORD
@@ -140,12 +139,12 @@ def test_hsm_gone_ends_the_doubt_and_lowers_the_expected_count(tmp_path):
     assert "Nothing was recorded" in gone("again").out
 
 
-def test_cluster_tab_shows_the_doubt_until_the_hsm_is_recorded_as_gone(qtbot, tmp_path):
+def test_team_tab_shows_the_doubt_until_the_hsm_is_recorded_as_gone(qtbot, tmp_path):
     with closing(PeopleStage(qtbot, tmp_path)) as stage:
         window = stage.open_people().window()
         change = SentUserChange(UserChangeKind.NEW_KEY, "user3", "crypto-user", 2, 3)
         stage.context.flow.session.missed_hsms.record_shortfall(change)
-        window.controller.turn_to(CLUSTER)
+        window.controller.team.refresh.click()
         panel = window.findChild(MissedHsmsPanel)
         qtbot.waitUntil(panel.isVisible)
         assert MISSED_HSM in panel.words.text()

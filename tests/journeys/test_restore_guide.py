@@ -15,7 +15,8 @@ from approver_gui.hsm.requests import DescribeHsms
 from approver_gui.journal import JournalEvent
 from approver_gui.settings import Settings, save
 from approver_gui.text import say
-from approver_gui.ui.coordinator.controller import CLUSTER, PEOPLE, SETUP
+from approver_gui.ui.coordinator.controller import SETUP
+from approver_gui.ui.coordinator.controller import TEAM as TEAM_TAB
 from approver_gui.ui.help.window import HelpWindow
 from tests.cli.codes import DONE
 from tests.flows.cluster_harness import fail_before
@@ -97,11 +98,10 @@ def test_guide_leads_to_a_cluster_without_the_leaver_and_the_stolen_key(
 
     user.connect()
     user.log_in()
-    user.turn_to(PEOPLE)
+    user.turn_to(TEAM_TAB)
     user.carry_out("Register user3 again")
     user.select_user("user4")
     user.carry_out("Remove person")
-    user.turn_to(CLUSTER)
 
     user.assert_no_warning()
     assert_only_present_team_signs(site)
@@ -133,7 +133,7 @@ def test_guide_adds_a_user_whom_the_backup_lacks(open_window, tmp_path):
     user.change_id()
     user.connect()
     user.log_in()
-    user.turn_to(PEOPLE)
+    user.turn_to(TEAM_TAB)
     user.read("The restored cluster lacks user3")
     user.click("Add person")
     user.type("Newcomer's HSM user name", "user3")
@@ -162,15 +162,15 @@ def test_replaced_hsms_need_one_click_and_can_be_corrected_later(open_window, si
     user.connect()
     user.click("Only the HSMs were replaced")
     user.log_in()
-    user.turn_to(PEOPLE)
+    user.turn_to(TEAM_TAB)
     assert "restor" not in user.text
 
     user.change_id()
 
-    user.turn_to(PEOPLE)
+    user.turn_to(TEAM_TAB)
     user.read("key of user3 was replaced")
     user.connect()
-    user.turn_to(PEOPLE)
+    user.turn_to(TEAM_TAB)
     user.read("user4 was deleted")
 
 
@@ -179,7 +179,7 @@ def test_refused_or_cancelled_id_changes_nothing(open_window, site):
     stored = stored_files(site)
     user.turn_to(SETUP)
     user.click("Continue the set-up")
-    user.read("change the cluster ID on the Set-up tab")
+    user.read("change the cluster ID under View > Set-up")
     user.click("Change cluster ID")
     user.type("New cluster ID", "production")
     assert not user.controls(QPushButton, "Continue$")
@@ -211,7 +211,7 @@ def test_drill_has_a_way_back_to_the_original(open_window, tmp_path):
     user.change_id(OLD)
     user.connect()
     user.log_in()
-    user.turn_to(PEOPLE)
+    user.turn_to(TEAM_TAB)
     user.click("The cluster has the present key of user3")
 
     user.assert_no_warning()
@@ -281,7 +281,7 @@ def test_open_change_of_people_continues_with_the_new_id(open_window, tmp_path):
     site.back_up()
     user = open_window(site)
     user.connect()
-    user.turn_to(PEOPLE)
+    user.turn_to(TEAM_TAB)
     user.select_user("user4")
     user.click("Remove person")
     user.click("Start")
@@ -289,7 +289,7 @@ def test_open_change_of_people_continues_with_the_new_id(open_window, tmp_path):
     site.restore()
 
     user.change_id()
-    user.turn_to(PEOPLE)
+    user.turn_to(TEAM_TAB)
     user.click("Continue")
     user.stage.finish_change()
 

@@ -18,7 +18,8 @@ from approver_gui.dependencies import open_hsm
 from approver_gui.flows.setup.running import stops
 from approver_gui.journal import JournalEvent, examine
 from approver_gui.settings import AppFolders
-from approver_gui.ui.coordinator.controller import CEREMONY, PEOPLE
+from approver_gui.ui.coordinator.controller import CEREMONY
+from approver_gui.ui.coordinator.controller import TEAM as TEAM_TAB
 from tests.cli.codes import DONE
 from tests.cli.console import piped
 from tests.journeys.restored_executor import EXECUTOR_RULE, ExecutorSite
@@ -72,7 +73,7 @@ class Computer(RestoreGuideUser):
         self._connect_with("Executor", "Executor's destination", destination)
 
     def import_roster(self, path) -> None:
-        self.turn_to(PEOPLE)
+        self.turn_to(TEAM_TAB)
         self.choose_from_more("Import roster", path)
         self.click("Import")
 
@@ -82,7 +83,7 @@ class Computer(RestoreGuideUser):
 
     def renew_policy(self) -> None:
         path = self.site.registrations / "rules.json"
-        self.turn_to(PEOPLE)
+        self.turn_to(TEAM_TAB)
         self.click("Change policy")
         self.type("Your HSM user name", "admin")
         self.click_and_choose("Save file for approvers", path)
@@ -136,7 +137,7 @@ def change_team(bot, folder, *, is_locked: bool) -> list[ExecutorSite]:
         admins.back_up()
     with Computer(bot, admins) as user:
         user.connect_directly()
-        user.turn_to(PEOPLE)
+        user.turn_to(TEAM_TAB)
         user.remove("user4")
         admins.keys["user3"] = "fresh"
         user.select_user("user3")
@@ -183,7 +184,7 @@ def test_guide_ends_with_a_signature_and_without_the_leaver(qtbot, tmp_path, is_
         user.read("The executor only signs")
     with Computer(qtbot, admins) as user:  # 10 and 11
         user.connect_directly()
-        user.turn_to(PEOPLE)
+        user.turn_to(TEAM_TAB)
         user.carry_out("Register user3 again", has_executor=True)
         user.remove("user4")
         roster = user.export_roster("final.json")

@@ -49,7 +49,7 @@ def test_page_check_opens_the_technical_details_of_a_given_token(tmp_path):
 def test_coordinator_check_includes_nested_tabs_and_setup_pages(tmp_path):
     result = check_pages(tmp_path, "coordinator")
     assert result.returncode == 0, result.stderr
-    tabs = {"Requests", "Cluster", "People", "Evidence / Journal", "Evidence / Audit log"}
+    tabs = {"Requests", "Team", "Evidence / Journal", "Evidence / Audit log"}
     setup = {"Set-up / Progress", "Set-up / Plan", "Set-up / Plan / NEW_AWS"}
     assert tabs | setup <= set(result.stdout.splitlines())
 

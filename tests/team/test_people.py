@@ -173,7 +173,7 @@ class PeopleMachine(RuleBasedStateMachine):
     # --- Add, Remove and Replace ---
 
     def move_for(self, computer: str, kind: str, choice: int, is_admin: bool) -> Move:
-        """Return what the People tab would offer. It lists the keys that it has seen."""
+        """Return what the Team tab would offer. It lists the keys that it has seen."""
         truth, names = self.team.truth, ADMINS if is_admin else USERS
         absent = [it for it in names if it not in truth.users]
         present = [it for it in names if it in truth.users]

@@ -14,7 +14,6 @@ from pathlib import Path
 from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony.coordinator import CoordinatorFlow
 from approver_gui.flows.ceremony.model import CoordinatorState, LoggedIn
-from approver_gui.flows.ceremony.operations.admin import LEAST_M
 from approver_gui.flows.ceremony.operations.base import join_names
 from approver_gui.flows.ceremony.operations.consequences import (
     NO_CLUSTER_STATE,
@@ -22,7 +21,6 @@ from approver_gui.flows.ceremony.operations.consequences import (
     consequences,
     warnings_of,
 )
-from approver_gui.flows.cluster.cluster_state import team_of
 from approver_gui.flows.cluster.known_keys import KnownKeys
 from approver_gui.flows.cluster.roster_keeper import RosterFile
 from approver_gui.flows.files import read_file
@@ -35,9 +33,8 @@ from approver_gui.flows.people.held_keys import (
 )
 from approver_gui.flows.people.persons import require_assignable
 from approver_gui.flows.people.policy import PolicyEditor, policy_request, policy_warnings
-from approver_gui.hsm.types import Service
 from approver_gui.keys.pem import MAX_PEM_BYTES, parse_public_pem
-from approver_gui.keys.quorum import ClusterQuorum, Team, adoption_warnings, quorum_of
+from approver_gui.keys.quorum import Team, adoption_warnings
 from approver_gui.keys.roster import MAX_FILE_BYTES, Changes, Roster, RosterUser, changes, parse
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, say
@@ -234,14 +231,6 @@ def _with_cluster_roles(new: Roster, cluster: Roster) -> Roster:
 
 
 def _warnings(state: CoordinatorState, roster: Roster) -> Iterator[Sentence]:
-    if isinstance(state, LoggedIn):
-        team = team_of(roster, state.cluster_state)
-        for service in (Service.USER, Service.QUORUM):
-            needed = state.cluster_state.quorum_value(service.value) or 0
-            quorum = quorum_of(ClusterQuorum(service, needed), team)
-            if needed >= LEAST_M and quorum.verdict is not Verdict.GOOD:
-                message = say("Approvals for {service}: {words}")
-                yield message.format(service=service.value, words=quorum.forecast())
     missing = _users(roster, lambda member: bool(member.is_registered) and member.key is None)
     if missing:
         message = say(

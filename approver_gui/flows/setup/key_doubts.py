@@ -222,7 +222,7 @@ def disown_key(
             say("Replacing the key of {user} is a separate change of people.").format(
                 user=doubt.username
             ),
-            say("Choose Replace lost key on the People tab, or set lost_key in the plan."),
+            say("Choose Replace lost key on the Team tab, or set lost_key in the plan."),
         )
     journal.record(JournalEvent.REGISTRATION_DISOWNED, **_facts_of(doubt))
 

@@ -11,9 +11,7 @@ from approver_gui.flows.approving.checks.record_checks import (
     asked_facts,
     check_policy_is_current,
 )
-from approver_gui.flows.ceremony.operations.checks import overview
-from approver_gui.flows.cluster.cluster_state import ClusterState
-from approver_gui.flows.people.persons import person_warnings, require_assignable
+from approver_gui.flows.people.persons import person_warnings, person_words, require_assignable
 from approver_gui.flows.people.policy import WantedPolicy
 from approver_gui.journal import JournalEvent
 from approver_gui.tokens import codec
@@ -80,10 +78,11 @@ def test_policy_of_unnamed_users_stays_usable_and_names_can_be_approved(env):
     assert (is_enough(roster, "user2", "user3"), [*person_warnings(roster)]) == (True, [])
 
 
-def test_cluster_overview_shows_the_approved_person(env):
+def test_user_is_shown_with_the_approved_person(env):
     roster = with_persons(adopt(env, REQUIRES_BOB, user3="Bob"), user2="Bob")
-    members = overview(ClusterState(env.journal.find()[-1].at), roster, None).members.values()
-    assert [it.username for it in members if it.person == "Bob"] == ["user3"]
+    assert [it.username for it in roster.members if person_words(roster, it) == "Bob"] == [
+        "user3"
+    ]
 
 
 def test_naming_is_free_after_the_policy_is_removed(env):

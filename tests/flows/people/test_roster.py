@@ -155,21 +155,6 @@ def test_roster_problems_produce_warnings(roster, message):
     assert message in "".join(map(str, messages))
 
 
-def test_admin_quorum_close_to_lockout_produces_warning(coordinator):
-    coordinator.keep(a_roster())
-    coordinator.desk.raise_m()
-    coordinator.desk.log_in()
-    messages = [
-        str(warning)
-        for warning in warnings(coordinator.flow.session.state, coordinator.desk.state.roster)
-    ]
-    lost = "Losing two more approvers would lock you out"
-    assert [message.partition(lost)[0] for message in messages] == [
-        "Approvals for user: ",
-        "Approvals for quorum: ",
-    ]
-
-
 def test_duplicate_key_error_names_the_file_and_the_user(coordinator):
     coordinator.keep(a_roster())
     path = coordinator.pem_of("user3")

@@ -225,5 +225,5 @@ def test_sheets_are_required_only_by_a_first_policy(tmp_path):
     assert refusal(env.changing.create_first, wanted) == (
         "This cluster already has an approval policy",
         "The policy lacks a rule of the plan, and the set-up does not change it.",
-        "Change the policy on the People page, or with roster policy change.",
+        "Change the policy on the Team tab, or with roster policy change.",
     )

@@ -21,6 +21,7 @@ from approver_gui.tokens.codec import dump as dump_token
 from approver_gui.tokens.codec import parse as parse_token
 from approver_gui.tokens.operation_file import dump, encoding, parse_operation
 from approver_gui.ui.approver.review.dialogs import RejectDialog
+from approver_gui.ui.coordinator.controller import EVIDENCE
 from approver_gui.ui.coordinator.evidence.evidence_page import ReceiptDialog
 from tests.builders import a_login_token
 from tests.flows.cluster_harness import DOCUMENT, fail_after, unknown_outcome
@@ -73,7 +74,7 @@ def test_two_approvals_sign_file_and_produce_verifiable_receipt(ceremony_ui, ope
     after = events[events.index("execution_done") + 1 :]
     assert after[:2] == ["receipt_saved", "signature_saved"]
     assert not stage.state.live()
-    stage.turn_to(3)
+    stage.turn_to(EVIDENCE)
     stage.controller.evidence.check_receipt(stage.folder / f"{NAME}.receipt.json")
     stage.settle()
     dialog = stage.dialog(ReceiptDialog)

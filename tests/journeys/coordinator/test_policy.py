@@ -17,6 +17,7 @@ from approver_gui.tokens.codec import comparison_digest
 from approver_gui.tokens.policy import dump as dump_change
 from approver_gui.tokens.policy import parse as parse_change
 from approver_gui.tokens.voters import Policy
+from approver_gui.ui.coordinator.controller import TEAM
 from approver_gui.ui.coordinator.people.people_dialogs import (
     PolicyApprovalsDialog,
     PolicyDialog,
@@ -30,14 +31,14 @@ from tests.ui.late_results import close_early
 
 
 class PolicyStage(CoordinatorStage):
-    """A coordinator's window on the People tab, with cluster recognition enabled."""
+    """A coordinator's window on the Team tab, with cluster recognition enabled."""
 
     def __init__(self, qtbot, folder: Path) -> None:
         super().__init__(qtbot, folder, with_roster=False, knows_clusters=True)
 
     @property
     def page(self):
-        return self.controller.people
+        return self.controller.team
 
     @property
     def roster_file(self) -> Path:
@@ -96,7 +97,7 @@ class PolicyStage(CoordinatorStage):
 def policy_ui(qtbot, tmp_path):
     stage = PolicyStage(qtbot, tmp_path)
     stage.open_window().log_in()
-    stage.turn_to(2)
+    stage.turn_to(TEAM)
     stage.trust(a_roster())
     yield stage
     stage.close()

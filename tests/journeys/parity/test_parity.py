@@ -433,7 +433,7 @@ COLUMNS = (
     Column("set-up page", windows.setup_page, EXECUTING, BEGUN, is_window=True),
     Column("cluster setup", commands.cluster_setup, EXECUTING - {Need.MAIL}, BEGUN),
     Column("policy adopt", commands.policy_adopt, ADOPTING, CHANGED),
-    Column("policy on People page", windows.people_page, ADOPTING, CHANGED, is_window=True),
+    Column("policy on Team page", windows.people_page, ADOPTING, CHANGED, is_window=True),
     Column(
         "policy in change of people",
         windows.change_of_people,

@@ -19,7 +19,7 @@ from approver_gui.hsm.requests import DeleteUser, Sign
 from approver_gui.keys.roster import Roster
 from approver_gui.ui.coordinator.ceremony.page import CeremonyPage
 from approver_gui.ui.coordinator.people.people_form import PeopleAction
-from approver_gui.ui.coordinator.people.people_page import PeoplePage
+from approver_gui.ui.coordinator.people.team_page import TeamPage
 from tests.flows.ceremony.executing import execute_ceremony
 from tests.flows.cluster_harness import ADMINS, a_roster, ecdsa, public_key_of
 from tests.flows.executor.served import OWNER, ServedExecutor
@@ -215,7 +215,7 @@ def people_page(qtbot, exchange: Exchange) -> Iterator[Attempt]:
         _save_roster(stage, a_roster())
         sites.save_first_policy(exchange.folder / "home", exchange.situation.subject)
         stage.do(lambda flow: flow.reload_roster())
-        user = _User(stage, stage.show(PeoplePage(stage.context)), exchange)
+        user = _User(stage, stage.show(TeamPage(stage.context)), exchange)
         exchange.begin()
         user.click("Change policy")
         user.front.sheet.click()

@@ -16,13 +16,12 @@ from approver_gui.hsm.requests import DeleteTokens, ListUsers
 from approver_gui.text import say
 from approver_gui.ui.coordinator.ceremony.late_banner import LateRejectionBanner
 from approver_gui.ui.coordinator.ceremony.texts import time_of_day
-from approver_gui.ui.coordinator.cluster.cluster_page import DeleteTokensDialog
+from approver_gui.ui.coordinator.cluster.cluster_details import DeleteTokensDialog
 from approver_gui.ui.coordinator.context import LOOK_MS
 from approver_gui.ui.coordinator.controller import (
     CEREMONY,
-    CLUSTER,
     EVIDENCE,
-    PEOPLE,
+    TEAM,
     CoordinatorController,
 )
 from approver_gui.ui.coordinator.window import CoordinatorWindow, EndSessionDialog
@@ -43,7 +42,7 @@ def act(stage: CoordinatorStage, label: str) -> QAction:
 def lose(stage: CoordinatorStage) -> None:
     """Simulate the loss of the session during a request to the cluster."""
     stage.lose_at(ListUsers)
-    stage.controller.cluster.ask_again()
+    stage.controller.team.ask_again()
     stage.settle()
 
 
@@ -68,7 +67,7 @@ def test_preloading_keeps_the_notice_of_an_unfinished_change_until_people_are_sh
     controller.unfinished.tell("Unfinished change")
     opened.bot.waitUntil(lambda: controller.preloader.is_finished)
     assert controller.unfinished.isVisible()
-    opened.turn_to(PEOPLE)
+    opened.turn_to(TEAM)
     assert not controller.unfinished.isVisible()
 
 
@@ -96,7 +95,7 @@ def test_evidence_page_stays_hidden_until_its_tab_is_selected(opened):
     for count, label in ((2, "Evidence (2 unresolved)"), (0, "Evidence")):
         evidence.questions_found.emit(count)
         assert opened.window.tabs.tabText(EVIDENCE) == label
-    opened.controller.people.said.emit("Written to /media/\u202e<b>x</b>")
+    opened.controller.team.said.emit("Written to /media/\u202e<b>x</b>")
     assert opened.window.statusBar().currentMessage() == "Written to /media/\\u{202e}<b>x</b>"
 
 
@@ -119,7 +118,7 @@ def test_clicking_a_status_pill_opens_the_related_page_or_dialog(opened):
     assert opened.window.cluster.accessibleName() == "cluster cluster-abc234"
     assert "rehearsal" not in opened.window.cluster.toolTip()
     opened.window.cluster.click()
-    assert opened.window.tabs.currentIndex() == CLUSTER
+    assert opened.window.tabs.currentIndex() == TEAM
     opened.window.who.click()
     assert opened.controller.connecting.isVisible()
     opened.log_in()
@@ -135,7 +134,7 @@ def test_clicking_a_status_pill_opens_the_related_page_or_dialog(opened):
 def test_page_signals_navigate_to_other_pages(logged_in_ui):
     controller, tabs = logged_in_ui.controller, logged_in_ui.window.tabs
     ceremony = logged_in_ui.request()
-    logged_in_ui.turn_to(CLUSTER)
+    logged_in_ui.turn_to(TEAM)
     controller.operation.begun.emit(ceremony.id)
     assert tabs.currentIndex() == CEREMONY
     assert controller.ceremony.isVisible()
@@ -214,7 +213,7 @@ def test_transcript_can_be_saved_after_disconnecting(opened):
 def test_lost_session_notice_is_shown_on_every_page_until_handled(logged_in_ui):
     controller = logged_in_ui.controller
     logged_in_ui.request()
-    logged_in_ui.turn_to(CLUSTER)
+    logged_in_ui.turn_to(TEAM)
     lose(logged_in_ui)
     assert controller.lost.isVisible()
     assert "The session has ended" in visible_text(controller.lost)
@@ -269,7 +268,7 @@ def test_unreadable_settings_are_reported_once(coordinator_ui):
 
 def hang(stage: CoordinatorStage) -> None:
     stage.hold(ListUsers)
-    stage.controller.cluster.ask_again()
+    stage.controller.team.ask_again()
     assert stage.reached.wait(60)
     stage.bot.waitUntil(lambda: stage.controller.waiting.notice is not None, timeout=10_000)
 
@@ -297,7 +296,7 @@ def test_hanging_request_can_be_aborted_after_confirmation(logged_in_ui):
 
 def test_waiting_notice_is_not_shown_if_the_cluster_responds_quickly(logged_in_ui):
     waiting = logged_in_ui.controller.waiting
-    logged_in_ui.controller.cluster.ask_again()
+    logged_in_ui.controller.team.ask_again()
     logged_in_ui.settle()
     logged_in_ui.bot.waitUntil(lambda: not waiting._lingering.isActive())
     assert waiting.notice is None
@@ -318,7 +317,7 @@ def test_waiting_notice_is_not_shown_if_the_cluster_responds_quickly(logged_in_u
 def test_waiting_notice_works_inside_dialog_and_closes_with_it(opened):
     waiting = opened.controller.waiting
     opened.log_in("admin")
-    opened.controller.cluster.delete_tokens()
+    opened.controller.team.cluster.delete.click()
     dialog = opened.dialog(DeleteTokensDialog)
     waiting.offer()
     with opened.bot.waitSignal(waiting.notice.destroyed):
@@ -328,7 +327,7 @@ def test_waiting_notice_works_inside_dialog_and_closes_with_it(opened):
     waiting._on_waiting(False)
     waiting.clear()
     opened.hold(DeleteTokens)
-    opened.controller.cluster.delete_tokens()
+    opened.controller.team.cluster.delete.click()
     dialog = opened.dialog(DeleteTokensDialog)
     dialog.typed.setText("delete")
     dialog.primary.click()
@@ -356,7 +355,7 @@ def test_closing_with_live_token_asks_for_confirmation(logged_in_ui):
 
 def test_closing_during_request_warns_and_does_not_wait(logged_in_ui):
     logged_in_ui.hold(ListUsers)
-    logged_in_ui.controller.cluster.ask_again()
+    logged_in_ui.controller.team.ask_again()
     assert logged_in_ui.reached.wait(60)
     assert not logged_in_ui.window.close()
     dialog = logged_in_ui.dialog(EndSessionDialog)

@@ -10,7 +10,7 @@ from approver_gui.flows.cluster.cluster_connection import Local
 from approver_gui.flows.cluster.cluster_identity import ClusterPurpose, Colour
 from approver_gui.hsm.requests import DescribeHsms, ExportPublicKey
 from approver_gui.ui.controls.cluster_badge import ClusterBadgeLabel
-from approver_gui.ui.coordinator.cluster.cluster_page import ClusterNameDialog, shade
+from approver_gui.ui.coordinator.cluster.cluster_name import ClusterNameDialog, shade
 from approver_gui.ui.coordinator.window import EndSessionDialog
 from tests.flows.ceremony.executing import execute_ceremony
 from tests.flows.cluster_harness import alter_response

@@ -13,7 +13,7 @@ from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence
 from approver_gui.ui.backup.banner import BackupBanner
 from approver_gui.ui.coordinator.ceremony.dialogs import ConfirmExecutionDialog
-from approver_gui.ui.coordinator.controller import CEREMONY, CLUSTER, EVIDENCE
+from approver_gui.ui.coordinator.controller import CEREMONY, EVIDENCE, TEAM
 from tests.flows.ceremony.replies import token_rejection
 from tests.ui.coordinator.shown_pages import BatchPageDriver, CoordinatorEnv
 from tests.ui.findings import visible_text
@@ -118,7 +118,7 @@ def test_lost_session_has_one_message_and_one_button_until_the_login(logged_in_u
         controller.show_ceremony(token.id)
     logged_in_ui.lose_at(Sign if step == "execute" else ListUsers)
     if step == "refresh":
-        controller.cluster.ask_again()
+        controller.team.ask_again()
     elif step == "execute":
         controller.ceremony.view.act.click()
     else:
@@ -127,7 +127,7 @@ def test_lost_session_has_one_message_and_one_button_until_the_login(logged_in_u
     for dialog in logged_in_ui.dialogs(ConfirmExecutionDialog):
         logged_in_ui.press(dialog.primary)
     assert not logged_in_ui.dialogs(QMessageBox)
-    for tab in (CLUSTER, CEREMONY):
+    for tab in (TEAM, CEREMONY):
         logged_in_ui.turn_to(tab)
         assert visible_text(logged_in_ui.window).count("The session has ended") == 1
         buttons = [it for it in logged_in_ui.window.findChildren(QPushButton) if it.isVisible()]
@@ -137,7 +137,7 @@ def test_lost_session_has_one_message_and_one_button_until_the_login(logged_in_u
     logged_in_ui.press(controller.lost.again)
     assert isinstance(logged_in_ui.context.state, Connected)
     logged_in_ui.log_in()
-    for tab in (CLUSTER, CEREMONY):
+    for tab in (TEAM, CEREMONY):
         logged_in_ui.turn_to(tab)
         assert "has ended" not in visible_text(logged_in_ui.window)
 

@@ -556,7 +556,7 @@ def _with_cancelled_tokens(
         message = say(
             "A cancelled token stays valid until it expires or you log out, and the cluster"
             " refuses another one for the same service. To continue now, use Delete tokens..."
-            " on the Cluster tab."
+            " under Cluster details on the Team tab."
         )
     elif any(it.id in unused or (facts.requests and facts.requests.has(it)) for it in valid):
         # Some clusters also allow only one key token.

@@ -379,7 +379,7 @@ def _existing_key_problems(draft: PlanDraft) -> _Remarks:
             say("This cluster already has an approval policy"),
             say(
                 "The set-up does not change it. Choose the same rules here, or change the"
-                " policy on the People page."
+                " policy on the Team tab."
             ),
         )
     for key in draft.keys:

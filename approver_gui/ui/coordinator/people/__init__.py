@@ -1,2 +1,2 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The People page and its dialogs."""
+"""The Team page and its dialogs."""

@@ -17,7 +17,7 @@ from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.theme import tr
 from approver_gui.ui.controls.widgets import Label, RadioButton, button
 from approver_gui.ui.coordinator.context import CoordinatorContext
-from approver_gui.ui.coordinator.people.people_page import PeoplePage
+from approver_gui.ui.coordinator.people.team_page import TeamPage
 
 INDENT = 26  # the width of a radio button's indicator, in pixels
 
@@ -60,7 +60,7 @@ class NoRosterDialog(TaskDialog):
     """A dialog that stays open until there is a roster, it is waived, or the user logs out."""
 
     def __init__(
-        self, context: CoordinatorContext, page: Callable[[], PeoplePage], parent: QWidget
+        self, context: CoordinatorContext, page: Callable[[], TeamPage], parent: QWidget
     ) -> None:
         question = tr("This computer has no roster for this cluster")
         super().__init__(
@@ -126,7 +126,7 @@ class FirstLogin(QObject):
     def __init__(
         self,
         context: CoordinatorContext,
-        page: Callable[[], PeoplePage],
+        page: Callable[[], TeamPage],
         add_keys: Callable[[], None],
         window: QWidget,
     ) -> None:

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The People page's warnings, with the answers that end them."""
+"""The Team page's warnings, with the answers that end them."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Tests for operation preconditions, required approvals and quorum health."""
+"""Tests for operation preconditions and required approvals."""
 
 from contextlib import nullcontext
 from dataclasses import replace
@@ -12,8 +12,6 @@ from approver_gui.flows.ceremony.operations.admin import SetQuorum
 from approver_gui.flows.ceremony.operations.checks import (
     approvals_needed,
     cautions,
-    health,
-    overview,
     require_allowed,
 )
 from approver_gui.flows.ceremony.operations.kinds import (
@@ -28,7 +26,6 @@ from approver_gui.flows.cluster.cluster_state import ClusterState, roster_with_c
 from approver_gui.hsm.types import Role, Service
 from approver_gui.keys.algorithms import KeyKind
 from approver_gui.keys.roster import Roster
-from approver_gui.signing.checks import Verdict
 from approver_gui.tokens.voters import Policy
 from tests.flows.ceremony.cluster_states import (
     CRYPTO_USER,
@@ -271,79 +268,7 @@ def roster_for(cluster_state: ClusterState):
     return roster_with_cluster(a_roster(), cluster_state)
 
 
-@pytest.mark.parametrize(
-    ("how_many", "verdict", "words"),
-    [
-        (2, Verdict.DOUBT, "Losing two more approvers would lock you out permanently"),
-        (3, Verdict.DOUBT, "Losing one more approver would lock you out permanently"),
-        (
-            4,
-            Verdict.STOP,
-            "Key use or management is blocked: 4 approvals are required, but only 3 users"
-            " can approve.",
-        ),
-    ],
-)
-def test_quorum_health_reports_lockout_risk_of_key(how_many, verdict, words):
-    cluster_state = a_cluster_state(
-        0, keys=(a_key(use_quorum=how_many, manage_quorum=how_many),)
-    )
-    (item,) = health(cluster_state, roster_for(cluster_state))
-    assert item.quorum.verdict is verdict
-    assert words in str(item.words)
-    assert "release-key (0x220d)" in str(item.about)
-    assert "register a key" in str(item.advice)
-
-
-def test_quorum_is_healthy_with_two_spare_approvers():
-    key = a_key(shared_with=("user2", "user3", "user4"))
-    cluster_state = a_cluster_state(0, keys=(key,), more=(a_user("user4"),))
-    (item,) = health(cluster_state, roster_for(cluster_state))
-    assert str(item.advice) == "Add the public keys of user4 to the roster."
-    (item,) = health(cluster_state, Roster())  # Without any key, only the cluster counts.
-    assert (item.quorum.verdict, item.advice) == (Verdict.GOOD, None)
-    assert "Losing 3 more approvers would" in str(item.words)
-    idle = replace(cluster_state, users=(*cluster_state.users[:3], a_user("user4", quorum=())))
-    assert health(idle, roster_for(idle))[0].quorum.votes == 3  # user4 has no registered key
-
-
-def test_health_list_groups_admin_services_by_quorum_value_and_puts_the_worst_first():
-    values = (("user", 2), ("quorum", 2), ("cluster", 3))
-    cluster_state = replace(a_cluster_state(5, keys=(a_key(),)), quorum_values=values)
-    about = [str(item.about) for item in health(cluster_state, Roster())]
-    assert about == [
-        "Use of key release-key (0x220d)",
-        "Admins: cluster",
-        "Admins: user, quorum",
-    ]
-
-
-def test_health_list_omits_keys_that_are_public_invalid_or_need_no_quorum():
-    odd = a_key(reference="none", use_quorum=2)
-    quorum_of_one = a_key(use_quorum=1, manage_quorum=1)
-    cluster_state = a_cluster_state(0, keys=(a_key(key_class="public-key"), odd, quorum_of_one))
-    assert health(cluster_state, roster_for(cluster_state)) == ()
-
-
-def test_approvers_are_counted_only_for_a_key_with_a_quorum():
-    cluster_state = a_cluster_state(2, keys=(a_key(), replace(FREE, reference="0x99")))
-    quorums = overview(cluster_state, roster_for(cluster_state), None).quorums
-    assert {reference: it.votes for reference, it in quorums.items()} == {a_key().reference: 3}
-
-
 SEPARATED = Policy(excludes_requester=True)
-
-
-def test_cluster_page_counts_under_the_policy():
-    cluster_state = a_cluster_state(0, keys=(a_key(),))
-    seen = overview(cluster_state, replace(a_roster(), policy=SEPARATED), None)
-    assert seen.quorums[a_key().reference].names == ("user2", "user3")
-    assert [(str(it.words), str(it.advice)) for it in seen.health] == [
-        (
-            "Under the roster and its policy, 2 approvals are required and 2 can approve.",
-            "Have at least 2 more users register a key.",
-        )
-    ]
 
 
 @pytest.mark.parametrize(
@@ -367,21 +292,6 @@ def test_new_key_is_refused_if_its_users_could_never_meet_the_policy(
     state = LoggedIn(a_user_ref("user1"), cluster_state, replace(a_roster(), policy=policy))
     with pytest.raises(RefusedError, match=words) if words else nullcontext():
         require_allowed(GenerateKeyOperation(config), state)
-
-
-def test_overview_lists_quorum_keys_first_and_marks_those_at_risk(custodian):
-    state = custodian.state
-    seen = overview(state.cluster_state, state.roster, state.user)
-    assert [key.label for key in seen.keys[:2]] == ["release-key", "seal-key"]
-    marked = {key.label for key in seen.keys if key.reference in seen.verdicts}
-    assert marked == {"release-key", "seal-key"}
-    assert set(seen.verdicts.values()) == {Verdict.DOUBT}
-    assert [seen.quorums[key.reference].votes for key in seen.keys[:2]] == [3, 3]
-    assert seen.keys[2].reference not in seen.quorums
-    assert "app_user" not in {user.username for user in seen.users}
-    seen = overview(state.cluster_state, None, None)  # before login
-    assert seen.users
-    assert (seen.health, dict(seen.quorums)) == ((), {})
 
 
 RENAME = ChangeKeyAttribute(RELEASE_KEY, "label", "x")

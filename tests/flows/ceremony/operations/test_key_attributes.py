@@ -7,7 +7,7 @@ import pytest
 
 from approver_gui.errors import RefusedError
 from approver_gui.flows.ceremony.model import Executed
-from approver_gui.flows.ceremony.operations.checks import cautions, overview
+from approver_gui.flows.ceremony.operations.checks import cautions
 from approver_gui.flows.ceremony.operations.kinds import (
     ChangeKeyAttribute,
     GenerateKeyOperation,
@@ -15,6 +15,8 @@ from approver_gui.flows.ceremony.operations.kinds import (
     NewKeyConfig,
     request,
 )
+from approver_gui.flows.cluster.known_keys import KnownKeys
+from approver_gui.flows.people.overview import people_overview
 from approver_gui.hsm.requests import GenerateKeyPair, GenerateToken
 from approver_gui.hsm.types import Service
 from approver_gui.tokens.statements import requester_statements
@@ -39,7 +41,8 @@ def with_extractable_key(folder, *, is_hsm2m: bool) -> CoordinatorHarness:
 def warnings(env: CoordinatorHarness) -> tuple[str, str]:
     """Return the warning before a signature, and the one above the list of keys."""
     (caution,) = cautions(env.a_signing(label="old"), env.state.cluster_state)
-    return str(caution), str(overview(env.state.cluster_state, None, None).leaving)
+    overview = people_overview(env.state, env.state.roster, KnownKeys())
+    return str(caution), str(overview.problems[0])
 
 
 def test_hsm2m_key_becomes_non_extractable_but_earlier_copies_are_still_mentioned(tmp_path):

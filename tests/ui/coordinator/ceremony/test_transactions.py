@@ -36,7 +36,7 @@ from approver_gui.ui.coordinator.ceremony.stages.hand_over import ReceiptCodeDia
 from approver_gui.ui.coordinator.ceremony.transaction_view import HandOutTransactionDialog
 from approver_gui.ui.coordinator.certificates.certificate_dialogs import CreateRootDialog
 from approver_gui.ui.coordinator.cluster.address_dialog import AddressDialog
-from approver_gui.ui.coordinator.controller import CLUSTER
+from approver_gui.ui.coordinator.controller import TEAM
 from approver_gui.ui.coordinator.window import EndSessionDialog
 from tests.coins.safe_exports import a_pending_export, export_file
 from tests.coins.wallet import NOBODY, bitcoin_payment, ethereum_payment, safe_transaction
@@ -500,13 +500,13 @@ def test_addresses_advise_a_test_payment_only_on_a_real_cluster(qtbot, is_embedd
     assert ("Before you fund this key" in visible_text(dialog)) is not is_embedded
 
 
-def test_cluster_page_shows_full_addresses_for_the_chosen_network(window):
-    window.stage.turn_to(CLUSTER)
-    page = window.stage.controller.cluster
+def test_team_tab_shows_full_addresses_for_the_chosen_network(window):
+    window.stage.turn_to(TEAM)
+    page = window.stage.controller.team
     window.settle()
-    labels = [key.label for key in page.keys.model.rows]
-    page.keys.view.selectRow(labels.index("treasury"))
-    window.press(page.addresses)
+    page.quorums.selectRow([row.subject for row in page.quorums.rows.rows].index("treasury"))
+    assert page.key_panel.addresses.isVisible()
+    window.press(page.key_panel.addresses)
     dialog = window.stage.dialog(AddressDialog)
     for network in ("bitcoin", "eip155:1"):
         dialog.network.list.choose(network)

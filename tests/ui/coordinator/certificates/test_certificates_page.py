@@ -19,7 +19,7 @@ from approver_gui.ui.coordinator.certificates.certificate_dialogs import (
     PublishCrlDialog,
 )
 from approver_gui.ui.coordinator.certificates.certificate_view import CertificateDialog
-from approver_gui.ui.coordinator.controller import CLUSTER
+from approver_gui.ui.coordinator.controller import TEAM
 from approver_gui.ui.coordinator.evidence.evidence_page import ReceiptDialog
 from tests.flows.cluster_harness import USERS
 from tests.journeys.review_drivers import (
@@ -189,11 +189,11 @@ def test_root_issues_and_revokes_an_intermediate_that_openssl_verifies(operator,
     operator.stage.settle()
     assert (form.sign.certificate.text(), form.review.isEnabled()) == ("root.pem", True)
 
-    stage.turn_to(CLUSTER)
-    cluster = stage.controller.cluster
-    cluster.keys.view.choose([key.label for key in cluster.keys.model.rows].index("seal-key"))
+    stage.turn_to(TEAM)
+    team = stage.controller.team
+    team.quorums.choose([row.subject for row in team.quorums.rows.rows].index("seal-key"))
     stage.choose(tmp_path / "root.pub")
-    operator.press(cluster.save_key)
+    operator.press(team.key_panel.save_key)
     public_key = operator.openssl("x509 -in ca/root.pem -noout -pubkey")
     assert (tmp_path / "root.pub").read_text() == public_key
 

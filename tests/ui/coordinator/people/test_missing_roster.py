@@ -10,7 +10,7 @@ from approver_gui.flows.people.roster import RosterChanges
 from approver_gui.journal import JournalEvent
 from approver_gui.keys.roster import dump
 from approver_gui.tokens.voters import Policy
-from approver_gui.ui.coordinator.controller import PEOPLE
+from approver_gui.ui.coordinator.controller import TEAM
 from approver_gui.ui.coordinator.people.keys_dialog import PublicKeysDialog
 from approver_gui.ui.coordinator.people.missing_roster import FirstLoginDialog, NoRosterDialog
 from approver_gui.ui.coordinator.people.people_dialogs import ReviewDialog
@@ -145,9 +145,9 @@ def test_dropped_key_replaces_another_only_after_the_name_is_typed(logged_in_ui)
     logged_in_ui.do(
         partial(RosterChanges(logged_in_ui.keeper).set_policy, Policy(requires_sheet=True))
     )
-    logged_in_ui.turn_to(PEOPLE)
+    logged_in_ui.turn_to(TEAM)
     assert drop_on(
-        logged_in_ui.controller.people,
+        logged_in_ui.controller.team,
         logged_in_ui.write_file(public_pem("user3"), "user3.pub"),
     )
     logged_in_ui.settle()
@@ -177,11 +177,11 @@ def test_keys_are_refused_if_the_roster_changed_during_the_review(logged_in_ui):
 def test_people_tab_reopens_the_key_dialog_and_imports_a_dropped_roster(stage):
     stage.press(answer_no(stage).cancel)
     user = WindowUser(stage, Effort(), by_keyboard=False)
-    stage.turn_to(PEOPLE)
+    stage.turn_to(TEAM)
     stage.settle()
     user.click("Add public keys")
     assert "-in PRIVATE_KEY " in stage.dialog(PublicKeysDialog).command.text()
     user.click("Later")
-    drop_on(stage.controller.people, stage.write_file(dump(a_roster()), "team.json"))
+    drop_on(stage.controller.team, stage.write_file(dump(a_roster()), "team.json"))
     stage.settle()
     assert isinstance(user.front, ReviewDialog)

@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Tests for the People page's dialogs."""
+"""Tests for the Team page's dialogs."""
 
 import pytest
 
 from approver_gui.text import first_words, grouped_hex
+from approver_gui.ui.coordinator.controller import TEAM
 from approver_gui.ui.coordinator.people.keys_dialog import PublicKeysDialog
 from approver_gui.ui.coordinator.people.people_dialogs import (
     PersonDialog,
@@ -17,12 +18,12 @@ from tests.ui.findings import visible_text
 @pytest.fixture
 def stage(recognising_ui):
     recognising_ui.open_window().log_in()
-    recognising_ui.turn_to(2)
+    recognising_ui.turn_to(TEAM)
     return recognising_ui
 
 
 def test_each_people_dialog_explains_which_input_is_missing(stage):
-    page, shown = stage.controller.people, ShownWindows()
+    page, shown = stage.controller.team, ShownWindows()
     member = next(
         candidate for candidate in page.roster.members if candidate.username == "user2"
     )

@@ -9,9 +9,9 @@ from approver_gui.flows.cluster.cluster_connection import parse
 from approver_gui.flows.setup.running import stops
 from approver_gui.keys.roster import Roster, RosterUser
 from approver_gui.ui.controls.dialogs import SecretField
-from approver_gui.ui.coordinator.controller import PEOPLE
+from approver_gui.ui.coordinator.controller import TEAM
 from approver_gui.ui.coordinator.people.people_form import PeopleAction, PeopleChangeDialog
-from approver_gui.ui.coordinator.people.people_page import PeoplePage
+from approver_gui.ui.coordinator.people.team_page import TeamPage
 from tests.flows.executor.harness import ADMINS
 from tests.hsm.approvers import approved, key_of, public_pem, signed
 from tests.hsm.harness import password
@@ -30,21 +30,21 @@ def stage(qtbot, tmp_path, make_executor):
         yield executor_stage
 
 
-def add_person(stage: ExecutorStage) -> PeoplePage:
+def add_person(stage: ExecutorStage) -> TeamPage:
     """Connect through the executor, add the admins' keys to the roster and click Add person."""
     stage.log_in()
     admins = tuple(RosterUser(name, "admin", name, key_of(name).public) for name in ADMINS)
     members = (*admins, *stage.context.keeper.load().members)
     stage.context.keeper.save(Roster(members), {admin.user_id for admin in admins})
     stage.do(lambda flow: flow.reload_roster())
-    stage.controller.turn_to(PEOPLE)
+    stage.controller.turn_to(TEAM)
     stage.settle()
     assert stage.context.uses_executor
-    stage.press(stage.controller.people.add)
-    return stage.controller.people
+    stage.press(stage.controller.team.add)
+    return stage.controller.team
 
 
-def answer_stop(stage: ExecutorStage, page: PeoplePage) -> None:
+def answer_stop(stage: ExecutorStage, page: TeamPage) -> None:
     match stop := page.changing.stop:
         case stops.ApprovalsStop(token=token):
             data = approved(token.saved.path.read_bytes(), *ADMINS, role="admin")

@@ -17,8 +17,8 @@ from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.coordinator.people.missing_roster import NoRosterDialog
 from approver_gui.ui.coordinator.people.people_dialogs import PolicyDialog
 from approver_gui.ui.coordinator.people.people_form import PeopleChangeDialog
-from approver_gui.ui.coordinator.people.people_page import PeoplePage
 from approver_gui.ui.coordinator.people.roster_repair import RosterRepairDialog
+from approver_gui.ui.coordinator.people.team_page import TeamPage
 from approver_gui.ui.coordinator.people.warnings_panel import WarningAnswers
 from tests.flows.cluster_harness import a_roster
 from tests.flows.people.rosters import EMPTY_POLICY, with_policy_step
@@ -48,7 +48,7 @@ def page_with(stage, roster):
     stage.context.keeper.load()
     stage.context.keeper.save(roster, [it.user_id for it in roster.members])
     stage.do(lambda flow: flow.reload_roster())
-    return stage.show(PeoplePage(stage.context))
+    return stage.show(TeamPage(stage.context))
 
 
 def saved_change(stage):

@@ -3,28 +3,28 @@
 
 from approver_gui.flows.setup.running import stops
 from approver_gui.keys.roster import RosterUser
-from approver_gui.ui.coordinator.controller import PEOPLE
+from approver_gui.ui.coordinator.controller import TEAM
 from approver_gui.ui.coordinator.people.people_form import PeopleAction, PeopleChangeDialog
-from approver_gui.ui.coordinator.people.people_page import PeoplePage
+from approver_gui.ui.coordinator.people.team_page import TeamPage
 from tests.ui.coordinator.setup.stage import SetupStage
 
 NEWCOMER = "user9"
 
 
 class PeopleStage(SetupStage):
-    """A coordinator's window that shows the People tab."""
+    """A coordinator's window that shows the Team tab."""
 
-    def open_people(self, size: tuple[int, int] = (1024, 600)) -> PeoplePage:
+    def open_people(self, size: tuple[int, int] = (1024, 600)) -> TeamPage:
         """Set up the cluster, and connect to it without a login."""
         self.harness.with_key()
         return self.show_people(size)
 
-    def show_people(self, size: tuple[int, int] = (1024, 600)) -> PeoplePage:
+    def show_people(self, size: tuple[int, int] = (1024, 600)) -> TeamPage:
         controller = self.open_window(size=size, tab=0)
         controller.connecting.connect_to(self.harness.target.connection)
         self.settle()
-        controller.turn_to(PEOPLE)
-        self._page = controller.people
+        controller.turn_to(TEAM)
+        self._page = controller.team
         self.settle()
         return self._page
 

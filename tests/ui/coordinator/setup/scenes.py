@@ -135,7 +135,7 @@ def _dialogs(stage: SetupStage) -> Iterator[Scene]:
 
 
 def every_change_of_people(stage: PeopleStage, size: tuple[int, int]) -> Iterator[Scene]:
-    """Yield the People tab, its forms, and each stop of the replacement of a person."""
+    """Yield the Team tab, its forms, and each stop of the replacement of a person."""
     page = stage.open_people(size)
     window, member = page.window(), stage.member(USERS[-1])
     yield "people: without a login", window

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Tests for the People tab's overview, its form, and the page that runs a change."""
+"""Tests for the Team tab's overview, its form, and the page that runs a change."""
 
 from contextlib import closing
 from dataclasses import replace
@@ -47,10 +47,10 @@ def test_admin_sees_the_stored_keys_with_their_date(stage):
     stage.settle()
 
     shown = {row[1]: row for row in rows(stage.page.quorums.rows)}
-    assert shown[KEY] == ["1", KEY, "2026-03-14", f"2 of 3: {', '.join(USERS)}"]
-    assert shown["Any other keys"][0] == "unknown"
+    assert shown[KEY][:5] == ["1", KEY, "2 of 3", "2026-03-14", ", ".join(USERS)]
+    assert "A key is missing here if" in visible_text(stage.page)
     assert statuses(stage)[USERS[1]] == "can approve"
-    assert {row[1]: row[5] for row in rows(stage.page.rows)}["admin"] == "no admin quorum"
+    assert {row[1]: row[4] for row in rows(stage.page.rows)}["admin"] == ""
 
 
 def test_form_does_not_promise_to_delete_a_keys_owner(stage):

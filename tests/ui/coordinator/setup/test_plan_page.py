@@ -474,9 +474,7 @@ def test_plan_with_a_leaver_is_not_opened_without_that_setting(ui):
     save_plan(replace(before.plan(), leaving=("user9",)), file)
     ui.choose(file)
     ui.press("Open plan...")
-    assert (
-        "People tab" in ui.page.error.accessibleName() + ui.page.error.accessibleDescription()
-    )
+    assert "Team tab" in ui.page.error.accessibleName() + ui.page.error.accessibleDescription()
     assert ui.page.draft == before
 
 

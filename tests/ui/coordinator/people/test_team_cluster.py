@@ -1,10 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Tests for the Cluster page: cluster state and the risk of losing a quorum."""
+"""Tests for the cluster's state and details on the Team tab."""
 
 from dataclasses import replace
 
 import pytest
-from PySide6.QtCore import Qt
 
 from approver_gui.flows.ceremony.model import VoidReason
 from approver_gui.hsm.answers import KeyPage, LiveToken
@@ -15,12 +14,8 @@ from approver_gui.hsm.requests import (
     ListUsers,
 )
 from approver_gui.hsm.types import TokenScope
-from approver_gui.ui.coordinator.cluster.cluster_page import (
-    MOST_PANELS,
-    MOST_ROWS,
-    ClusterPage,
-    DeleteTokensDialog,
-)
+from approver_gui.ui.coordinator.cluster.cluster_details import DeleteTokensDialog
+from approver_gui.ui.coordinator.people.team_page import MAX_WARNINGS, TeamPage
 from tests.flows.ceremony.cluster_states import an_unchecked_deletion
 from tests.flows.cluster_harness import alter_response, fail_before, hsm_refusal
 from tests.ui.coordinator.stage import CoordinatorStage
@@ -30,67 +25,74 @@ pytestmark = pytest.mark.long
 
 
 @pytest.fixture
-def page(coordinator_ui: CoordinatorStage) -> ClusterPage:
-    return coordinator_ui.show(ClusterPage(coordinator_ui.context))
+def page(coordinator_ui: CoordinatorStage) -> TeamPage:
+    return coordinator_ui.show(TeamPage(coordinator_ui.context))
 
 
-def test_cluster_page_shows_users_after_connecting_and_keys_only_after_login(
-    coordinator_ui, page
-):
-    assert "Connect to see the cluster" in visible_text(page)
-    page.delete_tokens()
-    assert coordinator_ui.dialogs(DeleteTokensDialog) == []
-    assert not page.users.isVisible()
+def details(table) -> dict[str, dict[str, str]]:
+    """Return each row's cells by their column's title, with the rows by their name."""
+    titles = [column.title for column in table.rows.columns]
+    return {row[1]: dict(zip(titles, row, strict=True)) for row in rows(table.rows)}
+
+
+def test_users_and_details_need_a_connection_and_keys_a_login(coordinator_ui, page):
+    assert "Not connected" in visible_text(page)
+    assert not page.details.isVisible()
     with coordinator_ui.bot.waitSignal(page.connect_asked):
         page.connect_button.click()
     coordinator_ui.connect()
-    assert page.users.isVisible()
-    assert not page.keys.isVisible()
+    assert list(details(page.quorums)) == ["Admin operations"]
+    assert page.unlisted.isVisible()
+    assert "HSMs" not in visible_text(page)
+    page.details.link.click()
     assert "Log in to see keys and tokens" in visible_text(page)
-    assert [row[0] for row in rows(page.hsms.model)] == ["HSM-0001", "HSM-0002"]
-    assert rows(page.values.model) == [["user", "1"], ["quorum", "1"]]
-    assert page.refresh.isEnabled()
+    assert not page.cluster.delete.isVisible()
+    assert [row[0] for row in rows(page.cluster.hsms.model)] == ["HSM-0001", "HSM-0002"]
+    assert rows(page.cluster.values.model) == [["user", "1"], ["quorum", "1"]]
 
 
 def test_page_lists_users_keys_and_lockout_risk(coordinator_ui, page):
     coordinator_ui.log_in()
-    users = {row[0]: row[1:] for row in rows(page.users.model)}
-    known = ["crypto-user", "Person user2", "registered", "no", "usable", "consistent"]
-    assert users["user2"] == known
+    users = details(page.table)
+    assert list(users["user2"].values())[-4:] == ["registered", "no", "no", "consistent"]
     assert "app_user" not in users
-    first = rows(page.keys.model)[0]
-    assert first[0] == "release-key"
-    assert first[1].startswith("0x22")
-    assert first[3] == "2 of 3 to use, 2 to manage"
-    free = [row[3] for row in rows(page.keys.model) if row[0] == "free-key"]
-    assert free == ["none needed"]
+    keys = details(page.quorums)
+    assert list(keys["release-key"].values())[:3] == ["1", "release-key", "2 of 3"]
+    assert keys["free-key"]["Spare approvers"] == "no quorum"
+    assert page.quorums.isColumnHidden(3)  # Every key was listed now.
+    assert not page.problems.isVisible()
+    page.quorums.selectRow(0)
+    assert not page.table.selectionModel().hasSelection()
     shown = visible_text(page)
-    assert "Use of key release-key" in shown
     consequence = "lock you out permanently: 2 approvals are required and 3 can approve."
     assert f"Losing two more approvers would {consequence}" in shown
-    assert "Have at least one more user register a key." in shown
-    assert not page.delete.isVisible()
-    assert (
-        "Only admins can delete tokens. Your tokens become invalid when you log out." in shown
-    )
-    page.delete_tokens()
-    assert coordinator_ui.dialogs(DeleteTokensDialog) == []
-    with coordinator_ui.bot.assertNotEmitted(page.users.model.modelReset):
+    assert "0x22" not in shown
+    page.key_panel.details.link.click()
+    coordinator_ui.press(page.refresh)  # The key stays selected.
+    assert "Key reference: 0x22" in visible_text(page.key_panel)
+    assert "Shared with: user2, user3" in visible_text(page.key_panel)
+    page.details.link.click()
+    assert not page.cluster.delete.isVisible()
+    assert "Only admins can delete tokens." in visible_text(page)
+    with coordinator_ui.bot.assertNotEmitted(page.rows.modelReset):
         coordinator_ui.do(lambda flow: flow.tick())  # an unchanged cluster state is not redrawn
-    keys = coordinator_ui.state.cluster_state.keys
-    page.keys.show_rows([replace(key, coverage="inconsistent") for key in keys])
-    assert rows(page.keys.model)[0][7] == "inconsistent"
-    mark = page.keys.model.data(page.keys.model.index(0, 7), Qt.ItemDataRole.DecorationRole)
-    assert not mark.isNull()
 
 
-def test_cluster_page_shows_the_admin_lockout_risk_to_an_admin(coordinator_ui, page):
+def test_admin_sees_the_reserve_of_the_admins(coordinator_ui, page):
     coordinator_ui.harness.raise_m()
     coordinator_ui.log_in("admin")
-    shown = visible_text(page)
-    assert "Admins: user, quorum" in shown
-    assert "Losing two more approvers would lock you out permanently" in shown
-    assert "This user owns no keys" in shown
+    page.quorums.selectRow(list(details(page.quorums)).index("Admin operations"))
+    assert "Losing two more approvers would lock you out" in visible_text(page.key_panel)
+    assert not page.key_panel.save_key.isVisible()
+
+
+@pytest.mark.parametrize(("bar", "column"), [("bar", "MFA"), ("quorum_bar", "Non-extractable")])
+def test_saved_lists_include_the_details(coordinator_ui, page, bar, column):
+    coordinator_ui.log_in()
+    coordinator_ui.choose(path := coordinator_ui.drive / "list.csv")
+    getattr(page, bar).export_button.click()
+    coordinator_ui.settle()
+    assert column in path.read_text("utf-8").splitlines()[0]
 
 
 def test_inconsistent_users_are_reported_with_repair_advice(coordinator_ui, page):
@@ -108,15 +110,15 @@ def test_inconsistent_users_are_reported_with_repair_advice(coordinator_ui, page
     coordinator_ui.log_in()
     assert "User user2 (crypto-user) is inconsistent across HSMs." in visible_text(page)
     assert "Repeat the last change to this user" in visible_text(page)
-    users = {row[0]: row for row in rows(page.users.model)}
-    assert users["user2"][4:] == ["inconsistent"] * 3
     assert "Inconsistent attributes: locked, mfa." in visible_text(page)
-    assert users["officer1"][1] == users["officer1"][3] == "inconsistent"
-    assert users["user3"][5] == "locked"
-    assert users["user1"][3] == "none"
+    users = details(page.table)
+    assert list(users["user2"].values())[-3:] == ["inconsistent"] * 3
+    assert users["officer1"]["Status"] == users["officer1"]["Approval key"] == "inconsistent"
+    assert users["user3"]["Status"] == "locked"
+    assert users["user1"]["Approval key"] == "none"
 
 
-def test_cluster_page_lists_active_tokens_or_explains_why_it_cannot(coordinator_ui, page):
+def test_page_lists_active_tokens_or_explains_why_it_cannot(coordinator_ui, page):
     tokens = (
         LiveToken("user1", "key-usage", 2, 0, 425, "full"),
         LiveToken("admin", "quorum", None, None, None, "inconsistent"),
@@ -124,7 +126,8 @@ def test_cluster_page_lists_active_tokens_or_explains_why_it_cannot(coordinator_
     )
     coordinator_ui.harness.faults[ListTokens] = alter_response(lambda _none: tokens)
     coordinator_ui.log_in()
-    assert rows(page.tokens.model) == [
+    page.details.link.click()
+    assert rows(page.cluster.tokens.model) == [
         ["key-usage", "", "user1", "1", "2", "7:05", "consistent"],
         ["quorum", "", "admin", "1", "1", "not reported", "inconsistent"],
         ["key-usage", "0xf00d", "user2", "1", "not reported", "not reported", "not reported"],
@@ -136,37 +139,25 @@ def test_cluster_page_lists_active_tokens_or_explains_why_it_cannot(coordinator_
 
 def test_missing_details_of_key_usage_tokens_are_taken_from_the_key_list(coordinator_ui, page):
     coordinator_ui.log_in()
+    page.details.link.click()
     for _ in range(2):
         coordinator_ui.request()
     assert "Valid tokens requested since that refresh: 2" in visible_text(page)
     coordinator_ui.press(page.refresh)
-    key = next(row[1] for row in rows(page.keys.model) if row[0] == "release-key")
+    key = details(page.quorums)["release-key"]["Key reference"]
     known = ["key-usage", key, "user1", "2", "2", "not reported", "not reported"]
-    assert rows(page.tokens.model) == [known]
-
-
-def test_long_table_has_limited_height(coordinator_ui, page):
-    coordinator_ui.log_in()
-    heights, view = [], page.users.view
-    for users in (
-        coordinator_ui.state.cluster_state.users[:2],
-        coordinator_ui.state.cluster_state.users * 10,
-    ):
-        page.users.show_rows(users)
-        coordinator_ui.settle()
-        coordinator_ui.bot.waitUntil(lambda: view.height() == view.sizeHint().height())
-        heights.append(view.height())
-    assert heights[0] < heights[1] < MOST_ROWS * 40
+    assert rows(page.cluster.tokens.model) == [known]
 
 
 def test_refresh_shows_changes_or_lost_session(coordinator_ui, page):
     coordinator_ui.log_in()
     coordinator_ui.harness.raise_m()
+    page.details.link.click()
     page.refresh.click()
     assert not page.refresh.isEnabled()
     page.ask_again()  # via the shortcut, while a refresh is running
     coordinator_ui.settle()
-    assert rows(page.values.model) == [["user", "2"], ["quorum", "2"]]
+    assert rows(page.cluster.values.model) == [["user", "2"], ["quorum", "2"]]
     assert page.refresh.isEnabled()
     assert coordinator_ui.harness.asked_for(ListUsers) == 3
     coordinator_ui.lose_at(ListUsers)
@@ -186,7 +177,7 @@ def test_extractable_keys_are_reported_with_advice(coordinator_ui, page):
     coordinator_ui.press(page.refresh)
     assert "are extractable: seal-key." in visible_text(page)
     assert "Generate new keys" in visible_text(page)
-    stays = {row[0]: row[4] for row in rows(page.keys.model) if "pair" in row[2]}
+    stays = {name: key["Non-extractable"] for name, key in details(page.quorums).items()}
     assert (stays["seal-key"], stays["release-key"]) == ("no", "yes")
 
 
@@ -200,25 +191,26 @@ def test_key_that_was_extractable_is_not_shown_as_simply_non_extractable(coordin
     coordinator_ui.harness.faults[ListKeys] = alter_response(changed)
     coordinator_ui.press(page.refresh)
     assert "were extractable earlier" in visible_text(page)
-    assert "now, but not always" in {row[4] for row in rows(page.keys.model)}
+    assert details(page.quorums)["seal-key"]["Non-extractable"] == "now, but not always"
 
 
 def test_deleting_tokens_requires_typed_confirmation(coordinator_ui, page):
     coordinator_ui.harness.raise_m()
     coordinator_ui.log_in("admin")
     ceremony = coordinator_ui.request(an_unchecked_deletion())
+    page.details.link.click()
     for scope, message in (
-        (TokenScope.USER, "Ceremonies that will end: 1"),
-        (TokenScope.ALL, "No ceremony in this window needs a token."),
+        (TokenScope.USER, "Operations that will end: 1"),
+        (TokenScope.ALL, "No operation in this window needs a token."),
     ):
-        page.delete.click()
+        page.cluster.delete.click()
         dialog = coordinator_ui.dialog(DeleteTokensDialog)
         assert message in visible_text(dialog)
         assert dialog.whose.currentText() == "My tokens"
         dialog.whose.setCurrentIndex(list(TokenScope).index(scope))
         assert not dialog.primary.isEnabled()
         dialog.typed.setText("delete")
-        with coordinator_ui.bot.waitSignal(page.said):
+        with coordinator_ui.bot.waitSignal(coordinator_ui.context.said):
             dialog.primary.click()
         asked = [
             request
@@ -255,33 +247,28 @@ def test_key_pair_has_one_row_and_unmatched_halves_keep_theirs(coordinator_ui, p
 
     coordinator_ui.harness.faults[ListKeys] = alter_response(listed)
     coordinator_ui.log_in()
-    shown = rows(page.keys.model)
-    assert [row[:3] for row in shown if "pair" in row[2]] == [
-        ["a / a-pub", "0x1", "rsa key pair"],
-        ["c", "0x5", "rsa key pair"],
-    ]
-    assert len(shown) == 9
+    shown = details(page.quorums)
+    pairs = {name: key["Public key"] for name, key in shown.items() if "pair" in key["Kind"]}
+    assert pairs == {"a": "a-pub", "c": "c"}
+    assert len(shown) == 9 + 1  # and the admins
+    assert shown["e (0xb)"]["Replication"] == "inconsistent"
 
 
-def test_number_of_lockout_panels_is_limited_with_many_keys(coordinator_ui, page):
+def test_number_of_problems_and_height_of_the_key_list_are_limited_with_many_keys(
+    coordinator_ui, page
+):
     def many(answer: object) -> object:
         key = next(candidate for candidate in answer.keys if candidate.use_quorum)
+        key = replace(key, use_quorum=3)
         keys = [replace(key, reference=f"0x{at:x}", label=f"key {at}") for at in range(1, 41)]
         return KeyPage(tuple(keys), len(keys))
 
     coordinator_ui.harness.faults[ListKeys] = alter_response(many)
     coordinator_ui.log_in()
-    assert visible_text(page).count("Use of key") == MOST_PANELS
-    assert f"And {40 - MOST_PANELS} more like these." in visible_text(page)
-    assert len(rows(page.keys.model)) == 40
-
-
-def test_hidden_page_is_rendered_only_when_shown(coordinator_ui):
-    page = ClusterPage(coordinator_ui.context)
-    coordinator_ui.log_in()
-    assert rows(page.users.model) == []
-    assert "As reported by the cluster" in coordinator_ui.show(page)._taken.text()
-    assert len(rows(page.users.model)) == 6
+    assert visible_text(page.problems).count("Losing one more") == MAX_WARNINGS
+    assert f"And {40 - MAX_WARNINGS} more." in visible_text(page)
+    assert len(rows(page.quorums.rows)) == 40 + 1
+    assert page.quorums.height() < 10 * page.quorums.rowHeight(0)
 
 
 @pytest.mark.parametrize(
@@ -295,4 +282,4 @@ def test_key_list_shows_whether_a_key_can_be_deleted(coordinator_ui, page, value
 
     coordinator_ui.harness.faults[ListKeys] = alter_response(with_attribute)
     coordinator_ui.log_in()
-    assert {row[-1] for row in rows(page.keys.model)} == {expected}
+    assert details(page.quorums)["release-key"]["Destroyable"] == expected

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Tests for listing approvers and reviewing roster changes on the People page."""
+"""Tests for listing approvers and reviewing roster changes on the Team tab."""
 
 from dataclasses import replace
 
@@ -20,7 +20,8 @@ from approver_gui.ui.coordinator.people.people_dialogs import (
     ReviewDialog,
     policy_words,
 )
-from approver_gui.ui.coordinator.people.people_page import PeoplePage, PersonPanel
+from approver_gui.ui.coordinator.people.team_page import TeamPage
+from approver_gui.ui.coordinator.people.team_panels import PersonPanel
 from tests.flows.cluster_harness import a_roster
 from tests.hsm.approvers import key_of
 from tests.tokens.policies import PAYMENTS
@@ -33,10 +34,10 @@ USER3 = "crypto-user/user3"
 
 
 @pytest.fixture
-def page(coordinator_ui) -> PeoplePage:
+def page(coordinator_ui) -> TeamPage:
     """Provide the page with ``user1`` logged in and every key in the roster."""
     coordinator_ui.log_in()
-    return coordinator_ui.show(PeoplePage(coordinator_ui.context))
+    return coordinator_ui.show(TeamPage(coordinator_ui.context))
 
 
 def keep(coordinator_ui: CoordinatorStage, roster: Roster) -> None:
@@ -52,13 +53,13 @@ def kept(coordinator_ui: CoordinatorStage) -> Roster:
     return parse(coordinator_ui.places.roster_file.read_bytes())
 
 
-def choose(page: PeoplePage, user_id: str) -> None:
+def choose(page: TeamPage, user_id: str) -> None:
     at = [row.user_id for row in page.rows.rows].index(user_id)
     page.table.selectRow(at)
 
 
 def add(
-    coordinator_ui: CoordinatorStage, page: PeoplePage, user_id: str, key: str
+    coordinator_ui: CoordinatorStage, page: TeamPage, user_id: str, key: str
 ) -> ReviewDialog:
     """Add a key from a PEM file for a user, and return the review dialog."""
     choose(page, user_id)
@@ -69,12 +70,11 @@ def add(
 
 def test_all_users_are_listed_and_selected_user_shows_comparison_words(coordinator_ui, page):
     *others, last = rows(page.rows)
-    assert last == [
+    assert last[:5] == [
         "can approve",
         "user3",
         "crypto-user",
         "Person user3",
-        "never",
         "release-key, seal-key",
     ]
     assert len(others) == 5
@@ -86,9 +86,9 @@ def test_all_users_are_listed_and_selected_user_shows_comparison_words(coordinat
     words = to_pgp_words(key_of("user3").public.fingerprint())
     shown = visible_text(page.panel)
     assert (" ".join(words[:8]) in shown, words[-1] in shown) == (True, False)
-    page.panel.in_full.set_open(True)
+    page.panel.details.set_open(True)
     assert all(word in visible_text(page.panel) for word in words)
-    assert "This key was not registered or tested on this computer." in shown
+    assert "Key registered or tested here: never" in visible_text(page.panel)
     assert page.panel.panel.accessibleName() == USER3
     assert " ".join(words[:8]) in page.panel.panel.accessibleDescription()
 
@@ -105,7 +105,7 @@ def test_user_without_key_is_advised_whether_to_add_or_register(
 ):
     panel = show(PersonPanel(can_change=True))
     panel.show_member(
-        Roster().with_users([("ann", "admin", is_registered)]).members[0], PeopleOverview()
+        Roster().with_users([("ann", "admin", is_registered)]).members[0], PeopleOverview(), ""
     )
     assert advice in visible_text(panel)
     assert [act.text() for act in panel.acts if act.property("role") == "primary"] == [
@@ -113,12 +113,13 @@ def test_user_without_key_is_advised_whether_to_add_or_register(
     ]
 
 
-def test_people_page_shows_when_each_key_was_last_used(coordinator_ui):
+def test_details_show_when_a_key_was_registered_or_tested(coordinator_ui):
     keep(coordinator_ui, a_roster().proved([USER3], coordinator_ui.clock()))
-    page = coordinator_ui.show(PeoplePage(coordinator_ui.context))
-    assert [rows(page.rows)[-1][at] for at in (0, 4)] == ["keys unknown", "2026-03-14"]
+    page = coordinator_ui.show(TeamPage(coordinator_ui.context))
+    assert rows(page.rows)[-1][0] == "keys unknown"
     choose(page, USER3)
-    assert "last used successfully on 2026-03-14 12:00:00 UTC" in visible_text(page.panel)
+    page.panel.details.link.click()
+    assert "registered or tested here: 2026-03-14 12:00:00 UTC" in visible_text(page.panel)
     keep(
         coordinator_ui, Roster((RosterUser("user1", "crypto-user", f"{HOSTILE_NAME}<b>x</b>"),))
     )
@@ -130,7 +131,7 @@ def test_people_page_shows_when_each_key_was_last_used(coordinator_ui):
 
 def test_empty_page_explains_next_step(qtbot, tmp_path):
     stage = CoordinatorStage(qtbot, tmp_path, with_roster=False)
-    page = stage.show(PeoplePage(stage.context))
+    page = stage.show(TeamPage(stage.context))
     assert "Log in to the cluster to list its users" in visible_text(page)
     assert not page.table.isVisible()
     assert "policy" not in visible_text(page)
@@ -139,7 +140,8 @@ def test_empty_page_explains_next_step(qtbot, tmp_path):
     assert (page.export.isEnabled(), page.policy_panel.change.isVisible()) == (True, True)
     assert len(rows(page.rows)) == 6
     last = rows(page.rows)[-1]
-    assert last == ["key not in roster", "user3", "crypto-user", "not assigned", "", "unknown"]
+    assert last[:5] == ["key not in roster", "user3", "crypto-user", "", ""]
+    assert [page.table.isColumnHidden(at) for at in range(5)] == [False] * 3 + [True] * 2
     stage.close()
 
 
@@ -164,10 +166,13 @@ def test_roster_warnings_are_shown_and_limited_in_number(coordinator_ui, page):
 
 def test_unreadable_roster_is_reported(coordinator_ui):
     coordinator_ui.places.roster_file.write_bytes(b"broken")
-    page = coordinator_ui.show(PeoplePage(coordinator_ui.context))
+    page = coordinator_ui.show(TeamPage(coordinator_ui.context))
     assert "Cannot use this roster" in visible_text(page.trouble)
     assert not page.export.isEnabled()
     assert "No additional policy" not in visible_text(page)
+    coordinator_ui.connect()
+    assert len(rows(page.rows)) == 6
+    assert not page.warnings.isVisible()
 
 
 def test_external_roster_change_is_loaded_when_page_is_shown(coordinator_ui, page):
@@ -237,7 +242,7 @@ def test_invalid_key_file_is_reported_without_review_dialog(coordinator_ui, page
     assert not coordinator_ui.dialogs(ReviewDialog)
 
 
-def test_people_page_can_name_a_person_and_remove_their_key(coordinator_ui, page):
+def test_page_can_name_a_person_and_remove_their_key(coordinator_ui, page):
     choose(page, USER3)
     for button, kind, typed in (
         (page.panel.person, PersonDialog, "Ann"),
@@ -249,7 +254,7 @@ def test_people_page_can_name_a_person_and_remove_their_key(coordinator_ui, page
         asked.typed.setText(typed)
         coordinator_ui.press(asked.primary)
     assert kept(coordinator_ui).members[-1].key is None
-    assert rows(page.rows)[-1][::3] == ["key not in roster", "Ann"]
+    assert rows(page.rows)[-1][:4:3] == ["key not in roster", "Ann"]
     assert page.panel.add.property("role") == "primary"
     assert not page.panel.remove.isVisible()
 
@@ -357,7 +362,12 @@ def test_rare_actions_are_under_more_and_reachable_by_keyboard(coordinator_ui, p
     shown = {it.text() for it in buttons}
     menus = [[it.text() for it in more.menu.actions()] for more in (page.more, page.panel.more)]
     assert menus == [
-        ["Import roster...", "Export roster...", "Save as CSV..."],
+        [
+            "Import roster...",
+            "Export roster...",
+            "Save people as CSV...",
+            "Save keys as CSV...",
+        ],
         [
             "Change key in the roster only...",
             page.panel.person.text(),

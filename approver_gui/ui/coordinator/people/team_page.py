@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The People page: the approvers, their keys and last tests, and the policy."""
+"""The Team tab: who can approve what, how many approvers can be lost, and the policy."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
@@ -7,7 +7,7 @@ from functools import cached_property, partial
 from operator import is_
 from pathlib import Path, PurePath
 
-from PySide6.QtCore import Qt
+from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QWidget
 
@@ -24,7 +24,7 @@ from approver_gui.flows.ceremony.operations.consequences import (
 from approver_gui.flows.cluster.cluster_connection import Connection
 from approver_gui.flows.files import read_file
 from approver_gui.flows.people.overview import PeopleOverview, QuorumStatus
-from approver_gui.flows.people.persons import awaits_approval, person_words
+from approver_gui.flows.people.persons import awaits_approval
 from approver_gui.flows.people.policy import PolicyApprovals, PolicyEditor, policy_request
 from approver_gui.flows.people.public_keys import is_roster
 from approver_gui.flows.people.roster import RosterChanges, RosterReview, shown
@@ -43,7 +43,7 @@ from approver_gui.keys.roster import Roster, RosterUser, present_terms
 from approver_gui.text import Sentence, first_words, local_time, safe_text
 from approver_gui.tokens.operation_file import MAX_FILE_BYTES
 from approver_gui.tokens.voters import Policy
-from approver_gui.ui.controls.blocks import Disclosure, MoreMenu, Rule
+from approver_gui.ui.controls.blocks import Disclosure, MoreMenu
 from approver_gui.ui.controls.dialogs import (
     TaskDialog,
     ask_file,
@@ -55,17 +55,15 @@ from approver_gui.ui.controls.fields import AT_A_GLANCE
 from approver_gui.ui.controls.layouts import FlowLayout, TurningSplitter, hbox, vbox, widget_of
 from approver_gui.ui.controls.page_stack import PageStack, ScrollArea
 from approver_gui.ui.controls.panels import MessageBar, MessagePanel, Panel, empty_panel
-from approver_gui.ui.controls.tables import Column, Table, TableToolBar, verdict_column
-from approver_gui.ui.controls.theme import mark_name, tr, translate
+from approver_gui.ui.controls.tables import TableToolBar
+from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import (
-    DigestLabel,
-    Icon,
     Label,
     button,
-    set_accessible,
-    set_property,
+    progress_bar,
 )
 from approver_gui.ui.controls.worker import Worker, ignore
+from approver_gui.ui.coordinator.cluster.cluster_details import ClusterDetails, MissedHsmsPanel
 from approver_gui.ui.coordinator.context import CoordinatorContext
 from approver_gui.ui.coordinator.people.people_dialogs import (
     PersonDialog,
@@ -78,6 +76,8 @@ from approver_gui.ui.coordinator.people.people_dialogs import (
 )
 from approver_gui.ui.coordinator.people.people_form import PeopleAction, PeopleChangeDialog
 from approver_gui.ui.coordinator.people.roster_repair import offer_join, offer_removal
+from approver_gui.ui.coordinator.people.team_lists import key_list, people_list
+from approver_gui.ui.coordinator.people.team_panels import KeyPanel, PersonPanel
 from approver_gui.ui.coordinator.people.warnings_panel import (
     PeopleReport,
     WarningAnswers,
@@ -96,7 +96,7 @@ from approver_gui.ui.shell.window import FileDropPage
 class PolicyPanel(Panel):
     """A panel that shows the policy requirements beyond the cluster's quorum."""
 
-    def __init__(self, page: PeoplePage) -> None:
+    def __init__(self, page: TeamPage) -> None:
         super().__init__("read")
         self._page = page
         self._context = page.context
@@ -237,147 +237,26 @@ class PolicyPanel(Panel):
         self._context.do(step, partial(self._page.finish_change, dialog), failed)
 
 
-# --- User details ---
-
-FINGERPRINT_WORDS = 32
-
-
-def _person(roster: Roster, member: RosterUser) -> str:
-    words = person_words(roster, member)
-    return words if isinstance(words, str) else translate(words)
-
-
-class PersonPanel(ScrollArea):
-    """A panel with one user's details and the actions available for that user.
-
-    It scrolls if the window is not tall enough.
-    """
-
-    def __init__(self, *, can_change: bool) -> None:
-        holder = QWidget()
-        super().__init__(holder)
-        self.member: RosterUser | None = None
-        self._can_change = can_change
-        self._mark = Icon("waiting")
-        self._name = Label(role="question")
-        self._role = Label(role="muted", wrap=True)
-        self._person = Label(wrap=True)
-        self._approves = Label(wrap=True)
-        self._proof = Label(role="muted", wrap=True)
-        self._caption = Label(tr("Fingerprint words"), role="small", wrap=True)
-        self._words = Label(role="strong", wrap=True)
-        self._digest = DigestLabel(words=FINGERPRINT_WORDS)
-        self.in_full = Disclosure(tr("Full fingerprint"), self._digest)
-        self._advice = Label(role="small", wrap=True)
-        self.add = button("")
-        self.person = button(tr("Assign person..."))
-        self.register = button("")
-        self.replace = button(tr("Replace person..."))
-        self.retire = button(tr("Remove person..."))
-        self.remove = button(tr("Remove key..."), role="stop")
-        changes = (self.replace, self.retire, self.register)
-        self.acts = (*changes, self.add, self.person, self.remove)
-        self.panel = Panel("read")
-        title = hbox(self._mark, self._name, self._role, grows=2)
-        self.more = MoreMenu()
-        self._adding = self.more.add_button(self.add)
-        self.more.add_button(self.person)
-        self._removing = self.more.add_button(self.remove)
-        buttons = FlowLayout(*self.acts, self.more)
-        top = (title, self._person, self._approves, buttons, Rule())
-        key = (self._proof, self._caption, self._words, self.in_full, self._advice)
-        vbox(self.panel, *top, *key, margin=16)
-        vbox(holder, self.panel, None)
-
-    def show_member(self, member: RosterUser | None, overview: PeopleOverview) -> None:
-        self.member = member
-        self.panel.setVisible(member is not None)
-        if member is None:
-            return
-        verdict, status = overview.status(member)
-        self._mark.draw(mark_name(verdict))
-        self._name.show_text(member.username)
-        role = member.role or tr("unknown role")
-        self._role.show_text(f"{role} \u00b7 {translate(status)}")
-        person = _person(overview.roster, member)
-        self._person.show_text(person or tr("No person is recorded for this user."))
-        self._approves.tell(translate(overview.explanation(member)))
-        proof = tr("This key was not registered or tested on this computer.")
-        if member.proven_at:
-            when = local_time(member.proven_at)
-            proof = tr("This key was last used successfully on {when}.").format(when=when)
-        self._proof.show_text(proof)
-        for part in (self._caption, self._proof, self._words, self.in_full):
-            part.setVisible(member.key is not None)
-        self._show_actions(member, is_back=member.user_id in overview.returned)
-        spoken = ""
-        if member.key:
-            self._digest.show_digest(member.key.fingerprint())
-            spoken = first_words(member.key.fingerprint())
-            self._words.show_text(spoken)
-        labels = (self._role, self._person, self._approves, self._proof)
-        description = " ".join([*(label.text() for label in labels), spoken])
-        set_accessible(self.panel, member.user_id, description.strip())
-
-    def _show_actions(self, member: RosterUser, *, is_back: bool) -> None:
-        """Offer the user's actions. ``is_back`` means that a restore undid the deletion."""
-        can_change = self._can_change and member.role in (Role.ADMIN, Role.CRYPTO_USER)
-        for control in (self.replace, self.retire, self.register):
-            control.setVisible(can_change)
-        again = tr("Replace lost key...")
-        first = tr("Register a key...")
-        self.register.setText(again if member.can_sign else first)
-        change = tr("Change key in the roster only...")
-        self.add.setText(change if member.key else tr("Add public key..."))
-        needs_key = not (member.key or is_back)
-        must_register = needs_key and can_change and not member.is_registered
-        must_add = needs_key and not must_register
-        set_property(self.retire, "role", "primary" if is_back else "")
-        set_property(self.register, "role", "primary" if must_register else "")
-        set_property(self.add, "role", "primary" if must_add else "")
-        self.add.setVisible(must_add)
-        self._adding.setText(self.add.text())
-        self._adding.setVisible(not must_add)
-        self._removing.setVisible(member.key is not None)
-        self._advice.tell(_key_advice(member) if can_change and needs_key else "")
-        for control in (*self.acts, self.more.link):
-            control.setAccessibleName(f"{control.text()} {member.username}")
-
-
-def _key_advice(member: RosterUser) -> str:
-    """Explain the difference between adding a key to the roster and registering one."""
-    if member.is_registered:
-        return tr(
-            "This user already has a key on the cluster. Add its public key to the roster, so"
-            " that approvals can be verified here. Register a new key only to replace it."
-        )
-    return tr(
-        "Register a key to store it on the cluster and in the roster. The user must log in"
-        " here. Add a public key only if it is registered on the cluster in another way."
-    )
-
-
 # --- Page ---
 
 
-WIDTHS, HEIGHTS, BOTH_PX = (520, 400), (300, 280), 660
-"""The sizes of the user table and the details panel, in pixels.
+WIDTHS, HEIGHTS, BOTH_PX = (620, 360), (300, 280), 660
+"""The sizes of the lists and the side panel, in pixels.
 
 BOTH_PX is the minimum width at which they fit side by side.
 """
-SPARE = (4, 3, 2, 5)
-"""The columns that the details panel repeats: last test, person, role and subjects."""
 MAX_WARNINGS = 4
-_QUORUM_ROWS = 4
-_MOST_SUBJECTS = 3  # there are three admin services
+_NO_ROSTER = Roster()
 
 
 class PinnedRosterNote(Label):
     """The note that an executor has its own roster. While it is visible, F1 explains it."""
 
 
-class PeoplePage(FileDropPage):
+class TeamPage(FileDropPage):
     """The page that shows who can approve what, or the progress of a change of people."""
+
+    connect_asked = Signal()
 
     def __init__(self, context: CoordinatorContext) -> None:
         super().__init__()
@@ -389,6 +268,8 @@ class PeoplePage(FileDropPage):
         self._report = PeopleReport(self.overview)
         self._unfinished: UnfinishedChange | None = None
         self._chosen = ""
+        self._chosen_key: str | None = None  # None while a person is selected
+        self._is_read = False  # whether the roster has been loaded, or has failed to load
         self._rows_done = 0
         self._cluster = context.keeper.cluster
         self._basis: tuple[object, ...] = ()  # the values that the overview was built from
@@ -398,7 +279,9 @@ class PeoplePage(FileDropPage):
         self._list = ScrollArea(PageStack(self._content))  # the tables shrink before it scrolls
         self.stack = PageStack(self._list)
         vbox(self, self.stack)
+        self.trouble = MessageBar()
         self._create_tables()
+        self._create_session_row()
         self._lay_out()
         self.changing.changed.connect(self._on_progress)
         self.changing.finish_asked.connect(self._finish)
@@ -406,16 +289,22 @@ class PeoplePage(FileDropPage):
         self._render()
 
     def _create_tables(self) -> None:
-        self.table = Table(self._columns(), tr("Users"), one_line=True)
-        self.table.spare = SPARE
+        self.table = people_list(lambda: self.overview)
         self.rows = self.table.rows
-        self.table.on_row_changed(self._choose)
+        self.table.on_row_changed(self._choose_person)
+        self.table.selectionModel().selectionChanged.connect(self._choose_person)
         self.bar = TableToolBar(self.table, "people")
+        self.bar.export_button.setText(tr("Save people as CSV..."))
         self.bar.arranged.connect(self._select_chosen)
-        name = tr("Keys and admin services")
-        self.quorums = Table(_quorum_columns(), name, one_line=True, most=_QUORUM_ROWS)
-        self.quorums.whole = 3  # the names of the approvers are shortened first
-        self.quorum_bar = TableToolBar(self.quorums, "approvers")
+        self.quorums = key_list()
+        self.quorums.on_row_changed(self._choose_key)
+        self.quorums.selectionModel().selectionChanged.connect(self._choose_key)
+        self.quorum_bar = TableToolBar(self.quorums, "keys")
+        self.quorum_bar.export_button.setText(tr("Save keys as CSV..."))
+        self.quorum_bar.arranged.connect(self._select_chosen)
+        text = tr("A key is missing here if none of its users has logged in on this computer.")
+        self.unlisted = Label(text, role="muted", wrap=True)
+        self.key_panel = KeyPanel(self.context, self.trouble)
         self.panel = PersonPanel(can_change=self.context.recognition is not None)
         actions: tuple[Callable[[RosterUser], None], ...] = (
             *(
@@ -426,11 +315,26 @@ class PeoplePage(FileDropPage):
         )
         for pressed, action in zip(self.panel.acts, actions, strict=True):
             pressed.clicked.connect(partial(self._do_with_chosen, action))
-        tables = (self.bar, self.table, self.quorum_bar, self.quorums)
-        list_panel = widget_of(vbox(None, *tables, spacing=6, grows=1))
+        keys = vbox(None, self.quorum_bar, self.quorums, self.unlisted, spacing=6)
+        people = vbox(None, self.bar, self.table, spacing=6, grows=1)
+        lists = widget_of(vbox(None, keys, people, spacing=12, grows=1))
+        self._panels = PageStack(self.panel, self.key_panel)
         self._both = TurningSplitter(
-            list_panel, self.panel, widths=WIDTHS, heights=HEIGHTS, wide=BOTH_PX, grows=0
+            lists, self._panels, widths=WIDTHS, heights=HEIGHTS, wide=BOTH_PX, grows=0
         )
+
+    def _create_session_row(self) -> None:
+        self._reported = Label(role="muted", wrap=True)
+        self.refresh = button(tr("Refresh"), self.ask_again, role="link")
+        self.connect_button = button(tr("Connect..."), self.connect_asked.emit, role="link")
+        self._querying = progress_bar(tr("Querying the cluster"))
+        self._querying.hide()
+        self.cluster = ClusterDetails(self.context)
+        self.details = Disclosure(tr("Cluster details"), self.cluster)
+        if self.cluster.tokens.bar:
+            self.cluster.tokens.bar.report_to(self.said, self.trouble)
+        links = (self.connect_button, self.refresh, self.details)
+        self._session_row = hbox(self._reported, *links, spacing=12, grows=0)
 
     def _lay_out(self) -> None:
         self.add = button(tr("Add person..."), lambda: self.start(PeopleAction.ADD))
@@ -438,7 +342,8 @@ class PeoplePage(FileDropPage):
         self.load = button(tr("Import roster..."), self.import_roster)
         self.export = button(tr("Export roster..."), self.export_roster)
         title = Label(tr("Who can approve"), role="headline")
-        self.trouble = MessageBar()
+        self.problems = MessagePanel("doubt")
+        self._missed = MissedHsmsPanel(self.context, self._checker)
         self.warnings = MessagePanel("doubt")
         self._answers = WarningAnswers(self.context)
         self._answers.answered.connect(self.read)
@@ -452,12 +357,12 @@ class PeoplePage(FileDropPage):
         )
         self._empty = empty_panel(tr("No users yet"), text)
         self.policy_panel = PolicyPanel(self)
-        for bar in (self.bar, self.quorum_bar):
-            bar.report_to(self.said, self.trouble)
         self.more = MoreMenu()
         self._importing = self.more.add_button(self.load)
         self.more.add_button(self.export)
-        self.more.add_button(self.bar.export_button)
+        for bar in (self.bar, self.quorum_bar):
+            bar.report_to(self.said, self.trouble)
+            self.more.add_button(bar.export_button)
         controls = (self.add, self._add_keys, self.load, self.export, self.more)
         above = FlowLayout(title, *controls, apart=len(controls))
         text = tr(
@@ -465,9 +370,12 @@ class PeoplePage(FileDropPage):
             " pinned roster, which is changed on its host with approver-gui executor update."
         )
         self.executor_note = PinnedRosterNote(text, role="muted", wrap=True)
-        top = vbox(None, above, self.executor_note, spacing=4)
-        notices = (self.trouble, self.unfinished, self.warnings, self._answers)
-        layout = vbox(self._content, top, *notices, spacing=12, margin=(24, 16, 24, 16))
+        top = vbox(
+            None, above, self._session_row, self._querying, self.executor_note, spacing=0
+        )
+        notices = (self.trouble, self.unfinished, self._missed, self.problems, self.warnings)
+        parts = (top, *notices, self._answers, self.cluster)
+        layout = vbox(self._content, *parts, spacing=12, margin=(24, 16, 24, 16))
         layout.addWidget(self._both, 1)
         layout.addWidget(self._empty, 1, Qt.AlignmentFlag.AlignTop)
         layout.addWidget(self.policy_panel)
@@ -585,6 +493,25 @@ class PeoplePage(FileDropPage):
 
     # --- Actions ---
 
+    def ask_again(self) -> None:
+        """Query the cluster, unless a query is running."""
+        if not self.refresh.isEnabled():
+            return
+        self.trouble.show_trouble(None)
+        self._querying.show()
+        self.refresh.setEnabled(False)
+
+        def answered(error: ApproverError | None) -> None:
+            self._querying.hide()
+            self.refresh.setEnabled(True)
+            self.trouble.show_trouble(error)
+
+        self.context.do(
+            lambda flow: flow.session.read_cluster_state(),
+            lambda _state: answered(None),
+            answered,
+        )
+
     def read(self) -> None:
         """Load the roster. If no cluster is selected, that of an unfinished change is used."""
         context = self.context
@@ -605,10 +532,13 @@ class PeoplePage(FileDropPage):
             self._keep(roster)
             self.trouble.add_trouble(next(iter(errors), None), cause="roster")
 
+        def failed(error: ApproverError) -> None:
+            self._keep(self._kept)  # The cluster's users and keys are shown anyway.
+            self.trouble.add_trouble(error, cause="roster")
+
         errors: list[ApproverError] = []
         if recognition:
             context.worker.run(find, show, errors.append)
-        failed = partial(self.trouble.add_trouble, cause="roster")
         context.do(lambda _flow: self.people.load(), keep, failed)
 
     def report_change(self, message: str) -> None:
@@ -728,8 +658,9 @@ class PeoplePage(FileDropPage):
 
     # --- Roster state ---
 
-    def _keep(self, roster: Roster) -> None:
+    def _keep(self, roster: Roster | None) -> None:
         self._kept = roster
+        self._is_read = True
         self._basis = ()
         self._take()
 
@@ -745,10 +676,12 @@ class PeoplePage(FileDropPage):
     def _take(self) -> None:
         """Build the overview again if the roster or the cluster state has changed."""
         state = self.context.state
-        kept = self._kept
-        self.executor_note.setVisible(self.context.uses_executor)
-        if kept is None:
+        kept = self._kept or _NO_ROSTER
+        self._render_session()
+        if not self._is_read:
             return
+        if self.isVisible() and not isinstance(state, SignedOut):
+            self._missed.reload()
         basis = (
             shown(state, kept),
             None if isinstance(state, SignedOut) else state.cluster_state,
@@ -777,16 +710,18 @@ class PeoplePage(FileDropPage):
     def _render(self) -> None:
         members = self.roster.members
         quorums = self.overview.quorums
-        self.warnings.tell(first_lines(self.overview.warnings, MAX_WARNINGS))
+        self.problems.tell(first_lines(self.overview.problems, MAX_WARNINGS))
+        self.warnings.tell(
+            first_lines(self.overview.warnings if self._kept else (), MAX_WARNINGS)
+        )
         self._answers.show_report(self._report)
         is_blank = self.context.keeper.cluster is None and self.roster == Roster()
         has_roster = self._kept is not None and not is_blank
         self.policy_panel.show_roster(self.roster)
         self.policy_panel.show_sent_change(self._report.sent_change)
         self.policy_panel.setVisible(has_roster)
-        self.executor_note.setVisible(self.context.uses_executor)
-        self._both.setVisible(bool(members))
-        self._empty.setVisible(not members)
+        self._both.setVisible(bool(members or quorums))
+        self._empty.setVisible(not (members or quorums))
         self.add.setVisible(self.context.recognition is not None and bool(members))
         self.load.setVisible(not members)  # The empty page recommends it.
         self._importing.setVisible(bool(members))
@@ -797,7 +732,25 @@ class PeoplePage(FileDropPage):
         self.quorum_bar.show_rows(quorums)
         self.quorum_bar.setVisible(len(quorums) > AT_A_GLANCE)
         self.quorums.fit_to(quorums)
+        self.quorums.setVisible(bool(quorums))
+        self.unlisted.setVisible(bool(self.overview.unseen))
+        self._render_session()
         self._render_unfinished()
+
+    def _render_session(self) -> None:
+        state = self.context.state
+        is_connected = not isinstance(state, SignedOut)
+        text = tr("Not connected. This may be out of date, and lacks the admins' quorum.")
+        if not isinstance(state, SignedOut):
+            when = local_time(state.cluster_state.taken_at)
+            text = tr("As reported by the cluster at {when}.").format(when=when)
+        else:
+            self.details.set_open(False)
+        self._reported.show_text(text)
+        self.refresh.setVisible(is_connected)
+        self.details.setVisible(is_connected)
+        self.connect_button.setVisible(not (is_connected or self.context.is_session_lost))
+        self.executor_note.setVisible(self.context.uses_executor)
 
     def _render_unfinished(self) -> None:
         """Show a change that is not finished. Another one cannot be started meanwhile."""
@@ -809,70 +762,31 @@ class PeoplePage(FileDropPage):
             control.setEnabled(change is None)
 
     def _select_chosen(self) -> None:
+        if self._chosen_key is not None and self.quorums.rows.rows:
+            self.quorum_bar.reselect(_row_id, self._chosen_key)
+            return
         # The first admin is the account that the set-up used, and rarely a person of interest.
         others = (it.user_id for it in self.table.rows.rows if it.username != FIRST_ADMIN)
-        chosen = self._chosen or next(others, "")
-        self._chosen = self.bar.reselect(lambda member: member.user_id, chosen)
-        self._render_panel()
+        if not self.bar.reselect(lambda it: it.user_id, self._chosen or next(others, "")):
+            self.panel.show_member(None, self.overview, "")
+            self._panels.setCurrentWidget(self.panel)
 
-    def _choose(self) -> None:
-        if current := self.table.current():
-            self._chosen = current.user_id
-            self._render_panel()
+    def _choose_person(self) -> None:
+        """Show the selected person. The focus alone selects nothing, so Tab passes the list."""
+        if self.table.selectionModel().hasSelection() and (member := self.table.current()):
+            self._chosen = member.user_id
+            self._chosen_key = None
+            self.quorums.clearSelection()
+            self.panel.show_member(member, self.overview, self.table.details_of(member))
+            self._panels.setCurrentWidget(self.panel)
 
-    def _render_panel(self) -> None:
-        selected = next(
-            (member for member in self.roster.members if member.user_id == self._chosen), None
-        )
-        self.panel.show_member(selected, self.overview)
-
-    def _columns(self) -> tuple[Column[RosterUser], ...]:
-        return (
-            verdict_column(
-                tr("Status"),
-                lambda member: translate(self.overview.status(member)[1]),
-                lambda member: self.overview.status(member)[0],
-            ),
-            Column(tr("User"), lambda member: member.username),
-            Column(tr("Role"), lambda member: member.role or tr("unknown")),
-            Column(
-                tr("Person"),
-                lambda member: _person(self.overview.roster, member) or tr("not assigned"),
-            ),
-            Column(tr("Key last tested"), proved),
-            Column(tr("Approves"), self._subjects),
-        )
-
-    def _subjects(self, member: RosterUser) -> str:
-        names = self.overview.approvable.get(member.user_id, ())
-        if len(names) > _MOST_SUBJECTS:
-            return tr("Keys: {count}").format(count=len(names))
-        return translate(self.overview.subjects(member))
+    def _choose_key(self) -> None:
+        if self.quorums.selectionModel().hasSelection() and (status := self.quorums.current()):
+            self._chosen_key = _row_id(status)
+            self.table.clearSelection()
+            self.key_panel.show_status(status, self.quorums.details_of(status))
+            self._panels.setCurrentWidget(self.key_panel)
 
 
-def _quorum_columns() -> tuple[Column[QuorumStatus], ...]:
-    def approvers(row: QuorumStatus) -> str:
-        if not row.needed:
-            return ""
-        count = tr("{count} of {all}").format(count=row.needed, all=len(row.approvers))
-        return f"{count}: {', '.join(row.approvers)}" if row.approvers else count
-
-    def date(row: QuorumStatus) -> str:
-        if row.listed_at:
-            return local_time(row.listed_at)[:10]
-        return "" if row.needed is None else tr("now")
-
-    return (
-        verdict_column(
-            tr("Spare approvers"), lambda row: translate(row.spare), lambda row: row.verdict
-        ),
-        Column(tr("Key or service"), lambda row: translate(row.subject)),
-        Column(tr("As of"), date),
-        Column(tr("Quorum"), approvers),
-    )
-
-
-def proved(member: RosterUser) -> str:
-    if member.key is None:
-        return ""
-    return local_time(member.proven_at)[:10] if member.proven_at else tr("never")
+def _row_id(status: QuorumStatus) -> str:
+    return status.reference or str(status.subject)
