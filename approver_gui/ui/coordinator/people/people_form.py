@@ -31,7 +31,7 @@ from approver_gui.ui.coordinator.setup.people_stops import role_name
 
 
 class PeopleAction(Enum):
-    """The changes of people that the People tab offers."""
+    """The changes of people that the Team tab offers."""
 
     ADD = "add"
     REMOVE = "remove"
