@@ -1,2 +1,2 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The pages that connect to a cluster and show its state and keys."""
+"""The page that connects to a cluster, and the views of the cluster's name and details."""

@@ -172,7 +172,7 @@ class ClusterDetails(QWidget):
     @staticmethod
     def _token_notes(state: CoordinatorState) -> Iterator[str]:
         if not isinstance(state, LoggedIn):
-            yield tr("Log in to see keys and tokens.")
+            yield tr("Log in to see the valid tokens.")
             return
         if count := sum(it.requested_at >= state.cluster_state.taken_at for it in state.live()):
             yield tr("Valid tokens requested since that refresh: {count}.").format(count=count)

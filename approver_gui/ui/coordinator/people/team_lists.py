@@ -119,7 +119,7 @@ def key_list() -> TeamList[QuorumStatus]:
             tr("Spare approvers"), lambda row: translate(row.spare), lambda row: row.verdict
         ),
         Column(tr("Key or operation"), lambda row: translate(row.subject)),
-        Column(tr("Approvals"), lambda row: translate(row.approvals)),
+        Column(tr("Quorum"), lambda row: translate(row.approvals)),
         Column(
             tr("As of"), lambda row: local_time(row.listed_at)[:10] if row.listed_at else ""
         ),

@@ -168,6 +168,10 @@ class KeyPanel(ScrollArea):
         lines = [" ".join(map(translate, status.explanation()))]
         if status.quorum and status.quorum.names:
             lines.append(f"{tr('Approvers')}: {', '.join(status.quorum.names)}")
+        if status.listed_at:
+            lines.append(
+                tr("For the details and the public key, log in as a user of this key.")
+            )
         self._reserve.tell("\n\n".join(filter(None, lines)))
         self._facts.show_text(details)
         self.details.setVisible(bool(details))

@@ -45,7 +45,7 @@ def test_users_and_details_need_a_connection_and_keys_a_login(coordinator_ui, pa
     assert page.unlisted.isVisible()
     assert "HSMs" not in visible_text(page)
     page.details.link.click()
-    assert "Log in to see keys and tokens" in visible_text(page)
+    assert "Log in to see the valid tokens" in visible_text(page)
     assert not page.cluster.delete.isVisible()
     assert [row[0] for row in rows(page.cluster.hsms.model)] == ["HSM-0001", "HSM-0002"]
     assert rows(page.cluster.values.model) == [["user", "1"], ["quorum", "1"]]
