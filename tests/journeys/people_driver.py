@@ -1,9 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Test driver for replacing a person, with everyone at their own real window."""
 
-import re
-
-from tests.journeys.setup_driver import SetupJourney, words_in
+from tests.journeys.setup_driver import COUNT, SetupJourney
 from tests.journeys.window_user import Effort, WindowUser
 from tests.ui.findings import rows
 
@@ -26,7 +24,7 @@ class PeopleJourney(SetupJourney):
         self.own = Effort()
         self.user = WindowUser(self.coordinator, self.own, by_keyboard=False)
         self._answers["Read the warnings"] = lambda: self.user.click("Continue anyway")
-        self._answers[r"^Approvals: (\d) of \d\n(.*)$"] = self._collect_for_change
+        self._answers[COUNT] = self._collect_for_change
 
     @property
     def page(self):
@@ -40,15 +38,8 @@ class PeopleJourney(SetupJourney):
         self.user.type("Newcomer's HSM user name", "dana")
         self.user.click("Start")
 
-    def _collect_for_change(self, count: str, _title: str) -> None:
-        before = words_in(self.user), count
-        self._approve(("alex", "casey")[int(count)])
-
-        def shown() -> tuple[tuple[str, ...], str | None]:
-            match = re.search(r"Approvals: (\d)", self.user.text)
-            return words_in(self.user), match and match[1]
-
-        self.user.wait(lambda: shown() != before, "an approval")
+    def _collect_for_change(self, count: str) -> None:
+        self._approve_and_wait(("alex", "casey")[int(count)], count)
 
     def sign(self) -> None:
         user = self.user

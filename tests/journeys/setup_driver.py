@@ -34,6 +34,7 @@ USERS = ("casey", "alex", "robin")
 """The crypto users. The first one owns the key."""
 FINISHED, PAUSED = "Set-up is complete", "The set-up is paused"
 CA = "issuing CA"
+COUNT = r"^(\d) of \d approvals$"
 MOST_STOPS = 200
 
 
@@ -72,7 +73,7 @@ class SetupJourney:
             r"(\w+), sign the token": self._sign_registration,
             r"(\w+), compare the words": self._register,
             r"Raise the admin quorum$": lambda: self.user.click("Raise the admin quorum to"),
-            r"Approvals: (\d) of \d\nApprove the (admin quorum|test signature)": self._collect,
+            rf"^Approve the (admin quorum|test signature)$(?s:.*){COUNT}": self._collect,
             r"Confirm the key's quorum values": lambda: self.user.click("Generate key"),
         }
         self._key_words: dict[str, tuple[str, ...]] = {}
@@ -231,14 +232,20 @@ class SetupJourney:
         assert words_in(self.user) == self._key_words[name]
         self.user.click("Register key")
 
-    def _collect(self, count: str, subject: str) -> None:
+    def _collect(self, subject: str, count: str) -> None:
         names = self.admins if subject == "admin quorum" else self.users[1:]
-        self._approve(names[int(count)])
-        shown = f"Approvals: {count} of 2\nApprove the {subject}"
-        before = words_in(self.user)
-        self.user.wait(
-            lambda: shown not in self.user.text or words_in(self.user) != before, "an approval"
-        )
+        self._approve_and_wait(names[int(count)], count)
+
+    def _approve_and_wait(self, name: str, count: str) -> None:
+        """Have a person approve, and wait for another count or another token."""
+        before = words_in(self.user), count
+        self._approve(name)
+
+        def shown() -> tuple[tuple[str, ...], str | None]:
+            match = re.search(COUNT, self.user.text, re.MULTILINE)
+            return words_in(self.user), match and match[1]
+
+        self.user.wait(lambda: shown() != before, "an approval")
 
     # --- An approver's computer ---
 

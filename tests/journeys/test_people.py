@@ -43,7 +43,7 @@ def test_team_replaces_a_person_and_signs_with_the_newcomer(team):
 @pytest.mark.long
 def test_paused_replacement_continues_after_a_restart(team):
     team.start_replacement()
-    team.run_until(r"Approvals: 1 of 2")
+    team.run_until("1 of 2 approvals")
     team.user.click("Pause")
     team.user.read("The change is paused")
     before = team.events()
@@ -80,7 +80,7 @@ class DamagedSignatureJourney(SetupJourney):
     warnings = 0
 
     def _approve(self, name: str) -> tuple[str, ...]:
-        if "Approvals:" in self.user.text:
+        if "of 2 approvals" in self.user.text:
             (damaged := self.tokens / "signature.bin").write_bytes(b"\xff" * 200)
             self.user.read("signature.bin: This file looks like a damaged signature")
             self.warnings += 1

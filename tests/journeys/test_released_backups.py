@@ -31,6 +31,7 @@ from tests.cli.probe_runs import run_probe
 from tests.hsm.embedded.in_file import FileCluster
 from tests.hsm.harness import activated
 from tests.journeys.people_driver import CHANGE_COMPLETE, PeopleJourney
+from tests.journeys.setup_driver import COUNT
 from tests.journeys.released_homes import (
     DAY_AFTER_0_4,
     clock_after_0_4,
@@ -243,11 +244,11 @@ class PausedJourney(PeopleJourney):
             self.approvers[name] = computer.open_window()
         self.known_passwords = dict.fromkeys(("admin", *self.approvers), PASSWORD)
         self._answers["Read the warnings"] = lambda: self.user.click("Continue anyway")
-        self._answers[r"^Approvals: (\d) of \d\n(.*)$"] = self._collect_for_change
+        self._answers[COUNT] = self._collect_for_change
 
-    def _collect_for_change(self, count: str, title: str) -> None:
+    def _collect_for_change(self, count: str) -> None:
         if count != "2":
-            super()._collect_for_change(count, title)
+            super()._collect_for_change(count)
             return
         # The journal identifies this drive by its path, which is different in a test.
         self.user.read("PEOPLE received this operation at 2026-12-29 .* but is not connected")

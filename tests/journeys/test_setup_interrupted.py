@@ -107,7 +107,7 @@ def test_pause_leaves_no_password_in_memory_or_in_any_file(setup_journey):
         "Write down the recovery code",  # the CA's passphrase is in memory
         "alex, choose your password",  # the admin's password is, and alex has begun to type
         "robin, compare the words",  # robin is logged in
-        "Approvals: 1 of 2",  # the owner is logged in
+        "1 of 2 approvals",  # the owner is logged in
     ):
         setup_journey.run_until(title)
         if title.endswith("password"):

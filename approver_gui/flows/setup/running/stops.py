@@ -336,6 +336,15 @@ class ApprovalsStop:
     operation: Sentence | None = None  # set only in a change of people, like ``kind``
     kind: ChangeStep | None = None
 
+    @property
+    def counted(self) -> int:
+        return self.tally.needed - self.tally.missing
+
+    @property
+    def is_login(self) -> bool:
+        """Whether the token is an MFA challenge, which only its user signs."""
+        return self.operation is not None and self.kind is None
+
 
 @dataclass(frozen=True, slots=True)
 class KeyStop:

@@ -40,6 +40,7 @@ from approver_gui.ui.coordinator.setup.stop_view import (
     StopViews,
     captioned,
 )
+from approver_gui.ui.coordinator.setup.token_stops import TOKEN_VIEWS
 
 _MOST_ROWS = 10
 _ROWS_BEFORE = 3
@@ -254,6 +255,7 @@ class ChangeProgressPage(RunnerPage):
     def __init__(self, controller: ChangeController) -> None:
         views: StopViews = {
             **PEOPLE_VIEWS,
+            **TOKEN_VIEWS,
             type(None): _ChangePausedView,
             stops.FailureStop: _ChangeFailureView,
             stops.PasswordStop: lambda _same, stop: _ChangePasswordView(controller, stop),

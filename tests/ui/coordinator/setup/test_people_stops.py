@@ -61,7 +61,7 @@ def button_of(stage: SetupStage, label: str) -> QPushButton:
 
 def choose_from_menu(stage: SetupStage, label: str, entry: str) -> None:
     (button := button_of(stage, label)).click()
-    menu = button.findChild(QMenu)
+    menu = button.findChild(QMenu) or stage.page.progress.more.menu
     next(action for action in menu.actions() if action.text().startswith(entry)).trigger()
     menu.close()
     stage.settle()
@@ -158,7 +158,10 @@ def test_one_of_several_drives_must_be_chosen(visiting):
     choose_from_menu(visiting, "Choose a drive or folder...", "other")
     visiting.press()
     assert visiting.stop.token.saved.path.parent == other
-    choose_from_menu(visiting, "Choose a drive or folder...", "stick")
+    destinations = visiting.view.card.box.watch
+    assert destinations.currentText() == "other"
+    QTest.keyClick(destinations, Qt.Key.Key_Up)
+    visiting.settle()
     assert visiting.stop.token.saved.path.parent == visiting.drive
     assert visiting.context.settings.hand_over_folder == str(visiting.drive)
     assert visiting.page.window().findChild(DriveWatch).destination == visiting.drive
@@ -167,13 +170,13 @@ def test_one_of_several_drives_must_be_chosen(visiting):
 def test_key_is_registered_only_after_its_words_are_shown(visiting):
     visiting.enter_password()
     assert " ".join(visiting.view.phrase.words) == visiting.stop.token.words
-    assert not visiting.page.progress.primary.isEnabled()
+    assert not visiting.page.progress.primary.isVisible()
     signed, _key = visiting.write_reply(folder=visiting.folder)
     (wrong := visiting.folder / "wrong.pem").write_bytes(key_of("user3").public.pem())
-    visiting.view.drop.dropped.emit([signed, wrong])
+    visiting.view.card.box.dropped.emit([signed, wrong])
     visiting.settle()
     assert "does not match the key" in visible_text(visiting.page.progress.trouble)
-    assert not visiting.page.progress.primary.isEnabled()
+    assert not visiting.page.progress.primary.isVisible()
     visiting.write_reply()
     visiting.poll()
     assert visiting.stop.key_fingerprint == key_of("user2").public.fingerprint()
@@ -200,7 +203,7 @@ def test_another_persons_key_can_only_be_refused(visiting):
 def test_second_key_replaces_the_comparison_with_a_stop(visiting):
     visiting.enter_password()
     for signer in ("user3", "user2"):
-        visiting.view.drop.dropped.emit(visiting.write_reply(signer, visiting.folder))
+        visiting.view.card.box.dropped.emit(visiting.write_reply(signer, visiting.folder))
         visiting.settle()
     assert "Different keys signed this registration" in visible_text(visiting.view)
     visiting.press("Request a new token")
@@ -250,7 +253,7 @@ def test_approvals_of_expired_token_are_not_shown(approving):
     approving.poll()
     assert "Approved" not in visible_text(approving.view)
     approving.press("Request a new token")
-    assert approving.view.caption.text() == "Approvals: 0 of 2"
+    assert approving.view.card.headline.text() == "0 of 2 approvals"
 
 
 def test_rejection_is_shown_and_needs_a_reason_to_execute(approving):
@@ -258,9 +261,10 @@ def test_rejection_is_shown_and_needs_a_reason_to_execute(approving):
     (approving.drive / name).write_bytes(data)
     approving.approve("user2")
     approving.approve("user3")
-    assert f"user1 rejected this operation: {REJECTION_REASON}" in visible_text(approving.view)
+    assert approving.view.card.headline.text() == "Rejected by user1"
+    first = approving.view.card.approver_statuses.cards[0]
+    assert first.accessibleName() == f"user1: Rejected. {REJECTION_REASON}"
     assert approving.view.act_words() == "Request a new token"
-    assert "Rejected" in visible_text(approving.view)
     approving.click(button_of(approving, "Execute anyway..."))
     dialog = approving.page.findChild(ConfirmExecutionDialog)
     assert not dialog.primary.isEnabled()
@@ -284,7 +288,7 @@ def test_expired_token_is_replaced(visiting):
     assert visiting.view.left.time_label.text() == "10:00"
     visiting.clock.move(minutes=11)
     visiting.poll()
-    assert visiting.view.heading.text() == "The token has expired"
+    assert visiting.view.card.headline.text() == "The token has expired"
     assert not visiting.view.phrase.isVisible()
     visiting.press("Request a new token")
     assert visiting.view.left.time_label.text() == "10:00"
@@ -318,20 +322,20 @@ def test_admin_quorum_is_raised_once_enough_admins_approve(stage):
     stage.resume(config)
     stage.enter_password()
     stage.approve("admin", role="admin")
-    assert stage.view.caption.text() == "Approvals: 1 of 2"
+    assert stage.view.card.headline.text() == "1 of 2 approvals"
     assert dict(stage.facts.cluster_state.quorum_values)["user"] == 1
     stage.approve("officer1", role="admin")
     assert dict(stage.facts.cluster_state.quorum_values)["user"] == 2
 
 
 def test_token_and_approval_are_exchanged_as_qr_codes(approving, tmp_path):
-    approving.click(button_of(approving, "Show QR code..."))
+    choose_from_menu(approving, "More", "Show QR code...")
     shown = approving.dialog(QDialog)
     assert shown.findChild(CodePanel).view.codes
     shown.accept()
     token = parse(approved(approving.stop.token.saved.path.read_bytes(), "user2"))
     images = write_qr_images(tmp_path / "reply", last_answer(token, None))
-    approving.view.drop.dropped.emit(images)
+    approving.view.card.box.dropped.emit(images)
     approving.bot.waitUntil(lambda: approving.stop.approved == ("user2",))
 
 
@@ -379,6 +383,6 @@ def test_user_with_mfa_is_advised_to_remove_it(stage):
 def test_image_and_file_that_are_added_together_are_both_read(approving, tmp_path, order):
     token = parse(approving.stop.token.saved.path.read_bytes())
     first, second = write_replies(tmp_path / "replies", token, order)
-    approving.view.drop.dropped.emit([first, *write_qr_images(second)])
+    approving.view.card.box.dropped.emit([first, *write_qr_images(second)])
     approving.bot.waitUntil(lambda: "Wrong account" in visible_text(approving.page))
     assert "user2" in approving.stop.approved
