@@ -31,7 +31,6 @@ from tests.cli.probe_runs import run_probe
 from tests.hsm.embedded.in_file import FileCluster
 from tests.hsm.harness import activated
 from tests.journeys.people_driver import CHANGE_COMPLETE, PeopleJourney
-from tests.journeys.setup_driver import COUNT
 from tests.journeys.released_homes import (
     DAY_AFTER_0_4,
     clock_after_0_4,
@@ -40,6 +39,7 @@ from tests.journeys.released_homes import (
     extract_folder,
     rename_plan,
 )
+from tests.journeys.setup_driver import COUNT
 from tests.journeys.window_user import Effort, WindowUser, plain
 from tests.keys.stand_ins import PASSPHRASE, secret
 from tests.ui.stage import Stage
