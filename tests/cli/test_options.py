@@ -2,6 +2,7 @@
 """Tests that each command's options class agrees with the command table."""
 
 from argparse import (
+    ArgumentTypeError,
     _AppendAction,
     _HelpAction,
     _StoreTrueAction,
@@ -42,6 +43,7 @@ from approver_gui.cli.command_line import (
     JsonOptions,
     WindowOptions,
     command_parser,
+    names_folder,
     parse_arguments,
     window_parser,
 )
@@ -203,3 +205,26 @@ def test_options_fills_inherited_fields_and_groups():
     options = command_line.options(OPTIONS[command_line.command])
     assert (options.name, options.passphrase_fd, options.out) == ("ours", 3, Path("a.csr"))
     assert (options.subject.country, options.subject.common_name) == ("DE", None)
+
+
+def test_no_option_takes_a_path_with_a_final_slash_for_a_file(tmp_path):
+    refusing = set()
+    for command, parser in PARSERS.items():
+        for action in parser._actions:
+            if isinstance(action, _HelpAction | _VersionAction):
+                continue
+            if parsed_type(action) not in (Path, Path | None, Sequence[Path]):
+                continue
+            assert not names_folder(action.type(str(tmp_path / "new")))
+            try:
+                path = action.type(f"{tmp_path / 'new'}/")
+            except ArgumentTypeError:
+                refusing.add((command, action.dest))
+            else:
+                assert names_folder(path)
+                assert not names_folder(path / "file")
+    folders = {"sign", "reject", "execute", "report", "request create", "backup create"}
+    folders |= {"code show", "code read", "cluster certificates", "rehearse"}
+    for command, parser in PARSERS.items():
+        if any(action.dest == "out" for action in parser._actions):
+            assert ((command, "out") in refusing) is (command not in folders), command

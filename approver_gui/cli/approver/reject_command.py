@@ -4,8 +4,12 @@
 from dataclasses import dataclass
 from pathlib import Path
 
-from approver_gui.cli.approver.sign_command import ask_key_secret, check_key_folder
-from approver_gui.cli.command_line import CommandLine
+from approver_gui.cli.approver.sign_command import (
+    ask_key_secret,
+    check_key_folder,
+    create_folder,
+)
+from approver_gui.cli.command_line import CommandLine, names_folder
 from approver_gui.cli.exit_codes import ExitCode
 from approver_gui.cli.rows import show_rows
 from approver_gui.cli.terminal import Terminal
@@ -18,6 +22,7 @@ from approver_gui.cli.token_output import (
 from approver_gui.errors import FileAccessError, RefusedError, UsageError
 from approver_gui.flows.approving.checks.judging import TokenOpened
 from approver_gui.flows.approving.flow import ApproverFlow
+from approver_gui.flows.approving.replies import unused_reply_path
 from approver_gui.flows.files import require_writable
 from approver_gui.keys.store import KeyStore
 from approver_gui.signing.checks import is_hsm_name
@@ -47,8 +52,12 @@ def run(
     opened = flow.open(options.file, options.key)
     _require_signable(opened, options.username)
     check_key_folder(terminal, store, opened, options.key)
-    if options.out:
-        require_writable(options.out)
+    out = options.out
+    if out and names_folder(out):
+        create_folder(out)
+        out = unused_reply_path(out / opened.path.name, options.username, "rejected")
+    if out:
+        require_writable(out)
     if not options.json:
         _show_subject(terminal, opened)
     if warning := flow.rejection_warning(opened):
@@ -61,7 +70,7 @@ def run(
             options.key,
             username=options.username,
             passphrase=passphrase,
-            out=options.out,
+            out=out,
         )
     finally:
         passphrase.wipe()

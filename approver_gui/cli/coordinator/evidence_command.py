@@ -8,12 +8,13 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from pathlib import Path
 
-from approver_gui.cli.command_line import CommandLine
+from approver_gui.cli.command_line import CommandLine, names_folder
 from approver_gui.cli.coordinator.execute_result import late_fields
 from approver_gui.cli.exit_codes import ExitCode, error_fields, exit_code
 from approver_gui.cli.rows import show_rows
 from approver_gui.cli.terminal import Terminal
 from approver_gui.errors import FileAccessError, JournalError, UsageError
+from approver_gui.files import make_public_folder
 from approver_gui.flows.ceremony.late_rejections import (
     close_late_rejections,
     late_in_record,
@@ -42,7 +43,7 @@ from approver_gui.flows.evidence.rejections import (
     unverified_at_execution,
 )
 from approver_gui.flows.evidence.report_html import report_html
-from approver_gui.flows.files import MARK
+from approver_gui.flows.files import MARK, free_name, writing
 from approver_gui.hsm import audit_log
 from approver_gui.hsm.audit_pages import log_files
 from approver_gui.journal import (
@@ -135,10 +136,13 @@ def _report_on(
         record=record,
     )
     ceremony_report = reports.report_of(ceremony, context)
-    if options.out:
-        hsm_log.save_report(
-            report_html(ceremony_report).encode(), options.out, ceremony.id, journal
-        )
+    out = options.out
+    if out and names_folder(out):
+        with writing(out):
+            make_public_folder(out)
+        out = free_name(out, f"report-{ceremony.id}", ".html")
+    if out:
+        hsm_log.save_report(report_html(ceremony_report).encode(), out, ceremony.id, journal)
     if options.json:
         if isinstance(ceremony, PastRequest):
             fields = _request_fields(ceremony, ceremony_report)
@@ -153,8 +157,8 @@ def _report_on(
         fields["rehearsal"] = context.is_embedded
         holds = summary.holds and not broken
         terminal.show_json({"format": REPORT_FORMAT, "holds": holds, **fields})
-    elif options.out:
-        terminal.show(f"Saved the report to {safe_text(str(options.out))}.")
+    elif out:
+        terminal.show(f"Saved the report to {safe_text(str(out))}.")
     else:
         _show_report(terminal, ceremony_report)
     for archive in broken:

@@ -49,6 +49,12 @@ def test_rejection_is_saved_next_to_the_token_and_recorded(
     assert recorded(keyed_console) == [REASON]
 
 
+def test_rejection_is_saved_in_a_folder_whose_path_ends_with_a_slash(reject, tmp_path):
+    assert reject("--out", f"{tmp_path / 'outbox'}/").code == DONE
+    (path,) = (tmp_path / "outbox").glob("*.user1.rejected.json")
+    assert parse_rejection(path.read_bytes()).rejection.reason == REASON
+
+
 def test_rejection_is_saved_only_as_out_if_it_is_given(reject, token_with_sheet, tmp_path):
     out = tmp_path / "no.json"
     ended = reject("--out", out, "--role", "crypto-user", "--json")

@@ -3,20 +3,28 @@
 
 import shutil
 from collections import Counter
+from dataclasses import replace
 from datetime import timedelta
+from hashlib import sha256
 from types import SimpleNamespace
 
 import pytest
 
+from approver_gui.flows.approving.folder_search import collect_related_files
+from approver_gui.flows.approving.replies import signed_rejection
+from approver_gui.flows.exchange.withdrawals import dump_notice
 from approver_gui.journal import examine
 from approver_gui.signing import parse
+from approver_gui.text import first_words
 from approver_gui.tokens import operation_file
+from approver_gui.tokens.codec import batch_digest
 from tests.builders import ISSUED_AT, a_file, a_login_token
-from tests.cli.codes import DONE, LOCKED, REFUSED, USAGE
+from tests.cli.codes import DONE, FILE, LOCKED, REFUSED, USAGE
 from tests.cli.console import AS_USER1, Console, everything_below, output_of
-from tests.flows.approving.operation import key_token
+from tests.flows.approving.checksums import ARCHIVE, WRONG_CHECKSUM
+from tests.flows.approving.operation import a_sheet, key_token, write_token
 from tests.flows.approving.payment_attempts import NEW_AMOUNT, SALARIES, send_payments
-from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE, a_store
+from tests.keys.stand_ins import OTHER_PASSPHRASE, PASSPHRASE, a_store, another_key
 from tests.kill_points import killed_at_every_step
 
 
@@ -151,7 +159,6 @@ def test_payment_runs_that_share_some_payments_are_both_left_out(keyed_console, 
         ("--overrule", "I asked her"),
         ("--note", "Checked"),
         ("--expect", "00" * 32),
-        ("--checksum", "00" * 32),
         ("--payload", "pay.csv"),
         ("--signature-out", "signature.b64"),
         ("--replace",),
@@ -163,6 +170,185 @@ def test_option_for_one_file_is_refused(keyed_console, tokens, out, option):
     assert result.code == USAGE
     assert f"{option[0]} cannot be used with several files" in output_of(result)
     assert not out.exists()
+
+
+# --- A checksum list ---
+
+
+@pytest.fixture
+def archives(tmp_path):
+    """Write three archives with their tokens and sheets to one folder."""
+    (folder := tmp_path / "drive" / "release").mkdir(parents=True)
+    paths = []
+    for number, name in enumerate(("app.zip", "docs.zip", "tools.zip")):
+        token = key_token(issued_at=ISSUED_AT + timedelta(seconds=number))
+        sheet = a_sheet(token, content := ARCHIVE + name.encode())
+        sheet = replace(sheet, payload=replace(sheet.payload, name=name))
+        paths.append(write_token(folder, token, sheet, content, name=f"part-{number}"))
+    return paths
+
+
+@pytest.fixture
+def checksums(archives, tmp_path):
+    files = sorted(archives[0].parent.glob("*.zip"))
+    path = tmp_path / "SHA256SUMS"
+    path.write_text(
+        "".join(f"{sha256(it.read_bytes()).hexdigest()}  {it.name}\n" for it in files)
+    )
+    return path
+
+
+def words_of(*paths):
+    return first_words(
+        batch_digest(collect_related_files(it).comparison_digest for it in paths)
+    )
+
+
+def test_each_file_that_matches_the_list_is_one_line(keyed_console, archives, checksums, out):
+    result = sign(keyed_console, archives, out, "--checksum", checksums)
+
+    assert result.code == DONE, result.err
+    assert saved_approvals(keyed_console, out) == digests_of(archives)
+    assert [line for line in result.out.splitlines() if "docs.zip" in line] == [
+        f"  docs.zip: {words_of(archives[1])}"
+    ]
+    assert result.out.count("Requester") == 1
+    assert f"Comparison words for 3 files: {words_of(*archives)}" in result.out
+
+
+@pytest.mark.parametrize(
+    ("line", "reason"),
+    [("", "docs.zip is not listed"), (f"{WRONG_CHECKSUM}  docs.zip\n", "Does not match")],
+    ids=["lacks", "contradicts"],
+)
+def test_file_that_the_list_lacks_or_contradicts_is_left_out(
+    keyed_console, archives, checksums, out, line, reason
+):
+    options = (archives, out, "--checksum", checksums)
+    assert sign(keyed_console, *options, typed=[OTHER_PASSPHRASE]).code == LOCKED  # All match.
+    first, _second, third = checksums.read_text().splitlines(keepends=True)
+    checksums.write_text(first + line + third)
+
+    result = sign(keyed_console, *options)
+
+    assert result.code == REFUSED
+    assert reason in result.out.partition(f"--- Left out: {archives[1]}")[2]
+    assert saved_approvals(keyed_console, out) == digests_of(archives[::2])
+    assert f"Comparison words for 3 files: {words_of(*archives)}" in result.out
+
+
+def test_list_proves_nothing_if_it_came_with_the_files(keyed_console, archives, checksums, out):
+    sent = checksums.rename(archives[0].with_name(checksums.name))
+    result = sign(keyed_console, archives, out, "--checksum", sent, typed=())
+    assert (result.code, result.out.count("--- Left out")) == (REFUSED, 3)
+
+
+def test_single_hash_signs_nothing_and_is_no_mismatch(keyed_console, archives, out):
+    result = sign(keyed_console, archives, out, "--checksum", WRONG_CHECKSUM, typed=())
+    assert result.code == REFUSED
+    assert "checksum_mismatched" not in keyed_console.acts()
+
+
+def test_token_without_a_sheet_is_left_out_if_there_is_a_list(
+    keyed_console, tokens, checksums, out
+):
+    result = sign(keyed_console, tokens, out, "--checksum", checksums, typed=())
+    assert (result.code, result.out.count("There is no sheet")) == (REFUSED, 3)
+
+
+def test_missing_list_is_a_file_error(keyed_console, archives, out, tmp_path):
+    options = ("--checksum", tmp_path / "SHA256SUMS")
+    assert sign(keyed_console, archives, out, *options, typed=()).code == FILE
+
+
+@pytest.mark.parametrize("count", [1, 3])
+@pytest.mark.parametrize("claim", ["rejection", "withdrawal", "overwritten file"])
+def test_claim_that_arrives_while_the_passphrase_is_typed_stops_the_signature(
+    keyed_console, archives, checksums, out, claim, count
+):
+    token = parse(archives[0].read_bytes())
+    (other := archives[0].with_name("notes.json")).write_text("{}")
+    rejection = signed_rejection(another_key(), token, "ben", "Fraud", keyed_console.clock())
+    name, data = {
+        "rejection": ("part-0.ben.rejected.json", rejection),
+        "withdrawal": ("part-0.withdrawn.txt", dump_notice("0123abcd", [token.digest.hex()])),
+        "overwritten file": (other.name, rejection),
+    }[claim]
+
+    def typing():
+        other.with_name(name).write_bytes(data)
+        yield PASSPHRASE
+
+    options = (f"{out}/", "--checksum", checksums)
+    assert sign(keyed_console, archives[:count], *options, typed=typing()).code == REFUSED
+    assert recorded(keyed_console) == digests_of(archives[1:count])
+
+
+# --- One file and a folder ---
+
+
+@pytest.mark.parametrize("exists", [True, False])
+def test_one_reply_is_saved_once_in_a_folder(keyed_console, tokens, out, exists):
+    if exists:
+        out.mkdir()
+    folder = out if exists else f"{out}/"
+
+    assert sign(keyed_console, tokens[:1], folder).code == DONE
+    again = sign(keyed_console, tokens[:1], folder, "--acknowledge", "Once more", typed=())
+
+    assert (again.code, again.out.count("Signed earlier")) == (DONE, 1)
+    assert [*everything_below(out)] == ["token-0.user1.signed.json"]
+    assert sign(keyed_console, tokens[:1], folder, "--expect", "00" * 32).code == REFUSED
+
+
+# --- Reruns ---
+
+
+def test_rerun_does_not_save_replies_to_namesakes_again(keyed_console, archives, out):
+    paths = []
+    for path in archives:
+        folder = shutil.copytree(path.parent, path.parent.with_name(path.stem))
+        paths.append((folder / path.name).rename(folder / "token.json"))
+    assert sign(keyed_console, paths, out).code == DONE
+    files = everything_below(out)
+
+    assert sign(keyed_console, paths, out, typed=()).code == DONE
+
+    assert everything_below(out) == files
+    assert len(files) == 6
+
+
+def test_full_home_is_a_file_error_and_a_rerun_finishes(
+    keyed_console, tokens, out, fill_home, monkeypatch
+):
+    fill_home(keyed_console.places.journal_file, once=out / "token-0.user1.signed.json")
+    assert sign(keyed_console, tokens, out).code == FILE
+    monkeypatch.undo()
+
+    assert sign(keyed_console, tokens, out, typed=()).code == DONE
+
+    assert saved_approvals(keyed_console, out) == recorded(keyed_console) == digests_of(tokens)
+
+
+@pytest.mark.parametrize(("is_saved", "code"), [(True, DONE), (False, REFUSED)])
+def test_cut_reply_does_not_stop_the_remaining_files(
+    keyed_console, archives, out, is_saved, code
+):
+    assert sign(keyed_console, archives[:1], f"{out}/").code == DONE
+    (stored,) = keyed_console.places.journal_file.with_name("replies").iterdir()
+    stored.write_bytes(stored.read_bytes()[:100])
+    if not is_saved:
+        shutil.rmtree(out)
+
+    result = sign(keyed_console, archives, out)
+
+    assert result.code == code
+    assert ("no longer stored" in result.out) is not is_saved
+    expected = archives if is_saved else archives[1:]
+    assert saved_approvals(keyed_console, out) == digests_of(expected)
+    options = (f"{out}/", "--acknowledge", "The reply was lost")
+    assert sign(keyed_console, archives[:1], *options).code == DONE
+    assert saved_approvals(keyed_console, out) == digests_of(archives)
 
 
 def test_rerun_signs_only_the_remaining_tokens(keyed_console, tokens, out):

@@ -215,6 +215,13 @@ def test_report_is_saved_as_new_html_file_and_journalled(coordinator, tmp_path):
     assert coordinator.run(*save).code == FILE
 
 
+def test_report_is_saved_in_a_folder_whose_path_ends_with_a_slash(coordinator, tmp_path):
+    folder = tmp_path / "reports"
+    ended = coordinator.run("report", coordinator.ids[0], "--out", f"{folder}/")
+    (path,) = folder.glob("*.html")
+    assert (ended.code, path.name in ended.out) == (DONE, True)
+
+
 def test_unknown_ceremony_is_usage_error_that_lists_recent_ceremonies(coordinator):
     for named in ("0" * 12, ""):
         ended = coordinator.run("report", named)

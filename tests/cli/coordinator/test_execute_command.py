@@ -74,6 +74,26 @@ def test_sign_with_two_approvals_writes_signature_that_verifies(terminal):
     assert terminal.made.waiting() == ()
 
 
+def test_token_and_signature_of_one_file_are_saved_in_the_given_folders(terminal, tmp_path):
+    (tokens := tmp_path / "tokens").mkdir()
+    (results := tmp_path / "results").mkdir()
+    terminal.token = tokens / "token.json"
+    folders = ("--out-token", tokens, "--out", f"{results}/")
+
+    assert terminal.sign(*folders, meanwhile=[both_approve(terminal)]).code == DONE
+
+    signature = base64.b64decode((results / "payment.json.sig.b64").read_bytes())
+    assert verifies(terminal.public(), "ecdsa", "sha256", DOCUMENT, signature, **AS_DATA)
+
+
+@pytest.mark.parametrize("option", ["--out-token", "--out"])
+def test_missing_folder_does_not_become_a_file(terminal, tmp_path, option):
+    with pytest.raises(FileAccessError, match="Folder not found"):
+        terminal.sign(option, f"{tmp_path / 'new'}/")
+    assert not (tmp_path / "new").exists()
+    assert terminal.desk.asked_for(GenerateToken) == 0
+
+
 def test_changed_file_is_reported_only_on_stderr_and_the_approved_content_is_signed(terminal):
     correct = partial((terminal.folder / "payment.json").write_bytes, b"corrected")
     ended = terminal.sign("--json", meanwhile=[correct, both_approve(terminal)])
