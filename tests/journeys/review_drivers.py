@@ -10,7 +10,8 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton, QWidget
 
 from approver_gui.flows.approving.states import TokenSaved
-from approver_gui.ui.approver.review.dialogs import ApproveDialog, RejectDialog, SignAllDialog
+from approver_gui.ui.approver.review.batch_view import BatchReviewView
+from approver_gui.ui.approver.review.dialogs import ApproveDialog, RejectDialog, SignBatchDialog
 from approver_gui.ui.approver.review.view import ReviewView
 from approver_gui.ui.controls.qr_codes import CodePanel, ReadCodeDialog, as_png
 from approver_gui.ui.coordinator.ceremony.dialogs import CopyDialog, ShowCodeDialog
@@ -147,7 +148,7 @@ class ApproverDriver(QObject):
             QTest.mouseClick(table.viewport(), Qt.MouseButton.LeftButton, pos=tick)
         assert content.is_accepted
 
-    def sign_in(self, dialog: ApproveDialog | SignAllDialog | RejectDialog) -> None:
+    def sign_in(self, dialog: ApproveDialog | SignBatchDialog | RejectDialog) -> None:
         dialog.signer.username.setText(self.name)
         QTest.keyClicks(dialog.passphrase, PASSPHRASE)
         self.press(dialog.primary)
@@ -158,11 +159,25 @@ class ApproverDriver(QObject):
         self.press(self.page.review.approve)
         dialog = self.stage.dialog(ApproveDialog)
         assert (dialog.words.words, dialog.reason.isVisible()) == (words, False)
-        if dialog.passphrase.isVisible():
-            self.sign_in(dialog)
-            assert self.page.done.words.words == words
-        else:
-            self.press(dialog.primary)
+        self.sign_in(dialog)
+        assert self.page.done.words.words == words
+
+    @property
+    def batch_view(self) -> BatchReviewView:
+        view = self.page.batch_steps.view
+        assert view.isVisible(), visible_text(self.page)
+        return view
+
+    def sign_batch(self, words: Words, *, is_repeat: bool = False) -> None:
+        """Sign the files that are ready, with a tick if ``is_repeat`` is set."""
+        assert self.batch_view.words.words == words
+        self.press(self.batch_view.approve)
+        dialog = self.stage.dialog(SignBatchDialog)
+        assert dialog.repeat.isVisible() == is_repeat
+        if is_repeat:
+            dialog.repeat.click()
+        self.sign_in(dialog)
+        assert isinstance(self.page.state, TokenSaved), visible_text(self.page)
 
     def reject(self, reason: str) -> None:
         self.press(self.page.review.reject)
@@ -170,11 +185,11 @@ class ApproverDriver(QObject):
         QTest.keyClicks(dialog.reason, reason)
         self.sign_in(dialog)
 
-    def confirm(self, *words: Words, is_repeat: bool = False) -> None:
+    def confirm(self, words: Words, *, is_repeat: bool = False) -> None:
         """Approve with the passphrase and one click, and a tick if ``is_repeat`` is set."""
         view = self.page.confirmation
         assert view.isVisible(), visible_text(self.page)
-        assert sorted(entry.words.words for entry in view.entries) == sorted(words)
+        assert view.entry.words.words == words
         assert view.repeat.isVisible() == is_repeat
         QTest.keyClicks(self.stage.window.focusWidget(), PASSPHRASE)
         if is_repeat:
@@ -182,7 +197,7 @@ class ApproverDriver(QObject):
             view.repeat.click()
         self.press(view.approve)
         assert isinstance(self.page.state, TokenSaved)
-        assert self.page.done.words.words in words
+        assert self.page.done.words.words == words
 
 
 class DriveTransfer:

@@ -11,7 +11,6 @@ import pytest
 from PySide6.QtCore import QCoreApplication
 from PySide6.QtWidgets import QPushButton, QWidget
 
-from approver_gui.ui.approver.review.dialogs import SignAllDialog
 from approver_gui.ui.controls.qr_codes import (
     ReadCodeDialog,
     RejectionCodeDialog,
@@ -27,6 +26,7 @@ from tests.journeys.review_drivers import (
     scan_image,
 )
 from tests.payloads.real_life import SUPPLIERS, payments
+from tests.ui.approver.requests import open_each_file
 from tests.ui.base_driver import drop_on
 from tests.ui.coordinator.stage import CoordinatorStage
 from tests.ui.findings import visible_text
@@ -124,27 +124,20 @@ def test_approver_enters_the_passphrase_once_to_accept_a_batch_and_once_to_confi
     # The same payee and another amount, so that the files cause no warning in either order.
     second = payments([(*SUPPLIERS[0][:2], "790.00", "EUR", "Invoice 2026-119")])
     coordinator.send_for_review(first=payments(SUPPLIERS[:1]), second=second)
-    view, request_words = coordinator.view, {}
-    for index, name in enumerate(("first.xml", "second.xml")):
-        view.which.activated.emit(index)
-        request_words[name] = view.phrase.words
+    view = coordinator.view
     for person in people:
         transfer.send(coordinator, person)
-        for _file in request_words:
-            person.accept(request_words[person.page.state.token.sheet.payload.name])
-        person.sign_in(person.stage.dialog(SignAllDialog))
+        open_each_file(person.stage)
+        person.sign_batch(view.phrase.words)
         transfer.reply(person, coordinator)
     assert view.headline.text() == "2 of 2 ready"
 
     coordinator.pass_time(DAY_S)
     coordinator.press(view.act)
-    view, words = coordinator.view, []
-    for row in range(2):
-        view.table.selectRow(row)
-        words.append(view.phrase.words)
+    view = coordinator.view
     for person in people:
         transfer.send(coordinator, person)
-        person.confirm(*words)
+        person.sign_batch(view.phrase.words)
         transfer.reply(person, coordinator)
     assert not view.problems.isVisible(), visible_text(view.problems)
     coordinator.press(view.bar.act)

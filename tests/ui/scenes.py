@@ -30,9 +30,10 @@ from approver_gui.ui.approver.review.dialogs import (
     ApproveDialog,
     OldScansDialog,
     RejectDialog,
-    SignAllDialog,
+    SignBatchDialog,
     WithdrawAcceptanceDialog,
 )
+from approver_gui.ui.controls.batch_words import FileWordsDialog
 from approver_gui.ui.controls.qr_codes import RejectionCodeDialog, WholeScreen, encode_grid
 from approver_gui.ui.help.window import AboutDialog, HelpWindow
 from approver_gui.ui.journal.page import ArchiveJournalDialog, SealDialog
@@ -48,12 +49,12 @@ from tests.keys.stand_ins import PASSPHRASE
 from tests.payloads.payments.accounts import numbered_iban
 from tests.payloads.real_life import OTHER_IBAN, payments
 from tests.ui.approver.requests import (
-    accept_for_later,
-    confirm,
+    ask_to_sign_batch,
+    open_each_file,
     poll,
     send_request,
     send_token,
-    sign_accepted,
+    sign_batch,
 )
 from tests.ui.base_driver import BaseDriver, type_twice
 from tests.ui.practice.learner import Learner
@@ -417,28 +418,38 @@ def _sitting(stage: Stage) -> Iterator[Scene]:
 
 def _requests(stage: Stage) -> Iterator[Scene]:
     stage.context.lock()
-    stage.open_files(*(send_request(stage, name) for name in ("march", "april")))
+    names = ("april", "march", "salaries-of-the-subsidiaries-in-the-second-quarter-" * 2)
+    stage.open_files(*(send_request(stage, name) for name in names))
     stage.activate()  # a dialog was open
-    yield "review: request", stage.window
-    accept_for_later(stage)
-    stage.click(stage.page.queue.back)
+    yield "batch: nothing opened", stage.window
+    view = stage.page.batch_steps.view
+    yield "batch: each file's words", _open(stage, FileWordsDialog, view.words.each_file.click)
+    stage.dialog(FileWordsDialog).reject()
+    stage.click(view.open)
     stage.activate()
+    yield "review: request", stage.window
+    stage.click(stage.page.queue.back)
+    stage.click(stage.page.queue.back)
     stage.settle()
     yield "requests: list", stage.window
-    stage.open_files(stage.drive / "april.request.json")
-    accept_for_later(stage)
-    stage.click(stage.page.queue.back)  # other files are still waiting
-    yield "sign accepted requests", _open(stage, SignAllDialog, stage.page.sign_accepted.click)
-    sign_accepted(stage)
+    stage.open_files(*(stage.drive / f"{name}.request.json" for name in names))
+    open_each_file(stage)
+    sign_batch(stage)
     stage.activate()
-    yield "saved: two requests", stage.window
-    tokens = [send_token(stage, name) for name in ("march", "april")]
+    yield "saved: a batch", stage.window
+    tokens = [send_token(stage, name) for name in names]
     stage.open_files(tokens[0])
     assert stage.page.confirming, stage.page.state.findings
     yield "confirmation", stage.window
     stage.open_files(*tokens)
-    yield "confirmation: two tokens", stage.window
-    confirm(stage)
+    sign_batch(stage)
+    stage.open_files(*(send_token(stage, name, f"{name}-2") for name in names))
+    stage.activate()
+    yield "batch: renewed tokens", stage.window
+    dialog = _open(stage, SignBatchDialog, lambda: ask_to_sign_batch(stage))
+    yield "sign batch", dialog
+    dialog.repeat.click()
+    stage.click(dialog.primary)
 
 
 def _journal(stage: Stage) -> Iterator[Scene]:

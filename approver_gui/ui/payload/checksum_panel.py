@@ -42,7 +42,7 @@ _PADDING = 20
 _COMPACT_PADDING = 10
 
 
-class _ChecksumField(QPlainTextEdit):
+class ChecksumField(QPlainTextEdit):
     """A field for a checksum or a list of them.
 
     Pasted text replaces the content and is submitted at once. Typed text is submitted on Enter
@@ -123,7 +123,7 @@ class ChecksumPanel(Surface):
         self.summary.status.hide()
         self._notes = vbox(spacing=4)
         self._advice = Label(wrap=True)
-        self.field = _ChecksumField()
+        self.field = ChecksumField()
         self.field.submitted.connect(self.compare_requested)
         self.field.dropped.connect(self._on_dropped)
         self.field.textChanged.connect(self._on_edited)

@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.approving.batches import confirmable_together
+from approver_gui.flows.approving.batch_review import BatchReview
 from approver_gui.flows.approving.record import records_of
 from tests.flows.approving.inbox_harness import InboxHarness
 from tests.flows.approving.operation import key_token
@@ -62,7 +62,8 @@ def test_renewed_token_keeps_its_inbox_row_and_needs_one_acknowledgement(approve
     assert {row.key for row in rows} == keys
     assert {row.file.path for row in rows} == set(paths)
     tokens = tuple(map(approver.flow.open, paths))
-    assert confirmable_together(tokens) == tokens
+    assert all(opened.is_confirmation for opened in tokens)
+    assert len(tokens) == 1 or BatchReview.of(tokens).ready == tokens
     for opened in tokens:
         assert flagged_checks(opened) == {"V3"}
         assert "note" not in marks_of(opened, "T13")

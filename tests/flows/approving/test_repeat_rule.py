@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from approver_gui.flows.approving.batch_checks import plan_batch
-from approver_gui.flows.approving.batches import confirmable_together
+from approver_gui.flows.approving.batch_review import BatchReview
 from approver_gui.signing.checks import Verdict
 from tests.flows.approving.baselines import load_baseline
 from tests.flows.approving.payment_attempts import (
@@ -203,7 +203,7 @@ def test_different_payments_withdraw_nothing_and_hold_in_both_directions(approve
     accept_salaries_and_holiday_pay(approver)
     assert waiting(approver) == ["holiday", "salaries"]
     tokens = approver.review(staff(), "salaries"), approver.review(HOLIDAY_PAY, "holiday")
-    assert confirmable_together(tokens) == tokens
+    assert BatchReview.of(tokens).ready == tokens
     approvals = [approver.approve(opened) for opened in tokens]
     assert [approver.record(it).verdict for it in approvals] == [Verdict.GOOD] * 2
 

@@ -10,7 +10,7 @@ from approver_gui.flows.exchange.operation_names import folder_name, operation_i
 from approver_gui.signing.token_file import ServiceToken
 from approver_gui.tokens import request_file
 from approver_gui.tokens.sheet import OperationRequest, SheetPayload
-from approver_gui.ui.approver.review.dialogs import SignAllDialog
+from approver_gui.ui.approver.review.dialogs import SignBatchDialog
 from tests.builders import a_registration_token
 from tests.flows.approving.operation import a_sheet, key_token, write_token
 from tests.keys.stand_ins import PASSPHRASE
@@ -64,18 +64,25 @@ def poll(stage: Stage) -> None:
     stage.settle()
 
 
-def accept_for_later(stage: Stage) -> None:
-    dialog = stage.ask_to_approve()
-    dialog.reason.setText("Confirmed by telephone")  # used only if there is a warning
-    assert dialog.primary.isEnabled(), stage.page.state.findings
-    stage.click(dialog.primary)
+def open_each_file(stage: Stage) -> None:
+    """Open the selected file of a batch and every further unseen one, then return."""
+    page = stage.page
+    stage.click(page.batch_steps.view.open)
+    while page.review.isVisible():
+        assert page.state in page.batch.ready, page.state.findings
+        stage.click(page.review.approve)
 
 
-def sign_accepted(stage: Stage, passphrase: str = PASSPHRASE) -> None:
-    dialog = stage.dialog(SignAllDialog)
-    dialog.username.setText(stage.signs_as or "user1")
+def ask_to_sign_batch(stage: Stage, passphrase: str = PASSPHRASE) -> SignBatchDialog:
+    stage.click(stage.page.batch_steps.view.approve)
+    dialog = stage.dialog(SignBatchDialog)
+    dialog.signer.username.setText(stage.signs_as or "user1")
     dialog.passphrase.setText(passphrase)
-    stage.click(dialog.primary)
+    return dialog
+
+
+def sign_batch(stage: Stage) -> None:
+    stage.click(ask_to_sign_batch(stage).primary)
 
 
 def confirm(stage: Stage, passphrase: str = PASSPHRASE) -> None:

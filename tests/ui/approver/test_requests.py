@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 import pytest
-from PySide6.QtWidgets import QMessageBox, QPlainTextEdit
+from PySide6.QtWidgets import QPlainTextEdit
 
 from approver_gui.flows.approving.code_exchange import content_of, pack_files
 from approver_gui.flows.approving.states import NoToken, TokenSaved, TokenSigned
@@ -15,19 +15,20 @@ from approver_gui.ui.approver.approve_page import ApprovePage
 from approver_gui.ui.approver.review.dialogs import (
     OldScansDialog,
     RejectDialog,
-    SignAllDialog,
+    SignBatchDialog,
     WithdrawAcceptanceDialog,
 )
 from approver_gui.ui.controls.qr_codes import ReadCodeDialog
 from tests.builders import a_file
 from tests.keys.stand_ins import PASSPHRASE, Clock
 from tests.ui.approver.requests import (
-    accept_for_later,
+    ask_to_sign_batch,
     confirm,
+    open_each_file,
     poll,
     send_request,
     send_token,
-    sign_accepted,
+    sign_batch,
 )
 from tests.ui.findings import visible_text
 from tests.ui.stage import Stage
@@ -80,7 +81,7 @@ def test_opening_a_folder_opens_only_a_token_that_is_unexpired_and_undecided(app
     fresh, page = send_token(approver, "march", "z-new"), approver.page
     approver.open_files(approver.drive)
     assert (page.state.path, page.confirmation.isVisible()) == (fresh, True)
-    words = page.confirmation.entries[0].words.words
+    words = page.confirmation.entry.words.words
     confirm(approver)
     assert page.done.words.words == words
     assert str(approver.drive) in page.done.what.text().replace("\u200b", "")
@@ -113,15 +114,20 @@ def test_connected_drive_is_listed_without_writing_to_the_journal(approver):
 def test_batch_needs_the_passphrase_once_to_accept_and_once_to_confirm(approver):
     page = approver.page
     approver.open_files(*(send_request(approver, name) for name in "abc"))
-    accept_for_later(approver)
+    approver.click(page.batch_steps.view.open)
+    approver.click(page.review.approve)
     rejecting = approver.ask_to_reject()
     rejecting.passphrase.setText(PASSPHRASE)
     rejecting.reason.setText("Nobody told me")
     approver.click(rejecting.primary)
-    accept_for_later(approver)
-    sign_accepted(approver, "wrong wrong wrong")
+    page.batch_steps.view.table.selectRow(2)
+    open_each_file(approver)
+    dialog = ask_to_sign_batch(approver, "wrong wrong wrong")
+    approver.click(dialog.primary)
+    assert "Wrong passphrase" in visible_text(dialog)
     assert "request_accepted" not in approver.acts()
-    sign_accepted(approver)
+    dialog.passphrase.setText(PASSPHRASE)
+    approver.click(dialog.primary)
     assert approver.outcomes() == ["accepted", "rejected", "accepted"]
     assert page.done.headline.text() == "2 operations accepted"
     codes = [content_of(reply.code) for reply in page.done.replies]
@@ -132,32 +138,16 @@ def test_batch_needs_the_passphrase_once_to_accept_and_once_to_confirm(approver)
     for name in "ac":
         send_token(approver, name)
     approver.open_files(approver.drive)
-    assert len(page.confirmation.tokens) == 2
-    confirm(approver, "wrong wrong wrong")
-    assert "Wrong passphrase" in visible_text(page.confirmation)
-    confirm(approver)
+    sign_batch(approver)
     assert page.done.headline.text() == "2 approvals saved"
     assert (approver.acts().count("token_signed"), approver.context.unlocked) == (2, None)
 
 
-def test_closing_asks_for_confirmation_if_accepted_requests_are_not_signed_yet(approver):
-    approver.open_files(*(send_request(approver, name) for name in "ab"))
-    accept_for_later(approver)
-    approver.click(approver.page.queue.back)
-    assert "accepted, not signed yet" in visible_text(approver.page.blank.requests)
-    approver.when_modal(QMessageBox, lambda box: box.reject())
-    assert not approver.window.close()
-    approver.click(approver.page.sign_accepted)
-    sign_accepted(approver)
-    assert approver.outcomes() == ["accepted", "waiting"]
-
-
 def test_batch_that_cannot_be_saved_is_kept_and_saved_in_another_folder(approver):
     approver.open_files(*(send_request(approver, name) for name in "ab"))
-    accept_for_later(approver)
-    accept_for_later(approver)
+    open_each_file(approver)
     other = approver.drive.rename(approver.folder / "other")
-    sign_accepted(approver)
+    sign_batch(approver)
     assert isinstance(approver.page.state, TokenSigned)
     approver.choose(other)
     approver.click(approver.page.done.save)
@@ -166,16 +156,10 @@ def test_batch_that_cannot_be_saved_is_kept_and_saved_in_another_folder(approver
 
 
 def test_requests_that_expire_before_signing_are_named_and_not_signed(approver):
-    first = send_request(approver, "a")
-    approver.clock.move(days=6)
-    approver.open_files(first, send_request(approver, "b"))
-    accept_for_later(approver)
-    accept_for_later(approver)
-    approver.clock.move(days=2)
-    sign_accepted(approver)
+    approver.click(_accept_two_and_let_the_first_expire(approver).primary)
     assert "Not signed: a.request.json" in visible_text(approver.page.trouble)
     assert approver.outcomes() == ["waiting", "accepted"]
-    assert approver.dialogs(SignAllDialog) == []
+    assert approver.dialogs(SignBatchDialog) == []
 
 
 @contextmanager
@@ -208,20 +192,17 @@ def _polling_before_saving(approver: Stage, act: str) -> Iterator[list[str]]:
     approver.settle()
 
 
-def _accept_two_and_let_the_first_expire(approver: Stage) -> SignAllDialog:
+def _accept_two_and_let_the_first_expire(approver: Stage) -> SignBatchDialog:
     first = send_request(approver, "a")
     approver.clock.move(days=6)
     approver.open_files(first, send_request(approver, "b"))
-    accept_for_later(approver)
-    accept_for_later(approver)
+    open_each_file(approver)
+    dialog = ask_to_sign_batch(approver)
     approver.clock.move(days=2)
-    dialog = approver.dialog(SignAllDialog)
-    dialog.username.setText("user1")
-    dialog.passphrase.setText(PASSPHRASE)
     return dialog
 
 
-def test_reply_is_written_once_and_the_warning_stays_if_the_inbox_polls_during_sign_all(slow):
+def test_reply_is_written_once_and_the_warning_stays_if_the_inbox_polls_during_a_batch(slow):
     dialog = _accept_two_and_let_the_first_expire(slow)
     with _polling_before_saving(slow, "request_accepted") as shown:
         dialog.primary.click()
@@ -289,14 +270,14 @@ def test_full_review_replaces_the_confirmation_if_chosen_or_if_a_new_warning_app
     assert (page.review.isVisible(), page.state.is_confirmation) == (True, False)
 
 
-def test_scanning_a_qr_code_keeps_the_open_request_and_unsigned_accepted_requests(approver):
+def test_scanning_a_qr_code_keeps_the_waiting_files_of_a_batch(approver):
     approver.open_files(*(send_request(approver, name) for name in "ab"))
-    accept_for_later(approver)
     assert approver.page.queue.read_code.isVisible()
     approver.page.queue.read_code.click()
     approver.dialog(ReadCodeDialog).take_texts(split(pack_files({"t.json": a_file()})).texts)
-    approver.bot.waitUntil(lambda: approver.page.state.path.name == "t.json")
-    assert approver.outcomes() == ["accepted, not signed yet", "waiting", "waiting"]
+    approver.bot.waitUntil(approver.page.review.isVisible)
+    assert approver.page.state.path.name == "t.json"
+    assert approver.outcomes() == ["waiting"] * 3
 
 
 def test_approved_token_is_still_listed_as_approved_after_it_is_opened_again(approver):

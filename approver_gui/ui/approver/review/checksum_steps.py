@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Runs the review's checksum comparison in the worker."""
+"""Runs a review's or batch's checksum comparison in the worker."""
 
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QMessageBox
@@ -21,6 +22,9 @@ from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import add_help_key
 from approver_gui.ui.controls.worker import BackgroundSearch
 
+if TYPE_CHECKING:
+    from approver_gui.ui.approver.review.batch_view import BatchReviewView
+
 
 class ChecksumSteps:
     """One comparison at a time, during which the review offers no decision."""
@@ -28,7 +32,7 @@ class ChecksumSteps:
     def __init__(
         self,
         context: ApproverContext,
-        review: ReviewView,
+        review: ReviewView | BatchReviewView,
         show: Callable[[TokenOpened], None],
         fail: Callable[[ApproverError], None],
     ) -> None:
@@ -44,7 +48,12 @@ class ChecksumSteps:
     ) -> None:
         def steps() -> Iterator[HashingProgress | ChecksumCompared]:
             places = (*self._context.drives(), *([Path(inbox)] if inbox else []))
-            origin = ChecksumOrigin(places, needs_confirmation=True, is_confirmed=is_confirmed)
+            origin = ChecksumOrigin(
+                places,
+                needs_confirmation=True,
+                is_confirmed=is_confirmed,
+                is_for_batch=not isinstance(self._review, ReviewView),
+            )
             yield from self._context.approving.comparing_checksum(opened, source, origin)
 
         def failed(error: ApproverError) -> None:

@@ -1,9 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The screen on which an approver confirms tokens whose requests they have reviewed."""
+"""The screen on which an approver confirms a token whose operation they have reviewed."""
 
-from collections.abc import Sequence
 from datetime import datetime
-from functools import partial
 
 from PySide6.QtCore import QEvent, QRect, QSize, Qt, Signal
 from PySide6.QtGui import QHideEvent, QKeyEvent, QResizeEvent
@@ -13,13 +11,14 @@ from approver_gui.errors import ApproverError
 from approver_gui.flows.approving.checks.checksums import ChecksumOutcome
 from approver_gui.flows.approving.checks.judging import TokenOpened
 from approver_gui.flows.approving.checks.preconditions import UnseenConsent
+from approver_gui.flows.approving.checks.reviews import REPEAT_ACKNOWLEDGEMENT
 from approver_gui.flows.approving.overview import overview
 from approver_gui.flows.approving.record import AcceptedRequest
 from approver_gui.flows.approving.states import PendingSignature
 from approver_gui.keys.store import Protection
 from approver_gui.signing.approval import Decision
-from approver_gui.text import local_time, say
-from approver_gui.ui.approver.review.dialogs import BatchApproval, OwnKeys, secret_caption
+from approver_gui.text import local_time
+from approver_gui.ui.approver.review.dialogs import OwnKeys, secret_caption
 from approver_gui.ui.approver.review.warning_banner import (
     FindingLines,
     RejectionPanel,
@@ -34,13 +33,12 @@ from approver_gui.ui.approver.token_facts import (
     prominent_notes,
     show_comparison,
 )
-from approver_gui.ui.controls.blocks import GAP, CaptionedValue, ComparisonPhrase, Rule, Surface
+from approver_gui.ui.controls.blocks import GAP, CaptionedValue, ComparisonPhrase, Surface
 from approver_gui.ui.controls.dialogs import SecretField
 from approver_gui.ui.controls.layouts import (
     FlowLayout,
     ResponsiveRow,
     clear,
-    hbox,
     reading_order,
     set_tab_order,
     vbox,
@@ -59,45 +57,22 @@ _LOW_PADDING = 12
 _SPACING = 8
 _ROOMY_HEIGHT, _CAPTIONS_HEIGHT = 540, 500
 """The heights that the full padding and the decoded token's captions need, in pixels."""
-_REPEAT_ACKNOWLEDGEMENT = "Ticked: I approved this request before, and approve it again."
-"""The acknowledgement that the journal records for check V3. The journal is in English."""
 
 
 class ConfirmedToken(QWidget):
     """One token's summary, review note, decoded data and comparison words."""
 
-    def __init__(self, opened: TokenOpened, *, is_alone: bool) -> None:
+    def __init__(self, opened: TokenOpened) -> None:
         super().__init__()
         review = _review_of(opened)
-        self.review_again = button(tr("Review again"), role="link")
-        self.reject = button(tr("Reject..."), role="link")
         self.words = ComparisonPhrase()
         show_comparison(self.words, opened)
         self.decoded = DecodedToken()
         self.decoded.show_token(opened.token, opened.matching_sheet)
-        self.headline: HeadlineView | None = None
-        layout = vbox(self, spacing=_SPACING if is_alone else 6)
-        if is_alone and opened.attached_sheet:
-            self.headline = headline = HeadlineView()
-            layout.addWidget(headline)
-            headline.show_overview(overview(opened.attached_sheet))
-        else:
-            title = Label(
-                translate(opened.window_question), role="strong", wrap=True, focus=True
-            )
-            reviewed = tr("Reviewed at {time}").format(time=local_time(review.at))
-            summary = vbox(None, title, Label(reviewed, role="small", wrap=True), spacing=0)
-            if repeat := opened.repeat_warning:
-                earlier = say("Earlier approval: {when}").format(
-                    when=dict(repeat.words.values)["when"]
-                )
-                summary.addWidget(
-                    Label(translate(earlier), role="doubt", wrap=True, focus=True)
-                )
-            layout.addWidget(Rule())
-            layout.addLayout(hbox(summary, self.review_again, self.reject, grows=0))
-            for link in (self.review_again, self.reject):
-                link.setAccessibleDescription(title.text())
+        self.headline = HeadlineView()
+        if opened.attached_sheet:
+            self.headline.show_overview(overview(opened.attached_sheet))
+        layout = vbox(self, self.headline, spacing=_SPACING)
         if (state := opened.checksum) and (
             is_checksum_the_content(opened.attached_sheet)
             or state.is_list
@@ -123,26 +98,24 @@ def _review_of(opened: TokenOpened) -> AcceptedRequest:
     return opened.review
 
 
-def _identity(tokens: Sequence[TokenOpened]) -> list[object]:
-    return [(opened.comparison_digest, opened.repeat_warning) for opened in tokens]
+def _identity(opened: TokenOpened) -> object:
+    return opened.comparison_digest, opened.repeat_warning
 
 
 class ConfirmationView(QWidget):
-    """The view for confirming one token, or several chosen by ``confirmable_together``.
+    """The view for confirming a token, or the tokens of a transaction.
 
     After ``approve_asked``, the view waits until its owner calls :meth:`succeed` or
-    :meth:`fail`. The owner also calls :meth:`show_time` every second, and :meth:`show_tokens`
+    :meth:`fail`. The owner also calls :meth:`show_time` every second, and :meth:`show_token`
     whenever the checks have run again or the key has been locked or unlocked.
     """
 
-    approve_asked = Signal(object)  # carries a BatchApproval
-    review_asked = Signal(object)  # carries the TokenOpened to review in full
-    reject_asked = Signal(object)  # carries the TokenOpened to reject
+    approve_asked = Signal(object, object)  # a PendingSignature, and its Secret or None
 
     def __init__(self) -> None:
         super().__init__()
-        self.tokens: tuple[TokenOpened, ...] = ()
-        self.entries: list[ConfirmedToken] = []
+        self._opened: TokenOpened | None = None
+        self.entry: ConfirmedToken | None = None
         self._is_locked = True
         self._is_on_card = False
         self._has_key = True
@@ -164,8 +137,8 @@ class ConfirmationView(QWidget):
         self._caption.setBuddy(self.passphrase)
         self.status = Label(role="small", wrap=True)
         self.countdown = TokenCountdown()
-        self.review_again = button(tr("Review again"), partial(self._ask, 0, is_review=True))
-        self.reject = button(tr("Reject..."), partial(self._ask, 0, is_review=False))
+        self.review_again = button(tr("Review again"))
+        self.reject = button(tr("Reject..."))
         self.approve = button(tr("Approve"), self._approve, role="primary")
         buttons = FlowLayout(
             self.countdown, self.review_again, self.reject, self.approve, apart=3
@@ -181,22 +154,19 @@ class ConfirmationView(QWidget):
 
     # --- Showing ---
 
-    def show_tokens(self, tokens: Sequence[TokenOpened], keys: OwnKeys, now: datetime) -> None:
-        """Show tokens whose requests the approver has reviewed, all with the same key.
+    def show_token(self, opened: TokenOpened, keys: OwnKeys, now: datetime) -> None:
+        """Show a token whose operation the approver has reviewed. Raises ValueError otherwise.
 
-        Raises ValueError for a token without such a review.
-
-        The passphrase and the tick are cleared if they were entered for different tokens.
+        The passphrase and the tick are cleared if they were entered for another token.
         """
-        before, self.tokens = self.tokens, tuple(tokens)
-        review = _review_of(self.tokens[0])
-        if _identity(before) != _identity(self.tokens):
+        review = _review_of(opened)
+        before, self._opened = self._opened, opened
+        if before is None or _identity(before) != _identity(opened):
             self._clear_input()
             self.area.verticalScrollBar().setValue(0)
-        if _identity(before) != _identity(self.tokens) or any(
-            old.findings != new.findings for old, new in zip(before, self.tokens, strict=True)
-        ):
-            self._render_tokens(review)
+            self._render_token(opened)
+        elif before.findings != opened.findings:
+            self._render_token(opened)
         key_info = next((key for key in keys.key_infos if key.name == review.key_name), None)
         self._has_key, self._is_locked = key_info is not None, keys.unlocked != review.key_name
         self._is_on_card = key_info is not None and key_info.protection is Protection.CARD
@@ -218,7 +188,7 @@ class ConfirmationView(QWidget):
         self._place_card()
 
     def show_time(self, now: datetime) -> None:
-        """Show the time until the first token expires."""
+        """Show the time until the token expires."""
         self.countdown.setVisible(self._issued is not None)
         if self._issued:
             self.countdown.show_age(self._issued, now)
@@ -229,69 +199,46 @@ class ConfirmationView(QWidget):
         first = self.banner if self.rejections.isHidden() else self.rejections
         (first if self.passphrase.isHidden() else self.passphrase).setFocus()
 
-    def _render_tokens(self, review: AcceptedRequest) -> None:
-        tokens = self.tokens
-        is_alone = len(self.tokens) == 1
+    def _render_token(self, opened: TokenOpened) -> None:
         clear(self._entries)
-        self.entries = [ConfirmedToken(opened, is_alone=is_alone) for opened in tokens]
-        for index, entry in enumerate(self.entries):
-            self._entries.addWidget(entry)
-            entry.show()  # now, so that the card is measured with it
-            entry.review_again.clicked.connect(partial(self._ask, index, is_review=True))
-            entry.reject.clicked.connect(partial(self._ask, index, is_review=False))
-        self._render_banner(review)
-        repeats = any(opened.repeat_warning for opened in tokens)
-        self.repeat.setVisible(repeats)
-        self.limit.show_text("\n".join(dict.fromkeys(map(approval_limit, tokens))))
-        # Below a long list, the limit would be out of sight.
-        self._summary.removeWidget(self.limit)
-        self._summary.insertWidget(4 if is_alone else 3, self.limit)
-        for single in (self.review_again, self.reject):
-            single.setVisible(is_alone)
-        several = tr("Approve all {count}").format(count=len(tokens))
-        self.approve.setText(tr("Approve") if is_alone else several)
-        set_property(self.approve, "role", "doubt" if repeats else "primary")
-        self._issued = first_issued(*tokens)
+        self.entry = ConfirmedToken(opened)
+        self._entries.addWidget(self.entry)
+        self.entry.show()  # now, so that the card is measured with it
+        self._render_banner(opened)
+        self.repeat.setVisible(opened.repeat_warning is not None)
+        self.limit.show_text(approval_limit(opened))
+        set_property(self.approve, "role", "doubt" if opened.repeat_warning else "primary")
+        self._issued = first_issued(opened)
         set_tab_order([*reading_order(self._summary), *reading_order(self._answer)])
 
-    def _render_banner(self, review: AcceptedRequest) -> None:
-        """Show the banner that says that the tokens match the reviewed requests.
+    def _render_banner(self, opened: TokenOpened) -> None:
+        """Show the banner that says that the token matches the reviewed operation.
 
         A warning about a repeated approval takes its place, and the match becomes a note. In a
         short window, the note is omitted and the warning starts with its instruction.
         """
-        tokens = self.tokens
-        is_alone = len(self.tokens) == 1
-        count = sum(len(opened.parts) for opened in tokens)
+        review = _review_of(opened)
         title = tr("Identical to the operation that you reviewed at {time}")
         if review.is_approval:
             title = tr("Identical to the operation that you approved at {time}")
         title = title.format(time=local_time(review.at))
         text = tr("Same content, same key, same cluster.")
-        if not is_alone:
-            title = tr("{count} tokens are identical to operations that you reviewed")
-            title = title.format(count=count)
-        repeats = [opened.repeat_warning for opened in tokens if opened.repeat_warning]
-        self._match.show_lines([("", title)] if repeats and not self._is_low else [])
-        if repeats:
-            title = tr(
-                "You already approved {count} of them with another token, and have no receipt."
-                " Each approval could have been used, and you allow the operation again."
-            )
-            title = title.format(count=sum(len(t.parts) for t in tokens if t.repeat_warning))
-            title = translate(repeats[0].words) if is_alone else title
+        repeat = opened.repeat_warning
+        self._match.show_lines([("", title)] if repeat and not self._is_low else [])
+        if repeat:
+            title = translate(repeat.words)
             text = tr("First ask the coordinator what happened.")
-        self.rejections.show_findings(it for opened in tokens for it in opened.findings)
+        self.rejections.show_findings(opened.findings)
         # Rejections can be long enough to push the banner out of view.
-        is_advice_apart = bool(repeats) and not self.rejections.isHidden()
+        is_advice_apart = repeat is not None and not self.rejections.isHidden()
         self._advice.tell(text if is_advice_apart else "")
         if self._is_low or is_advice_apart:
-            text = f"{text} {title}" if repeats and not is_advice_apart else title
+            text = f"{text} {title}" if repeat and not is_advice_apart else title
             title = ""
-        if count > len(tokens):
+        if (count := len(opened.parts)) > 1:
             text += "\n" + tr("Your approval allows {count} signatures.").format(count=count)
-        self.banner.tell(text, "doubt" if repeats else "good", title)
-        self.banner.link_checks(repeat.check_id for repeat in repeats)
+        self.banner.tell(text, "doubt" if repeat else "good", title)
+        self.banner.link_checks([repeat.check_id] if repeat else [])
 
     # --- Approving ---
 
@@ -312,7 +259,7 @@ class ConfirmationView(QWidget):
     def _missing_input(self) -> str:
         if not self._has_key:
             return self._caption.text()
-        if any(opened.journal_error for opened in self.tokens):
+        if self._opened and self._opened.journal_error:
             return tr("You cannot approve or reject until the journal can be written.")
         if not self.repeat.isHidden() and not self.repeat.isChecked():
             return tr("Tick the box to approve again.")
@@ -325,25 +272,22 @@ class ConfirmationView(QWidget):
         self.approve.setEnabled(not missing and not self._is_working)
         self.approve.setAccessibleDescription(missing)
         self.passphrase.setReadOnly(self._is_working)
-        for control in (self.review_again, self.reject, self.repeat, *self.entries):
+        for control in (self.review_again, self.reject, self.repeat):
             control.setEnabled(not self._is_working)
 
     def _approve(self) -> None:
-        items = []
-        for opened in self.tokens:
-            review = _review_of(opened)
-            ticked = _REPEAT_ACKNOWLEDGEMENT if opened.repeat_warning else ""
-            decision = Decision(review.key_name, review.username, review.role, ticked)
-            items.append(PendingSignature(opened, decision, UnseenConsent.WITHHELD))
+        if (opened := self._opened) is None:
+            return
+        review = _review_of(opened)
+        ticked = REPEAT_ACKNOWLEDGEMENT if opened.repeat_warning else ""
+        decision = Decision(review.key_name, review.username, review.role, ticked)
         secret = self.passphrase.secret() if self._is_locked else None
         touch = tr("The smart card is signing. Touch it each time it blinks.")
         self._show_status(touch if self._is_on_card else tr("Signing..."), "small")
         self._is_working = True
         self._update_controls()
-        self.approve_asked.emit(BatchApproval(tuple(items), secret, not self._is_locked))
-
-    def _ask(self, index: int, _checked: bool = False, *, is_review: bool) -> None:
-        (self.review_asked if is_review else self.reject_asked).emit(self.tokens[index])
+        item = PendingSignature(opened, decision, UnseenConsent.WITHHELD)
+        self.approve_asked.emit(item, secret)
 
     def _show_status(self, text: str, role: str) -> None:
         set_property(self.status, "role", role)
@@ -390,20 +334,17 @@ class ConfirmationView(QWidget):
         """
         self._card.ensurePolished()
         was_low, self._is_low = self._is_low, is_low(self)
-        if self.tokens and was_low != self._is_low:
-            self._render_banner(_review_of(self.tokens[0]))
+        if self._opened and was_low != self._is_low:
+            self._render_banner(self._opened)
         is_roomy = self.height() >= scaled(_ROOMY_HEIGHT)
         padding = _PADDING if is_roomy else _LOW_PADDING
         self._inside.setContentsMargins(padding, padding, padding, padding)
-        is_compact = (
-            len(self.entries) > 1
-            or self.height() < scaled(_CAPTIONS_HEIGHT)
-            or not (is_roomy or self.repeat.isHidden())
+        is_compact = self.height() < scaled(_CAPTIONS_HEIGHT) or not (
+            is_roomy or self.repeat.isHidden()
         )
-        for entry in self.entries:
-            entry.decoded.set_compact(is_compact)
-            if entry.headline:
-                entry.headline.set_compact(self._is_low)
+        if self.entry:
+            self.entry.decoded.set_compact(is_compact)
+            self.entry.headline.set_compact(self._is_low)
         width = min(scaled(CARD_WIDTH), self.width() - 2 * GAP)
         inside = width - 2 * padding - 2 * self._card.frameWidth()
         bar = self.area.verticalScrollBar().sizeHint().width()

@@ -7,7 +7,7 @@ from datetime import timedelta
 import pytest
 
 from approver_gui.errors import RefusedError
-from approver_gui.flows.approving.batches import confirmable_together
+from approver_gui.flows.approving.batch_review import BatchReview
 from approver_gui.flows.approving.checks.correction_checks import QUESTION, finding_about
 from approver_gui.flows.approving.overview import operation_facts
 from approver_gui.flows.approving.states import PendingSignature, TokenSigned
@@ -168,8 +168,8 @@ def test_token_that_a_colleague_rejected_is_only_confirmed_alone(approver):
         accept_request(approver, payload)
     first, second, third = (open_token(approver, payload) for payload in payloads)
     rejected = replace(second, findings=(*second.findings, note("V6", say("rejected"))))
-    assert confirmable_together([first, rejected, third]) == (first, third)
-    assert confirmable_together([rejected, first, third]) == (rejected,)
+    assert BatchReview.of([first, rejected, third]).ready == (first, third)
+    assert BatchReview.of([rejected, first, third]).ready == (first, third)
 
 
 def test_public_key_is_compared_with_the_last_fingerprint_after_a_sharing(approver):

@@ -8,7 +8,7 @@ from datetime import timedelta
 import pytest
 
 from approver_gui.errors import RefusedError, TokenFileError
-from approver_gui.flows.approving.batches import confirmable_together
+from approver_gui.flows.approving.batch_review import BatchReview
 from approver_gui.flows.approving.checks.preconditions import UnseenConsent
 from approver_gui.flows.approving.code_exchange import answer_to, content_of
 from approver_gui.flows.approving.states import PendingSignature, TokenSigned
@@ -325,7 +325,7 @@ def test_token_that_repeats_a_payment_is_not_confirmed_with_the_batch(approver):
     tokens = [open_token(approver, data) for data in files]
     # The last file was accepted despite the repetition; the others were reviewed before it.
     assert [flagged_checks(opened) for opened in tokens] == [{"S10"}, {"S10"}, set()]
-    assert confirmable_together(tokens) == (tokens[2],)
+    assert BatchReview.of(tokens).ready == (tokens[2],)
 
 
 def test_comparison_digest_is_the_hash_of_the_request_the_sheet_or_a_sheetless_token(approver):

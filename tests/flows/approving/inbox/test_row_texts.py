@@ -349,7 +349,6 @@ def test_expired_token_is_listed_after_open_rows_and_before_earlier_approvals():
         (token(until=None), partial(row, "REVIEW", "NEW")),
         (token(until=-DAY), partial(row, "DONE", "EXPIRED", -DAY)),
         (token(is_registration=True), partial(row, "REVIEW", "REGISTRATION", deadline=at(5))),
-        (token(outcome=FileOutcome.UNSIGNED), partial(row, "REVIEW", "UNSIGNED")),
     ],
 )
 def test_file_without_a_decision_has_one_row(file, expected):
@@ -361,9 +360,8 @@ def test_operation_with_only_expired_files_shows_the_latest():
     assert inbox(*files).rows == (row("DONE", "EXPIRED", -10 - DAY, files[2]),)
 
 
-def test_outcome_of_an_opened_file_is_ignored_unless_it_is_unsigned():
+def test_outcome_of_an_opened_file_is_ignored():
     assert inbox(queued=[token(outcome=FileOutcome.APPROVED)]).rows == inbox(token()).rows
-    assert notes(token(), queued=[token(outcome=FileOutcome.UNSIGNED)]) == ["UNSIGNED"]
 
 
 def test_token_for_an_accepted_request_takes_the_place_of_the_acceptance():

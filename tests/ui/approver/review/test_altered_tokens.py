@@ -137,9 +137,8 @@ def test_altered_token_is_left_out_of_a_batch_of_confirmations(approver):
     intact, altered = send_token(approver, "first"), send_token(approver, "second")
     alter_file(altered, with_other_digest)
     approver.open_files(intact, altered)
-    assert [it.path for it in approver.page.confirming] == [intact]
-    choices = approver.page.queue.line
-    assert choices.itemText(choices.count() - 1).endswith(": Altered")
+    assert [it.path for it in approver.page.batch.ready] == [intact]
+    assert approver.page.batch.entries[1].opened.is_altered
 
 
 def test_altered_registration_is_not_decoded_and_asks_for_no_key(keyless_stage):

@@ -94,7 +94,7 @@ def test_rejection_and_advice_are_in_view_at_double_text_size(
     harness.approve(open_token(harness))
     opened = open_token(harness)
     opened = replace(opened, findings=(*opened.findings, REJECTED))
-    approver.page.show_state(opened, confirming=(opened,) * is_confirmation)
+    approver.page.show_state(opened, confirming=is_confirmation)
     view = approver.page.confirmation if is_confirmation else approver.page.review
     try:
         set_text_size(qapp, 200)

@@ -9,7 +9,6 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QLabel
 
 from approver_gui.errors import WrongPassphraseError
-from approver_gui.flows.approving.batches import confirmable_together
 from approver_gui.flows.approving.states import TokenSigned
 from approver_gui.settings import Settings
 from approver_gui.signing.checks import doubt
@@ -19,7 +18,6 @@ from approver_gui.ui.approver.review.dialogs import (
     ApproveDialog,
     OwnKeys,
     RejectDialog,
-    SignAllDialog,
     TickedWarnings,
 )
 from tests.flows.approving.reviews import (
@@ -30,13 +28,9 @@ from tests.flows.approving.reviews import (
 )
 from tests.flows.harness import USER1, Harness
 from tests.keys.stand_ins import PASSPHRASE, secret
-from tests.payloads.real_life import SUPPLIERS, payments
 from tests.ui.findings import visible_text
 
 pytestmark = pytest.mark.long
-
-FIRST = payments(SUPPLIERS[:1])
-SECOND = payments([(*SUPPLIERS[0][:2], "790.00", "EUR", "Invoice 2026-119")])
 
 
 @pytest.fixture
@@ -52,12 +46,12 @@ def keys_of(harness, unlocked=""):
 def confirm(show, harness):
     """Return a function that shows tokens. Approvals are collected in ``view.asked``."""
 
-    def showing(*tokens, unlocked=""):
+    def showing(token, unlocked=""):
         view = show(ConfirmationView())
         view.resize(1024, 550)
         view.asked = []
-        view.approve_asked.connect(view.asked.append)
-        view.show_tokens(tokens, keys_of(harness, unlocked), harness.clock())
+        view.approve_asked.connect(lambda *asked: view.asked.append(asked))
+        view.show_token(token, keys_of(harness, unlocked), harness.clock())
         view.start_reading()
         QApplication.processEvents()
         return view
@@ -65,8 +59,9 @@ def confirm(show, harness):
     return showing
 
 
-def sign(harness, batch):
-    results = harness.flow.approve_all(batch.items, batch.passphrase, keep_unlocked=False)
+def sign(harness, asked):
+    item, passphrase = asked
+    results = harness.flow.approve_all([item], passphrase, keep_unlocked=False)
     return [type(result) for result in results]
 
 
@@ -99,9 +94,9 @@ def test_confirmation_summarises_the_earlier_review_and_needs_only_the_passphras
     assert view.asked == []
     type_and_enter(view)
     type_and_enter(view, "")  # a second Enter does not sign twice
-    (batch,) = view.asked
-    assert batch.items[0].decision == USER1
-    assert sign(harness, batch) == [TokenSigned]
+    (asked,) = view.asked
+    assert asked[0].decision == USER1
+    assert sign(harness, asked) == [TokenSigned]
 
 
 def test_enter_does_not_approve_if_the_key_is_unlocked(harness, confirm):
@@ -111,7 +106,7 @@ def test_enter_does_not_approve_if_the_key_is_unlocked(harness, confirm):
     type_and_enter(view)
     assert view.asked == []
     view.approve.click()
-    assert (view.asked[0].passphrase, view.asked[0].keep_unlocked) == (None, True)
+    assert view.asked[0][1] is None
 
 
 def test_wrong_passphrase_is_cleared_and_the_buttons_do_not_move(harness, confirm):
@@ -140,7 +135,7 @@ def test_approving_a_request_again_requires_ticking_a_check_box_for_each_new_tok
     type_and_enter(view)
     assert (view.asked, view.focusWidget()) == ([], view.repeat)
     view.repeat.click()
-    view.show_tokens([open_token(harness)], keys_of(harness), harness.clock())
+    view.show_token(open_token(harness), keys_of(harness), harness.clock())
     assert (view.repeat.isChecked(), view.passphrase.text()) == (False, "")
     view.repeat.click()
     view.passphrase.setText(PASSPHRASE)
@@ -148,27 +143,10 @@ def test_approving_a_request_again_requires_ticking_a_check_box_for_each_new_tok
     assert sign(harness, view.asked[0]) == [TokenSigned]
 
 
-def test_tokens_confirmed_together_have_separate_comparison_words_and_one_passphrase(
-    harness, confirm
-):
-    for data in (FIRST, SECOND):
-        accept_request(harness, data)
-    tokens = confirmable_together([open_token(harness, data) for data in (FIRST, SECOND)])
-    view, rejected = confirm(*tokens), []
-    assert len({entry.words.words for entry in view.entries}) == 2
-    view.reject_asked.connect(rejected.append)
-    view.entries[1].reject.click()
-    assert rejected == [tokens[1]]
-    type_and_enter(view)
-    assert sign(harness, view.asked[0]) == [TokenSigned, TokenSigned]
-
-
-@pytest.mark.parametrize("payloads", [(FIRST,), (FIRST, SECOND)], ids=["one", "batch"])
-def test_retry_states_its_warning_once(harness, confirm, payloads):
-    for data in payloads:
-        accept_request(harness, data)
-        harness.flow.approve(open_token(harness, data), USER1, secret(), keep_unlocked=False)
-    view = confirm(*(open_token(harness, data) for data in payloads))
+def test_retry_states_its_warning_once(harness, confirm):
+    accept_request(harness)
+    harness.flow.approve(open_token(harness), USER1, secret(), keep_unlocked=False)
+    view = confirm(open_token(harness))
     text = " ".join(label.text() for label in view.findChildren(QLabel) if label.isVisible())
     assert text.count("already approved") == text.count("could have") == 1
 
@@ -209,27 +187,6 @@ def test_ticking_flagged_rows_replaces_typing_a_reason_unless_a_new_warning_appe
     dialog.go_on()
     dialog.judge(replace(opened, findings=(on_row, later)))
     assert (dialog.reason.isVisible(), dialog.primary.isEnabled()) == (True, False)
-
-
-def test_requests_are_accepted_without_a_passphrase_and_signed_together(show, harness):
-    pending, batches = [], []
-    for data in (FIRST, SECOND):
-        opened = harness.flow.open(send_request(harness, data))
-        dialog = accept_dialog(
-            show, harness, opened, defer=lambda _d, item: pending.append(item)
-        )
-        assert not dialog.passphrase.isVisible()
-        dialog.own_note.setText("Checked")
-        dialog.primary.click()
-        dialog.succeed()
-    keys = keys_of(harness)
-    dialog = show(SignAllDialog(pending, keys, lambda _d, batch: batches.append(batch), None))
-    dialog.username.setText("user1")
-    dialog.passphrase.setText(PASSPHRASE)
-    dialog.primary.click()
-    dialog.succeed()
-    assert sign(harness, batches[0]) == [TokenSigned, TokenSigned]
-    assert open_token(harness, SECOND).review.note == "Checked"
 
 
 def test_reject_dialog_opens_no_extra_window_if_the_approver_is_the_requester(show, harness):

@@ -13,10 +13,8 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QDialog, QLineEdit, QPlainTextEdit, QPushButton, QScrollArea
 
 from approver_gui.errors import WrongPassphraseError
-from approver_gui.flows.approving.checks.preconditions import UnseenConsent
 from approver_gui.flows.approving.flow import MAX_REASON_CHARACTERS
 from approver_gui.flows.approving.signer import expected_key
-from approver_gui.flows.approving.states import PendingSignature
 from approver_gui.keys.passphrase import REASON, misplaced_secret_error
 from approver_gui.settings import Settings
 from approver_gui.signing.approval import Decision
@@ -27,7 +25,6 @@ from approver_gui.ui.approver.review.dialogs import (
     ApproveDialog,
     OwnKeys,
     RejectDialog,
-    SignAllDialog,
 )
 from approver_gui.ui.controls.panels import Panel
 from tests.builders import (
@@ -191,11 +188,9 @@ def test_known_user_is_displayed_and_can_be_changed(open_dialog, show, stage):
     cards = stage.store.key_infos()
     known = Settings().with_user(cards[0].fingerprint.hex(), "officer1", "crypto-user")
     keys, token = OwnKeys(cards, known), opened(a_service_token(service="key-usage"))
-    item = PendingSignature(token, Decision("", "", ""), UnseenConsent.WITHHELD)
     for dialog in (
         open_dialog(),
         show(RejectDialog(token, lambda *_: None, None, keys=keys)),
-        show(SignAllDialog([item], keys, lambda *_: None, None)),
     ):
         signer = dialog.signer
         assert "officer1 (crypto-user)" in visible_text(dialog)
@@ -530,11 +525,9 @@ def test_key_is_preselected_by_the_tokens_role(show, both_keys, service, key, un
         known = known.with_user(key_info.fingerprint.hex(), key_info.name, role)
     keys = OwnKeys(both_keys, known, unlocked, unlocked)
     token = opened(a_service_token(service=service))
-    item = PendingSignature(token, Decision("", "", ""), UnseenConsent.WITHHELD)
     for dialog in (
         ApproveDialog(opened=token, keys=keys, propose=Path, approve=pytest.fail, parent=None),
         RejectDialog(token, pytest.fail, None, keys=keys),
-        SignAllDialog([item], keys, pytest.fail, None),
     ):
         assert show(dialog).signer.decision.key_name == key
 
