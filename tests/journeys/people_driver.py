@@ -13,7 +13,7 @@ class PeopleJourney(SetupJourney):
 
     expected_warnings = (
         f"{SetupJourney.expected_warnings}|service code 6, which is undocumented"
-        "|LOOSENS the approval policy of rehearsal: dana can now approve"
+        "|replaces a key in the policy of rehearsal: dana can now approve"
     )
 
     def set_up(self) -> None:

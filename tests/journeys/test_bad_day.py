@@ -91,6 +91,7 @@ def day(qtbot, tmp_path):
 def log_in_at_the_second_attempt(day):
     cus = day.cus
     cus.click("Connect to a cluster")
+    cus.click("Embedded cluster")
     cus.click_and_choose("Choose", day.team.cluster)
     cus.click("Connect$")
     cus.select("User", "cus")

@@ -34,6 +34,7 @@ class FormStage(ExecutorStage):
     def log_in(self, name: str = ""):
         user = WindowUser(self, effort := Effort(), by_keyboard=False)
         user.click("Connect to a cluster")
+        user.click("More options")
         user.click("Executor.*experimental")
         user.type("Executor's destination", f"home={self.host.home}")
         user.read("gives no isolation")

@@ -18,6 +18,7 @@ PAYMENT = b'{"pay": "120.00 EUR", "to": "Stationery Ltd"}\n'
 
 
 def connect_to_new_cluster(journey: SetupJourney, file: Path) -> None:
+    journey.user.click("Embedded cluster")
     journey.user.click_and_choose(r"New\.\.\.", file)
     journey.user.click("Connect$")
     journey.user.click("Set up|Continue the set-up")

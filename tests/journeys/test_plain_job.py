@@ -138,6 +138,7 @@ def test_everybody_uses_the_program(qtbot, tmp_path, team, new_computer):
     try:
         cus = CountingUser(computer)
         cus.click("Connect to a cluster")
+        cus.click("Embedded cluster")
         cus.click_and_choose("Choose", team.cluster)
         cus.click("Connect$")
         cus.select("User", "cus")

@@ -12,7 +12,7 @@ import shutil
 import pytest
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
-from PySide6.QtWidgets import QPushButton
+from PySide6.QtWidgets import QPushButton, QRadioButton
 
 from approver_gui.dependencies import open_hsm
 from approver_gui.flows.setup.running import stops
@@ -60,6 +60,8 @@ class Computer(RestoreGuideUser):
         self.turn_to(CEREMONY)
         if self.controls(QPushButton, "Connect to a cluster"):
             self.click("Connect to a cluster")
+        if not self.controls(QRadioButton, choice):
+            self.click("More options")
         self.click(choice)
         self.type(field, text)
         self.click("Connect$")

@@ -15,7 +15,7 @@ from approver_gui.tokens import codec, operation_file, policy
 from approver_gui.tokens.approval_count import count
 from approver_gui.tokens.codec import digests
 from approver_gui.tokens.file_matching import token_of
-from approver_gui.tokens.policy import differences, loosened, question
+from approver_gui.tokens.policy import check_change, differences, loosened, question
 from approver_gui.tokens.statements import check, meaning
 from approver_gui.tokens.voters import Policy
 from tests.builders import ISSUED_AT, a_service_token
@@ -172,6 +172,25 @@ def test_new_approver_counts_as_loosened_and_removed_approver_does_not():
         "user9 can now approve policy changes"
     ]
     assert not loosened(a_change(before=more, after=few))
+
+
+@pytest.mark.parametrize(
+    ("after", "is_loosened"),
+    [
+        (terms(STRICT, 2, "user1", "user2", "user9"), False),
+        (terms(STRICT, 2, "user1", "user2", "user3", "user9"), True),
+        (terms(STRICT, 2, "user1", "user8", "user9"), True),
+        (terms(STRICT, 1, "user1", "user2", "user9"), True),
+        (terms(replace(STRICT, requires_sheet=False), 2, "user1", "user2", "user9"), True),
+    ],
+)
+def test_only_replacing_one_key_is_not_called_loosening_but_still_warns(after, is_loosened):
+    change = a_change(before=terms(STRICT, 2, "user1", "user2", "user3"), after=after)
+    warning = next(check_change(change, ISSUED_AT))
+    assert str(question(change)).startswith("LOOSEN") is is_loosened
+    assert ("LOOSENS" in str(warning.words)) is is_loosened
+    assert (warning.check_id, warning.mark) == ("P1", "doubt")
+    assert "Compare the words of each new key" in str(warning.words)
 
 
 def test_policy_differences_include_who_can_change_the_policy_and_their_quorum():

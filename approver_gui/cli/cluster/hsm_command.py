@@ -125,7 +125,8 @@ def run(
                 tell(step)
     errors = [step.error for step in steps if step.error and step.verdict == WRONG]
     if options.out:
-        save_support_file(options.out, clock(), errors, transcripts[0].text())
+        connection = way or (Embedded(options.state) if options.state else _tool(options))
+        save_support_file(options.out, clock(), connection, errors, transcripts[0].text())
     if options.json:
         terminal.show_json(_to_json(options, steps, is_embedded=is_embedded))
     else:

@@ -3,11 +3,11 @@
 
 from enum import Enum
 from functools import partial
+from itertools import batched
 from typing import assert_never
 
-from PySide6.QtWidgets import QLineEdit, QWidget
+from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
 
-from approver_gui.flows.ceremony.operations.base import join_names
 from approver_gui.flows.cluster.cluster_state import ClusterState
 from approver_gui.flows.people.overview import PeopleOverview
 from approver_gui.flows.people.roster import MAX_PERSON_CHARACTERS
@@ -20,6 +20,7 @@ from approver_gui.flows.setup.running.stops import PartState
 from approver_gui.hsm.types import Role
 from approver_gui.keys.roster import RosterUser, present_terms
 from approver_gui.text import Sentence
+from approver_gui.ui.controls.blocks import Disclosure
 from approver_gui.ui.controls.dialogs import TaskDialog, if_open
 from approver_gui.ui.controls.fields import CheckList, ComboBox
 from approver_gui.ui.controls.panels import MessagePanel
@@ -28,6 +29,8 @@ from approver_gui.ui.controls.widgets import Label
 from approver_gui.ui.controls.worker import Worker
 from approver_gui.ui.coordinator.setup.change_page import MOST_LINES, first_lines
 from approver_gui.ui.coordinator.setup.people_stops import role_name
+
+_STEPS_PER_LINE = 10  # A label shortens a very long line.
 
 
 class PeopleAction(Enum):
@@ -107,7 +110,8 @@ class PeopleChangeDialog(TaskDialog):
         self.successor = QLineEdit(maxLength=MAX_PERSON_CHARACTERS)
         if self._is_taken_over:
             self.field(tr("Successor's name"), self.successor, optional=True)
-        self.executor = self.check_box(tr("An executor has the key owner's password"), on=False)
+        self.executor = QCheckBox(tr("An executor has the key owner's password"))
+        self.executor.toggled.connect(lambda _on: self.refresh())
         self.executor.setToolTip(tr("The steps then include the commands for its host."))
         self._deleted = () if kind is PeopleAction.REGISTER_AGAIN else self._deleted_users()
         text = tr("Also remove {users}, whom the cluster no longer has")
@@ -117,7 +121,8 @@ class PeopleChangeDialog(TaskDialog):
         self.stops = MessagePanel("stop", tr("What would be lost"))
         self.warnings = MessagePanel("doubt")
         self.steps = Label(role="small", wrap=True)
-        self.put_below(self.stops, self.warnings, self.steps)
+        self._options = Disclosure(tr("More options"), self.executor)
+        self.put_below(self.stops, self.warnings, self.steps, self._options)
 
     @property
     def _has_newcomer(self) -> bool:
@@ -203,6 +208,8 @@ class PeopleChangeDialog(TaskDialog):
         return self._previewed[1] if self._previewed and is_current else None
 
     def refresh(self) -> None:
+        if self.executor.isChecked():
+            self._options.set_open(True)
         if self._has_newcomer:
             is_shared = self.role.current_value() is Role.CRYPTO_USER
             self.form.setRowVisible(self.keys, is_shared and bool(self._keys))
@@ -229,7 +236,8 @@ class PeopleChangeDialog(TaskDialog):
         self.stops.tell(first_lines(result.stops))
         self.warnings.tell(first_lines(result.warnings))
         rows = (row for row in result.rows if row.state is not PartState.SKIPPED)
-        steps = translate(join_names([translate(row.title) for row in rows]))
+        titles = (translate(row.title) for row in rows)
+        steps = ",\n".join(map(", ".join, batched(titles, _STEPS_PER_LINE, strict=False)))
         has_steps = steps and not result.stops
         notes = (row.note for row in result.rows if row.note not in result.warnings)
         lines = tr("Steps: {steps}").format(steps=steps), *map(translate, filter(None, notes))

@@ -15,7 +15,7 @@ from approver_gui.hsm.requests import AnswerLogIn, ListUsers, LogIn, LogInWithMf
 from approver_gui.signing.token_file import with_signatures
 from approver_gui.text import say, to_pgp_words
 from approver_gui.tokens.codec import comparison_digest, dump, parse
-from approver_gui.ui.coordinator.cluster.connect_page import LOCAL, SSH, ConnectPage, LoginForm
+from approver_gui.ui.coordinator.cluster.connect_page import EMBEDDED, LOCAL, SSH, ConnectPage, LoginForm
 from tests.builders import sample
 from tests.flows.cluster_harness import alter_response, fail_before
 from tests.hsm.approvers import signed
@@ -30,7 +30,7 @@ def page(coordinator_ui: CoordinatorStage) -> ConnectPage:
 
 def connected(coordinator_ui: CoordinatorStage, page: ConnectPage) -> ConnectPage:
     """Connect to an existing embedded cluster."""
-    page.way.state_file.setText(str(coordinator_ui.write_file(b"a cluster", "a.cluster")))
+    page.way.show_connection(Embedded(coordinator_ui.write_file(b"a cluster", "a.cluster")))
     coordinator_ui.press(page.connect_button)
     return page
 
@@ -45,6 +45,9 @@ def log_in(coordinator_ui: CoordinatorStage, page: ConnectPage, password: str) -
 def test_missing_input_is_explained_next_to_button(coordinator_ui, page):
     assert page.headline.text() == "Connect to a cluster"
     assert (page.way.isVisible(), page.login.isVisible()) == (True, False)
+    assert page.way.connection() == Local()
+    assert "Executor" not in visible_text(page)
+    page.way.ways.button(EMBEDDED).click()
     assert not page.connect_button.isEnabled()
     assert page.missing.text() == "Choose a cluster file or create a new one."
     page.way.ways.button(LOCAL).setChecked(True)
@@ -65,7 +68,7 @@ def test_missing_input_is_explained_next_to_button(coordinator_ui, page):
 
 
 def test_connect_page_opens_an_embedded_cluster_only_if_it_exists(coordinator_ui, page):
-    page.way.state_file.setText(str(coordinator_ui.folder / "typo.cluster"))
+    page.way.show_connection(Embedded(coordinator_ui.folder / "typo.cluster"))
     coordinator_ui.press(page.connect_button)
     assert "Embedded cluster not found" in visible_text(page.trouble)
     assert coordinator_ui.connections == []
@@ -89,6 +92,7 @@ def test_connect_page_opens_an_embedded_cluster_only_if_it_exists(coordinator_ui
 
 def test_new_cluster_is_created_on_request(coordinator_ui, page):
     path = coordinator_ui.folder / "new.cluster"
+    page.way.ways.button(EMBEDDED).click()
     coordinator_ui.choose(path)
     page.way.new.click()
     assert page.way.is_new
@@ -141,7 +145,7 @@ def test_last_connection_is_prefilled(coordinator_ui, remembered):
     connection = page.way.connection()
     assert not page.trouble.isVisible()
     if remembered == "carrier pigeon":  # cannot be parsed
-        assert connection is None
+        assert connection == Local()
         return
     page.way.show_connection(connection)
     assert page.way.connection() == connection

@@ -193,3 +193,10 @@ def test_removal_finishes_after_the_admin_signs_an_mfa_challenge(stage):
     token.with_suffix(".signed.json").write_bytes(signed(token.read_bytes(), "admin"))
     stage.poll()
     assert isinstance(stage.stop, stops.FinishedStop)
+
+
+def test_replacement_form_lists_every_step_and_folds_the_executor_option(stage):
+    form = stage.people_form(PeopleAction.REPLACE, "user3", "a_newcomer_with_a_long_name")
+    assert "Delete the user user3" in visible_text(form)
+    assert "more characters" not in visible_text(form)
+    assert not form.executor.isVisible()
