@@ -40,7 +40,7 @@ def token_status(stop: RegistrationStop | ApprovalsStop) -> PageStatus:
     status = replace(status, people=tuple(people), problems=tuple(_problems(stop)))
     if reasons:
         title = say("Rejected by {names}").format(names=", ".join(reasons))
-        return replace(status, headline=title, next_action=NextAction.NEW_TOKEN)
+        return replace(status, headline=title, detail=None, next_action=NextAction.NEW_TOKEN)
     if not status.is_sent:
         return status
     title = say("{counted} of {needed} approvals")
@@ -61,8 +61,8 @@ def _exchange_status(token: OpenToken) -> PageStatus:
         title = say("Send the token to the approvers")
         detail = say("The token has not been saved. Choose another drive or folder.")
         return PageStatus(title, NextAction.SEND, detail, is_sent=False)
-    detail = say("Replies next to {path} are read automatically.")
-    detail = detail.format(path=verbatim(str(token.saved.path)))
+    detail = say("The token is saved in {folder}. Replies there are read automatically.")
+    detail = detail.format(folder=verbatim(str(token.saved.path.parent)))
     return PageStatus(say("Waiting for the signed file"), NextAction.ADD_REPLIES, detail)
 
 

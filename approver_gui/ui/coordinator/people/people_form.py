@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The form that starts a change of people and shows what it would cost."""
 
+from collections.abc import Sequence
 from enum import Enum
 from functools import partial
 from itertools import batched
@@ -9,6 +10,7 @@ from typing import assert_never
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
 
 from approver_gui.flows.cluster.cluster_state import ClusterState
+from approver_gui.flows.cluster.known_keys import KeyRecord
 from approver_gui.flows.people.overview import PeopleOverview
 from approver_gui.flows.people.roster import MAX_PERSON_CHARACTERS
 from approver_gui.flows.people.roster_check import check_roster, names_of
@@ -70,6 +72,14 @@ def _wording(kind: PeopleAction) -> tuple[str, str]:
             assert_never(kind)
 
 
+def _by_name(keys: Sequence[KeyRecord]) -> dict[str, KeyRecord]:
+    """Return the keys by their labels, with their references if the labels are ambiguous."""
+    by_label = {key.label: key for key in keys if key.label}
+    if len(by_label) == len(keys):
+        return by_label
+    return {f"{key.label} ({key.reference})": key for key in keys}
+
+
 class PeopleChangeDialog(TaskDialog):
     """A dialog that passes a change, and the warnings that it showed, to its caller.
 
@@ -98,7 +108,7 @@ class PeopleChangeDialog(TaskDialog):
         self._worker = worker
         self._is_checking = False
         self._previewed: tuple[PeopleChange, Preview] | None = None
-        self._keys = {f"{key.label} ({key.reference})": key for key in overview.known_keys.keys}
+        self._keys = _by_name(overview.known_keys.keys)
         self.note(about)
         self.name = QLineEdit()
         self.person = QLineEdit(maxLength=MAX_PERSON_CHARACTERS)

@@ -208,14 +208,16 @@ class ApprovalsView(TokenView[stops.ApprovalsStop]):
         self.card.show_code.triggered.connect(self._show_code)
         self.card.read_code.triggered.connect(lambda: self._read_codes((), ()))
         self.place_beside_title(self.phrase)
-        self.fill(Rule(), self.problem, self.card)
+        self.fill(Rule(), self.problem, self.card, None)
         self.show_stop(stop)
 
     def show_stop(self, stop: stops.ApprovalsStop) -> None:
         super().show_stop(stop)
         self.card.segments.show_count(stop.counted, stop.tally.needed)
-        if stop.is_login:
+        if stop.is_login or stop.rejections:
             self.card.segments.hide()
+        if stop.rejections or stop.findings:
+            self.about.hide()
         remedy = remedy_of(stop.findings.objections if stop.findings else ())
         self._anyway.setVisible(remedy in (Remedy.SHOW, Remedy.REASON))
 

@@ -156,5 +156,5 @@ def test_key_with_an_empty_passphrase_is_imported_or_gets_a_command(keyless_stag
 @pytest.mark.linux_only("the coordinator runs only on Linux")
 def test_welcome_page_explains_how_to_open_the_coordinators_window(keyless_stage):
     user = WindowUser(with_backups(keyless_stage), Effort(), by_keyboard=True)
-    user.click("Use the coordinator's window")
+    user.click("Coordinator's window")
     user.read("approver-gui --coordinator")
