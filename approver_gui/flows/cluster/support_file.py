@@ -8,7 +8,12 @@ from pathlib import Path
 
 from approver_gui import __version__
 from approver_gui.errors import ApproverError
-from approver_gui.flows.cluster.cluster_connection import Connection, Embedded, ViaExecutor, tool
+from approver_gui.flows.cluster.cluster_connection import (
+    Connection,
+    Embedded,
+    ViaExecutor,
+    tool,
+)
 from approver_gui.flows.files import write_private_file
 from approver_gui.hsm.tool_host import ToolCommandLine
 from approver_gui.text import utc

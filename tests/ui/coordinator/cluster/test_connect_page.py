@@ -15,7 +15,13 @@ from approver_gui.hsm.requests import AnswerLogIn, ListUsers, LogIn, LogInWithMf
 from approver_gui.signing.token_file import with_signatures
 from approver_gui.text import say, to_pgp_words
 from approver_gui.tokens.codec import comparison_digest, dump, parse
-from approver_gui.ui.coordinator.cluster.connect_page import EMBEDDED, LOCAL, SSH, ConnectPage, LoginForm
+from approver_gui.ui.coordinator.cluster.connect_page import (
+    EMBEDDED,
+    LOCAL,
+    SSH,
+    ConnectPage,
+    LoginForm,
+)
 from tests.builders import sample
 from tests.flows.cluster_harness import alter_response, fail_before
 from tests.hsm.approvers import signed
