@@ -154,7 +154,7 @@ def test_arrow_key_moves_the_caret_in_the_help(desktop, reader, qtbot):
     desktop.open_window()
     reader.focus(reader.find(BUTTON))
     desktop.press("F1")
-    reader.focus(reader.find(LABEL, "^Review a request"))
+    reader.focus(reader.find(LABEL, "^Review an operation"))
     reader.start_recording()
     desktop.press("Down", "Down")
 

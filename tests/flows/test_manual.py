@@ -249,11 +249,11 @@ def test_everyday_question_finds_its_task_first(english, german, topic):
 @pytest.mark.parametrize(
     ("english", "german", "topic"),
     [
-        ("decline a request", "wie lehne ich ab", "approver#reject-a-request"),
-        ("turn down a request", "nein sagen", "approver#reject-a-request"),
-        ("refuse to approve", "Genehmigung verweigern", "approver#reject-a-request"),
-        ("refuse approval", "Genehmigung ablehnen", "approver#reject-a-request"),
-        ("reject a token", "Token ablehnen", "approver#reject-a-request"),
+        ("decline a request", "wie lehne ich ab", "approver#reject-an-operation"),
+        ("turn down a request", "nein sagen", "approver#reject-an-operation"),
+        ("refuse to approve", "Genehmigung verweigern", "approver#reject-an-operation"),
+        ("refuse approval", "Genehmigung ablehnen", "approver#reject-an-operation"),
+        ("reject a token", "Token ablehnen", "approver#reject-an-operation"),
         ("how do I approve", "Token genehmigen", "approver#approve-the-token"),
         (
             "which user and role",

@@ -298,4 +298,4 @@ def test_topic_of_a_review_depends_on_its_sheet(approver, tmp_path):
     approver.reject()
     (folder := tmp_path / "operation").mkdir()
     approver.open_files(write_token(folder))
-    assert current_topic(approver.window) == "approver#review-a-request"
+    assert current_topic(approver.window) == "approver#review-an-operation"

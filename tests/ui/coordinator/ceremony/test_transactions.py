@@ -91,7 +91,9 @@ def rejected(ceremony, name):
 def test_form_offers_only_secp256k1_keys_and_needs_a_network(window):
     window.prepare(network="")
     form, page = window.form, window.operation
-    assert [form.key.itemText(at).split()[0] for at in range(form.key.count())] == ["treasury"]
+    assert [form.key.itemText(at) for at in range(form.key.count())] == [
+        "treasury, 2 approvals"
+    ]
     assert page.missing.text() == "Choose the network."
     assert (page.ask.isEnabled(), page.review.isEnabled()) == (False, False)
     form.network.list.choose("bitcoin")
@@ -104,10 +106,11 @@ def test_form_offers_only_secp256k1_keys_and_needs_a_network(window):
     assert form.network.name() == ""
 
 
-def test_form_explains_missing_key(logged_in_ui):
-    page = logged_in_ui.controller.operation
-    page.choose(page.transaction)
-    assert "ec-secp256k1" in page.missing.text()
+def test_form_is_offered_as_soon_as_there_is_a_key_for_it(logged_in_ui):
+    kind = logged_in_ui.controller.operation.kind
+    assert kind.findText("Sign a transaction") == -1
+    TransactionWindow(logged_in_ui)
+    assert kind.findText("Sign a transaction") == 1
 
 
 def test_form_accepts_any_chain_id_and_previews_a_stop_for_the_wrong_chain(window):
