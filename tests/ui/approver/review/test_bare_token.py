@@ -316,3 +316,15 @@ def test_todays_token_opens_under_yesterdays_name(approver, way, is_signed):
         approver.open_files(path if way == "file" else path.parent)
     assert "replaced" not in visible(page)
     assert page.state.token.digest == newer.digest
+
+
+@pytest.mark.parametrize("count", [1, 2])
+def test_result_page_has_one_done_button_whether_or_not_files_are_waiting(approver, count):
+    tokens = [a_token(requester=f"user{number}") for number in range(count)]
+    approver.open_files(*(approver.write_file(it, f"{n}.json") for n, it in enumerate(tokens)))
+    approver.approve()
+    buttons = approver.page.done.findChildren(QAbstractButton)
+    (done,) = (it for it in buttons if it.isVisible() and it.text() == "Done")
+    approver.click(done)
+    assert approver.page.blank.isVisible()
+    assert approver.page.token_queue.waiting == count - 1
