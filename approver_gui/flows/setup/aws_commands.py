@@ -154,11 +154,9 @@ def _fetch(where: AwsLocation, cluster_id: str, part: CertificateRole) -> str:
     return _in_folder(where, f"{described} > {name} && echo >> {name}")
 
 
-def describe_line(
-    where: AwsLocation, cluster_id: str, query: str, command: str = "describe-clusters"
-) -> str:
+def describe_line(where: AwsLocation, cluster_id: str, query: str) -> str:
     filters = ("--filters", f"clusterIds={checked_id(cluster_id)}")
-    return aws_line(where, command, *filters, *query_args(query))
+    return aws_line(where, "describe-clusters", *filters, *query_args(query))
 
 
 def query_args(query: str) -> tuple[str, ...]:

@@ -93,7 +93,6 @@ class CostMeter:
     spans: tuple[HsmSpan, ...]  # one for each known HSM, earliest first
     now: datetime
     price: Price
-    is_real: bool = True  # an embedded cluster costs nothing
     is_complete: bool = True  # False if an HSM was omitted because its start is unknown
     is_known: bool = True  # False if it is unknown whether, or since when, an HSM runs
 
@@ -120,12 +119,9 @@ class CostMeter:
         return _rounded(24 * self.running * self.price.per_hsm_hour)
 
     def words(self) -> Sentence:
-        if self.is_real and not self.is_known:
+        message = _STOPPED if self.since is None else _RUNS
+        if not self.is_known:
             message = _UNKNOWN
-        elif self.since is None:
-            message = _STOPPED if self.is_real else _STOPPED_EMBEDDED
-        else:
-            message = _RUNS if self.is_real else _RUNS_EMBEDDED
         return message.format(
             cluster=self.cluster_id,
             since=_to_the_minute(self.since or self.now),
@@ -179,8 +175,6 @@ def read_meter(
     entries: Iterable[Entry],
     price: Price,
     now: datetime,
-    *,
-    is_real: bool = True,
 ) -> CostMeter:
     entries = tuple(entries)
     spans, is_complete = spans_of(cluster_id, described, entries)
@@ -190,7 +184,7 @@ def read_meter(
     elif described:  # AWS may not list a new HSM yet
         created, gone = _acts(cluster_id, entries)
         is_known = all(hsm in gone or now >= at + LISTED_BY for hsm, at in created.items())
-    return CostMeter(cluster_id, spans, now, price, is_real, is_complete, is_known)
+    return CostMeter(cluster_id, spans, now, price, is_complete, is_known)
 
 
 @dataclass(frozen=True, slots=True)
@@ -252,10 +246,6 @@ _RUNS = say(
     "{cluster} has been running since {since} and now has {running}. Usage so far is"
     " {hours}, which costs about {cost} {currency}. Each day costs {day} {currency}."
 )
-_RUNS_EMBEDDED = say(
-    "{cluster} is embedded and costs nothing. A real cluster running since {since} with"
-    " {running} would have cost about {cost} {currency} so far, and {day} {currency} per day."
-)
 _UNKNOWN = say(
     "The cost of {cluster} is unknown, because AWS was not queried or did not report a start"
     " time. You are charged for each HSM for as long as it exists."
@@ -263,10 +253,6 @@ _UNKNOWN = say(
 _STOPPED = say(
     "{cluster} has no HSMs and incurs no further charges. It cost about {cost} {currency}"
     " ({hours})."
-)
-_STOPPED_EMBEDDED = say(
-    "{cluster} is embedded and costs nothing. A real one would have cost about"
-    " {cost} {currency} ({hours})."
 )
 _FROM_JOURNAL = say(
     "Calculated from the times in the journal. A partial hour counts as a full hour. {price}."

@@ -175,15 +175,6 @@ def test_summary_shows_start_time_hsm_count_and_cost():
     assert str(reminder_words(meter)) == f"{text} Delete the cluster if you no longer need it."
 
 
-def test_meter_for_an_embedded_cluster_shows_what_a_real_cluster_would_cost():
-    meter = read_meter(CLUSTER, described("hsm-1"), (), PRICE, at(10), is_real=False)
-    text = str(meter.words())
-    assert "costs nothing" in text
-    assert "would have cost about 15.00 EUR" in text
-    stopped = read_meter(CLUSTER, described(), (), PRICE, at(10), is_real=False)
-    assert "would have cost" in str(stopped.words())
-
-
 @pytest.mark.parametrize(
     ("now", "seen", "next_at", "is_due"),
     [
