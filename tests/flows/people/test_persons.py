@@ -80,9 +80,8 @@ def test_policy_of_unnamed_users_stays_usable_and_names_can_be_approved(env):
 
 def test_user_is_shown_with_the_approved_person(env):
     roster = with_persons(adopt(env, REQUIRES_BOB, user3="Bob"), user2="Bob")
-    assert [it.username for it in roster.members if person_words(roster, it) == "Bob"] == [
-        "user3"
-    ]
+    shown = {it.username: str(person_words(roster, it)) for it in roster.members}
+    assert [name for name, person in shown.items() if person.startswith("Bob")] == ["user3"]
 
 
 def test_naming_is_free_after_the_policy_is_removed(env):

@@ -167,7 +167,7 @@ class KeyPanel(ScrollArea):
         self._name.show_text(translate(status.subject))
         lines = [" ".join(map(translate, status.explanation()))]
         if status.quorum and status.quorum.names:
-            lines.append(f"{tr('Approvers')}: {', '.join(status.quorum.names)}")
+            lines.append(tr("Approvers: {names}").format(names=", ".join(status.quorum.names)))
         if status.listed_at:
             lines.append(
                 tr("For the details and the public key, log in as a user of this key.")
