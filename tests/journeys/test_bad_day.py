@@ -27,7 +27,8 @@ FACTS = {
     "token only": r"only the token|not the sheet",
     "expired": r"expired",
     "late": r"(previous|earlier) token|does not count",
-    "rejected": r"rejected",
+    "headline": r"^Rejected by ann$",
+    "rejected": r"rejected(?! by ann$)",
     "reason": REASON,
     "lost": r"session.*(lost|ended)",
     "not executed": r"Nothing was executed",
@@ -152,10 +153,10 @@ def receive_a_late_signature_and_a_rejection(day, late):
     day.ann.type("Passphrase", PASSPHRASE)
     day.ann.click("(Reject|Sign)")
     day.cus.read(REASON)
-    day.expect("sent", "late", "rejected", "reason", blue="Add files")
+    day.expect("headline", "late", "rejected", "reason", blue="Send a corrected file")
     day.team.sign_with_openssl("ben", day.token(2))
     day.cus.read("1 of 2 approvals")
-    day.expect("sent", "token only", "rejected", "reason", blue="Add files")
+    day.expect("headline", "token only", "rejected", "reason", blue="Send a corrected file")
 
 
 def lose_the_session(day):
@@ -165,7 +166,7 @@ def lose_the_session(day):
     day.expect("lost", "not executed", "rejected", "reason", blue="Log in again")
     day.cus.click("Log in again")
     day.cus.type("Password", PASSWORD, enter=True)
-    day.expect("not executed", "rejected", "reason", blue=None)
+    day.expect("not executed", "rejected", "reason", blue="Send a corrected file")
 
 
 def test_each_fact_is_stated_once_and_only_while_it_is_true(day):
@@ -177,7 +178,7 @@ def test_each_fact_is_stated_once_and_only_while_it_is_true(day):
 
     day.cus.click("Request new token")
     token = day.token(3)
-    day.expect("sent", "rejected", "reason", blue="Add files")
+    day.expect("headline", "rejected", "reason", blue="Send a corrected file")
     day.team.sign_with_openssl("ben", token)
     day.laptop.window.open_files([token])
     day.laptop.settle()

@@ -51,10 +51,10 @@ class PaymentJourney:
         self.user.select("Key", "release-key")
         self.user.click_and_choose("Choose files", path)
         self.user.click("Send for review")
-        self.user.read("Send the request to the approvers")
+        self.user.read("Send the operation to the approvers")
 
     def read_operation_id(self) -> None:
-        self.operation_id = self.user.read(r"The request is saved in \S*-([0-9a-f]{8})\b")[1]
+        self.operation_id = self.user.read(r"The operation is saved in \S*-([0-9a-f]{8})\b")[1]
 
     def choose_folder(self) -> None:
         self.user.click_and_choose("Copy to USB drive", self.place)
@@ -196,7 +196,7 @@ def test_withdrawal_reaches_an_open_review_and_the_inboxes(payment):
     payment.accept(APPROVERS[0])
     with payment.visit(APPROVERS[1]) as person:
         person.click("Review")
-        payment.discard("Withdraw request")
+        payment.discard("Withdraw operation")
         person.read("a file in the folder says that the coordinator withdrew this")
         person.click("Back to the list|Requests")
     assert "tell the approvers" not in payment.user.text.lower()
@@ -238,7 +238,7 @@ def test_returning_drive_gets_its_withdrawal_notice(payment, restarts):
     payment.read_operation_id()
     with payment.visit(APPROVERS[0]):
         away = payment.place.rename(payment.place.with_name("away"))
-        payment.discard("Withdraw request")
+        payment.discard("Withdraw operation")
         payment.user.read("notice could not be saved in .*APPROVALS")
     if restarts:
         drives = payment.stage.context.drives
@@ -254,7 +254,7 @@ def test_coordinator_is_asked_to_tell_those_who_scanned_a_qr_code(payment):
     send_to_folder(payment)
     payment.user.choose_from_more("Show QR code")
     payment.user.click("Close")
-    payment.discard("Withdraw request")
+    payment.discard("Withdraw operation")
     payment.user.read("Approvers who scanned the QR code get no withdrawal notice")
     payment.user.click("Dismiss")
     assert "withdrawal notice" not in payment.user.text

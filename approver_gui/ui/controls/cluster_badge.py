@@ -13,6 +13,7 @@ from approver_gui.ui.controls.widgets import Label
 
 STRIPE = 5
 PATCH = 14
+_GREY_SATURATION = 0.1
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,6 +25,11 @@ class ClusterBadge:
 
     words: str
     colour: Callable[[], str]
+
+    @property
+    def has_stripe(self) -> bool:
+        """Whether the window shows a stripe. A grey one would look like a rendering error."""
+        return QColor(self.colour()).hsvSaturationF() > _GREY_SATURATION
 
 
 class ColourStripe(QWidget):

@@ -212,7 +212,7 @@ class DriveCopies:
     def sent_message(self, folder: Path, tokens: int) -> Sentence:
         """Describe a copy of this many tokens or, if there are none, of a request."""
         message = (
-            say("The request is saved in {folder}. Take {drive} to the approvers."),
+            say("The operation is saved in {folder}. Take {drive} to the approvers."),
             say("The token is saved in {folder}. Take {drive} to the approvers."),
             say("The tokens are saved in {folder}. Take {drive} to the approvers."),
         )[min(tokens, 2)]

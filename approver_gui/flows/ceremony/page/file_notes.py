@@ -23,6 +23,7 @@ from approver_gui.flows.ceremony.operations.changed_files import (
     signed_words,
 )
 from approver_gui.flows.ceremony.operations.kinds import SignPayload
+from approver_gui.flows.ceremony.page.corrections import RejectedOperation
 from approver_gui.flows.ceremony.page.reply_notes import about_file
 from approver_gui.flows.ceremony.page.sent_files import SentFiles
 from approver_gui.flows.ceremony.page.state import CeremonyPageState
@@ -45,12 +46,18 @@ _NOT_BINDING = say("The rejection does not bind the new content.")
 
 @dataclass(frozen=True, slots=True)
 class FileCorrection:
-    """An operation without a review that cannot be repeated, because its file has changed."""
+    """The settings for a file that replaces a rejected one, or one that has changed."""
 
     operation: SignPayload
     reason: str
     changed: Origins
     rejections: tuple[Sentence, ...] = ()  # of the earlier content
+    withdraws: str = ""  # the ID of the rejected operation, which ends when this one is sent
+
+    def has_same_data(self, present: SignPayload | None) -> bool:
+        """Return whether the operation in the form would sign the earlier content."""
+        earlier = _signed_data(self.operation)
+        return present is not None and not earlier.isdisjoint(_signed_data(present))
 
     def rejection_words(self, present: SignPayload | None) -> Sentence | None:
         """Describe the rejections, and whether they bind the operation in the form, if any."""
@@ -59,7 +66,7 @@ class FileCorrection:
         if present is None:
             return joined(*self.rejections)
         effect = _NOT_BINDING
-        if not _signed_data(self.operation).isdisjoint(_signed_data(present)):
+        if self.has_same_data(present):
             effect = say(
                 "The rejection still applies, because the key would sign the same data."
             )
@@ -78,6 +85,12 @@ def find_correction(
         for rejection in index_of(journal).record_of(ceremony_id).standing():
             rejections.append(_earlier_rejection(rejection.username, rejection.reason))
     return FileCorrection(operation, reason, changed, tuple(dict.fromkeys(rejections)))
+
+
+def correction_of(rejected: RejectedOperation, template: SignPayload) -> FileCorrection:
+    rejections = (file.rejection for file in rejected.rejections)
+    messages = dict.fromkeys(_earlier_rejection(it.username, it.reason) for it in rejections)
+    return FileCorrection(template, rejected.reason, (), (*messages,), rejected.operation_id)
 
 
 def _signed_data(operation: SignPayload) -> set[tuple[int | None, bytes]]:
@@ -161,12 +174,12 @@ def _warning(effect: _Effect, changed: Sequence[FileOrigin]) -> Sentence:
         case _Effect.REVIEWED_AND_LIVE:
             advice = say(
                 "The token is for the reviewed content. To use the new content, cancel the"
-                " operation and withdraw the request."
+                " operation and then withdraw it."
             )
         case _Effect.REVIEWED_AND_UNUSED:
             advice = say(
                 "A new token is for the reviewed content. To use the new content, withdraw the"
-                " request."
+                " operation."
             )
         case _Effect.SKIPPED:
             advice = say("Changed files are skipped. Open a file's row to use its new content.")

@@ -136,7 +136,7 @@ def _repeat_warnings(
     requests: Sequence[StoredRequest], journal: Journal
 ) -> tuple[Sentence, ...]:
     executed = say(
-        "{name}: already executed as operation {id}. Withdraw this request, unless you want to"
+        "{name}: already executed as operation {id}. Withdraw this one, unless you want to"
         " execute it again."
     )
     unknown = say(

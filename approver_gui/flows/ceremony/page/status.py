@@ -73,6 +73,8 @@ class NextAction(Enum):
     SAVE_RESULT = auto()
     SAVE_RECEIPT = auto()
     NEW_OPERATION = auto()
+    CORRECT = auto()  # after a rejection
+    WITHDRAW = auto()
 
 
 @dataclass(frozen=True, slots=True)
@@ -106,6 +108,9 @@ class PageStatus:
     people: tuple[PersonStatus, ...] = ()
     problems: tuple[OpenProblem, ...] = ()  # most serious first
     is_sent: bool = True
+    is_rejected: bool = False  # whether the headline reports a rejection
+    can_correct: bool = False
+    can_withdraw: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -677,9 +682,9 @@ def _request_status(group: RequestGroup, facts: PageFacts) -> PageStatus:
     action = NextAction.NONE
     detail = None
     if facts.now >= group.until:
-        detail = say("The review period has ended. Withdraw this request and send a new one.")
+        detail = say("The review period has ended. Withdraw the operation and send it again.")
     elif not is_sent:
-        title = say("Send the request to the approvers")
+        title = say("Send the operation to the approvers")
         action = NextAction.SEND
         detail = _NOT_COPIED.format(needed=group.needed)
     elif not all(review.is_ready for review in group.statuses):

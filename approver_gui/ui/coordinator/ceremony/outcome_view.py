@@ -128,7 +128,7 @@ class EndedView(ScrolledView):
         self.bar = Footer()
         self._comparing = Label(tr("Reading the file..."), role="muted")
         self._comparing.hide()
-        parts = (self._comparing, self.more, self.new_button, self.again)
+        parts = (self._comparing, self.more, self.new_button, self.again, *self._remedies)
         controls = FlowLayout(*parts, apart=len(parts), spacing=12)
         self.bar.lines.addLayout(controls)
 

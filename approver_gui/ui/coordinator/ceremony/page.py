@@ -13,7 +13,7 @@ from functools import cached_property, partial
 from pathlib import Path
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtGui import QAction, QKeySequence, QShortcut
+from PySide6.QtGui import QAction, QKeySequence, QResizeEvent, QShortcut
 from PySide6.QtWidgets import QPushButton, QWidget
 
 from approver_gui.flows.ceremony.batch import Batch, Execution, overview
@@ -29,8 +29,8 @@ from approver_gui.text import safe_text, say
 from approver_gui.ui.controls.dialogs import ask_folder
 from approver_gui.ui.controls.fields import SideList
 from approver_gui.ui.controls.layouts import TurningSplitter, vbox, widget_of
-from approver_gui.ui.controls.page_stack import PageStack
-from approver_gui.ui.controls.panels import MessageBar
+from approver_gui.ui.controls.page_stack import PageStack, scaled
+from approver_gui.ui.controls.panels import EdgeFrame, MessageBar
 from approver_gui.ui.controls.screen_reader import announce
 from approver_gui.ui.controls.theme import mark, tr, translate
 from approver_gui.ui.controls.widgets import Label, plain_tip
@@ -41,6 +41,7 @@ from approver_gui.ui.coordinator.ceremony.model import CeremonyModel
 from approver_gui.ui.coordinator.ceremony.outcome_view import EndedView, OutcomeView
 from approver_gui.ui.coordinator.ceremony.request_view import RequestView
 from approver_gui.ui.coordinator.ceremony.stages.collecting import CollectingStage, ReplyIntake
+from approver_gui.ui.coordinator.ceremony.stages.correcting import CorrectionStage
 from approver_gui.ui.coordinator.ceremony.stages.drive_watch import DriveWatch
 from approver_gui.ui.coordinator.ceremony.stages.executing import ExecutionStage
 from approver_gui.ui.coordinator.ceremony.stages.file_watch import ChosenFileWatch
@@ -69,6 +70,7 @@ WIDTHS, HEIGHTS, BOTH_PX = (244, 556), (120, 400), 660
 
 BOTH_PX is the minimum width at which they fit side by side.
 """
+_ALWAYS_LISTED_PX = 1000  # From this width, a second operation does not shift the page.
 
 
 class CeremonyPage(FileDropPage):
@@ -98,6 +100,9 @@ class CeremonyPage(FileDropPage):
         self.execution = ExecutionStage(model, self.replies.new_collector)
         self.files = ChosenFileWatch(model)
         self.ending = OutcomeStage(model, self.requests, self.review, self.files)
+        self.correcting = CorrectionStage(
+            model, self.collecting, self.review, self.files, self.hand_over
+        )
         self.saver = ResultSaver(model, self.watch)
         self.trouble = MessageBar()
         self._above = QWidget()
@@ -144,6 +149,7 @@ class CeremonyPage(FileDropPage):
         self.collecting.scan_asked.connect(self.replies.scan)
         self.execution.executed.connect(self._on_executed)
         self.execution.batches.ended.connect(self._on_batch_ended)
+        self.execution.batches.ended.connect(self.hand_over.deliver)
         self.ending.removed.connect(self.put_away)
         self.ending.like_asked.connect(self.like_asked)
         self.ending.report_asked.connect(self.report_asked)
@@ -273,6 +279,8 @@ class CeremonyPage(FileDropPage):
             (view.save_receipt, self.hand_over.save_receipts),
             (view.view_review, self.review.select_reviewed),
             (view.withdraw, self.review.withdraw),
+            (view.correct, self.correcting.correct),
+            (view.withdraw_rejected, self.correcting.withdraw),
             (view.dismiss, self.hand_over.dismiss),
         )
         if isinstance(view, LiveView):
@@ -346,7 +354,7 @@ class CeremonyPage(FileDropPage):
         elif batch:
             view = self.transaction_view if batch.transaction else self.batch_view
             view.show_time(overview(batch, self.board.all_executions), now)
-        self.ceremony_list.show_executions(self.board, now, self.late.rejections)
+        self._show_list()
         self.collecting.expire_tokens(now)
         if self._cancelled_until and now >= self._cancelled_until:
             self._render()
@@ -358,7 +366,7 @@ class CeremonyPage(FileDropPage):
         now = self._context.clock()
         self._redraw.turn(on=False)
         self.trouble.show_trouble(state.trouble)
-        self.ceremony_list.show_executions(state, now, self.late.rejections)
+        self._show_list()
         self.hand_over.follow()
         self.files.follow()
         session = self._context.state
@@ -395,6 +403,16 @@ class CeremonyPage(FileDropPage):
             view.show_comparing(is_comparing=self.files.is_comparing)
         self._show_watched(view)
         self._views.setCurrentWidget(view)
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self._show_list()
+
+    def _show_list(self) -> None:
+        has_room = self.width() >= scaled(_ALWAYS_LISTED_PX)
+        self.ceremony_list.show_executions(
+            self.board, self._context.clock(), self.late.rejections, has_room=has_room
+        )
 
     def _show_status(self, view: ScrolledView) -> None:
         page_status = self.collecting.status()
@@ -433,26 +451,31 @@ class CeremonyPage(FileDropPage):
         return view
 
 
-class CeremonyList(QWidget):
+class CeremonyList(EdgeFrame):
     """The list of ceremonies, newest first. ``chosen`` emits the selected ID."""
 
     chosen = Signal(str)
 
     def __init__(self) -> None:
-        super().__init__()
+        super().__init__("side")
         self._row_ids: tuple[str, ...] = ()
         self.list = SideList(tr("Operations"), lambda at: self.chosen.emit(self._row_ids[at]))
         title = Label(tr("Operations"), role="question")
-        vbox(self, title, self.list, margin=(12, 16, 4, 16), grows=1)
+        vbox(self, title, self.list, margin=(12, 16, 12, 16), grows=1)
 
     def show_executions(
-        self, board: CeremonyPageState, now: datetime, late: Sequence[LateRejection] = ()
+        self,
+        board: CeremonyPageState,
+        now: datetime,
+        late: Sequence[LateRejection],
+        *,
+        has_room: bool,
     ) -> None:
-        """Update the list, which is hidden if its only row is already shown in full."""
+        """Update the list. Without room, it is hidden if its only row is shown in full."""
         rows = board.rows()
         row_ids = tuple(rows)
         chosen = board.selected_row()
-        self.setVisible(len(rows) > 1 or chosen != board.chosen)
+        self.setVisible(len(rows) > (0 if has_room else 1) or chosen != board.chosen)
         if row_ids != self._row_ids:
             self._row_ids = row_ids
             self.list.clear()

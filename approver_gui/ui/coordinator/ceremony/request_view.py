@@ -53,6 +53,7 @@ class RequestScene:
     signs: bool
     obstacle: str  # why no token can be requested now, or ""
     tokens: int = 1  # the number of tokens to request
+    key: str = ""  # its label and reference
 
 
 class RequestView(LiveView):
@@ -64,7 +65,7 @@ class RequestView(LiveView):
         super().__init__(DropBox())
         self.clock.hide()
         self.read_aloud.setVisible(False)
-        self.give_up.setText(tr("Withdraw request..."))
+        self.give_up.setText(tr("Withdraw operation..."))
         self._names: tuple[str, ...] = ()
         self.which = ComboBox(tr("File"))
         self.which.activated.connect(self.file_chosen)
@@ -96,7 +97,7 @@ class RequestView(LiveView):
         self.which.setCurrentIndex(at)
         self._files.setVisible(is_batch)
         self.phrase.show_digest(request.digest)
-        self.facts.show_text(f"SHA-256 {request.digest.hex(' ', 2)}")
+        self.facts.show_text(f"{request.key}\nSHA-256 {request.digest.hex(' ', 2)}".lstrip())
         self.show_around(scene, lacks_replies=not (is_enough or request.is_expired))
         period = (
             tr("The review ended at {time}.")
@@ -137,7 +138,7 @@ class RequestTokenDialog(TaskDialog):
         elif request.unmet:
             self.put_above(MessagePanel("doubt", "", request.unmet))
         if needs_password:
-            self.note(tr("A request never stores a password. Enter the new password now."))
+            self.note(tr("No password is stored during a review. Enter the new password now."))
             self.note(translate(PASSWORD_REPLACES_KEY))
             self.password = NewHsmPasswordField(self.refresh)
             self.captioned(tr("New password"), self.password, self.password.first)
@@ -163,9 +164,9 @@ class CopyRequestDialog(CopyDialog):
         write: Callable[[Path], WrittenFiles],
         parent: QWidget,
     ) -> None:
-        labels = tr("Copy the request"), tr("Copy the request to {folder}")
-        question = tr("Send the request to approvers")
-        where = tr("Destination for the request")
+        labels = tr("Copy the operation"), tr("Copy the operation to {folder}")
+        question = tr("Send the operation to the approvers")
+        where = tr("Drive or folder for the approvers")
         super().__init__(question, where, labels, context, watch, parent=parent)
         self._write = write
         self.add_results()
@@ -175,7 +176,7 @@ class CopyRequestDialog(CopyDialog):
 
         def done(files: WrittenFiles) -> None:
             message: Sentence = say(
-                "The request was saved in {folder} and checked by reading it back."
+                "The operation was saved in {folder} and checked by reading it back."
             )
             message = message.format(folder=str(files[0][0].parent))
             self.show_copied(translate(message), files[0][0].parent)

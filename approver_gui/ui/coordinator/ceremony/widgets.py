@@ -198,7 +198,7 @@ def summary_of(attached: AttachedSheet) -> str:
     if attached.preview and summary.headline == CONTENT_NOT_SHOWN:  # a binary file
         del parts[0]
     if key:
-        parts.append(f"{key.label} ({key.reference})" if key.label else key.reference)
+        parts.append(key.label or key.reference)
     return " \u00b7 ".join(filter(None, parts))
 
 
@@ -599,13 +599,20 @@ class ReplyCard(QWidget):
             self.add_button: NextAction.ADD_REPLIES,
         }
 
-    def lay_out(self, parts: Iterable[QWidget | QLayout], *, has_codes: bool) -> None:
-        """Lay out the card with ``parts`` below the approvers."""
+    def lay_out(
+        self,
+        parts: Iterable[QWidget | QLayout],
+        *,
+        has_codes: bool,
+        remedies: Sequence[QPushButton] = (),
+    ) -> None:
+        """Lay out the card with ``parts`` below the approvers, and ``remedies`` at its top."""
         if has_codes:
             self._sending.insert(0, action_button(self.show_code))
             self._adding.insert(0, action_button(self.read_code))
         title = vbox(None, self.headline, self.detail, spacing=0)
-        self.lead = hbox(title, FlowLayout(*self._sending, *self._adding), spacing=12, grows=0)
+        buttons = FlowLayout(*remedies, *self._sending, *self._adding)
+        self.lead = hbox(title, buttons, spacing=12, grows=0)
         notices = (self.late_panel, self.problems)
         self.lines = vbox(
             self, self.lead, self.segments, *notices, self.approver_statuses, *parts, self.box
@@ -614,11 +621,13 @@ class ReplyCard(QWidget):
     def show_status(self, status: PageStatus, *, lacks_replies: bool) -> None:
         self.headline.show_text(translate(status.headline))
         self.detail.tell(translate(status.detail))
-        self.segments.setVisible(status.is_sent)
+        self.segments.setVisible(status.is_sent and not status.is_rejected)
+        set_property(self.headline, "role", "rejection" if status.is_rejected else "finding")
         self.problems.show_problems(status.problems)
         self.approver_statuses.show_lines(approver_lines(status.people))
         self.approver_statuses.setVisible(bool(status.people))
         is_sending = status.next_action is NextAction.SEND or not status.is_sent
+        lacks_replies = lacks_replies and not status.is_rejected
         is_adding = status.next_action is NextAction.ADD_REPLIES or lacks_replies
         for control in self._adding:
             control.setVisible(is_adding and not is_sending)
@@ -686,7 +695,7 @@ class ScrolledView(QWidget):
         self.steps = CeremonyStepBar()
         self.more = MoreMenu()
         self.new = QAction(tr("New operation..."), self)
-        self.withdraw = QAction(tr("Withdraw request..."), self)  # after its tokens have ended
+        self.withdraw = QAction(tr("Withdraw operation..."), self)  # once its tokens have ended
         self.withdraw.setVisible(False)
         self.save_receipt = button("")
         self.dismiss = button("")
@@ -696,7 +705,14 @@ class ScrolledView(QWidget):
         names = vbox(None, None, self.title, self.summary, None, spacing=0)
         self._top = hbox(names, spacing=GAP, grows=0)
         self._stackable = [self._top, self._receipt_row.line]
-        self._next_actions = {self.save_receipt: NextAction.SAVE_RECEIPT}
+        self.correct = button(tr("Send a corrected file..."))
+        self.withdraw_rejected = button(tr("Withdraw..."))
+        self._remedies = (self.withdraw_rejected, self.correct)
+        self._next_actions = {
+            self.save_receipt: NextAction.SAVE_RECEIPT,
+            self.correct: NextAction.CORRECT,
+            self.withdraw_rejected: NextAction.WITHDRAW,
+        }
         self._create_details()
 
     def _create_details(self) -> None:
@@ -804,6 +820,8 @@ class ScrolledView(QWidget):
 
     def show_status(self, status: PageStatus) -> None:
         """Highlight the next step. A subclass first shows the headline and the problems."""
+        self.correct.setVisible(status.can_correct)
+        self.withdraw_rejected.setVisible(status.can_withdraw)
         highlight(self._next_actions, status.next_action)
         set_tab_order([*reading_order(self._card)])  # New rows would follow the footer.
 
@@ -864,7 +882,9 @@ class LiveView(ScrolledView):
 
     def lay_out(self, parts: Iterable[QWidget | QLayout], footer: QWidget) -> None:
         """Lay out the screen with ``parts`` below the approvers."""
-        self.card.lay_out((*parts, self.period), has_codes=supports_qr_codes())
+        self.card.lay_out(
+            (*parts, self.period), has_codes=supports_qr_codes(), remedies=self._remedies
+        )
         self._stackable.append(self.card.lead)
         super().lay_out((self.card, self._receipt_row), footer)
 

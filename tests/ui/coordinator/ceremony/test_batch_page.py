@@ -36,7 +36,7 @@ def test_batch_tracks_approvals_and_signs_each_file_once(batch_ui, coordinator_u
     first, second, third = batch_ui.begin_all()
     view, bar = batch_ui.view, batch_ui.bar
     assert view.isVisible()
-    assert not batch_ui.page.ceremony_list.isVisible()
+    assert batch_ui.page.ceremony_list.list.count() == 1
     assert view.headline.text() == "Send the tokens to the approvers"
     assert view.clock.time_label.text() == "10:00"
     assert not bar.act.isEnabled()

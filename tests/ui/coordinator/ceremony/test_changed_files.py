@@ -331,7 +331,7 @@ def test_reviewed_content_is_kept_and_the_page_advises_withdrawing(window):
     assert f"{CHANGED} The token is for the reviewed content." in window.text
     assert window.stage.state.live()[0].operation.payload.content == OLD
     window.cancel()
-    assert "To use the new content, withdraw the request." in window.text
+    assert "To use the new content, withdraw the operation." in window.text
     assert window.page.outcome.withdraw.isVisible()
 
 

@@ -146,7 +146,7 @@ def test_unreadable_rejection_outlasts_a_new_token_and_approvals_until_it_is_rea
     assert (row(collecting_ui, "user1"), page_problems(collecting_ui)) == ("Rejected", [])
     assert current_status(collecting_ui).people[0].check_id == "M28"
     assert visible_text(collecting_ui.page.view).count(REJECTION_REASON) == 1
-    assert current_status(collecting_ui).next_action is NextAction.NONE
+    assert current_status(collecting_ui).next_action is NextAction.CORRECT
 
 
 def test_unreadable_text_outlasts_other_pasted_text_and_the_execution(collecting_ui):

@@ -42,7 +42,7 @@ def test_reviews_of_a_request_are_collected_and_kept_after_its_token_expires(win
     (stored,), stage, page = show_request(window), window.stage, window.page
     view = page.request_view
     assert view.title.text() == "payment-0042.json"
-    assert view.headline.text() == "Send the request to the approvers"
+    assert view.headline.text() == "Send the operation to the approvers"
     assert view.steps.isVisible()
     assert not view.clock.isVisible()
     assert view.phrase.words == to_pgp_words(stored.request.digest)[:8]

@@ -15,6 +15,7 @@ from approver_gui.flows.ceremony.operations.changed_files import (
 )
 from approver_gui.flows.ceremony.operations.kinds import SignPayload
 from approver_gui.flows.ceremony.page.file_notes import FileCorrection
+from approver_gui.text import say
 from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.worker import Timer, Worker
@@ -110,3 +111,26 @@ class ChangedFileNotice(MessagePanel):
     def _on_pause_ended(self) -> None:
         self._is_unseen = False
         self.changed.emit()
+
+
+class CorrectionNotice(MessagePanel):
+    """A note that the form's file replaces a rejected one, which sending it withdraws."""
+
+    def __init__(self) -> None:
+        super().__init__("note")
+        self.correction: FileCorrection | None = None
+        self.hide()
+
+    def follow(self, operation: SignPayload | None) -> None:
+        """Update the note. It is a warning if the form has the rejected content."""
+        correction = self.correction
+        if correction is None:
+            self.tell("")
+            return
+        is_same = correction.has_same_data(operation)
+        rejections = correction.rejection_words(operation if is_same else None)
+        effect = say("When you send the correction, {name} is withdrawn.")
+        effect = effect.format(name=correction.operation.payload.name)
+        self.tell(
+            f"{translate(rejections)}\n{translate(effect)}", "doubt" if is_same else "note"
+        )

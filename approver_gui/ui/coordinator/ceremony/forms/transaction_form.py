@@ -307,12 +307,16 @@ class TransactionForm(OperationForm):
             self.take(path)
         (self.network if path else self.choose).setFocus()
 
-    def fill_changed(self, before: SignPayload) -> None:
-        """Restore an earlier transaction's key and network, and read its file again."""
+    def fill_correction(self, before: SignPayload) -> None:
+        """Restore an earlier transaction's key and network."""
         self.clear()
         self.default_key.keep(before.key)
         if transaction := transaction_of(before):
             self.network.select(transaction.network)
+
+    def fill_changed(self, before: SignPayload) -> None:
+        """Restore an earlier transaction's key and network, and read its file again."""
+        self.fill_correction(before)
         self.take(origins_of(before)[0].path)
 
     def clear(self) -> None:

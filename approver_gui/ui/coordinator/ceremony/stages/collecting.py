@@ -14,6 +14,11 @@ from PySide6.QtWidgets import QApplication
 from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.approving.code_exchange import CodeContent, ScannedInput
 from approver_gui.flows.ceremony.model import Ceremony, LoggedIn, TokenUnusable
+from approver_gui.flows.ceremony.page.corrections import (
+    RejectedOperation,
+    led_by_rejection,
+    rejected_operations,
+)
 from approver_gui.flows.ceremony.page.event_log import NewEvents, error_event
 from approver_gui.flows.ceremony.page.execution_steps import is_vetoed, send_rejections
 from approver_gui.flows.ceremony.page.file_notes import with_file_notes
@@ -90,8 +95,24 @@ class CollectingStage(PagePart):
 
     def status(self) -> PageStatus:
         """Return the present state of the selection."""
+        state = self._state
+        facts = self._facts()
+        sent = self._context.sent_files
+        rejected = rejected_operations(state, facts, sent)
+        # A rejected file is expected to change, and the page already offers to send it.
+        tokens = (it.source for it in rejected if isinstance(it.source, Ceremony))
+        expected = {origin for token in tokens for origin in sent.origins(token)}
+        changed = [origin for origin in self._model.changed_files if origin not in expected]
+        status = with_file_notes(page_status(state, facts), state, facts, sent, changed)
+        status = led_by_rejection(status, rejected, state)
+        return without_sheet_notes(status) if self._context.is_first_lesson else status
+
+    def rejected(self) -> list[RejectedOperation]:
+        return rejected_operations(self._state, self._facts(), self._context.sent_files)
+
+    def _facts(self) -> PageFacts:
         first = next((item for item in self._state.shown if isinstance(item, Ceremony)), None)
-        facts = PageFacts(
+        return PageFacts(
             self._context.state,
             self._context.clock(),
             hand_over=self._hand_over.state(),
@@ -103,10 +124,6 @@ class CollectingStage(PagePart):
             open_requests=self._requests.of_ended_tokens(),
             unread=self._model.unread,
         )
-        status = page_status(self._state, facts)
-        sent = self._context.sent_files
-        status = with_file_notes(status, self._state, facts, sent, self._model.changed_files)
-        return without_sheet_notes(status) if self._context.is_first_lesson else status
 
     def view_state(self) -> CeremonyViewState:
         state = self._state

@@ -72,6 +72,17 @@ class ChosenFileWatch(PagePart):
         if self._is_new:
             self._look()
 
+    def open_form(self, prepare: Callable[[], FileCorrection]) -> None:
+        """Prepare a correction in the background, and open it unless the user has moved on."""
+        chosen = self._state.chosen
+
+        def prepared(correction: FileCorrection) -> None:
+            if self._page.isVisible() and self._state.chosen == chosen:
+                self.corrected.emit(correction)
+
+        if not self.is_comparing:
+            self._comparer.run(prepare, prepared, self._model.fail)
+
     def repeat_if_unchanged(
         self, operation: object, reason: str, ceremony_id: str, repeat: Callable[[], None]
     ) -> None:

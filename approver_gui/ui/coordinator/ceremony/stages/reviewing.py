@@ -218,8 +218,13 @@ class ReviewStage(PagePart):
         self._file_at = at
         self._model.set(self._state)
 
+    def selected_file(self) -> str:
+        """Return the operation ID of the selected request's selected file, or ""."""
+        group = self._requests.selected
+        return group.requests[self._file_at % len(group.requests)].operation_id if group else ""
+
     def show(self, view: RequestView, group: RequestGroup) -> None:
-        at = min(self._file_at, len(group.requests) - 1)
+        at = self._file_at % len(group.requests)
         stored = group.requests[at]
         state = CeremonyViewState(
             self._state.event_log(group.id),
@@ -236,7 +241,7 @@ class ReviewStage(PagePart):
         now = self._context.clock()
         summary = [tr("Requested by {user}").format(user=sheet.requester), sheet.reason]
         if sheet.key:
-            summary.insert(0, f"{sheet.key.label} ({sheet.key.reference})")
+            summary.insert(0, sheet.key.label or sheet.key.reference)
         unmet = sorted({name for status in group.statuses for name in status.unmet})
         rejections = [*_rejections(group)]
         obstacle = translate(group.obstacle(self._context.state, now))
@@ -266,6 +271,7 @@ class ReviewStage(PagePart):
             signs=sheet.payload is not None,
             obstacle=obstacle,
             tokens=sheet.parts if sheet.is_transaction else len(group.requests),
+            key=f"{sheet.key.label} ({sheet.key.reference})" if sheet.key else "",
         )
 
     def show_code(self) -> None:
@@ -352,28 +358,31 @@ class ReviewStage(PagePart):
         self._context.do(step, ended, ended)
 
     def withdraw(self) -> None:
+        group = self._requests.selected or self._requests.of_ended_tokens()
+        if group and self.confirm_withdrawal(group.title):
+            ids = [stored.operation_id for stored in group.requests]
+            self._context.worker.run(
+                partial(self.reviews.withdraw, group.requests),
+                lambda _none: self.report_withdrawal(ids),
+                self._model.fail,
+            )
+
+    def confirm_withdrawal(self, title: Sentence) -> bool:
+        lost = say("{name} will not be executed, and the replies received so far will be lost.")
+        message = translate(lost.format(name=title))
+        return ask_to_discard(
+            self._page, tr("Withdraw this operation?"), message, tr("Withdraw")
+        )
+
+    def report_withdrawal(self, operation_ids: list[str]) -> None:
         def done() -> None:
-            self._model.said.emit(tr("The request was withdrawn."))
+            message = tr("Withdrawn: operation {id}").format(id=", ".join(operation_ids))
+            self._model.said.emit(message)
             if not self._state.chosen:
                 self.emptied.emit()
 
-        group = self._requests.selected or self._requests.of_ended_tokens()
-        if group is None:
-            return
-        lost = tr(
-            "No token can be requested for it, and the reviews received so far will be lost."
-        )
-
-        def closed(_none: None) -> None:
-            self.withdrawn.emit([stored.operation_id for stored in group.requests])
-            self._requests.reload(done)
-
-        if ask_to_discard(self._page, tr("Withdraw this request?"), lost, tr("Withdraw")):
-            self._context.worker.run(
-                lambda: self.reviews.withdraw(group.requests),
-                closed,
-                self._model.fail,
-            )
+        self.withdrawn.emit(operation_ids)
+        self._requests.reload(done)
 
 
 def _rejections(group: RequestGroup) -> Iterator[Sentence]:

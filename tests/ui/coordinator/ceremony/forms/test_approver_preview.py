@@ -58,7 +58,7 @@ def test_checksum_does_not_hide_a_warning(operation_ui):
     assert "its content is of a different type" in visible_text(operation_ui.page)
 
 
-def test_review_is_the_main_button_if_the_keys_last_operation_had_one(coordinator_ui):
+def test_review_is_the_main_button_whatever_the_keys_last_operation_was(coordinator_ui):
     def main_buttons(key_index: int) -> list[str]:
         coordinator_ui.controller.new_operation()
         page = coordinator_ui.controller.operation
@@ -73,19 +73,16 @@ def test_review_is_the_main_button_if_the_keys_last_operation_had_one(coordinato
     coordinator_ui.do(lambda flow: reviews.create(flow, [operation]))
     coordinator_ui.do(lambda flow: flow.session.close())
     coordinator_ui.open_window().log_in()
-    assert main_buttons(1) == ["Request token"]
     assert main_buttons(0) == ["Send for review"]
     coordinator_ui.press(coordinator_ui.controller.operation.ask)
-    assert main_buttons(0) == ["Request token"]
+    assert main_buttons(0) == ["Send for review"]
 
 
-def test_review_is_the_main_button_after_a_reviewed_admin_operation(coordinator_ui):
+def test_review_is_the_main_button_for_an_admin_operation(coordinator_ui):
     coordinator_ui.harness.raise_m()
     page = OperationPageDriver(coordinator_ui, "admin").page
     page.create_user.username.setText("carol")
     assert "carol still has to register a key" in visible_text(page)
-    assert page.review.property("role") != "primary"
-    coordinator_ui.press(page.review)
     assert page.review.property("role") == "primary"
 
 
