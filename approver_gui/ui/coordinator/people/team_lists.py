@@ -39,7 +39,7 @@ class TeamList[R](Table[R]):
         columns: Sequence[Column[R]],
         details: Sequence[Column[R]],
         *,
-        spare: Sequence[int] = (),
+        spare: Sequence[int],
         most: int = 0,
     ) -> None:
         super().__init__((*columns, *details), name, one_line=True, most=most)
@@ -136,9 +136,7 @@ def key_list() -> TeamList[QuorumStatus]:
         _reported(tr("Destroyable"), _destroyable),
         _reported(tr("Replication"), lambda key: translate(agreement(key.coverage))),
     )
-    table = TeamList(tr("Keys"), columns, details, most=_KEY_ROWS)
-    table.whole = 4
-    return table
+    return TeamList(tr("Keys"), columns, details, spare=(4,), most=_KEY_ROWS)
 
 
 def _reported(title: str, cell: Callable[[Key], str], *names: str) -> Column[QuorumStatus]:

@@ -240,7 +240,7 @@ class PolicyPanel(Panel):
 # --- Page ---
 
 
-WIDTHS, HEIGHTS, BOTH_PX = (620, 360), (300, 280), 660
+WIDTHS, HEIGHTS, BOTH_PX = (480, 370), (300, 280), 660
 """The sizes of the lists and the side panel, in pixels.
 
 BOTH_PX is the minimum width at which they fit side by side.
