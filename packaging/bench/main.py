@@ -29,6 +29,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
 
 from bench.approvals import measure_approvals, measure_batch
 from bench.backup import measure_backup
+from bench.batch_page import measure_batch_page
 from bench.checksum import measure_checksum
 from bench.cluster import BenchCluster, measure, measure_log
 from bench.coins import measure_coins
@@ -80,6 +81,7 @@ def main() -> int:
         "payments": measure_payments,
         "correction": measure_correction,
         "checksum": measure_checksum,
+        "batch": measure_batch_page,
         "year": measure_year,
         "journal": journals,
         "backup": measure_backup,

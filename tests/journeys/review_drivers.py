@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Test drivers for a coordinator and approvers who review before they approve."""
 
+from collections.abc import Mapping
 from itertools import count
 from pathlib import Path
 
@@ -77,7 +78,11 @@ class CoordinatorDriver:
         self.settle()
 
     def send_for_review(self, **payloads: bytes) -> None:
-        paths = [self.stage.folder / f"{name}.xml" for name in payloads]
+        self.choose_files({f"{name}.xml": data for name, data in payloads.items()})
+        self.press(self.stage.controller.operation.review)
+
+    def choose_files(self, payloads: Mapping[str, bytes]) -> None:
+        paths = [self.stage.folder / name for name in payloads]
         for path, data in zip(paths, payloads.values(), strict=True):
             path.write_bytes(data)
         self.stage.controller.new_operation()
@@ -85,7 +90,6 @@ class CoordinatorDriver:
         form.sign.key.setCurrentIndex(0)
         form.take_files(paths)
         self.settle()
-        self.press(form.review)
 
     def copy_to(self, drive: Path) -> None:
         self.press(self.view.copy_options)
@@ -212,3 +216,21 @@ class DriveTransfer:
         person.press(person.page.done.next)
         assert drop_on(coordinator.page, person.stage.drive)
         coordinator.settle()
+
+
+class ByCode:
+    """Transfers only images of QR codes."""
+
+    def send(self, coordinator: CoordinatorDriver, person: ApproverDriver) -> None:
+        image, codes = coordinator.show_code()
+        assert codes == 1 or coordinator.view is not coordinator.page.view
+        scan_image(person.stage, person.page, image)
+
+    def reply(self, person: ApproverDriver, coordinator: CoordinatorDriver) -> None:
+        done = person.page.done
+        for number in range(len(done.replies)):
+            if number:
+                person.press(done.next_reply)
+            coordinator.scan(done.code)
+        person.press(done.next)
+        assert not any(person.stage.drive.iterdir())

@@ -20,10 +20,10 @@ from tests.journeys.review_drivers import (
     DAY_S,
     TOKEN_LIFE_S,
     ApproverDriver,
+    ByCode,
     CoordinatorDriver,
     DriveTransfer,
     click_enabled,
-    scan_image,
 )
 from tests.payloads.real_life import SUPPLIERS, payments
 from tests.ui.approver.requests import open_each_file
@@ -51,24 +51,6 @@ def coordinator(qtbot, tmp_path) -> Iterator[CoordinatorDriver]:
 def invite(coordinator, open_approver) -> Callable[[str], ApproverDriver]:
     """Return a function that opens an approver's window on the coordinator's clock."""
     return lambda name: ApproverDriver(name, open_approver(name, coordinator.stage.clock))
-
-
-class ByCode:
-    """Transfers only images of QR codes."""
-
-    def send(self, coordinator: CoordinatorDriver, person: ApproverDriver) -> None:
-        image, codes = coordinator.show_code()
-        assert codes == 1 or coordinator.view is not coordinator.page.view
-        scan_image(person.stage, person.page, image)
-
-    def reply(self, person: ApproverDriver, coordinator: CoordinatorDriver) -> None:
-        done = person.page.done
-        for number in range(len(done.replies)):
-            if number:
-                person.press(done.next_reply)
-            coordinator.scan(done.code)
-        person.press(done.next)
-        assert not any(person.stage.drive.iterdir())
 
 
 @pytest.mark.long

@@ -37,7 +37,8 @@ def hand_over[T](files: Iterable[T], sheet_of: Callable[[T], OperationRequest]) 
     return [
         file
         for file, sheet in sheets
-        if last and last < sheet.valid_until and sheet.made_at == newest[_subject(sheet)]
+        if sheet.made_at == newest[_subject(sheet)]
+        if last and (last == sheet.made_at or last < sheet.valid_until)
     ]
 
 

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from approver_gui.cli.coordinator import execute_command, request_command
+from approver_gui.cli.coordinator.execute_session import ExecuteContext
 from approver_gui.errors import RefusedError, UsageError
 from approver_gui.flows.ceremony.reviews.requests import RequestStore
 from approver_gui.hsm.requests import GenerateToken
@@ -21,7 +22,7 @@ from approver_gui.tokens.codec import parse
 from approver_gui.tokens.request_file import parse_request
 from approver_gui.tokens.voters import Policy
 from tests.cli.codes import DONE, REFUSED, TOO_FEW
-from tests.cli.console import PASSPHRASE, Console
+from tests.cli.console import PASSPHRASE, Console, run_directly
 from tests.cli.execute_harness import FIRST_CA, AdminTerminal, ExecuteHarness, root_pem
 from tests.cli.request_steps import (
     approver_console,
@@ -49,6 +50,50 @@ def test_request_stays_open_after_too_few_approvals_and_is_closed_once_executed(
     assert "Comparison words: " in ended.err
     with pytest.raises(RefusedError, match="no longer open"):
         terminal.run(*options)
+
+
+def test_request_and_execute_print_the_words_that_sign_prints_for_a_batch(tmp_path):
+    terminal, files = ExecuteHarness(tmp_path), tmp_path / "files"
+    files.mkdir()
+    for name in "ab":
+        (files / f"{name}.txt").write_text(f"Notes {name}\n")
+    approver = approver_console(terminal, "user2")
+    sign = (
+        "--key",
+        "mine",
+        "--as",
+        "user2",
+        "--role",
+        "crypto-user",
+        "--out",
+        tmp_path / "out",
+    )
+
+    def batch_line(text):
+        (line,) = (
+            it for it in text.splitlines() if it.startswith("Comparison words for 2 files")
+        )
+        return line
+
+    def sign_all(pattern):
+        paths = [it for it in terminal.drive.rglob(pattern) if ".sheet" not in it.name]
+        lines.append(batch_line(approver.run("sign", *paths, *sign, typed=[PASSPHRASE]).out))
+
+    lines = []
+    cluster = terminal.desk
+    context = ExecuteContext(cluster._connect, cluster.journal, cluster.clock, terminal.roster)
+    created = run_directly(
+        partial(request_command.create, context=context),
+        *("request", "create", "--connect", "embedded:x", "--as", "user1"),
+        *("--role", "crypto-user", "--sign", files, "--key", "release-key"),
+        *("--out", terminal.drive),
+        typed=lambda _prompt: "word of user1",
+    )
+    sign_all("*.request.json")
+    terminal.token = terminal.drive
+    options = ("--request", terminal.drive, "--out", tmp_path, "--wait", 3)
+    executed = terminal.run(*options, meanwhile=[partial(sign_all, "key-usage*[0-9a-f].json")])
+    assert lines == [batch_line(created.out), batch_line(executed.err)]
 
 
 @pytest.mark.parametrize("fault", ["changed", "missing", "expired", "requester"])

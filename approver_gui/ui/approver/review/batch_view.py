@@ -59,7 +59,7 @@ def _status(entry: BatchEntry) -> str:
     if not entry.is_decided:
         texts += (translate(note.words) for note in prominent_notes(entry.opened))
     if entry.opened.review and entry.opened.review.note:
-        texts.append(f"{tr('Your note')}: {entry.opened.review.note}")
+        texts.append(tr("Your note") + f": {entry.opened.review.note}")
     return " \u00b7 ".join(texts)
 
 
@@ -193,7 +193,7 @@ class BatchReviewView(QWidget):
         if attached := entry.opened.attached_sheet:
             claims = sheet_claims(attached, is_request=True)
             texts = " \u00b7 ".join(f"{caption}: {value}" for caption, value in claims)
-            self._claims.show_text(f"{tr('What the sender says (unverified)')}\n{texts}")
+            self._claims.show_text(tr("What the sender says (unverified)") + f"\n{texts}")
         self.leave_out.setText(tr("Include") if entry.is_left_out else tr("Leave out"))
         self.leave_out.setEnabled(not entry.is_decided)
         for control in (self.open, self.leave_out, self.reject):

@@ -21,7 +21,12 @@ from approver_gui.flows.ceremony.operations.kinds import SignPayload
 from approver_gui.flows.ceremony.operations.payload import PayloadSource, large_file_note
 from approver_gui.flows.ceremony.operations.signatures import propose_name
 from approver_gui.flows.ceremony.output_files import receipt_name, require_unused
-from approver_gui.flows.ceremony.sheets import CopiedToken, attached_files, pack_tokens
+from approver_gui.flows.ceremony.sheets import (
+    CopiedToken,
+    attached_files,
+    pack_tokens,
+    token_words,
+)
 from approver_gui.flows.ceremony.transactions import comparison_digest as whole_digest
 from approver_gui.flows.ceremony.transactions import transaction_of
 from approver_gui.flows.exchange.operation_names import drive_folder
@@ -34,6 +39,7 @@ from approver_gui.flows.gate.objections import (
 )
 from approver_gui.text import SHOWN_WORDS, Sentence, grouped_hex, say, to_pgp_words
 from approver_gui.tokens.codec import comparison_digest, token_start
+from approver_gui.ui.controls.batch_words import BatchPhrase
 from approver_gui.ui.controls.blocks import ComparisonPhrase
 from approver_gui.ui.controls.dialogs import PlainDialog, TaskDialog, ask_folder, ask_to_discard
 from approver_gui.ui.controls.fields import ComboBox
@@ -241,13 +247,10 @@ def ask_to_remove(parent: QWidget, unsaved: int, *, is_batch: bool) -> bool:
 
 # --- Copying to a drive ---
 
-ROW, TWO_LINES, ROWS_IN_SIGHT = 30, 48, 6
-"""The row heights in pixels, and the number of rows visible without scrolling.
-
-The taller row is for comparison words.
-"""
+ROW, ROWS_IN_SIGHT = 30, 6
+"""The row height in pixels, and the number of rows visible without scrolling."""
 TABLE_PX, AROUND_TABLE = 800, 80
-"""The table width that fits names and comparison words, and its margin, in pixels."""
+"""The table width that fits two file names, and its margin, in pixels."""
 
 
 class MediumField(QWidget):
@@ -406,9 +409,19 @@ class ShowCodeDialog(TaskDialog):
         )
         note = Label(text, role="small", wrap=True)
         self._is_transaction = bool(transaction_of(ceremonies[0].operation))
-        compared = ceremonies[:1] if self._is_transaction else ceremonies
-        comparisons = (part for c in compared for part in _comparison_widgets(c, ceremonies))
-        self.put_above(self.left, *comparisons, self.left_out, self.payload, note)
+        self.words = BatchPhrase()
+        first = ceremonies[0]
+        title = tr("Batch of {count} files").format(count=len(ceremonies))
+        if self._is_transaction or len(ceremonies) == 1:
+            title = translate(sentence_of_whole(first))
+            is_after_review = first.review is not None
+            self.words.show_digest(
+                whole_digest(first, ceremonies), follows_request=is_after_review
+            )
+        else:
+            self.words.show_files(token_words(ceremonies))
+        about = (Label(title, wrap=True), self.words)
+        self.put_above(self.left, *about, self.left_out, self.payload, note)
         self.code.place_in(self)
         self.cancel.setText(tr("Close"))
         self._clock = Timer(self, TICK_MS, self.look)
@@ -429,7 +442,7 @@ class ShowCodeDialog(TaskDialog):
             warning = translate(left_out_words(codes.left_out)) if codes.left_out else ""
         if self._is_reviewed and not self.payload.isChecked() and not self.payload.isHidden():
             text = tr(
-                "Approvers who reviewed the request already have the payload."
+                "Approvers who reviewed the operation already have the payload."
                 " Include it for anyone who did not."
             )
             self.left_out.tell(text, "note")
@@ -459,17 +472,6 @@ class ShowCodeDialog(TaskDialog):
     def act(self) -> None:
         self.succeed()
         self._read()
-
-
-def _comparison_widgets(
-    ceremony: Ceremony, live: Sequence[Ceremony]
-) -> tuple[QWidget, QWidget]:
-    """Return labels that show a token's operation and its comparison words."""
-    phrase = ComparisonPhrase()
-    phrase.show_digest(
-        whole_digest(ceremony, live), follows_request=ceremony.review is not None
-    )
-    return Label(translate(sentence_of_whole(ceremony)), wrap=True), phrase
 
 
 class HandOutDialog(CopyDialog):
@@ -553,26 +555,11 @@ class HandOutBatchDialog(CopyDialog):
         )
         self._read = read
         self._on_success = done
-        self._compared: dict[bytes, bytes] = {}  # comparison digests by token digest
-        note = tr(
-            "A new folder is created for all the tokens and their sheets. Approvers open the"
-            " folder and decide on each token."
-        )
-        self.note(note)
+        self.note(tr("A new folder is created for all the tokens and their sheets."))
         self.payloads = self.check_box(tr("Include the files to be signed"))
-        columns: Sequence[Column[CopiedToken]] = (
-            Column(tr("Token"), lambda token: token.path.name),
-            Column(
-                tr("Comparison words"),
-                lambda token: " \u00b7 ".join(
-                    to_pgp_words(self._compared[token.digest])[:SHOWN_WORDS]
-                ),
-            ),
-        )
-        name = tr("Words that approvers compare before they sign")
-        self.table = Table(columns, name, row=TWO_LINES, most=ROWS_IN_SIGHT)
-        self.table.hide()
-        self.add_results(self.table)
+        self.words = BatchPhrase()
+        self.words.hide()
+        self.add_results(self.words)
 
     def act(self) -> None:
         status = self._read()
@@ -583,12 +570,7 @@ class HandOutBatchDialog(CopyDialog):
                 RefusedError(title, what, say("Close this dialog and request new tokens."))
             )
             return
-        self._compared |= {
-            c.token.digest: comparison_digest(c.token, c.sheet) for c in status.live
-        }
-        ceremonies = [
-            e.execution for e in status.file_statuses if isinstance(e.execution, Ceremony)
-        ]
+        ceremonies = status.ceremonies
         args = ceremonies, self.folder() or Path(), self._context.journal
 
         def copied(handed_out: Sequence[CopiedToken]) -> None:
@@ -597,9 +579,8 @@ class HandOutBatchDialog(CopyDialog):
                 folder=str(handed_out[0].path.parent), count=len(handed_out)
             )
             self.show_copied(translate(message), handed_out[0].path.parent)
-            self.table.show_rows(handed_out)
-            self.widen(self.table)
-            self.table.show()
+            self.words.show_files(token_words(ceremonies))
+            self.words.show()
             self._on_success(status.batch.id, handed_out, message)
 
         job = partial(send_tokens, *args, with_payloads=self.payloads.isChecked())

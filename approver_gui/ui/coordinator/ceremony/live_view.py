@@ -19,12 +19,13 @@ from approver_gui.flows.ceremony.operations.kinds import SignPayload
 from approver_gui.flows.ceremony.page.execution_steps import is_vetoed, signable
 from approver_gui.flows.ceremony.page.status import NextAction
 from approver_gui.flows.ceremony.rejections.objections import rejected_by
+from approver_gui.flows.ceremony.sheets import token_words
 from approver_gui.flows.gate.objections import rejection_words
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, nested_sentences, safe_text, say
 from approver_gui.tokens.codec import comparison_digest, token_start
 from approver_gui.ui.controls.blocks import ComparisonPhrase, MoreMenu, action_button
-from approver_gui.ui.controls.layouts import FlowLayout, vbox
+from approver_gui.ui.controls.layouts import FlowLayout
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.tables import Column, Table
 from approver_gui.ui.controls.theme import mark, mark_colour, tr, translate
@@ -246,12 +247,10 @@ class BatchView(LiveView):
             self.bar.save: NextAction.SAVE_RESULT,
             self.bar.new_button: NextAction.NEW_OPERATION,
         }
-        self.table.selectionModel().currentRowChanged.connect(lambda *_rows: self._show_words())
-        self._whose = Label(role="small", wrap=True)
         self.read_aloud.setVisible(False)
-        hints = vbox(None, self._whose, Label(text, role="small", wrap=True), spacing=0)
+        hint = Label(text, role="small", wrap=True)
         self.verification = VerificationRow()
-        self.lay_out((self.table, hints, self.verification), self.bar)
+        self.lay_out((self.table, hint, self.verification), self.bar)
 
     def _status(self, file: BatchFileStatus) -> tuple[Sentence, Verdict | None]:
         late = [it for it in self._late if file.execution and it.ceremony == file.execution.id]
@@ -276,19 +275,6 @@ class BatchView(LiveView):
             self.headline.show_text(f"{self.headline.text()}. {progress}")
         if late_verdict(late) is Verdict.STOP and not self.bar.save.isHidden():
             self.bar.missing.tell(tr("Includes a rejected file"))
-
-    def _show_words(self) -> None:
-        """Show the comparison words of the selected file, or of the first with a live token."""
-        at = self.table.currentIndex().row()
-        places = self.rows.rows
-        executions = (entry.execution for entry in (*places[max(at, 0) :][:1], *places))
-        live = next((c for c in executions if isinstance(c, Ceremony) and c.is_live), None)
-        if live:
-            _show_comparison(self.phrase, live)
-            text = tr(
-                "The comparison words are for {file}. Select a row to see another file's."
-            )
-            self._whose.show_text(text.format(file=translate(live.operation.title())))
 
     def show_scene(self, found: BatchStatus, scene: CeremonyViewState, now: datetime) -> None:
         is_live = bool(found.live)
@@ -316,11 +302,15 @@ class BatchView(LiveView):
                 self.table.selectRow(at)
             self.table.verticalScrollBar().setValue(seen)
         self.show_around(scene, lacks_replies=len(signable(found)) < len(found.live))
-        for widget in (self.box, self.phrase, self._whose, self.clock.until):
+        for widget in (self.box, self.clock.until):
             widget.setVisible(is_live)
         for action in (*self._send_actions, self.add_files, self.read_code, self.give_up):
             action.setVisible(is_live)
-        self._show_words()
+        # The words are not final until every token of the hand-over has been requested.
+        has_words = is_live and not (scene.is_acting and found.can_request)
+        self.phrase.setVisible(has_words)
+        if has_words:
+            self.phrase.show_files(token_words(found.ceremonies))
         self.bar.show_overview(found, scene)
         self.show_time(found, now)
 

@@ -14,8 +14,9 @@ from approver_gui.flows.approving.code_exchange import CodeHandOut, left_out_wor
 from approver_gui.flows.ceremony.operation_folders import WrittenFiles
 from approver_gui.flows.ceremony.page.status import NextAction
 from approver_gui.flows.cluster.cluster_state import PASSWORD_REPLACES_KEY
+from approver_gui.flows.exchange.hand_over import FileWords
 from approver_gui.text import Sentence, local_time, say
-from approver_gui.ui.controls.blocks import ComparisonPhrase
+from approver_gui.ui.controls.batch_words import BatchPhrase
 from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.controls.fields import ComboBox
 from approver_gui.ui.controls.layouts import FlowLayout, widget_of
@@ -43,7 +44,8 @@ class RequestScene:
     title: str
     summary: str
     names: tuple[str, ...]  # of the files in a batch
-    digest: bytes  # for the comparison words of the selected file
+    digest: bytes  # of the selected file's request
+    words: Sequence[FileWords]
     rejections: tuple[str, ...]
     ready: int
     needed: int
@@ -69,7 +71,7 @@ class RequestView(LiveView):
         self._names: tuple[str, ...] = ()
         self.which = ComboBox(tr("File"))
         self.which.activated.connect(self.file_chosen)
-        caption = Label(tr("Comparison words and content of"), role="small")
+        caption = Label(tr("Content of"), role="small")
         self._files = widget_of(FlowLayout(caption, self.which))
         self.missing = Label(role="muted")
         self.act = button(tr("Request token"))
@@ -96,7 +98,7 @@ class RequestView(LiveView):
             self.which.offer([*enumerate(request.names)])
         self.which.setCurrentIndex(at)
         self._files.setVisible(is_batch)
-        self.phrase.show_digest(request.digest)
+        self.phrase.show_files(request.words)
         self.facts.show_text(f"{request.key}\nSHA-256 {request.digest.hex(' ', 2)}".lstrip())
         self.show_around(scene, lacks_replies=not (is_enough or request.is_expired))
         period = (
@@ -196,7 +198,6 @@ class RequestCodeDialog(TaskDialog):
     def __init__(
         self,
         request: RequestScene,
-        digests: Sequence[bytes],
         pack: Callable[[bool], CodeHandOut],
         parent: QWidget,
     ) -> None:
@@ -213,10 +214,9 @@ class RequestCodeDialog(TaskDialog):
             "Approvers click Scan QR code, or open an image of this screen. Anyone who sees"
             " the QR code can read what will be signed, but cannot use it to approve."
         )
-        for name, digest in zip(request.names, digests, strict=True):
-            phrase = ComparisonPhrase()
-            phrase.show_digest(digest)
-            self.put_above(Label(name, wrap=True), phrase)
+        self.words = BatchPhrase()
+        self.words.show_files(request.words)
+        self.put_above(Label(request.title, wrap=True), self.words)
         self.put_above(self.left_out, self.payload, Label(text, role="small", wrap=True))
         self.payload.setVisible(request.signs)
         self.code.place_in(self)

@@ -43,9 +43,9 @@ from approver_gui.payloads.display import CONTENT_NOT_SHOWN
 from approver_gui.signing.checks import Finding, Verdict
 from approver_gui.system import supports_qr_codes
 from approver_gui.text import Sentence, safe_text
+from approver_gui.ui.controls.batch_words import BatchPhrase
 from approver_gui.ui.controls.blocks import (
     GAP,
-    ComparisonPhrase,
     Disclosure,
     MoreMenu,
     Rule,
@@ -861,7 +861,7 @@ class LiveView(ScrolledView):
         self.hand_out, self.show_code = card.hand_out, card.show_code
         self.add_files, self.read_code = card.add_files, card.read_code
         self.send_button, self.add_button = card.send_button, card.add_button
-        self.phrase = ComparisonPhrase()
+        self.phrase = BatchPhrase()
         self._top.addWidget(self.phrase)
         self.clock = Countdown()
         self.period = Label(role="small", wrap=True)

@@ -27,6 +27,7 @@ from approver_gui.flows.ceremony.reviews.replies import ReplyState, ReviewStatus
 from approver_gui.flows.ceremony.reviews.requests import needs_password
 from approver_gui.flows.ceremony.reviews.store import StoredRequest
 from approver_gui.flows.ceremony.withdrawal_notices import record_code_shown
+from approver_gui.flows.exchange.hand_over import FileWords, hand_over
 from approver_gui.flows.gate.objections import UNANSWERED, Clearance
 from approver_gui.signing.messages import Secret
 from approver_gui.text import Sentence, say
@@ -258,6 +259,10 @@ class ReviewStage(PagePart):
             summary=" \u00b7 ".join(filter(None, summary)),
             names=tuple(translate(request_title(stored)) for stored in group.requests),
             digest=group.requests[at].request.digest,
+            words=[
+                FileWords(translate(request_title(stored)), stored.request.digest)
+                for stored in hand_over(group.requests, lambda stored: stored.sheet)
+            ],
             rejections=tuple(map(translate, rejections)),
             ready=group.ready,
             needed=group.needed,
@@ -283,7 +288,6 @@ class ReviewStage(PagePart):
         self._context.worker.run(record, ignore, self._model.noticed.emit)
         dialog = RequestCodeDialog(
             self.scene(group, 0),
-            digests,
             lambda with_payloads: self.reviews.pack(
                 group.requests, with_payloads=with_payloads
             ),
