@@ -121,11 +121,11 @@ def led_by_rejection(
         status = replace(status, next_action=NextAction.WITHDRAW)
     if state.shown and not is_collecting:  # The headline says how the token ended.
         return status
-    if not state.has_files:  # A batch's headline already counts its rejected files.
-        names = {file.rejection.username.lower() for it in rejected for file in it.rejections}
-        headline = say("Rejected by {names}").format(names=", ".join(sorted(names)))
-        status = replace(status, headline=headline, detail=status.headline)
-    return replace(status, is_rejected=True)
+    if state.has_files:  # A batch's headline already counts its rejected files.
+        return replace(status, detail=None, is_rejected=True)
+    names = {file.rejection.username.lower() for it in rejected for file in it.rejections}
+    headline = say("Rejected by {names}").format(names=", ".join(sorted(names)))
+    return replace(status, headline=headline, detail=status.headline, is_rejected=True)
 
 
 def withdraw(

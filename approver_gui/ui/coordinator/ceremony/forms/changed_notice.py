@@ -129,7 +129,7 @@ class CorrectionNotice(MessagePanel):
             return
         is_same = correction.has_same_data(operation)
         rejections = correction.rejection_words(operation if is_same else None)
-        effect = say("When you send the correction, {name} is withdrawn.")
+        effect = say("When you send the correction, the rejected {name} is withdrawn.")
         effect = effect.format(name=correction.operation.payload.name)
         self.tell(
             f"{translate(rejections)}\n{translate(effect)}", "doubt" if is_same else "note"
