@@ -68,6 +68,7 @@ class FileWordsDialog(TaskDialog):
         self.table = Table(columns, tr("Comparison words"), row=_ROW_PX, most=_MOST_ROWS)
         most = maximum_window_size(self).width() - _AROUND_TABLE
         self.table.setMinimumWidth(min(scaled(_TABLE_PX), most))
+        self.table.draw_as_card()
         self.table.show_rows(files)
         self.put_below(self.table)
         self.cancel.setText(tr("Close"))

@@ -76,7 +76,7 @@ def test_request_and_execute_print_the_words_that_sign_prints_for_a_batch(tmp_pa
         return line
 
     def sign_all(pattern):
-        paths = [it for it in terminal.drive.rglob(pattern) if ".sheet" not in it.name]
+        paths = list(terminal.drive.rglob(pattern))
         lines.append(batch_line(approver.run("sign", *paths, *sign, typed=[PASSPHRASE]).out))
 
     lines = []
@@ -92,7 +92,7 @@ def test_request_and_execute_print_the_words_that_sign_prints_for_a_batch(tmp_pa
     sign_all("*.request.json")
     terminal.token = terminal.drive
     options = ("--request", terminal.drive, "--out", tmp_path, "--wait", 3)
-    executed = terminal.run(*options, meanwhile=[partial(sign_all, "key-usage*[0-9a-f].json")])
+    executed = terminal.run(*options, meanwhile=[partial(sign_all, "*.sheet.json")])
     assert lines == [batch_line(created.out), batch_line(executed.err)]
 
 

@@ -25,7 +25,7 @@ from approver_gui.ui.controls.layouts import FlowLayout, ResponsiveRow, hbox, vb
 from approver_gui.ui.controls.page_stack import ScrollArea, scaled
 from approver_gui.ui.controls.panels import EdgeFrame
 from approver_gui.ui.controls.tables import Column, Table
-from approver_gui.ui.controls.theme import colour_of, drawn, tr, translate
+from approver_gui.ui.controls.theme import colour_of, colours, drawn, tr, translate
 from approver_gui.ui.controls.widgets import Heading, Label, button, set_property
 from approver_gui.ui.payload.checksum_panel import ChecksumField
 
@@ -49,6 +49,11 @@ def _problems(entry: BatchEntry) -> Sequence[Finding]:
 def _mark(entry: BatchEntry) -> str:
     problems = _problems(entry)
     return problems[0].verdict.value if problems else _MARKS.get(entry.state, "good")
+
+
+def _colour(entry: BatchEntry) -> str:
+    mark = _mark(entry)
+    return colour_of(mark) if mark in ("doubt", "stop") else colours().text
 
 
 def _status(entry: BatchEntry) -> str:
@@ -126,7 +131,7 @@ class BatchReviewView(QWidget):
                 icon=lambda entry: drawn(_mark(entry), colour_of(_mark(entry))),
             ),
             Column(tr("Content"), _content),
-            Column(tr("Status"), _status),
+            Column(tr("Status"), _status, _colour),
         )
         self.table = Table(columns, tr("Files of the batch"), one_line=True)
         self.table.spare = (1,)
@@ -177,6 +182,7 @@ class BatchReviewView(QWidget):
             row = next((n for n, it in enumerate(batch.entries) if not it.is_decided), 0)
             position = 0
             self.checksum.field.clear()
+            self.checksum.show_notice("")
             title = tr("Batch of {count} files").format(count=len(batch.entries))
             self.headline.show_text(title)
             self.words.show_files(batch.words)
@@ -192,7 +198,7 @@ class BatchReviewView(QWidget):
             return
         if attached := entry.opened.attached_sheet:
             claims = sheet_claims(attached, is_request=True)
-            texts = " \u00b7 ".join(f"{caption}: {value}" for caption, value in claims)
+            texts = " \u00b7 ".join(f"{name}: {value}" for name, value in claims if value)
             self._claims.show_text(tr("What the sender says (unverified)") + f"\n{texts}")
         self.leave_out.setText(tr("Include") if entry.is_left_out else tr("Leave out"))
         self.leave_out.setEnabled(not entry.is_decided)
@@ -203,9 +209,9 @@ class BatchReviewView(QWidget):
         if (batch := self._batch) is None:
             return
         count = len(batch.ready)
-        label = tr("Approve {count} files...")
+        label = tr("Approve {count} files...") if count else tr("Approve...")
         if batch.is_request:
-            label = tr("Accept {count} files...")
+            label = tr("Accept {count} files...") if count else tr("Accept...")
         self.approve.setText(label.format(count=count))
         self.approve.setEnabled(count > 0 and not (self._obstacle or self.is_comparing))
         set_property(self.approve, "role", "primary" if count else "")
