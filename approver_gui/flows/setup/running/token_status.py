@@ -40,7 +40,8 @@ def token_status(stop: RegistrationStop | ApprovalsStop) -> PageStatus:
     status = replace(status, people=tuple(people), problems=tuple(_problems(stop)))
     if reasons:
         title = say("Rejected by {names}").format(names=", ".join(reasons))
-        return replace(status, headline=title, detail=None, next_action=NextAction.NEW_TOKEN)
+        status = replace(status, headline=title, detail=None, is_rejected=True)
+        return replace(status, next_action=NextAction.NEW_TOKEN)
     if not status.is_sent:
         return status
     title = say("{counted} of {needed} approvals")

@@ -214,7 +214,7 @@ class ApprovalsView(TokenView[stops.ApprovalsStop]):
     def show_stop(self, stop: stops.ApprovalsStop) -> None:
         super().show_stop(stop)
         self.card.segments.show_count(stop.counted, stop.tally.needed)
-        if stop.is_login or stop.rejections:
+        if stop.is_login:
             self.card.segments.hide()
         if stop.rejections or stop.findings:
             self.about.hide()
