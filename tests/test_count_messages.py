@@ -54,7 +54,7 @@ NEVER_ONE = (
 """The starts of messages whose count cannot be 1, for example because it exceeds a limit."""
 ONLY_WHEN_SHORT = (
     *("Still needed:", "Only {count} of the", "policy number {number} has"),
-    *("Approvers who are ready:", "Approvals: {count} of"),
+    "Approvers who are ready:",
 )
 """The starts of messages that are shown only if a count is below the number needed."""
 
