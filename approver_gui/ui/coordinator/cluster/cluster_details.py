@@ -6,7 +6,7 @@ from datetime import timedelta
 from functools import partial
 
 from PySide6.QtGui import QShowEvent
-from PySide6.QtWidgets import QLineEdit, QPushButton, QWidget
+from PySide6.QtWidgets import QLineEdit, QWidget
 
 from approver_gui.flows.ceremony.model import CoordinatorState, LoggedIn, SignedOut
 from approver_gui.flows.ceremony.operations.consequences import NO_CLUSTER_STATE
@@ -23,7 +23,7 @@ from approver_gui.hsm.types import Role, TokenScope
 from approver_gui.text import Sentence
 from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.controls.fields import ComboBox
-from approver_gui.ui.controls.layouts import FlowLayout, hbox, vbox
+from approver_gui.ui.controls.layouts import hbox, vbox
 from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.tables import Column, Table, TableToolBar
 from approver_gui.ui.controls.theme import fixed_font, tr, translate
@@ -55,11 +55,7 @@ class TitledTable[R](QWidget):
         title = hbox(Label(caption, role="question", wrap=not name), spacing=16)
         if self.bar:
             title.addWidget(self.bar, 1)
-        self._layout = vbox(self, title, self._nothing, self.view, spacing=8)
-
-    def add_action(self, *actions: QPushButton) -> None:
-        """Add a row of buttons below the table."""
-        self._layout.addLayout(FlowLayout(*actions))
+        vbox(self, title, self._nothing, self.view, spacing=8)
 
     def show_rows(self, rows: Sequence[R]) -> None:
         if self.bar:

@@ -60,7 +60,6 @@ from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import (
     Label,
     button,
-    progress_bar,
 )
 from approver_gui.ui.controls.worker import Worker, ignore
 from approver_gui.ui.coordinator.cluster.cluster_details import ClusterDetails, MissedHsmsPanel
@@ -327,8 +326,6 @@ class TeamPage(FileDropPage):
         self._reported = Label(role="muted", wrap=True)
         self.refresh = button(tr("Refresh"), self.ask_again, role="link")
         self.connect_button = button(tr("Connect..."), self.connect_asked.emit, role="link")
-        self._querying = progress_bar(tr("Querying the cluster"))
-        self._querying.hide()
         self.cluster = ClusterDetails(self.context)
         self.details = Disclosure(tr("Cluster details"), self.cluster)
         if self.cluster.tokens.bar:
@@ -370,9 +367,7 @@ class TeamPage(FileDropPage):
             " pinned roster, which is changed on its host with approver-gui executor update."
         )
         self.executor_note = PinnedRosterNote(text, role="muted", wrap=True)
-        top = vbox(
-            None, above, self._session_row, self._querying, self.executor_note, spacing=0
-        )
+        top = vbox(None, above, self._session_row, self.executor_note, spacing=0)
         notices = (self.trouble, self.unfinished, self._missed, self.problems, self.warnings)
         parts = (top, *notices, self._answers, self.cluster)
         layout = vbox(self._content, *parts, spacing=12, margin=(24, 16, 24, 16))
@@ -498,11 +493,9 @@ class TeamPage(FileDropPage):
         if not self.refresh.isEnabled():
             return
         self.trouble.show_trouble(None)
-        self._querying.show()
         self.refresh.setEnabled(False)
 
         def answered(error: ApproverError | None) -> None:
-            self._querying.hide()
             self.refresh.setEnabled(True)
             self.trouble.show_trouble(error)
 
