@@ -527,7 +527,7 @@ def test_secp256k1_option_mentions_bitcoin_and_its_keys_are_not_offered_for_a_ro
     assert form.config().kind is KeyKind.K256
     stage = window.stage
     keys = CreateRootDialog(stage.context, CaFolder(stage.folder), stage.window).key
-    labels = {keys.itemText(at).split()[0] for at in range(keys.count())}
+    labels = {keys.itemText(at).split(",")[0] for at in range(keys.count())}
     assert labels == {"release-key", "seal-key", "free-key"}
 
 
