@@ -4,14 +4,16 @@
 An approval includes reading, checking, signing, journalling, writing and reading back.
 
 ``signing`` opens, signs and saves 200 different tokens, and signs each with ``openssl`` and
-``base64`` too. It then continues to 2,000 approvals, and compares the median of 11 more with
-that of 11 first approvals in new journals. It does this for tokens on their own, and again for
-tokens with a sheet and a payment file, which ``openssl`` does not check or sign.
+``base64`` too. It does this for tokens on their own, and again for tokens with a sheet and a
+payment file, which ``openssl`` does not check or sign. With the former, it continues to 2,000
+approvals, and compares the median of 11 more with that of 11 first approvals in new journals.
 
 It also times the ``sign`` command with 99 tokens and with one, and compares the work that
-follows the passphrase in such a batch with ``openssl``.
+follows the passphrase in such a batch with ``openssl``. Last, it compares the CPU time for one
+archive in a folder of 100 with that in a folder of 10.
 """
 
+import gzip
 import json
 import subprocess
 import sys
@@ -73,6 +75,8 @@ def measure_approvals(
         goal = ">= 1" if has_sheet else ">= 1.5"
         say(f"{what}/s / manual openssl and base64", f"{openssl_s / ours_s:.2f}", goal)
         say("  openssl and base64, without checks or journal", f"{tokens / openssl_s:.0f} /s")
+        if has_sheet:  # ``five_years`` measures a realistic history.
+            break
         for path in islice(paths, max(earlier - tokens, 0)):
             _approve(flow, path)
         fresh = (_new_flow(store, work / f"first{number}") for number in range(SAMPLES))
@@ -104,6 +108,32 @@ def measure_batch(home: Path, pem: bytes, tokens: int = BATCH) -> None:
     one_s, many_s, flow_s, openssl_s = map(min, zip(*rounds, strict=True))
     say(f"sign with {tokens} tokens / with one", f"{many_s / one_s:.2f}", "<= 3")
     say("  tokens/s after unlocking / manual openssl", f"{openssl_s / flow_s:.2f}", ">= 2")
+
+
+def measure_folder(home: Path, pem: bytes) -> None:
+    """Compare the CPU time to open, sign and save an archive among 100 and among 10."""
+    store = KeyStore(home / "keys", no_keyring, lambda: _NOW)
+    store.import_pem("bench", pem, None, _PASSPHRASE, Protection.PASSPHRASE_ONLY)
+    rounds = [
+        [_seconds_per_archive(store, home / f"{size}-{number}", size) for size in (10, 100)]
+        for number in range(_ROUNDS)
+    ]
+    few_s, many_s = map(min, zip(*rounds, strict=True))
+    say("an archive among 100 / among 10, CPU time", f"{many_s / few_s:.2f}", "<= 1.5")
+    say("  among 10", f"{few_s * 1000:.1f} ms")
+
+
+def _seconds_per_archive(store: KeyStore, work: Path, archives: int) -> float:
+    (work / "in").mkdir(parents=True)
+    paths = [work / "in" / f"part-{number}.json" for number in range(archives)]
+    for path in paths:
+        digest = write_token(path, sha256(bytes(path)).digest()[:16], _NOW)
+        _write_sheet(path, digest, f"{path.stem}.tar.gz", gzip.compress(digest * 100))
+    flow = _new_flow(store, work)
+    begun = time.process_time()
+    items = [PendingSignature(flow.open(path), _DECISION, folder=work) for path in paths]
+    save_all(flow, sign_all(flow, items, None, keep_unlocked=True).signed, folder=work)
+    return (time.process_time() - begun) / archives
 
 
 def _write_batch(folder: Path, tokens: int, now: datetime) -> list[Path]:
@@ -169,12 +199,11 @@ def _write_tokens(folder: Path, *, has_sheet: bool) -> Iterator[Path]:
         path.parent.mkdir(parents=True)
         digest = write_token(path, number.to_bytes(16, "big"), _NOW)
         if has_sheet:
-            _write_sheet(path.parent, digest, number)
+            _write_sheet(path, digest, "payments.csv", supplier_payment(number))
         yield path
 
 
-def _write_sheet(folder: Path, token_digest: bytes, number: int) -> None:
-    payload = supplier_payment(number)
-    sheet = signing_sheet("payments.csv", payload, _NOW)
-    (folder / "token.sheet.json").write_bytes(dump(new(replace(sheet, token=token_digest))))
-    (folder / "payments.csv").write_bytes(payload)
+def _write_sheet(token: Path, token_digest: bytes, name: str, payload: bytes) -> None:
+    sheet = replace(signing_sheet(name, payload, _NOW), token=token_digest)
+    token.with_suffix(".sheet.json").write_bytes(dump(new(sheet)))
+    token.with_name(name).write_bytes(payload)

@@ -27,7 +27,7 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
 
-from bench.approvals import measure_approvals, measure_batch
+from bench.approvals import measure_approvals, measure_batch, measure_folder
 from bench.backup import measure_backup
 from bench.batch_page import measure_batch_page
 from bench.checksum import measure_checksum
@@ -38,6 +38,7 @@ from bench.crl import measure_crl
 from bench.crowd import crowd
 from bench.executor import measure_executor
 from bench.figures import best_times, busy_cores, child, say
+from bench.five_years import measure_five_years
 from bench.idle import measure_idle
 from bench.inbox import measure_inbox, measure_token
 from bench.journal import journals, write_journal
@@ -83,6 +84,7 @@ def main() -> int:
         "checksum": measure_checksum,
         "batch": measure_batch_page,
         "year": measure_year,
+        "history": measure_five_years,
         "journal": journals,
         "backup": measure_backup,
         "cluster": measure,
@@ -144,6 +146,7 @@ def _signing(home: Path) -> None:
     _signatures(home)
     measure_approvals(home, _pem())
     measure_batch(home / "batch", _pem())
+    measure_folder(home / "folder", _pem())
     _files()
 
 

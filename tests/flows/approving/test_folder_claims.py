@@ -2,12 +2,14 @@
 """Tests for withdrawal notices and other approvers' rejections in an approver's folder."""
 
 import shutil
+import time
 from dataclasses import replace
 
 import pytest
 
 from approver_gui.errors import RefusedError, TokenFileError
 from approver_gui.flows.approving.batch_checks import plan_batch
+from approver_gui.flows.approving.folder_claims import look_again
 from approver_gui.flows.approving.inbox.request_list import list_chosen
 from approver_gui.flows.approving.record import records_of
 from approver_gui.flows.approving.replies import signed_rejection
@@ -230,3 +232,22 @@ def test_silent_drive_does_not_prevent_the_check_before_signing(approver, silenc
     with time_limit(0.2):
         assert flagged_checks(approver.flow.require(opened, USER1)) == set()
     assert silence.blocked
+
+
+def test_recent_listing_of_a_changed_folder_hides_no_claim_about_another_file(approver):
+    open_new_token(approver, 1)
+    second = open_new_token(approver, 2)
+    first = approver.flow.open(second.path.with_name("0123abcd-token-1.token.json"))
+    withdraw(second)
+    recent = {}
+
+    assert not look_again(first.related, recent).is_withdrawn
+    assert look_again(second.related, recent).is_withdrawn
+
+
+def test_folder_is_listed_again_unless_its_listing_is_recent(approver):
+    related = (opened := open_new_token(approver, 1)).related
+    withdraw(opened)
+    recent = {opened.path.parent: (time.monotonic() - 1, related.folder_stamp)}
+
+    assert look_again(related, recent).is_withdrawn
