@@ -13,7 +13,13 @@ from functools import partial
 from itertools import combinations
 from pathlib import Path
 
-from approver_gui.flows.approving.batches import BatchResult, is_copy, overlap, sign_all
+from approver_gui.flows.approving.batches import (
+    BatchResult,
+    in_signing_order,
+    is_copy,
+    overlap,
+    sign_all,
+)
 from approver_gui.flows.approving.checks.checksums import ChecksumOutcome
 from approver_gui.flows.approving.checks.claim_checks import REJECTED
 from approver_gui.flows.approving.checks.judging import TokenOpened
@@ -27,7 +33,6 @@ from approver_gui.flows.approving.states import PendingSignature
 from approver_gui.flows.exchange.hand_over import FileWords, can_share_batch, hand_over
 from approver_gui.flows.exchange.nearby_files import MOST_FILES, documents, related_files
 from approver_gui.flows.folder_timeout import time_limited
-from approver_gui.payloads.preview import Coverage
 from approver_gui.signing.approval import Decision
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.messages import Secret
@@ -124,11 +129,6 @@ def _needs_own_decision(opened: TokenOpened) -> bool:
     return opened.verdict is not Verdict.GOOD and not opened.is_confirmation
 
 
-def _is_readable(opened: TokenOpened) -> bool:
-    preview = opened.attached_sheet.preview if opened.attached_sheet else None
-    return preview is not None and preview.coverage is not Coverage.NONE
-
-
 def _earlier_evidence(opened: TokenOpened) -> EntryState | None:
     if opened.review:
         return EntryState.REPEATED if opened.repeat_warning else EntryState.REVIEWED
@@ -217,8 +217,7 @@ class BatchReview:
     ) -> BatchResult:
         """Sign the files that are ready, each after its own final check, and lock the key."""
         items = []
-        # After a readable file of the same batch, check S10 would warn about an archive.
-        for opened in sorted(self.ready, key=_is_readable):
+        for opened in in_signing_order(self.ready):
             is_ticked = accepts_repeats and opened.repeat_warning
             ticked = REPEAT_ACKNOWLEDGEMENT if is_ticked else ""
             decision = Decision(signer.key_name, signer.username, signer.role, ticked)

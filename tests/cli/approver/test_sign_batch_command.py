@@ -237,6 +237,20 @@ def test_file_that_the_list_lacks_or_contradicts_is_left_out(
     assert f"Comparison words for 3 files: {words_of(*archives)}" in result.out
 
 
+def test_checksum_list_is_signed_together_with_its_archives(
+    keyed_console, archives, checksums, out
+):
+    token = key_token(issued_at=ISSUED_AT + timedelta(seconds=9))
+    sheet = a_sheet(token, content := checksums.read_bytes())
+    sheet = replace(sheet, payload=replace(sheet.payload, name=checksums.name))
+    paths = [write_token(archives[0].parent, token, sheet, content, name="list"), *archives]
+
+    result = sign(keyed_console, paths, out, "--checksum", checksums)
+
+    assert result.code == DONE, result.out
+    assert saved_approvals(keyed_console, out) == digests_of(paths)
+
+
 def test_list_proves_nothing_if_it_came_with_the_files(keyed_console, archives, checksums, out):
     sent = checksums.rename(archives[0].with_name(checksums.name))
     result = sign(keyed_console, archives, out, "--checksum", sent, typed=())
