@@ -178,7 +178,7 @@ def test_each_fact_is_stated_once_and_only_while_it_is_true(day):
 
     day.cus.click("Request new token")
     token = day.token(3)
-    day.expect("headline", "rejected", "reason", blue="Send a corrected file")
+    day.expect("sent", "headline", "rejected", "reason", blue="Send a corrected file")
     day.team.sign_with_openssl("ben", token)
     day.laptop.window.open_files([token])
     day.laptop.settle()
