@@ -3,6 +3,7 @@
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
+from hashlib import sha256
 
 from approver_gui.flows.approving.draft_titles import title_in_name
 from approver_gui.flows.ceremony.coordinator import CoordinatorFlow
@@ -35,6 +36,14 @@ class RejectedOperation:
     def reason(self) -> str:
         source = self.source
         return (source.sheet.sheet if isinstance(source, Ceremony) else source.sheet).reason
+
+    @property
+    def is_renewed(self) -> bool:
+        """Whether it has a token, and only its request or an earlier token was rejected."""
+        if not isinstance(self.source, Ceremony):
+            return False
+        digest = sha256(self.source.token.approval_data).digest()
+        return all(file.rejection.token != digest for file in self.rejections)
 
     def template(self, reviews: ReviewRequests, session: LoggedIn) -> SignPayload:
         """Return the signing operation, for its key and options. This reads a stored file."""
@@ -125,7 +134,10 @@ def led_by_rejection(
         return replace(status, detail=None, is_rejected=True)
     names = {file.rejection.username.lower() for it in rejected for file in it.rejections}
     headline = say("Rejected by {names}").format(names=", ".join(sorted(names)))
-    return replace(status, headline=headline, detail=status.headline, is_rejected=True)
+    detail = status.headline
+    if status.detail and first.is_renewed:  # The approvers still need the new token.
+        detail = status.detail
+    return replace(status, headline=headline, detail=detail, is_rejected=True)
 
 
 def withdraw(
