@@ -351,8 +351,8 @@ def test_status_reports_stored_rejections_and_withdrawal(tmp_path):
     status = ("request", "status", request, "--roster", terminal.roster)
     coordinator.run(*status, "--watch", terminal.drive)
     ended = coordinator.run(*status)
-    assert (ended.code, "user2 accepted the request" in ended.out) == (TOO_FEW, True)
-    assert "user3 rejected the request: wrong account" in ended.out
+    assert (ended.code, "user2 accepted the operation" in ended.out) == (TOO_FEW, True)
+    assert "user3 rejected the operation: wrong account" in ended.out
     ended = coordinator.run("request", "withdraw", request)
     assert (ended.code, ended.err) == (DONE, "")
     refusal = coordinator.run(*status)
@@ -387,7 +387,7 @@ def test_status_names_a_missing_roster_and_checks_the_rejection_again(tmp_path):
     assert "user3 cannot be verified. This computer has no roster" in ended.err
     path.unlink()
     ended = coordinator.run("request", "status", request, "--roster", terminal.roster)
-    assert "user3 rejected the request: wrong account" in ended.out
+    assert "user3 rejected the operation: wrong account" in ended.out
     assert "cannot be verified" not in ended.err
 
 
@@ -407,8 +407,8 @@ def test_status_reads_the_operation_folder_in_the_watched_drive(tmp_path, is_sto
     console = coordinator if is_stored else Console(tmp_path / "elsewhere")
     options = ("--watch", folder.parent, "--roster", terminal.roster)
     ended = console.run("request", "status", created["file"], *options)
-    assert "user2 accepted the request" in ended.out
-    assert "user3 rejected the request: wrong account" in ended.out
+    assert "user2 accepted the operation" in ended.out
+    assert "user3 rejected the operation: wrong account" in ended.out
     assert "user1.rejected.json.nextcloud may be a rejection" in ended.err
 
 

@@ -7,10 +7,12 @@ import pytest
 from PySide6.QtWidgets import QAbstractButton, QComboBox, QLineEdit, QMessageBox
 
 from approver_gui.tokens.request_file import parse_request
+from tests.coins.wallet import bitcoin_payment
 from tests.flows.ceremony.replies import rejection_of, token_rejection
 from tests.hsm.approvers import approved
 from tests.journeys.window_user import Effort, WindowUser
 from tests.ui.coordinator.chosen_files import NEW, OLD
+from tests.ui.coordinator.transaction_window import TransactionWindow
 
 pytestmark = pytest.mark.long
 
@@ -118,6 +120,53 @@ def test_leaving_the_form_withdraws_nothing_even_if_another_file_is_sent(user):
     user.click("Send for review")
     user.read("is saved in")
     assert user.open_files() == [("pay.csv", OLD), ("rent.csv", b"rent")]
+
+
+@pytest.mark.parametrize("button", ["Send for review", "Request"])
+def test_correction_cannot_include_another_file_of_the_batch(user, button):
+    user.send(button, "pay.csv", "rent.csv")
+    user.reject("pay.csv")
+    user.click(CORRECT)
+    pay = user.write(NEW, "pay.csv")
+    user.click_and_choose("Choose files", pay, pay.with_name("rent.csv"))
+    user.read("^rent.csv is another file of the batch")
+    assert not user.controls(QAbstractButton, "Send for review|Request")
+    user.click_and_choose("Choose files", pay)
+    user.find(QAbstractButton, button)
+
+
+@pytest.mark.parametrize("button", ["Send for review", "Request"])
+def test_correction_is_copied_to_a_drive_that_returns_later(user, button):
+    user.send(button, "pay.csv")
+    user.reject("pay.csv")
+    drive = user.stage.drive
+    absent = drive.rename(drive.with_name("absent"))
+    user.click(CORRECT)
+    user.click_and_choose("Choose files", user.write(NEW, "pay.csv"))
+    user.click(button)
+    user.read("withdrawal notice could not be saved")
+    absent.rename(drive)
+    user.read("is saved in")
+    assert {path.read_bytes() for path in drive.glob("*/pay.csv")} == {OLD, NEW}
+
+
+@pytest.mark.parametrize("is_reviewed", [False, True])
+def test_transaction_is_corrected_with_its_key_and_network(user, is_reviewed):
+    window = TransactionWindow(user.stage)
+    window.prepare()
+    button = "Send for review" if is_reviewed else "Request"
+    user.click(button)
+    (user.stage.drive / "payment.psbt").unlink()
+    user.click_and_choose("Copy to USB drive", user.stage.drive)
+    user.read("saved in")
+    user.reject("payment.psbt")
+    user.click(CORRECT)
+    corrected = bitcoin_payment(window.point, 2)
+    user.click_and_choose("Choose file", user.write(corrected, "payment.psbt"))
+    user.click(button)
+    user.read("saved in")
+    assert user.open_files() == [("payment.psbt", corrected)]
+    assert corrected in [path.read_bytes() for path in user.stage.drive.glob("*/*.psbt")]
 
 
 def test_form_warns_if_the_rejected_content_is_chosen_again(user):

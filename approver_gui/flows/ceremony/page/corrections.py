@@ -31,6 +31,7 @@ class RejectedOperation:
     source: Ceremony | StoredRequest  # its latest token, or its request while that is shown
     is_open: bool  # whether it has a live token or an open request to withdraw
     is_correctable: bool  # whether it signs a file that the user can choose again
+    batch_names: frozenset[str] = frozenset()  # of the files that were sent together
 
     @property
     def reason(self) -> str:
@@ -63,9 +64,21 @@ def rejected_operations(
     if not isinstance(facts.session, LoggedIn):
         return []
     if facts.requests:
-        return [_of_request(it, facts) for it in facts.requests.requests if it.rejections]
-    rejected = (_of_token(it, facts) for it in _unused_tokens(state, sent))
-    return sorted((it for it in rejected if it.rejections), key=lambda it: not it.is_open)
+        rejected = [_of_request(it, facts) for it in facts.requests.requests if it.rejections]
+    else:
+        tokens = (_of_token(it, facts) for it in _unused_tokens(state, sent))
+        rejected = sorted((it for it in tokens if it.rejections), key=lambda it: not it.is_open)
+    names = _batch_names(state, facts) if rejected else frozenset()
+    return [replace(it, batch_names=names) for it in rejected]
+
+
+def _batch_names(state: CeremonyPageState, facts: PageFacts) -> frozenset[str]:
+    """Return the names of the files that were sent together with the selection."""
+    batch = state.batch or state.batch_of(state.chosen)
+    names = {item.operation.payload.name for item in batch.items} if batch else set()
+    group = facts.requests or facts.open_requests
+    payloads = (stored.sheet.payload for stored in group.requests) if group else ()
+    return frozenset({*names, *(payload.name for payload in payloads if payload)})
 
 
 def _of_request(stored: StoredRequest, facts: PageFacts) -> RejectedOperation:

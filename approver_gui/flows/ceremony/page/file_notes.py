@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """What an operation's page and the form say about a chosen file that has changed."""
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from enum import Enum, auto
@@ -53,6 +53,18 @@ class FileCorrection:
     changed: Origins
     rejections: tuple[Sentence, ...] = ()  # of the earlier content
     withdraws: str = ""  # the ID of the rejected operation, which ends when this one is sent
+    other_names: frozenset[str] = frozenset()  # of the other files in its batch
+
+    def refusal(self, chosen: Iterable[SignPayload]) -> Sentence | None:
+        """Explain why these files cannot replace the rejected one, or return None."""
+        names = (operation.payload.name for operation in chosen)
+        if other := next((name for name in names if name in self.other_names), None):
+            message = say(
+                "{other} is another file of the batch, and could be signed twice. Choose only"
+                " the correction of {name}."
+            )
+            return message.format(other=other, name=self.operation.payload.name)
+        return None
 
     def has_same_data(self, present: SignPayload | None) -> bool:
         """Return whether the operation in the form would sign the earlier content."""
@@ -90,7 +102,14 @@ def find_correction(
 def correction_of(rejected: RejectedOperation, template: SignPayload) -> FileCorrection:
     rejections = (file.rejection for file in rejected.rejections)
     messages = dict.fromkeys(_earlier_rejection(it.username, it.reason) for it in rejections)
-    return FileCorrection(template, rejected.reason, (), (*messages,), rejected.operation_id)
+    return FileCorrection(
+        template,
+        rejected.reason,
+        changed=(),
+        rejections=tuple(messages),
+        withdraws=rejected.operation_id,
+        other_names=rejected.batch_names - {template.payload.name},
+    )
 
 
 def _signed_data(operation: SignPayload) -> set[tuple[int | None, bytes]]:

@@ -19,10 +19,17 @@ from approver_gui.errors import FileAccessError
 from approver_gui.flows.ceremony.batch import Execution
 from approver_gui.flows.ceremony.model import Ceremony, Executed
 from approver_gui.flows.ceremony.operations.artefacts import public_key_pem
-from approver_gui.flows.ceremony.operations.changed_files import Origins, changed_files
+from approver_gui.flows.ceremony.operations.changed_files import (
+    FileOrigin,
+    Origins,
+    changed_files,
+)
 from approver_gui.flows.ceremony.operations.kinds import SignPayload
 from approver_gui.flows.ceremony.operations.payload import Payload, PayloadSource
 from approver_gui.flows.ceremony.operations.signatures import (
+    BATCH_COMMAND_STEM,
+    COMMAND_ENDING,
+    KEY_ENDING,
     OutputForm,
     content,
     propose_name,
@@ -38,8 +45,6 @@ from approver_gui.keys.pem import public_der
 from approver_gui.keys.signatures import SignatureEncodings
 from approver_gui.text import Sentence, say
 
-_KEY_ENDING = ".pub.pem"
-_COMMAND_ENDING = ".verify.txt"
 _RECENT_MECHANISMS = (Mechanism.ED25519PH, Mechanism.ML_DSA)
 _OPENSSL_LIMIT_BYTES = 2**31  # for ``pkeyutl -rawin`` before OpenSSL 4.1
 _VERIFY_RECEIPT = say(
@@ -143,7 +148,7 @@ def _files_of(execution: Execution) -> RecipientFiles | None:
         payload,
         encodings,
         execution.public_pem,
-        key_name=portable_file_name(operation.key.label or "key") + _KEY_ENDING,
+        key_name=portable_file_name(operation.key.label or "key") + KEY_ENDING,
         signature_name=propose_name(portable_file_name(payload.name), _form(payload)),
         has_receipt=isinstance(execution, Ceremony),
     )
@@ -185,7 +190,7 @@ def save_verification(
     lacks_copy = False
     for file in files:
         signed = file
-        if changed_files(origins.get(file.execution_id, ())):
+        if _has_changed(file.payload, origins.get(file.execution_id, ()), folder):
             if (data := file.payload.given_bytes) is None:
                 lacks_copy = True
             else:
@@ -197,10 +202,21 @@ def save_verification(
         return verification
     comments = "".join(f"# {limitation}\n" for limitation in verification.limitations)
     script = f"{comments}{verification.command}\n".encode()
-    stem = portable_file_name(saved[0].payload.name) if len(saved) == 1 else "signatures"
-    paths = names_in(folder, stem, _COMMAND_ENDING)
+    stem = portable_file_name(saved[0].payload.name) if len(saved) == 1 else BATCH_COMMAND_STEM
+    paths = names_in(folder, stem, COMMAND_ENDING)
     path = _write_once(paths, script, partial(write_file, data=script))
     return replace(verification, command_name=path.name)
+
+
+def _has_changed(payload: Payload, origins: Origins, folder: Path) -> bool:
+    """Return whether the chosen file, or its namesake in the folder, has other content.
+
+    A reviewed file has no origins after a restart.
+    """
+    path = folder / portable_file_name(payload.name)
+    if all(origin.path != path for origin in origins):
+        origins = (*origins, FileOrigin(path, payload.size, payload.sha256))
+    return bool(changed_files(origins))
 
 
 def _save_key_and_signature(
@@ -209,8 +225,8 @@ def _save_key_and_signature(
     """Save the public key and the signature, and return them with the names that were used."""
     # The user may have supplied the key in an encoding that OpenSSL does not read.
     pem = public_key_pem(public_der(files.public_pem))
-    key_stem = files.key_name.removesuffix(_KEY_ENDING)
-    key_paths = names_in(folder, key_stem, _KEY_ENDING)
+    key_stem = files.key_name.removesuffix(KEY_ENDING)
+    key_paths = names_in(folder, key_stem, KEY_ENDING)
     key_path = _write_once(key_paths, pem, partial(write_file, data=pem))
 
     form = _form(files.payload)

@@ -281,7 +281,8 @@ class BatchView(LiveView):
         first = found.file_statuses[0].item.operation
         count = len(found.file_statuses)
         title = tr("Batch of {count} files").format(count=count)
-        self.show_title(title, in_line(signing_details(first)), None)
+        self.show_title(title, first.key.label or first.key.short, None)
+        self.facts.show_text(in_line(signing_details(first)))
         self.segments.show_count(found.signed + len(found.ready), count)
         step = CeremonyStep.COLLECT
         status = "clock" if is_live or scene.is_acting else "doubt"

@@ -4,6 +4,7 @@
 import pytest
 from PySide6.QtWidgets import QApplication
 
+from approver_gui.flows.ceremony.batch import files_in
 from approver_gui.ui.coordinator.ceremony.dialogs import SaveBatchDialog
 from tests.flows.ceremony.recipients import openssl_succeeds, saved_command_succeeds
 from tests.ui.coordinator.chosen_files import NEW, OLD, ChosenFileWindow
@@ -59,6 +60,25 @@ def test_batch_is_saved_again_with_the_approved_copy_of_a_changed_file(window):
     assert (folder / "pay-approved-2.csv").read_bytes() == OLD
     assert "which was saved as pay-approved-2.csv" in window.text
     assert saved_command_succeeds(folder / "signatures.verify.txt")
+
+
+def test_saved_files_are_not_offered_for_signing_with_their_folder(window):
+    sign_batch(window)
+    save_batch(window, window.page.batch_view.bar.save, window.work)
+    window.write(b"a key to be signed", "vendor.pub.pem")
+    window.write(b"instructions", "how-to.verify.txt")
+    names = [path.name for path in files_in([window.work])]
+    assert names == ["how-to.verify.txt", "pay.csv", "rent.csv", "vendor.pub.pem"]
+
+
+def test_approved_copy_is_saved_if_the_folder_has_other_content_of_that_name(window):
+    window.sign(window.request())
+    (folder := window.stage.folder / "out").mkdir()
+    (folder / "pay.csv").write_bytes(NEW)
+    window.stage.choose(folder / "pay.csv.sig.b64")
+    window.press(window.page.outcome.save)
+    assert (folder / "pay-approved.csv").read_bytes() == OLD
+    assert saved_command_succeeds(folder / "pay-approved.csv.verify.txt")
 
 
 def test_file_is_saved_with_its_receipt_and_keeps_an_earlier_signature(window):
