@@ -15,9 +15,11 @@ from approver_gui.ui.approver.review.batch_view import BatchReviewView
 from approver_gui.ui.approver.review.dialogs import ApproveDialog, RejectDialog, SignBatchDialog
 from approver_gui.ui.approver.review.view import ReviewView
 from approver_gui.ui.controls.qr_codes import CodePanel, ReadCodeDialog, as_png
-from approver_gui.ui.coordinator.ceremony.dialogs import CopyDialog, ShowCodeDialog
+from approver_gui.ui.coordinator.ceremony.dialogs import (
+    CopyDialog,
+    SendCodeDialog,
+)
 from approver_gui.ui.coordinator.ceremony.page import CeremonyPage
-from approver_gui.ui.coordinator.ceremony.request_view import RequestCodeDialog
 from tests.keys.stand_ins import PASSPHRASE
 from tests.ui.base_driver import drop_on
 from tests.ui.coordinator.stage import CoordinatorStage
@@ -106,9 +108,8 @@ class CoordinatorDriver:
 
     def show_code(self) -> tuple[Path, int]:
         """Return an image of the screen's QR codes, and the number of QR codes in it."""
-        is_request = self.view is self.page.request_view
         self.press(self.view.show_code)
-        dialog = self.stage.dialog(RequestCodeDialog if is_request else ShowCodeDialog)
+        dialog = self.stage.dialog(SendCodeDialog)
         result = self.photograph(dialog.code), len(dialog.code.view.codes)
         self.press(dialog.cancel)
         return result

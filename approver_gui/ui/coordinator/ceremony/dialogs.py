@@ -5,12 +5,12 @@ from collections.abc import Callable, Iterable, Sequence
 from functools import partial
 from pathlib import Path
 
-from PySide6.QtCore import QSize, Qt, Signal
+from PySide6.QtCore import QSize, Qt
 from PySide6.QtGui import QFont
 from PySide6.QtWidgets import QCheckBox, QWidget
 
-from approver_gui.errors import ApproverError, RefusedError
-from approver_gui.flows.approving.code_exchange import left_out_words
+from approver_gui.errors import ApproverError
+from approver_gui.flows.approving.code_exchange import CodeHandOut, left_out_words
 from approver_gui.flows.approving.overview import overview
 from approver_gui.flows.approving.related_files import AttachedSheet
 from approver_gui.flows.ceremony.batch import Batch, BatchStatus, save_together
@@ -38,9 +38,9 @@ from approver_gui.flows.gate.objections import (
     messages_of,
 )
 from approver_gui.text import SHOWN_WORDS, Sentence, grouped_hex, say, to_pgp_words
-from approver_gui.tokens.codec import comparison_digest, token_start
+from approver_gui.tokens.codec import token_start
 from approver_gui.ui.controls.batch_words import BatchPhrase
-from approver_gui.ui.controls.blocks import ComparisonPhrase
+from approver_gui.ui.controls.blocks import format_countdown
 from approver_gui.ui.controls.dialogs import PlainDialog, TaskDialog, ask_folder, ask_to_discard
 from approver_gui.ui.controls.fields import ComboBox
 from approver_gui.ui.controls.layouts import clear, grid, hbox, vbox
@@ -66,7 +66,6 @@ from approver_gui.ui.controls.worker import Timer
 from approver_gui.ui.coordinator.ceremony.answer_dialog import AnswerDialog
 from approver_gui.ui.coordinator.ceremony.forms.signing_form import OutputChoice
 from approver_gui.ui.coordinator.ceremony.texts import (
-    format_countdown,
     sentence_of_whole,
 )
 from approver_gui.ui.coordinator.ceremony.widgets import ObjectionPanels
@@ -253,202 +252,197 @@ TABLE_PX, AROUND_TABLE = 800, 80
 """The table width that fits two file names, and its margin, in pixels."""
 
 
-class MediumField(QWidget):
-    """A field for choosing the destination: a connected drive or another folder."""
-
-    changed = Signal()
-
-    def __init__(self, watch: FolderWatch, own: tuple[Path, ...], title: str) -> None:
-        super().__init__()
-        self._watch = watch
-        self._own = own
-        self._title = title
-        self.list = ComboBox(tr("Drive or folder"))
-        self.list.currentIndexChanged.connect(lambda _at: self.changed.emit())
-        self.choose = button(tr("Choose a folder..."), self._choose)
-        self.setLayout(hbox(self.list, self.choose, grows=0))
-        self.setFocusProxy(self.list)
-        watch.looked.connect(self._offer)
-        self._offer()
-
-    def folder(self) -> Path | None:
-        folder = self.list.current_value()
-        return folder if isinstance(folder, Path) else None
-
-    def add_folder(self, folder: Path) -> None:
-        """Add a folder that is not a drive to the list, and select it."""
-        self._own = (folder, *self._own)
-        self._offer()
-        self.list.choose(folder)
-
-    def _choose(self) -> None:
-        if chosen := ask_folder(self, self._title, self.folder()):
-            self.add_folder(chosen)
-
-    def _offer(self) -> None:
-        folders = dict.fromkeys((*self._watch.media, *self._own))
-        # Put the folder name first, so that it is visible even in a narrow list.
-        names = (
-            f"{folder.name} ({folder.parent})" if folder.name else str(folder)
-            for folder in folders
-        )
-        self.list.offer([*zip(folders, names, strict=True)])
-        self.changed.emit()
-
-
-type HandedOut = Callable[[str, Sequence[CopiedToken], Sentence], None]
-"""The callback that is run after tokens have been copied.
-
-It receives the ceremony or batch ID, the token copies and a message about them.
-"""
-
-
 class CopyDialog(TaskDialog):
     """A dialog that asks for the drive or folder to copy files to.
 
-    The action button shows the name of the destination. ``words`` contains two labels for that
-    button: one without the name and one with it. The folders in ``own`` are listed in addition
-    to the drives. If ``own`` is empty, the watched folder is listed instead.
+    The action button names the destination. The folders in ``own`` are listed in addition to
+    the drives. If ``own`` is empty, the watched folder is listed instead.
     """
 
     def __init__(
         self,
         question: str,
-        where: str,
-        words: tuple[str, str],
         context: CoordinatorContext,
         watch: FolderWatch,
-        *,
         parent: QWidget | None,
         own: Iterable[Path] = (),
     ) -> None:
         super().__init__(question, "", parent)
         self._context = context
-        self._words = words
-        watched = (watch.watch.folder,) if watch.watch else ()
-        self.where = MediumField(watch, tuple(own) or watched, where)
-        self.choose = self.where.choose
+        self._watch = watch
+        self._own = tuple(own) or ((watch.watch.folder,) if watch.watch else ())
         self._is_for_approvers = not own
+        self.result_panel = MessagePanel("good")
+        self.where = ComboBox(tr("Drive or folder"))
+        self.choose = button(tr("Choose a folder..."), self._choose)
+        line = hbox(self.where, self.choose, grows=0)
+        self.captioned(tr("Drive or folder"), line, self.where)
+        self._offer()
         if watch.watch and watch.watch.folder_is_there and not own:
-            self.where.list.choose(watch.watch.folder)
-        self.add_folder = self.where.add_folder
-        self.where.changed.connect(self.refresh)
-        self.captioned(tr("Drive or folder"), self.where, self.where)
+            self.where.choose(watch.watch.folder)
+        self.where.currentTextChanged.connect(lambda _text: self.refresh())
+        watch.looked.connect(self._offer)
 
     def folder(self) -> Path | None:
         """Return the destination. Operations' folders are never created inside each other."""
-        folder = self.where.folder()
-        return drive_folder(folder) if folder and self._is_for_approvers else folder
+        if not isinstance(folder := self.where.current_value(), Path):
+            return None
+        return drive_folder(folder) if self._is_for_approvers else folder
+
+    def add_folder(self, folder: Path) -> None:
+        """Add a folder that is not a drive to the list, and select it."""
+        self._own = (folder, *self._own)
+        self._offer()
+        self.where.choose(folder)
+
+    def _choose(self) -> None:
+        if chosen := ask_folder(self, self.windowTitle(), self.folder()):
+            self.add_folder(chosen)
+
+    def _offer(self) -> None:
+        folders = dict.fromkeys((*self._watch.media, *self._own))
+        # Put the folder name first, so that it is visible even in a narrow list.
+        self.where.offer(
+            [(it, f"{it.name} ({it.parent})" if it.name else str(it)) for it in folders]
+        )
 
     def missing_input(self) -> str:
-        return "" if self.folder() else tr("Choose a folder.")
+        return "" if self.folder() else tr("Choose a drive or folder.")
+
+    def _button_text(self, name: str) -> str:
+        return tr("Copy to {drive}").format(drive=name) if name else tr("Copy")
 
     def refresh(self) -> None:
         folder = self.folder()
         name = button_words(folder.name or str(folder)) if folder else ""
-        self.primary.setText(self._words[bool(folder)].format(folder=name))
+        self.primary.setText(self._button_text(name))
         super().refresh()
 
-    def show_copied(self, message: str, folder: Path | None = None) -> None:
+    def show_copied(self, message: Sentence, folder: Path) -> None:
         """Show the result and make Close the primary button.
 
         The dialog stays open so that the user can copy to another drive. ``folder`` is the
         operation's folder.
         """
-        if folder:
-            drive = folder.parent.name or str(folder.parent)
-            message += " " + tr("Take {drive} to the approvers.").format(drive=drive)
+        drive = folder.parent.name or str(folder.parent)
+        advice = tr("Take {drive} to the approvers.").format(drive=drive)
         self.go_on()
-        self.result_panel.tell(message)
+        self.result_panel.tell(f"{translate(message)} {advice}")
+        self.result_panel.setFocus()
         self.cancel.setText(tr("Close"))
         set_property(self.cancel, "role", "primary")
         set_property(self.primary, "role", "")
 
-    def widen(self, table: QWidget) -> None:
-        most = maximum_window_size(self).width() - AROUND_TABLE
-        table.setMinimumWidth(min(scaled(TABLE_PX), most))
 
-    def add_results(self, *widgets: QWidget) -> None:
-        self.result_panel = MessagePanel("good")
-        self.put_below(self.result_panel, *widgets)
+def _show_words(phrase: BatchPhrase, ceremonies: Sequence[Ceremony], start: str = "") -> None:
+    """Show the comparison words of a token, a transaction or a batch."""
+    first = ceremonies[0]
+    if _is_batch(ceremonies):
+        phrase.show_files(token_words(ceremonies))
+    else:
+        digest = whole_digest(first, ceremonies)
+        phrase.show_digest(digest, follows_request=bool(first.review), token_start=start)
 
 
-class ShowCodeDialog(TaskDialog):
-    """A dialog that shows tokens as QR codes while they are live.
+def _is_batch(ceremonies: Sequence[Ceremony]) -> bool:
+    """Return whether these are several tokens, each of which can be used without the others."""
+    return len(ceremonies) > 1 and not transaction_of(ceremonies[0].operation)
 
-    ``read`` is called when the user clicks "Scan response...". If the approvers have already
-    reviewed the request, the payload is left out unless the user includes it.
+
+class SendCodeDialog(TaskDialog):
+    """A dialog that shows a request or tokens as QR codes. The caller fills in ``words``.
+
+    ``pack`` is told whether to include the payload. If the approvers have already reviewed
+    the request, it is left out unless the user includes it. "Scan response..." accepts the
+    dialog, so that the caller can scan a reply.
     """
 
     def __init__(
         self,
-        context: CoordinatorContext,
-        ceremonies: Sequence[Ceremony],
-        read: Callable[[], None],
+        title: str,
+        file_stem: str,
+        pack: Callable[[bool], CodeHandOut],
         parent: QWidget | None,
         *,
+        has_payload: bool,
         is_reviewed: bool = False,
     ) -> None:
         super().__init__(
             tr("Show this QR code to the approvers"), tr("Scan response..."), parent
         )
-        self._context = context
-        self._live = list(ceremonies)
-        self._read = read
-        self.code = CodePanel(f"token-{ceremonies[0].id}", LARGE_PX)
-        self.left = Label(role="strong")
+        self._pack = pack
+        self._is_payload_known = has_payload and is_reviewed
+        self.code = CodePanel(file_stem, LARGE_PX)
+        self.words = BatchPhrase()
+        self.left_out = MessagePanel("doubt")
         self.payload = QCheckBox(tr("Include the payload"))
         self.payload.setChecked(not is_reviewed)
-        self._is_reviewed = is_reviewed
-        self.left_out = MessagePanel("doubt")
         self.payload.toggled.connect(lambda _on: self._draw())
-        self.payload.setVisible(isinstance(ceremonies[0].operation, SignPayload))
         text = tr(
             "Approvers click Scan QR code, or open an image of this screen. Anyone who sees"
             " the QR code can read what will be signed, but cannot use it to approve."
         )
         note = Label(text, role="small", wrap=True)
-        self._is_transaction = bool(transaction_of(ceremonies[0].operation))
-        self.words = BatchPhrase()
-        first = ceremonies[0]
-        title = tr("Batch of {count} files").format(count=len(ceremonies))
-        if self._is_transaction or len(ceremonies) == 1:
-            title = translate(sentence_of_whole(first))
-            is_after_review = first.review is not None
-            self.words.show_digest(
-                whole_digest(first, ceremonies), follows_request=is_after_review
-            )
-        else:
-            self.words.show_files(token_words(ceremonies))
-        about = (Label(title, wrap=True), self.words)
-        self.put_above(self.left, *about, self.left_out, self.payload, note)
+        self.put_above(Label(title, wrap=True), self.words, self.left_out, self.payload, note)
+        self.payload.setVisible(has_payload)
         self.code.place_in(self)
         self.cancel.setText(tr("Close"))
-        self._clock = Timer(self, TICK_MS, self.look)
-        self._clock.start()
         self._draw()
-        self.look()
 
     def _draw(self) -> None:
-        content = b""
-        warning = ""
-        if self._live:
-            try:
-                codes = pack_tokens(self._live, with_payloads=self.payload.isChecked())
-            except ApproverError as error:
-                self.trouble.show_trouble(error)
-                return
-            content = codes.parcel
-            warning = translate(left_out_words(codes.left_out)) if codes.left_out else ""
-        if self._is_reviewed and not self.payload.isChecked() and not self.payload.isHidden():
+        try:
+            codes = self._pack(self.payload.isChecked())
+        except ApproverError as error:
+            self.trouble.show_trouble(error)
+            return
+        if self._is_payload_known and not self.payload.isChecked():
             text = tr(
                 "Approvers who reviewed the operation already have the payload."
                 " Include it for anyone who did not."
             )
             self.left_out.tell(text, "note")
         else:
-            self.left_out.tell(warning, "doubt")
-        self.code.show_content(content)
+            warning = left_out_words(codes.left_out) if codes.left_out else None
+            self.left_out.tell(translate(warning), "doubt")
+        self.code.show_content(codes.parcel)
+
+    def act(self) -> None:
+        self.succeed()
+
+
+class ShowCodeDialog(SendCodeDialog):
+    """A dialog that shows tokens as QR codes while they are live."""
+
+    def __init__(
+        self,
+        context: CoordinatorContext,
+        ceremonies: Sequence[Ceremony],
+        parent: QWidget | None,
+    ) -> None:
+        first = ceremonies[0]
+        title = translate(sentence_of_whole(first))
+        if _is_batch(ceremonies):
+            title = tr("Batch of {count} files").format(count=len(ceremonies))
+        self._live = list(ceremonies)
+        super().__init__(
+            title,
+            f"token-{first.id}",
+            self._pack_live,
+            parent,
+            has_payload=isinstance(first.operation, SignPayload),
+            is_reviewed=all(ceremony.review for ceremony in ceremonies),
+        )
+        self._context = context
+        _show_words(self.words, ceremonies)
+        self.left = Label(role="strong")
+        self.body.insertWidget(0, self.left)
+        Timer(self, TICK_MS, self.look).start()
+        self.look()
+
+    def _pack_live(self, with_payloads: bool) -> CodeHandOut:
+        if not self._live:
+            return CodeHandOut(b"")
+        return pack_tokens(self._live, with_payloads=with_payloads)
 
     def look(self) -> None:
         """Update the remaining time and remove the QR codes of expired tokens."""
@@ -462,128 +456,91 @@ class ShowCodeDialog(TaskDialog):
     def end(self, ident: str) -> None:
         """Remove the QR code of a token that can no longer be used."""
         if any(ceremony.id == ident for ceremony in self._live):
-            others = [ceremony for ceremony in self._live if ceremony.id != ident]
-            self._live = [] if self._is_transaction else others
+            self._live = _usable_without(ident, self._live)
             self._draw()
         if not self._live:
-            self._clock.stop()
             self.left.show_text(tr("The token is no longer valid. Request a new one."))
 
-    def act(self) -> None:
-        self.succeed()
-        self._read()
+
+def _usable_without(ended_id: str, live: Sequence[Ceremony]) -> list[Ceremony]:
+    """Return the tokens that remain when one of them ends. A transaction needs them all."""
+    return [it for it in live if it.id != ended_id] if _is_batch(live) else []
 
 
 class HandOutDialog(CopyDialog):
-    """A dialog that copies a token to a drive and shows its comparison words."""
+    """A dialog that copies the live tokens of an operation or batch to a drive.
+
+    ``read`` returns the present ceremonies, at least one of which is live at first.
+    """
 
     def __init__(
         self,
         context: CoordinatorContext,
-        ceremony: Ceremony,
+        read: Callable[[], Sequence[Ceremony]],
         watch: FolderWatch,
-        done: HandedOut,
+        done: Callable[[Sequence[CopiedToken], Sentence], None],
         parent: QWidget | None,
     ) -> None:
-        where = tr("Token destination")
-        labels = tr("Copy the token"), tr("Copy the token to {folder}")
-        super().__init__(
-            tr("Send the token to approvers"), where, labels, context, watch, parent=parent
-        )
-        self._ceremony = ceremony
+        ceremonies = read()
+        first = ceremonies[0]
+        is_single = len(ceremonies) == 1 and not transaction_of(first.operation)
+        question = tr("Send the token to the approvers")
+        if len(ceremonies) > 1:
+            question = tr("Send the tokens to the approvers")
+        super().__init__(question, context, watch, parent)
+        self._read = read
         self._on_success = done
-        self._is_live = True
-        note = tr(
-            "The token file from the cluster is copied unchanged, then read back and compared."
-            " It replaces the operation's earlier token, if there is one."
+        self._live = [ceremony for ceremony in ceremonies if ceremony.is_live]
+        self.note(
+            tr(
+                "Each token is copied unchanged, then read back and compared. It replaces the"
+                " operation's earlier token, if there is one."
+            )
         )
-        self.note(note)
-        inside = attached_files(ceremony, with_payload=True)
-        self.payload = QCheckBox()
-        if inside.payload is not None:
-            label = tr("Include the file to be signed")
-            self.payload = self.check_box(label, on=ceremony.needs_payload)
-        elif large := large_file_note([ceremony.sheet.sheet]):
+        self.payload: QCheckBox | None = None  # A transaction is always included.
+        if transaction_of(first.operation):
+            self.note(
+                tr("Approvers need the whole folder, and make one decision for all the tokens.")
+            )
+        elif any(
+            attached_files(it, with_payload=True).payload is not None for it in self._live
+        ):
+            is_needed = not is_single or first.needs_payload
+            self.payload = self.check_box(tr("Include the payload"), on=is_needed)
+        if large := large_file_note(ceremony.sheet.sheet for ceremony in self._live):
             self.note(translate(large))
-        self.digest = ComparisonPhrase()
-        self.digest.show_digest(
-            comparison_digest(ceremony.token, ceremony.sheet),
-            token_start=token_start(ceremony.token),
-        )
-        self.add_results(self.digest)
+        self.digest = BatchPhrase()
+        _show_words(self.digest, ceremonies, token_start(first.token) if is_single else "")
+        self.put_below(self.result_panel, self.digest)
 
     def missing_input(self) -> str:
-        return super().missing_input() if self._is_live else tr("Request a new token.")
+        return super().missing_input() if self._live else tr("Request a new token.")
 
     def end(self, ident: str) -> None:
-        if ident == self._ceremony.id and self._is_live:
-            self._is_live = False
+        if any(ceremony.id == ident for ceremony in self._live):
+            self._live = _usable_without(ident, self._live)
+        if not self._live:
             self.question.show_text(tr("The token is no longer valid. Do not send it."))
             self.cancel.setText(tr("Close"))
             self.refresh()
 
     def act(self) -> None:
-        folder = self.folder() or Path()
-        ceremony = self._ceremony
+        def copied(tokens: Sequence[CopiedToken]) -> None:
+            folder = tokens[0].path.parent
+            message = tokens[0].words()
+            if len(tokens) > 1:
+                message = say("Tokens copied to {folder}, read back and compared: {count}.")
+                message = message.format(folder=str(folder), count=len(tokens))
+            self.show_copied(message, folder)
+            self._on_success(tokens, message)
 
-        def copied(handed_out: Sequence[CopiedToken]) -> None:
-            message = handed_out[0].words()
-            self.show_copied(translate(message), handed_out[0].path.parent)
-            self.result_panel.setFocus()
-            self._on_success(ceremony.id, handed_out, message)
-
-        args = [ceremony], folder, self._context.journal
-        job = partial(send_tokens, *args, with_payloads=self.payload.isChecked())
-        self._context.worker.run(job, copied, self.fail)
-
-
-class HandOutBatchDialog(CopyDialog):
-    """A dialog that copies all live tokens of a batch into one new folder."""
-
-    def __init__(
-        self,
-        context: CoordinatorContext,
-        read: Callable[[], BatchStatus],
-        watch: FolderWatch,
-        done: HandedOut,
-        parent: QWidget | None,
-    ) -> None:
-        where = tr("Destination for the tokens")
-        labels = tr("Copy the tokens"), tr("Copy the tokens to {folder}")
-        super().__init__(
-            tr("Send the tokens to approvers"), where, labels, context, watch, parent=parent
+        job = partial(
+            send_tokens,
+            self._read(),
+            self.folder() or Path(),
+            self._context.journal,
+            with_payloads=self.payload is None or self.payload.isChecked(),
         )
-        self._read = read
-        self._on_success = done
-        self.note(tr("A new folder is created for all the tokens and their sheets."))
-        self.payloads = self.check_box(tr("Include the files to be signed"))
-        self.words = BatchPhrase()
-        self.words.hide()
-        self.add_results(self.words)
-
-    def act(self) -> None:
-        status = self._read()
-        if not status.live:
-            title = say("No valid tokens remain")
-            what = say("There are no tokens to send.")
-            self.fail(
-                RefusedError(title, what, say("Close this dialog and request new tokens."))
-            )
-            return
-        ceremonies = status.ceremonies
-        args = ceremonies, self.folder() or Path(), self._context.journal
-
-        def copied(handed_out: Sequence[CopiedToken]) -> None:
-            message = say("Tokens copied to {folder}, read back and compared: {count}.")
-            message = message.format(
-                folder=str(handed_out[0].path.parent), count=len(handed_out)
-            )
-            self.show_copied(translate(message), handed_out[0].path.parent)
-            self.words.show_files(token_words(ceremonies))
-            self.words.show()
-            self._on_success(status.batch.id, handed_out, message)
-
-        job = partial(send_tokens, *args, with_payloads=self.payloads.isChecked())
         self._context.worker.run(job, copied, self.fail)
 
 
@@ -607,14 +564,12 @@ class SaveBatchDialog(CopyDialog):
             entry for entry in found.file_statuses if entry.receipt and not entry.item.saved
         ]
         question = tr("Choose where to save the signatures")
-        where = tr("Destination for the signatures")
-        labels = tr("Save the signatures"), tr("Save the signatures in {folder}")
         # A reviewed file is known only by its name.
         default = watch.watch.folder if watch.watch else Path.home()
         own = dict.fromkeys(
             default if e.item.review else e.item.path.parent for e in self._signed
         )
-        super().__init__(question, where, labels, context, watch, parent=parent, own=own)
+        super().__init__(question, context, watch, parent, own)
         self.add_folder(next(iter(own)))
         self.output = self.field(tr("Signature format"), OutputChoice())
         self.output.offer_finished(self._signed[0].item.operation.output)
@@ -626,9 +581,14 @@ class SaveBatchDialog(CopyDialog):
         )
         name = tr("Signature file names")
         self.table = Table(columns, name, row=ROW, most=ROWS_IN_SIGHT)
-        self.add_results(self.table)
-        self.widen(self.table)
+        self.put_below(self.table)
+        most = maximum_window_size(self).width() - AROUND_TABLE
+        self.table.setMinimumWidth(min(scaled(TABLE_PX), most))
         self._list()
+
+    def _button_text(self, name: str) -> str:
+        text = tr("Save the signatures in {folder}") if name else tr("Save the signatures")
+        return text.format(folder=name)
 
     def _list(self) -> None:
         self.table.show_rows([entry.item.operation.payload.name for entry in self._signed])

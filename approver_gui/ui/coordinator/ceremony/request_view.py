@@ -7,21 +7,17 @@ from datetime import datetime
 from pathlib import Path
 
 from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QCheckBox, QWidget
+from PySide6.QtWidgets import QWidget
 
-from approver_gui.errors import ApproverError
-from approver_gui.flows.approving.code_exchange import CodeHandOut, left_out_words
 from approver_gui.flows.ceremony.operation_folders import WrittenFiles
 from approver_gui.flows.ceremony.page.status import NextAction
 from approver_gui.flows.cluster.cluster_state import PASSWORD_REPLACES_KEY
 from approver_gui.flows.exchange.hand_over import FileWords
 from approver_gui.text import Sentence, local_time, say
-from approver_gui.ui.controls.batch_words import BatchPhrase
 from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.controls.fields import ComboBox
 from approver_gui.ui.controls.layouts import FlowLayout, widget_of
 from approver_gui.ui.controls.panels import MessagePanel
-from approver_gui.ui.controls.qr_codes import LARGE_PX, CodePanel
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import Label, button
 from approver_gui.ui.coordinator.ceremony.dialogs import CopyDialog
@@ -166,12 +162,9 @@ class CopyRequestDialog(CopyDialog):
         write: Callable[[Path], WrittenFiles],
         parent: QWidget,
     ) -> None:
-        labels = tr("Copy the operation"), tr("Copy the operation to {folder}")
-        question = tr("Send the operation to the approvers")
-        where = tr("Drive or folder for the approvers")
-        super().__init__(question, where, labels, context, watch, parent=parent)
+        super().__init__(tr("Send the operation to the approvers"), context, watch, parent)
         self._write = write
-        self.add_results()
+        self.put_below(self.result_panel)
 
     def act(self) -> None:
         folder = self.folder() or Path()
@@ -181,56 +174,7 @@ class CopyRequestDialog(CopyDialog):
                 "The operation was saved in {folder} and checked by reading it back."
             )
             message = message.format(folder=str(files[0][0].parent))
-            self.show_copied(translate(message), files[0][0].parent)
-            self.result_panel.setFocus()
+            self.show_copied(message, files[0][0].parent)
             self.copied.emit(files, message)
 
         self._context.worker.run(lambda: self._write(folder), done, self.fail)
-
-
-class RequestCodeDialog(TaskDialog):
-    """A dialog that shows a request as QR codes.
-
-    Its primary button, "Scan response...", accepts the dialog so that the caller can scan a
-    reply.
-    """
-
-    def __init__(
-        self,
-        request: RequestScene,
-        pack: Callable[[bool], CodeHandOut],
-        parent: QWidget,
-    ) -> None:
-        super().__init__(
-            tr("Show this QR code to the approvers"), tr("Scan response..."), parent
-        )
-        self._pack = pack
-        self.code = CodePanel(f"request-{request.id}", LARGE_PX)
-        self.left_out = MessagePanel("doubt")
-        self.payload = QCheckBox(tr("Include the payload"))
-        self.payload.setChecked(True)
-        self.payload.toggled.connect(lambda _on: self._draw())
-        text = tr(
-            "Approvers click Scan QR code, or open an image of this screen. Anyone who sees"
-            " the QR code can read what will be signed, but cannot use it to approve."
-        )
-        self.words = BatchPhrase()
-        self.words.show_files(request.words)
-        self.put_above(Label(request.title, wrap=True), self.words)
-        self.put_above(self.left_out, self.payload, Label(text, role="small", wrap=True))
-        self.payload.setVisible(request.signs)
-        self.code.place_in(self)
-        self.cancel.setText(tr("Close"))
-        self._draw()
-
-    def _draw(self) -> None:
-        try:
-            codes = self._pack(self.payload.isChecked())
-        except ApproverError as error:
-            self.trouble.show_trouble(error)
-            return
-        self.left_out.tell(translate(left_out_words(codes.left_out)) if codes.left_out else "")
-        self.code.show_content(codes.parcel)
-
-    def act(self) -> None:
-        self.succeed()

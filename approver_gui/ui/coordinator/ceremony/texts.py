@@ -37,6 +37,7 @@ from approver_gui.flows.ceremony.rejections.objections import rejected_by
 from approver_gui.flows.ceremony.transactions import SignTransaction
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import Sentence, grouped, grouped_hex, local_time, say, to_pgp_words
+from approver_gui.ui.controls.blocks import format_countdown
 
 
 def sentence_of_whole(execution: Execution) -> Sentence:
@@ -91,12 +92,6 @@ def missing(ceremony: Ceremony) -> Sentence | None:
     return missing_count_text(
         ceremony, say("1 approval missing"), say("{count} approvals missing")
     )
-
-
-def format_countdown(left: timedelta) -> str:
-    minutes, seconds = divmod(int(left.total_seconds()), 60)
-    hours, minutes = divmod(minutes, 60)
-    return f"{hours}:{minutes:02}:{seconds:02}" if hours else f"{minutes}:{seconds:02}"
 
 
 def time_of_day(moment: datetime) -> str:

@@ -1,31 +1,21 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The screens of a transaction, and the dialog that copies it to a drive.
+"""The screens of a transaction.
 
 A transaction runs as a batch with one token for each signature. These screens show the batch
 as one ceremony, whose progress is that of the token with the fewest approvals.
 """
 
-from collections.abc import Sequence
 from datetime import datetime
-from functools import partial
-from pathlib import Path
-
-from PySide6.QtWidgets import QWidget
 
 from approver_gui.flows.ceremony.batch import BatchStatus, sentence_of
-from approver_gui.flows.ceremony.model import Ceremony, OutcomeUnknown, status_of
-from approver_gui.flows.ceremony.operation_folders import send_tokens
+from approver_gui.flows.ceremony.model import OutcomeUnknown, status_of
 from approver_gui.flows.ceremony.page.execution_steps import signable
 from approver_gui.flows.ceremony.page.headlines import deciding_part
 from approver_gui.flows.ceremony.page.status import NextAction
-from approver_gui.flows.ceremony.sheets import CopiedToken
 from approver_gui.flows.ceremony.transactions import UnsignedTransaction, comparison_digest
 from approver_gui.signing.checks import Verdict
-from approver_gui.text import say
-from approver_gui.ui.controls.blocks import ComparisonPhrase
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import Label
-from approver_gui.ui.coordinator.ceremony.dialogs import CopyDialog, HandedOut
 from approver_gui.ui.coordinator.ceremony.live_view import CeremonyButtons
 from approver_gui.ui.coordinator.ceremony.outcome_view import EndedView, outcome_detail
 from approver_gui.ui.coordinator.ceremony.texts import verdict_of
@@ -37,15 +27,6 @@ from approver_gui.ui.coordinator.ceremony.widgets import (
     ResultRow,
     ScrolledView,
 )
-from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch
-
-
-def _ceremonies(status: BatchStatus) -> list[Ceremony]:
-    return [
-        entry.execution
-        for entry in status.file_statuses
-        if isinstance(entry.execution, Ceremony)
-    ]
 
 
 def _show_transaction(
@@ -93,7 +74,7 @@ class TransactionView(LiveView):
         self.signatures.tell(text.format(count=count) if count > 1 else "")
         self.segments.show_count(len(slowest.tally.votes), slowest.tally.needed)
         self.phrase.show_digest(
-            comparison_digest(slowest, _ceremonies(status)),
+            comparison_digest(slowest, status.ceremonies),
             follows_request=slowest.review is not None,
         )
         self.bar.show_ceremony(slowest, is_acting=state.is_acting)
@@ -148,7 +129,7 @@ class TransactionOutcomeView(EndedView):
             mark=mark,
         )
         self._mark.draw(mark)
-        self._show_approvers(_ceremonies(status))
+        self._show_approvers(status.ceremonies)
         self.panel.tell("" if is_signed or state.is_acting else _failure(status), mark)
         has_result = is_signed and not state.is_acting
         self.advice.setVisible(has_result)
@@ -183,56 +164,3 @@ def _failure(status: BatchStatus) -> str:
         detail = translate(status_of(part.stage).why)
     checks = part.stage.checks if isinstance(part.stage, OutcomeUnknown) else ()
     return " ".join((detail, *map(translate, checks)))
-
-
-class HandOutTransactionDialog(CopyDialog):
-    """A dialog that copies a transaction and all its tokens into one new folder."""
-
-    def __init__(
-        self,
-        context: CoordinatorContext,
-        status: BatchStatus,
-        watch: FolderWatch,
-        done: HandedOut,
-        parent: QWidget | None,
-    ) -> None:
-        labels = tr("Copy the transaction"), tr("Copy the transaction to {folder}")
-        question = tr("Send the transaction to approvers")
-        where = tr("Destination for the tokens")
-        super().__init__(question, where, labels, context, watch, parent=parent)
-        self._status = status
-        self._on_success = done
-        self._is_live = True
-        self.note(
-            tr(
-                "A new folder is created for the transaction and its tokens. Approvers need"
-                " the whole folder, and make one decision for all the tokens."
-            )
-        )
-        self.digest = ComparisonPhrase()
-        self.digest.show_digest(comparison_digest(status.live[0], _ceremonies(status)))
-        self.add_results(self.digest)
-
-    def missing_input(self) -> str:
-        return super().missing_input() if self._is_live else tr("Request a new token.")
-
-    def end(self, ident: str) -> None:
-        if self._is_live and any(ceremony.id == ident for ceremony in self._status.live):
-            self._is_live = False
-            self.question.show_text(tr("The token is no longer valid. Do not send it."))
-            self.cancel.setText(tr("Close"))
-            self.refresh()
-
-    def act(self) -> None:
-        batch = self._status.batch
-        folder = self.folder() or Path()
-
-        def copied(handed_out: Sequence[CopiedToken]) -> None:
-            message = say("The transaction was copied to {folder}, read back and compared.")
-            message = message.format(folder=str(handed_out[0].path.parent))
-            self.show_copied(translate(message), handed_out[0].path.parent)
-            self.result_panel.setFocus()
-            self._on_success(batch.id, handed_out, message)
-
-        job = partial(send_tokens, self._status.live, folder, self._context.journal)
-        self._context.worker.run(job, copied, self.fail)

@@ -21,6 +21,7 @@ from approver_gui.hsm.answers import (
 )
 from approver_gui.hsm.types import Role, TokenScope
 from approver_gui.text import Sentence
+from approver_gui.ui.controls.blocks import format_countdown
 from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.controls.fields import ComboBox
 from approver_gui.ui.controls.layouts import hbox, vbox
@@ -29,7 +30,6 @@ from approver_gui.ui.controls.tables import Column, Table, TableToolBar
 from approver_gui.ui.controls.theme import fixed_font, tr, translate
 from approver_gui.ui.controls.widgets import Label, button
 from approver_gui.ui.controls.worker import Worker
-from approver_gui.ui.coordinator.ceremony.texts import format_countdown
 from approver_gui.ui.coordinator.context import CoordinatorContext
 
 MOST_ROWS = 12

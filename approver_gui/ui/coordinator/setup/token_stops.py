@@ -6,7 +6,7 @@ from functools import partial
 from pathlib import Path
 
 from approver_gui.errors import ApproverError
-from approver_gui.flows.approving.code_exchange import CodeContent
+from approver_gui.flows.approving.code_exchange import CodeContent, CodeHandOut
 from approver_gui.flows.ceremony.page.importing import code_images
 from approver_gui.flows.exchange.watched_folder import FolderContent
 from approver_gui.flows.gate.objections import Clearance, Remedy, remedy_of
@@ -18,14 +18,13 @@ from approver_gui.qr.pictures import require_reader
 from approver_gui.system import supports_qr_codes
 from approver_gui.tokens.approval_count import ApprovalCount
 from approver_gui.ui.controls.blocks import ComparisonPhrase, Rule, TimeLeft
-from approver_gui.ui.controls.dialogs import PlainDialog, ask_files, ask_folder
-from approver_gui.ui.controls.layouts import FlowLayout, vbox
+from approver_gui.ui.controls.dialogs import ask_files, ask_folder
 from approver_gui.ui.controls.panels import MessageBar, MessagePanel
-from approver_gui.ui.controls.qr_codes import CodePanel, ReadCodeDialog
+from approver_gui.ui.controls.qr_codes import ReadCodeDialog
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import button
 from approver_gui.ui.controls.worker import Timer
-from approver_gui.ui.coordinator.ceremony.dialogs import ConfirmExecutionDialog
+from approver_gui.ui.coordinator.ceremony.dialogs import ConfirmExecutionDialog, SendCodeDialog
 from approver_gui.ui.coordinator.ceremony.widgets import (
     DropBox,
     ReplyCard,
@@ -36,7 +35,6 @@ from approver_gui.ui.coordinator.setup.people_stops import fingerprint_view, int
 from approver_gui.ui.coordinator.setup.stop_view import SetupController, StopView, StopViews
 
 TICK_MS = 500
-CODE_PX = 420
 
 
 class TokenView[TokenStop: stops.RegistrationStop | stops.ApprovalsStop](StopView[TokenStop]):
@@ -233,18 +231,13 @@ class ApprovalsView(TokenView[stops.ApprovalsStop]):
 
     def _show_code(self) -> None:
         def show(parcel: bytes) -> None:
-            dialog = PlainDialog(tr("Show this QR code to the approvers"), self)
-            code = CodePanel("token", CODE_PX)
-            phrase = ComparisonPhrase()
-            phrase.show_digest(self.stop.token.digest)
-            vbox(
-                dialog,
-                code,
-                phrase,
-                FlowLayout(button(tr("Close"), dialog.accept), apart=1),
-                margin=16,
+            codes = CodeHandOut(parcel)
+            title = self.heading.accessibleName()
+            dialog = SendCodeDialog(
+                title, "token", lambda _payload: codes, self, has_payload=False
             )
-            code.show_content(parcel)
+            dialog.words.show_digest(self.stop.token.digest)
+            dialog.accepted.connect(lambda: self._read_codes((), ()))
             dialog.open()
 
         self.work(self.controller.runner.token_parcel, show)

@@ -16,7 +16,7 @@ from approver_gui.hsm.requests import GenerateToken, Sign
 from approver_gui.text import say
 from approver_gui.ui.coordinator.ceremony.dialogs import (
     ConfirmExecutionDialog,
-    HandOutBatchDialog,
+    HandOutDialog,
     SaveBatchDialog,
 )
 from tests.flows.cluster_harness import ecdsa
@@ -202,13 +202,13 @@ def test_batch_signed_without_approvals_has_no_close_button(batch_ui, coordinato
 def test_expired_batch_tokens_cannot_be_sent_to_approvers(batch_ui, coordinator_ui):
     batch_ui.begin_all()
     batch_ui.view.copy_options.trigger()
-    dialog = coordinator_ui.dialog(HandOutBatchDialog)
-    dialog.where.add_folder(coordinator_ui.drive)
+    dialog = coordinator_ui.dialog(HandOutDialog)
+    dialog.add_folder(coordinator_ui.drive)
     coordinator_ui.pass_time(601)
     batch_ui.page.tick()
     batch_ui.settle()
-    batch_ui.press(dialog.primary)
-    assert "No valid tokens remain" in visible_text(dialog.trouble)
+    assert not dialog.primary.isEnabled()
+    assert "The token is no longer valid" in visible_text(dialog)
     dialog.close()
 
 

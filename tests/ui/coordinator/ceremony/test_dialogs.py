@@ -43,7 +43,9 @@ class SendDialogDriver:
         def note(*handed):
             self.handed.append(handed)
 
-        dialog = HandOutDialog(self.stage.context, self.ceremony, self.watch, note, None)
+        dialog = HandOutDialog(
+            self.stage.context, lambda: [self.ceremony], self.watch, note, None
+        )
         dialog.open()
         return dialog
 
@@ -75,7 +77,7 @@ def send_ui(coordinator_ui):
 def test_token_is_copied_unchanged_to_several_drives_and_read_back(send_ui, coordinator_ui):
     send_ui.see(coordinator_ui.drive)
     dialog = send_ui.open()
-    assert dialog.primary.text() == "Copy the token to stick"
+    assert dialog.primary.text() == "Copy to stick"
     assert send_ui.copy(dialog, coordinator_ui.folder / "gone") == set()
     assert "Cannot write the file" in visible_text(dialog.trouble)
     assert send_ui.copy(dialog, coordinator_ui.drive) == send_ui.everything
@@ -90,14 +92,14 @@ def test_token_is_copied_unchanged_to_several_drives_and_read_back(send_ui, coor
     (other := coordinator_ui.folder / "other").mkdir()
     dialog.payload.setChecked(False)  # the payload can be omitted
     assert send_ui.copy(dialog, other) == send_ui.everything - {DOCUMENT}
-    digests = [copy.digest for _id, (copy,), _message in send_ui.handed]
+    digests = [copy.digest for (copy,), _message in send_ui.handed]
     assert digests == [send_ui.ceremony.token.digest] * 3
 
 
 def test_drive_list_updates_while_dialog_is_open(send_ui, coordinator_ui):
     dialog = send_ui.open()
     assert not dialog.primary.isEnabled()
-    assert dialog.primary.text() == "Copy the token"
+    assert dialog.primary.text() == "Copy"
     send_ui.see(coordinator_ui.drive)
     assert dialog.folder() == coordinator_ui.drive
     send_ui.see(coordinator_ui.folder / "other", coordinator_ui.drive)

@@ -13,10 +13,9 @@ from approver_gui.qr.parcel import SignedAnswer
 from approver_gui.signing.messages import Secret
 from approver_gui.text import to_pgp_words
 from approver_gui.ui.controls.qr_codes import ReadCodeDialog
-from approver_gui.ui.coordinator.ceremony.dialogs import ShowCodeDialog
+from approver_gui.ui.coordinator.ceremony.dialogs import SendCodeDialog, ShowCodeDialog
 from approver_gui.ui.coordinator.ceremony.request_view import (
     CopyRequestDialog,
-    RequestCodeDialog,
     RequestTokenDialog,
 )
 from tests.flows.cluster_harness import ecdsa
@@ -97,7 +96,7 @@ def test_request_page_shows_rejections_in_rows_and_unusable_files_in_panels(wind
 def test_reply_in_a_qr_code_is_counted(window):
     (stored,), view = show_request(window), window.page.request_view
     window.press(view.show_code)
-    window.press(window.stage.dialog(RequestCodeDialog).primary)
+    window.press(window.stage.dialog(SendCodeDialog).primary)
     answer = SignedAnswer(
         token=stored.request.digest[:8],
         username="user2",

@@ -26,10 +26,10 @@ from approver_gui.flows.ceremony.operations.payload import of_data
 from approver_gui.hsm.types import MAX_PAYLOAD_BYTES, Hash, Mechanism, Role
 from approver_gui.signing.checks import Verdict
 from approver_gui.text import say
+from approver_gui.ui.controls.blocks import format_countdown
 from approver_gui.ui.coordinator.ceremony.outcome_view import outcome_detail
 from approver_gui.ui.coordinator.ceremony.texts import (
     facts,
-    format_countdown,
     headline,
     status_text,
 )

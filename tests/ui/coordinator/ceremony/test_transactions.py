@@ -27,13 +27,13 @@ from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.qr_codes import ReadCodeDialog
 from approver_gui.ui.coordinator.ceremony.dialogs import (
     ConfirmExecutionDialog,
+    HandOutDialog,
     ReadAloudDialog,
     ShowCodeDialog,
 )
 from approver_gui.ui.coordinator.ceremony.forms.operation_forms import KeyChoice
 from approver_gui.ui.coordinator.ceremony.forms.transaction_form import ConfirmStopDialog
 from approver_gui.ui.coordinator.ceremony.stages.hand_over import ReceiptCodeDialog
-from approver_gui.ui.coordinator.ceremony.transaction_view import HandOutTransactionDialog
 from approver_gui.ui.coordinator.certificates.certificate_dialogs import CreateRootDialog
 from approver_gui.ui.coordinator.cluster.address_dialog import AddressDialog
 from approver_gui.ui.coordinator.controller import TEAM
@@ -229,7 +229,7 @@ def test_transaction_is_sent_by_drive_and_collected_from_the_watched_folder(wind
     stage, parts = window.stage, window.begin()
     (drive := stage.folder / "drive").mkdir()
     window.press(window.view.copy_options)
-    dialog = stage.dialog(HandOutTransactionDialog)
+    dialog = stage.dialog(HandOutDialog)
     assert dialog.digest.words == words_of(parts)
     dialog.add_folder(drive)
     window.press(dialog.primary)

@@ -332,7 +332,7 @@ def test_token_and_approval_are_exchanged_as_qr_codes(approving, tmp_path):
     choose_from_menu(approving, "More", "Show QR code...")
     shown = approving.dialog(QDialog)
     assert shown.findChild(CodePanel).view.codes
-    shown.accept()
+    shown.reject()
     token = parse(approved(approving.stop.token.saved.path.read_bytes(), "user2"))
     images = write_qr_images(tmp_path / "reply", last_answer(token, None))
     approving.view.card.box.dropped.emit(images)

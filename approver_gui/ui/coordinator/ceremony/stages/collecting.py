@@ -205,11 +205,8 @@ class CollectingStage(PagePart):
             digests = [ceremony.token.digest for ceremony in live]
             record = partial(record_code_shown, digests, self._context.journal)
             self._context.worker.run(record, ignore, self._model.noticed.emit)
-            scan = self.scan_asked.emit
-            is_reviewed = all(c.review for c in live)
-            dialog = ShowCodeDialog(
-                self._context, live, scan, self._page, is_reviewed=is_reviewed
-            )
+            dialog = ShowCodeDialog(self._context, live, self._page)
+            dialog.accepted.connect(self.scan_asked)
             self._hand_over.open_dialog(dialog)
 
     def read_aloud(self) -> None:

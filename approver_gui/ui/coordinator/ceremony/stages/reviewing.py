@@ -35,9 +35,9 @@ from approver_gui.ui.controls.dialogs import ask_to_discard
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.worker import ignore
 from approver_gui.ui.coordinator.ceremony.answer_dialog import ask_about_repeats
+from approver_gui.ui.coordinator.ceremony.dialogs import SendCodeDialog
 from approver_gui.ui.coordinator.ceremony.model import CeremonyModel, PagePart
 from approver_gui.ui.coordinator.ceremony.request_view import (
-    RequestCodeDialog,
     RequestScene,
     RequestTokenDialog,
     RequestView,
@@ -286,13 +286,17 @@ class ReviewStage(PagePart):
         digests = [stored.request.digest for stored in group.requests]
         record = partial(record_code_shown, digests, self._context.journal)
         self._context.worker.run(record, ignore, self._model.noticed.emit)
-        dialog = RequestCodeDialog(
-            self.scene(group, 0),
+        scene = self.scene(group, 0)
+        dialog = SendCodeDialog(
+            scene.title,
+            f"request-{group.id}",
             lambda with_payloads: self.reviews.pack(
                 group.requests, with_payloads=with_payloads
             ),
             self._page,
+            has_payload=scene.signs,
         )
+        dialog.words.show_files(scene.words)
         dialog.accepted.connect(self.scan_asked)
         dialog.open()
 
