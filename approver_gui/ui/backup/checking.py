@@ -74,7 +74,7 @@ class BackupTestDialog(TaskDialog):
         *,
         check_certificate: CertificateCheck | None,
     ) -> None:
-        super().__init__(tr("Test a backup"), tr("Test backup"), parent)
+        super().__init__(tr("Test backup"), tr("Test backup"), parent)
         self._places = places
         self._journal = journal
         self._worker = worker

@@ -427,7 +427,7 @@ class RestoreRecordsDialog(TaskDialog):
         key_file: Path | None = None,
         network: NetworkStatus | None = None,
     ) -> None:
-        title = tr("Restore your records") if path else tr("A restore is unfinished")
+        title = tr("Restore records") if path else tr("A restore is unfinished")
         super().__init__(title, tr("Restore records"), parent)
         if parent is None:
             apply_style_sheet(self)  # before the fields exist, because they cache their size

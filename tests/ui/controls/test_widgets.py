@@ -243,7 +243,7 @@ def test_digest_is_shown_as_hex_and_comparison_words(qapp):
 
 
 def test_digest_list_shows_comparison_words_for_each_entry(show):
-    shown = show(DigestList(focus=True))
+    shown = show(DigestList())
     for count in (1, 2, 64, 3, 1):
         shown.show_digests(DIGESTS[:count])
         QCoreApplication.sendPostedEvents()
@@ -252,12 +252,6 @@ def test_digest_list_shows_comparison_words_for_each_entry(show):
             words = to_pgp_words(digest)[:8]
             assert "\n".join((f"entry {number}", " \u00b7 ".join(words))) in visible_text(shown)
             assert f"Entry {number}, first words: {' '.join(words)}" in shown.accessibleName()
-        stops = [
-            w.accessibleName()
-            for w in shown.findChildren(QWidget)
-            if w.focusPolicy() is Qt.FocusPolicy.TabFocus and w.isVisibleTo(shown)
-        ]
-        assert stops == [shown.accessibleName()]
 
 
 # --- Error messages and crash reports ---

@@ -263,7 +263,7 @@ def test_journal_export_never_overwrites_a_file(page, book, stage, qtbot):
     with qtbot.waitSignal(page.said) as blocker:
         page.export_button.click()
     assert target.read_bytes() == book.path.read_bytes()
-    assert blocker.args == [f"Journal exported to {target}"]
+    assert blocker.args == [f"Saved to {target}"]
     target.write_bytes(b"mine")
     stage.choose(target)
     page.export_button.click()

@@ -64,7 +64,7 @@ def _closing(row: InboxRow) -> tuple[str, str]:
             "The inbox will stop reminding you. This is recorded in the journal."
         )
     if row.reminder:
-        return tr("Close the warning..."), tr(
+        return tr("Close warning..."), tr(
             "Close it only if you know what happened. This is recorded in the journal."
         )
     return "", ""

@@ -21,9 +21,17 @@ from approver_gui.flows.ceremony.operations.kinds import SignPayload
 from approver_gui.flows.ceremony.operations.payload import PayloadSource, large_file_note
 from approver_gui.flows.ceremony.operations.signatures import propose_name
 from approver_gui.flows.ceremony.output_files import receipt_name, require_unused
+from approver_gui.flows.ceremony.page.execution_steps import is_vetoed
+from approver_gui.flows.ceremony.page.headlines import veto_words
+from approver_gui.flows.ceremony.rejections.objections import (
+    override_words,
+    rejected_by,
+    token_only_words,
+)
 from approver_gui.flows.ceremony.sheets import (
     CopiedToken,
     attached_files,
+    excused_words,
     pack_tokens,
     token_words,
 )
@@ -36,6 +44,7 @@ from approver_gui.flows.gate.objections import (
     Kind,
     Remedy,
     messages_of,
+    rejection_words,
 )
 from approver_gui.text import SHOWN_WORDS, Sentence, grouped_hex, say, to_pgp_words
 from approver_gui.tokens.codec import token_start
@@ -68,7 +77,6 @@ from approver_gui.ui.coordinator.ceremony.forms.signing_form import OutputChoice
 from approver_gui.ui.coordinator.ceremony.texts import (
     sentence_of_whole,
 )
-from approver_gui.ui.coordinator.ceremony.widgets import ObjectionPanels
 from approver_gui.ui.coordinator.context import CoordinatorContext, FolderWatch
 from approver_gui.ui.payload.content_view import ContentView, HeadlineView
 
@@ -175,6 +183,30 @@ class ContentDialog(PlainDialog):
         self.content.show_content(content)
 
 
+def _objection_panels(ceremonies: Sequence[Ceremony], *, with_titles: bool) -> list[QWidget]:
+    """Return the rejections and token-only approvals to confirm before an execution."""
+    panels: list[tuple[str, str, Sentence, str]] = []  # mark, title, message and check ID
+    for ceremony in ceremonies:
+        title = translate(ceremony.operation.title()) if with_titles else ""
+        sentences = [rejection_words(file) for file in ceremony.verified_rejections]
+        if ceremony.override_reason is not None:
+            sentences.append(override_words(ceremony.override_reason))
+        panels += [("stop", title, message, "M28") for message in sentences]
+    if names := sorted({name for ceremony in ceremonies for name in ceremony.unexcused}):
+        titles = (translate(c.operation.title()) for c in ceremonies if c.unexcused)
+        title = ", ".join(titles) if with_titles else ""
+        panels.append(("doubt", title, token_only_words(names), "M24"))
+    if names := sorted({name for ceremony in ceremonies for name in ceremony.excused}):
+        panels.append(("note", "", excused_words(names), "M24"))
+    # The outcome of a single ceremony already says how to continue.
+    if vetoed := [c for c in ceremonies if is_vetoed(c) and (c.is_live or with_titles)]:
+        has_token = all(ceremony.is_live for ceremony in vetoed)
+        panels.append(("note", "", veto_words(rejected_by(vetoed), has_token=has_token), ""))
+    # The tokens of a transaction repeat a rejection.
+    unique = {(mark, title, translate(text)): check for mark, title, text, check in panels}
+    return [MessagePanel(*panel).link_checks([check]) for panel, check in unique.items()]
+
+
 class ConfirmExecutionDialog(AnswerDialog):
     """A dialog that shows the final check's objections, and asks for any reason they need."""
 
@@ -194,9 +226,7 @@ class ConfirmExecutionDialog(AnswerDialog):
         is_one = len(ceremonies) == 1 or bool(transaction_of(ceremonies[0].operation))
         if is_one:
             self.note(translate(sentence_of_whole(ceremonies[0])))
-        objections = ObjectionPanels()
-        self.put_above(objections)
-        objections.show_ceremonies(ceremonies, with_titles=not is_one)
+        self.put_above(*_objection_panels(ceremonies, with_titles=not is_one))
         if warnings:
             self.put_above(MessagePanel("doubt", "", "\n\n".join(map(translate, warnings))))
         if is_rejected:

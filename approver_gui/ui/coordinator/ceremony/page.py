@@ -77,9 +77,6 @@ class CeremonyPage(FileDropPage):
     """The page that shows the ceremonies since start-up and runs their steps."""
 
     operation_asked = Signal()
-    report_asked = Signal(str)  # ID of the ceremony or direct operation
-    put_away = Signal()  # a ceremony was closed, possibly with an unsaved signature
-    like_asked = Signal(object)  # sign more files with this SignPayload's settings
 
     def __init__(
         self,
@@ -150,9 +147,6 @@ class CeremonyPage(FileDropPage):
         self.execution.executed.connect(self._on_executed)
         self.execution.batches.ended.connect(self._on_batch_ended)
         self.execution.batches.ended.connect(self.hand_over.deliver)
-        self.ending.removed.connect(self.put_away)
-        self.ending.like_asked.connect(self.like_asked)
-        self.ending.report_asked.connect(self.report_asked)
         paste = QShortcut(
             QKeySequence(QKeySequence.StandardKey.Paste), self, self.replies.paste
         )

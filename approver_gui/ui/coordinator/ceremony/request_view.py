@@ -64,7 +64,6 @@ class RequestView(LiveView):
         self.clock.hide()
         self.read_aloud.setVisible(False)
         self.give_up.setText(tr("Withdraw operation..."))
-        self._names: tuple[str, ...] = ()
         self.which = ComboBox(tr("File"))
         self.which.activated.connect(self.file_chosen)
         caption = Label(tr("Content of"), role="small")
@@ -89,9 +88,7 @@ class RequestView(LiveView):
             CeremonyStep.REVIEW, is_reviewed=True, signs=request.signs, mark=mark
         )
         self.segments.show_count(request.ready, request.needed)
-        if request.names != self._names:
-            self._names = request.names
-            self.which.offer([*enumerate(request.names)])
+        self.which.offer([((index, name), name) for index, name in enumerate(request.names)])
         self.which.setCurrentIndex(at)
         self._files.setVisible(is_batch)
         self.phrase.show_files(request.words)

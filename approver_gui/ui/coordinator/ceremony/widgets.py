@@ -20,25 +20,16 @@ from approver_gui.flows.ceremony.late_rejections import (
     late_status,
     late_verdict,
 )
-from approver_gui.flows.ceremony.model import Ceremony, Deadline
+from approver_gui.flows.ceremony.model import Deadline
 from approver_gui.flows.ceremony.page.drive_copies import HandOverState
 from approver_gui.flows.ceremony.page.event_log import CeremonyEventLog
-from approver_gui.flows.ceremony.page.execution_steps import is_vetoed
-from approver_gui.flows.ceremony.page.headlines import veto_words
 from approver_gui.flows.ceremony.page.status import (
     NextAction,
     OpenProblem,
     PageStatus,
     PersonStatus,
 )
-from approver_gui.flows.ceremony.rejections.objections import (
-    override_words,
-    rejected_by,
-    token_only_words,
-)
-from approver_gui.flows.ceremony.sheets import excused_words
 from approver_gui.flows.exchange.watched_folder import FolderContent, FolderState
-from approver_gui.flows.gate.objections import rejection_words
 from approver_gui.payloads.display import CONTENT_NOT_SHOWN
 from approver_gui.signing.checks import Finding, Verdict
 from approver_gui.system import supports_qr_codes
@@ -480,49 +471,6 @@ def _problem_row(problem: OpenProblem) -> Finding:
     if problem.verdict is None:
         return Finding(problem.check_id, Verdict.GOOD, problem.words, is_note=True)
     return Finding(problem.check_id, problem.verdict, problem.words)
-
-
-class ObjectionPanels(QWidget):
-    """The rejections and token-only approvals to confirm before an execution."""
-
-    def __init__(self) -> None:
-        super().__init__()
-        self._layout = vbox(self)
-        self._shown: list[tuple[str, str, str]] = []
-        self.hide()
-
-    def show_ceremonies(
-        self, ceremonies: Sequence[Ceremony], *, with_titles: bool = False
-    ) -> None:
-        panels: list[tuple[str, str, str]] = []
-        for ceremony in ceremonies:
-            title = translate(ceremony.operation.title()) if with_titles else ""
-            sentences = [rejection_words(file) for file in ceremony.verified_rejections]
-            if ceremony.override_reason is not None:
-                sentences.append(override_words(ceremony.override_reason))
-            panels += [("stop", title, translate(message)) for message in sentences]
-        if names := sorted({name for ceremony in ceremonies for name in ceremony.unexcused}):
-            titles = (translate(c.operation.title()) for c in ceremonies if c.unexcused)
-            title = ", ".join(titles) if with_titles else ""
-            panels.append(("doubt", title, translate(token_only_words(names))))
-        noted = sorted({name for ceremony in ceremonies for name in ceremony.excused})
-        note = ("note", "", translate(excused_words(noted)))
-        if noted:
-            panels.append(note)
-        # The outcome of a single ceremony already says how to continue.
-        if vetoed := [c for c in ceremonies if is_vetoed(c) and (c.is_live or with_titles)]:
-            has_token = all(ceremony.is_live for ceremony in vetoed)
-            advice = veto_words(rejected_by(vetoed), has_token=has_token)
-            panels.append(("note", "", translate(advice)))
-        panels = [*dict.fromkeys(panels)]  # the tokens of a transaction repeat a rejection
-        if panels != self._shown:
-            self._shown = panels
-            clear(self._layout)
-            for panel in panels:
-                check_id = {"stop": "M28", "doubt": "M24"}.get(panel[0], "")
-                check_id = "M24" if panel == note else check_id
-                self._layout.addWidget(MessagePanel(*panel).link_checks([check_id]))
-        self.setVisible(bool(panels))
 
 
 # --- Clock and footer ---

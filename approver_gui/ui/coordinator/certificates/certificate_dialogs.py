@@ -142,16 +142,6 @@ class CreateRootDialog(OrderDialog):
         return partial(root_ca.root_order, *self._subject(), self.years.value())
 
 
-class CsrField(FileField):
-    """A file field that reports each chosen file."""
-
-    chosen = Signal(object)
-
-    def take(self, path: Path | None) -> None:
-        super().take(path)
-        self.chosen.emit(path)
-
-
 class IssueCertificateDialog(OrderDialog):
     """A form for issuing a certificate with the subject, key and names from a CSR."""
 
@@ -159,7 +149,7 @@ class IssueCertificateDialog(OrderDialog):
         super().__init__(tr("Issue a certificate"), context, ca, parent)
         self._csr: CsrSummary | None = None
         self._suggested = ""
-        self.file = CsrField(tr("CSR"), self)
+        self.file = FileField(tr("CSR"), self)
         self.subject = Label(wrap=True)
         self.public_key = Label(wrap=True)
         self.fingerprint = DigestLabel(groups_per_line=8)

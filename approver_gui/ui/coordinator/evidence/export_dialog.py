@@ -66,7 +66,7 @@ class ExportPeriodDialog(TaskDialog):
         try:
             self._period()
         except ValueError:
-            return tr("Enter both dates in the form 2026-03-31.")
+            return tr("Enter dates in the form 2026-03-31.")
         except UsageError as error:
             return translate(error.detail)
         return ""

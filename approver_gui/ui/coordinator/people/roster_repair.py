@@ -35,7 +35,7 @@ class RosterRepairDialog(TaskDialog):
         said: Callable[[str], None],
         parent: QWidget,
     ) -> None:
-        super().__init__(translate(error.title), tr("Save for the approvers..."), parent)
+        super().__init__(translate(error.title), tr("Save file for approvers..."), parent)
         self._context = context
         self._draft = draft
         self._said = said

@@ -189,7 +189,7 @@ class KeyPanel(ScrollArea):
             return
         proposed = portable_file_name(f"{name.label or name.short}.pub.pem")
         if path := ask_new_file(self, tr("Save public key"), proposed):
-            message = tr("The public key was saved to {path}").format(path=path)
+            message = tr("Saved to {path}").format(path=path)
             self._errors.show_trouble(None)
             self._context.do(
                 lambda flow: write_file(path, flow.export_public_key(name)),

@@ -10,6 +10,7 @@ from PySide6.QtWidgets import QLineEdit
 
 from approver_gui.flows.cluster.cluster_connection import Connection
 from approver_gui.flows.exchange.places import is_available
+from approver_gui.flows.setup.flow import SetupDependencies
 from approver_gui.flows.setup.people.change import PeopleChange
 from approver_gui.flows.setup.people.runner import PeopleRunner
 from approver_gui.flows.setup.plan import SetupPlan
@@ -24,12 +25,13 @@ from approver_gui.ui.controls.layouts import clear, vbox
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.theme import tr, translate
-from approver_gui.ui.controls.widgets import Label, button, button_words
+from approver_gui.ui.controls.widgets import Label, button, button_words, captioned
 from approver_gui.ui.controls.worker import ignore
 from approver_gui.ui.coordinator.setup.cluster_stops import ManualView, WaitingView
 from approver_gui.ui.coordinator.setup.people_stops import (
     PEOPLE_VIEWS,
     FailureView,
+    LastView,
     PasswordView,
 )
 from approver_gui.ui.coordinator.setup.progress_page import PausedView, RunnerPage
@@ -38,7 +40,6 @@ from approver_gui.ui.coordinator.setup.stop_view import (
     SetupController,
     StopView,
     StopViews,
-    captioned,
 )
 from approver_gui.ui.coordinator.setup.token_stops import TOKEN_VIEWS
 
@@ -66,32 +67,17 @@ class ChangeController(SetupController):
         self, change: PeopleChange, connection: Connection, shown: Collection[Sentence] = ()
     ) -> None:
         """Run a change. ``shown`` has the warnings that the user has already confirmed."""
-        earlier = self._runner
-        ports = self.context.office
         last_folder = self.context.settings.hand_over_folder
-        if ports is None:
-            raise AssertionError("the window offers no change of people without its ports")
 
-        def create() -> PeopleRunner:
-            if earlier:
-                earlier.close()
-            folder = plans_folder(ports.places) / "people"
+        def create(dependencies: SetupDependencies) -> PeopleRunner:
+            folder = plans_folder(dependencies.places) / "people"
             if last_folder and is_available(Path(last_folder)):
                 folder = Path(last_folder)
-            return PeopleRunner(change, connection, ports, folder, shown=shown)
-
-        def opened(runner: PeopleRunner) -> None:
-            self._runner = self.context.change_of_people = runner
-            if self._runs_when_open:
-                self.answer(ignore)
+            return PeopleRunner(change, connection, dependencies, folder, shown=shown)
 
         self.change = change
         self.connection = connection
-        self.progress = None
-        self._runner = None
-        self._runs_when_open = True
-        self.drives.look()
-        self.work(create, opened)
+        self._replace_runner(create, run=True)
 
     @property
     def people_runner(self) -> PeopleRunner:
@@ -119,7 +105,8 @@ class ChangeController(SetupController):
     def end(self) -> None:
         """Release the runner of a change that is finished or abandoned."""
         self.close()
-        self.change = self.progress = self._runner = self.context.change_of_people = None
+        self.change = self.progress = self._runner = None
+        self.context.runners.pop(self, None)
         self.changed.emit()
 
     def _remember_target(self, plan: SetupPlan) -> None:
@@ -182,15 +169,13 @@ class _ChangeReviewView(StopView[stops.ReviewStop]):
 
 class _ExecutorCommandsView(ManualView):
     def _title(self, stop: stops.ManualStop) -> str:
-        return tr("Run these commands on the executor's host")
+        return tr("Run the commands on the executor's host")
 
     def act_words(self) -> str:
         return tr("I have run the commands")
 
 
-class _ChangeFinishedView(StopView[stops.FinishedStop]):
-    needs_person = False
-
+class _ChangeFinishedView(LastView):
     def __init__(self, controller: SetupController, stop: stops.FinishedStop) -> None:
         about = tr(
             "Click Finish to see who can approve now. If other computers use the roster, export"
@@ -201,15 +186,6 @@ class _ChangeFinishedView(StopView[stops.FinishedStop]):
         title = tr("The change is complete") if is_whole else tr("Some steps were not done")
         super().__init__(controller, stop, title, about)
         self.fill(MessagePanel("doubt", words=first_lines(stop.warnings)))
-
-    def act_words(self) -> str:
-        return tr("Finish")
-
-    def note(self) -> str:
-        return ""
-
-    def act(self) -> None:
-        self.controller.finish_asked.emit()
 
 
 # --- Page ---

@@ -58,7 +58,7 @@ class ImportSignedDialog(TaskDialog):
     """A dialog that passes the signed certificate, its issuer and any chain to its caller."""
 
     def __init__(self, parent: QWidget | None) -> None:
-        super().__init__(tr("Import the signed certificate"), tr("Import both"), parent)
+        super().__init__(tr("Import the signed certificate"), tr("Import"), parent)
         text = tr(
             "The issuing certificate needs its chain up to the root, in the same file or in"
             " another. The certificates are checked against the CSR before they are imported."

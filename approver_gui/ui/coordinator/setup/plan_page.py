@@ -280,7 +280,7 @@ class PlanPage(Page):
             return
         if path := ask_new_file(self, tr("Save the plan"), PLAN_FILE):
             draft = self.draft
-            message = tr("The plan was saved to {path}").format(path=path)
+            message = tr("Saved to {path}").format(path=path)
             self.error.show_trouble(None)
             self._context.worker.run(
                 lambda: save_plan(draft.plan(), path),

@@ -70,7 +70,6 @@ class TokenView[TokenStop: stops.RegistrationStop | stops.ApprovalsStop](StopVie
         return isinstance(stop, type(self.stop)) and stop.token.digest == self.stop.token.digest
 
     def show_stop(self, stop: TokenStop) -> None:
-        self.stop = stop
         token = stop.token
         status = token_status(stop)
         self.problem.show_trouble(token.problem)
@@ -96,7 +95,7 @@ class TokenView[TokenStop: stops.RegistrationStop | stops.ApprovalsStop](StopVie
             self.controller.changed.emit()  # The list shows the present folder again.
 
     def _ask_for_files(self) -> None:
-        self._add(ask_files(self, tr("Open the returned files")))
+        self._add(ask_files(self, tr("Add signed files")))
 
     def _add(self, paths: Sequence[Path]) -> None:
         if paths:
@@ -154,7 +153,6 @@ class RegistrationView(TokenView[stops.RegistrationStop]):
         if key:
             differ = button(tr("The words differ"), super().act)
             self.footer_buttons = (*self.footer_buttons, differ)
-        self.show_stop(stop)
 
     def show_stop(self, stop: stops.RegistrationStop) -> None:
         super().show_stop(stop)
@@ -207,7 +205,6 @@ class ApprovalsView(TokenView[stops.ApprovalsStop]):
         self.card.read_code.triggered.connect(lambda: self._read_codes((), ()))
         self.place_beside_title(self.phrase)
         self.fill(Rule(), self.problem, self.card, None)
-        self.show_stop(stop)
 
     def show_stop(self, stop: stops.ApprovalsStop) -> None:
         super().show_stop(stop)

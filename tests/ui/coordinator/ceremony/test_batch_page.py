@@ -61,7 +61,7 @@ def test_batch_tracks_approvals_and_signs_each_file_once(batch_ui, coordinator_u
     assert coordinator_ui.harness.asked_for(Sign) == 3
     assert not bar.act.isVisible()
     wanted = []
-    batch_ui.page.like_asked.connect(wanted.append)
+    batch_ui.page.ending.like_asked.connect(wanted.append)
     bar.like.trigger()
     assert wanted == [first.operation]
 

@@ -350,7 +350,7 @@ def test_signature_is_shown_in_each_format_and_can_be_saved(signed):
     assert outcome.notice.toolTip() == str(path)
     assert "read back and compared" in signed.happened[0]
     asked: list[str] = []
-    signed.page.report_asked.connect(asked.append)
+    signed.page.ending.report_asked.connect(asked.append)
     outcome.report.trigger()
     assert asked == [signed.page.board.deed.id]
 

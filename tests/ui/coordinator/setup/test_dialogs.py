@@ -105,7 +105,7 @@ def open_csr(stage: SetupStage, path=None) -> SignCsrDialog:
     dialog = stage.dialog(SignCsrDialog)
     if path:
         stage.choose(path)
-        dialog.choose.click()
+        dialog.file.choose.click()
         stage.settle()
     dialog.passphrase.setText(PASSPHRASE)
     return dialog
@@ -181,5 +181,5 @@ def test_csr_dialog_drops_its_results_if_closed_early(stage):
     dialog = open_csr(stage)
     (path := stage.drive / "cluster.csr").write_text("damaged")
     stage.choose(path)
-    dialog.choose.click()
+    dialog.file.choose.click()
     assert close_early(stage, dialog) == []

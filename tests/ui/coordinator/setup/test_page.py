@@ -162,7 +162,7 @@ def test_closing_window_during_change_does_not_repeat_it(qtbot, visiting):
     visiting.type_password()
     visiting.page.progress.primary.click()
     assert visiting.page.window().close()
-    assert visiting.context.setup.look().passwords_held == ()
+    assert visiting.page.controller.runner.look().passwords_held == ()
     restarted = SetupStage(qtbot, visiting.folder)
     restarted.resume()
     if isinstance(restarted.stop, stops.PasswordStop):

@@ -102,7 +102,7 @@ def test_csr_dialog_needs_a_confirmation_for_a_rehearsals_ca(stage):
     stage.settle()
     dialog = stage.dialog(SignCsrDialog)
     stage.choose(path)
-    dialog.choose.click()
+    dialog.file.choose.click()
     stage.settle()
     assert "Choose another CA" in dialog.missing_input()
     dialog.findChild(CheckBox).click()

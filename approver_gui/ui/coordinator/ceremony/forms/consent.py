@@ -10,9 +10,9 @@ from approver_gui.flows.ceremony.operations.consequences import Consequence
 from approver_gui.flows.gate.objections import Objection, ObjectionError, decide
 from approver_gui.text import Sentence, safe_text
 from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
-from approver_gui.ui.controls.layouts import clear, vbox
+from approver_gui.ui.controls.layouts import clear, vbox, widget_of
 from approver_gui.ui.controls.theme import tr
-from approver_gui.ui.controls.widgets import Label
+from approver_gui.ui.controls.widgets import captioned
 
 
 class ConsentFields(QWidget):
@@ -28,12 +28,10 @@ class ConsentFields(QWidget):
         self._objections: Sequence[Objection] = ()
         self._fields = vbox(spacing=6)
         text = tr("Reason for continuing without this check")
-        self._reason_caption = Label(text, role="small", wrap=True)
         self.reason = QLineEdit(maxLength=MAX_REASON_CHARACTERS)
-        self.reason.setAccessibleName(text)
         self.reason.textChanged.connect(self.changed)
-        self._reason_caption.setBuddy(self.reason)
-        vbox(self, self._fields, self._reason_caption, self.reason, spacing=6)
+        self._reason_row = widget_of(captioned(text, self.reason))
+        vbox(self, self._fields, self._reason_row, spacing=6)
 
     def ask(
         self,
@@ -55,17 +53,13 @@ class ConsentFields(QWidget):
             text = tr("To continue although this blocks key {label}, type its label")
             if label in self._lost:
                 text = tr("To abandon key {label} permanently, type its label")
-            caption = Label(text.format(label=safe_text(label)), role="small", wrap=True)
             field = self.labels[label] = QLineEdit()
-            caption.setBuddy(field)
-            field.setAccessibleName(caption.text())
             field.textChanged.connect(self.changed)
-            self._fields.addWidget(caption)
-            self._fields.addWidget(field)
+            caption = text.format(label=safe_text(label))
+            self._fields.addWidget(widget_of(captioned(caption, field)))
         with QSignalBlocker(self.reason):
             self.reason.clear()
-        self._reason_caption.setVisible(bool(objections))
-        self.reason.setVisible(bool(objections))
+        self._reason_row.setVisible(bool(objections))
         self.setVisible(bool(labels or objections))
 
     def abandoned(self) -> tuple[str, ...]:

@@ -43,7 +43,7 @@ class RegisterAnchorForm(OperationForm):
         self._path: Path | None = None
         self._chain: AnchorChain | None = None
         self.file = ElidedLabel(tr("No file selected"))
-        self.choose = button(tr("Choose a certificate..."), self._on_choose)
+        self.choose = button(tr("Choose..."), self._on_choose)
         line = hbox(self.choose, self.file, grows=1)
         self.form.captioned(tr("CA certificate"), self.choose, line)
 

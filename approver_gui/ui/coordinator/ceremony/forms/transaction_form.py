@@ -342,7 +342,7 @@ class ConfirmStopDialog(TaskDialog):
             panel = MessagePanel("stop", words=translate(finding.words))
             self.put_above(panel.link_checks([finding.check_id]))
         if len(stops) > MAX_STOPS:
-            self.note(tr("And {count} more like these.").format(count=len(stops) - MAX_STOPS))
+            self.note(tr("And {count} more.").format(count=len(stops) - MAX_STOPS))
         self.reason = QLineEdit(maxLength=MAX_REASON_CHARACTERS)
         self.field(tr("Reason for signing anyway"), self.reason).setFocus()
 
