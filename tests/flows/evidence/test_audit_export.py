@@ -317,6 +317,7 @@ def test_usual_periods_cross_the_start_of_a_year():
             "Last month": "2028-02-01 2028-02-29",
             "Last year": "2027-01-01 2027-12-31",
             "This quarter": "2028-01-01 2028-03-01",
+            "This month": "2028-03-01 2028-03-01",
             "This year": "2028-01-01 2028-03-01",
         }
     )

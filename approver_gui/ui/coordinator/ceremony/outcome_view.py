@@ -171,7 +171,11 @@ class EndedView(ScrolledView):
         self.save_here.setVisible(has_result and bool(self._drive))
         self.save_button.setText(self._usual_save().text())
         self.save_button.setVisible(is_unsaved)
-        text = tr("Saved as {name}").format(name=path.name) if path else tr("Saved")
+        text = (
+            tr("Saved as {name} in {folder}").format(name=path.name, folder=path.parent.name)
+            if path
+            else tr("Saved")
+        )
         self.notice.show_status("file", tr("Not saved yet") if is_unsaved else text)
         self.notice.setToolTip(plain_tip(safe_text(str(path or ""))))
         set_property(self.notice.words, "role", "strong" if is_unsaved else "muted")

@@ -52,11 +52,13 @@ def _wording(kind: PeopleAction) -> tuple[str, str]:
             title = tr("Add a person") if kind is PeopleAction.ADD else tr("Replace {user}")
             return title, tr(
                 "You will need an admin, each key's owner, enough approvers, and the newcomer"
-                " with an approval key on their own computer."
+                " with an approval key on their own computer. Each token lasts only ten"
+                " minutes."
             )
         case PeopleAction.REMOVE:
             return tr("Remove {user}"), tr(
-                "You will need an admin, each key's owner and enough approvers."
+                "You will need an admin, each key's owner and enough approvers. Each token"
+                " lasts only ten minutes."
             )
         case PeopleAction.LOST_KEY:
             return tr("Register a new key for {user}"), tr(
