@@ -193,6 +193,20 @@ def test_only_replacing_one_key_is_not_called_loosening_but_still_warns(after, i
     assert "Compare the words of each new key" in str(warning.words)
 
 
+def test_giving_a_leavers_place_to_a_person_who_has_a_key_is_loosening():
+    first, second, newcomer = terms(STRICT, 2, "user1", "user2", "user9").people
+    people = (first, second, replace(newcomer, person=first.person))
+    change = a_change(after=replace(terms(), people=people))
+    assert str(question(change)).startswith("LOOSEN")
+
+
+def test_replacing_an_account_whose_key_stays_in_the_policy_is_loosening():
+    first, second, third = terms().people
+    before = replace(terms(), people=(first, second, replace(first, username=third.username)))
+    change = a_change(before=before, after=terms(STRICT, 2, "user1", "user2", "user9"))
+    assert str(question(change)).startswith("LOOSEN")
+
+
 def test_policy_differences_include_who_can_change_the_policy_and_their_quorum():
     change = a_change(after=terms(STRICT, 1, "user1", "user9"))
     assert [
