@@ -578,7 +578,8 @@ class TeamPage(FileDropPage):
     def add_key(self, member: RosterUser) -> None:
         title = tr("Open the public key of {user} (PEM)").format(user=member.username)
         if path := ask_file(self, title):
-            self._do(lambda _flow: self.people.review_key(member, path), self.show_review)
+            review = partial(self.people.review_key, member, path)
+            self._do(lambda flow: review(flow.session.state), self.show_review)
 
     def name_person(self, member: RosterUser) -> None:
         is_bound = bool(member.key and self.roster.steps) and self.roster.policy != Policy()
