@@ -60,6 +60,16 @@ def layout_problems(name: str, window: QWidget) -> list[str]:
     return problems
 
 
+def main_buttons(window: QWidget) -> list[str]:
+    """Return the labels of the visible main buttons. A disabled one is grey, so is left out."""
+    return [
+        button.text()
+        for button in window.findChildren(QPushButton)
+        if button.property("role") == "primary" and button.window() is window
+        if button.isVisible() and button.isEnabled()
+    ]
+
+
 def _problems(window: QWidget) -> Iterator[str]:
     for widget in window.findChildren(QWidget):
         if isinstance(widget, CONTROLS) and widget.isVisible() and widget.window() is window:

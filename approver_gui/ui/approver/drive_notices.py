@@ -89,7 +89,7 @@ class StickNotice(Surface):
         super().__init__("tint")
         # One line each, so that a change never moves the rows below.
         self.title, self.words = ElidedLabel(role="strong"), ElidedLabel(role="small")
-        self.choose = button("")
+        self.choose = button("", role="primary")
         icon = Icon("usb", lambda: colours().accent, 26)
         texts = vbox(None, self.title, self.words, spacing=1)
         self.setLayout(
@@ -110,7 +110,6 @@ class StickNotice(Surface):
         self.words.show_text(status or words)
         self.choose.setText(label)
         self.choose.setAccessibleDescription(f"{self.title.accessibleName()}. {words}")
-        set_property(self.choose, "role", "" if names else "primary")
 
 
 def place_of(path: Path, drives: Sequence[Path]) -> str:

@@ -66,7 +66,7 @@ def test_enlarging_a_qr_code_splits_it_into_a_series(panel, qtbot):
     second = panel._tiles.itemAt(1).widget()
     second.click()
     assert panel.view.at == 1
-    assert second.property("role") == "primary"
+    assert second.property("role") == "current"
     assert not panel.view._turns.isActive()
     decoded = read_picture(as_png(panel.view.picture()))
     assert sorted(decoded) == sorted(split(CONTENT, 10).texts)
