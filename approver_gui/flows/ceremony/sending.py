@@ -377,5 +377,5 @@ def _name_deleted(error: HsmRefusedError, deleted: Sentence | None) -> None:
 def _invalid_command_error(error: ValueError) -> RefusedError:
     return refused_error(
         say("The command cannot be passed to cloudhsm-cli: {problem}.").format(problem=error),
-        say("Nothing was sent. Cancel this ceremony and choose different values."),
+        say("Nothing was sent. Cancel this operation and choose different values."),
     )

@@ -145,7 +145,7 @@ def test_each_operation_has_the_expected_texts_request_and_journal_facts(name):
     assert "pay" not in repr(operation).replace("payment", "").replace("payload", "")
     checks = checks_of(operation.kind)  # advice for an unknown outcome
     assert len(checks) >= 3
-    assert "will not be executed again" in str(checks[-1])
+    assert "will not be used again" in str(checks[-1])
 
 
 def test_unknown_operation_kind_gets_generic_outcome_checks():
