@@ -20,7 +20,7 @@ from approver_gui.ui.controls.blocks import Surface
 from approver_gui.ui.controls.layouts import hbox, vbox
 from approver_gui.ui.controls.panels import MessagePanel
 from approver_gui.ui.controls.theme import colours, tr
-from approver_gui.ui.controls.widgets import ElidedLabel, Icon, button, set_property
+from approver_gui.ui.controls.widgets import ElidedLabel, Icon, button
 from approver_gui.ui.controls.worker import Timer
 
 _EVERY_MS = 500
