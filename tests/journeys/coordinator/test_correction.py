@@ -169,6 +169,22 @@ def test_transaction_is_corrected_with_its_key_and_network(user, is_reviewed):
     assert corrected in [path.read_bytes() for path in user.stage.drive.glob("*/*.psbt")]
 
 
+def test_failed_withdrawal_names_the_rejected_operation(user):
+    user.send("Send for review", "pay.csv")
+    user.reject("pay.csv")
+    reviews = user.stage.context.reviews
+    (stored,) = reviews.open_requests(user.stage.state.known_cluster).requests
+    user.click(CORRECT)
+    user.click_and_choose("Choose files", user.write(NEW, "pay.csv"))
+    user.find(QAbstractButton, "Send for review")
+    for lock in reviews.store.payload_path(stored).parent.glob("*.lock"):
+        lock.unlink()
+        lock.mkdir()
+    user.click("Send for review")
+    user.read(f"Cannot withdraw the rejected operation {stored.operation_id}")
+    assert user.open_files() == [("pay.csv", NEW), ("pay.csv", OLD)]
+
+
 def test_form_warns_if_the_rejected_content_is_chosen_again(user):
     user.send("Send for review", "pay.csv")
     user.reject("pay.csv")

@@ -3,6 +3,7 @@
 
 from functools import partial
 
+from approver_gui.errors import ApproverError, RefusedError
 from approver_gui.flows.ceremony.model import LoggedIn
 from approver_gui.flows.ceremony.page.corrections import (
     RejectedOperation,
@@ -10,6 +11,7 @@ from approver_gui.flows.ceremony.page.corrections import (
     without_corrected,
 )
 from approver_gui.flows.ceremony.page.file_notes import FileCorrection, correction_of
+from approver_gui.text import say
 from approver_gui.ui.coordinator.ceremony.model import CeremonyModel, PagePart
 from approver_gui.ui.coordinator.ceremony.stages.collecting import CollectingStage
 from approver_gui.ui.coordinator.ceremony.stages.file_watch import ChosenFileWatch
@@ -72,8 +74,11 @@ class CorrectionStage(PagePart):
             operation_id=operation_id,
             is_corrected=is_corrected,
         )
+
+        def failed(error: ApproverError) -> None:
+            title = say("Cannot withdraw the rejected operation {id}").format(id=operation_id)
+            self._model.noticed.emit(RefusedError(title, error.detail, error.hint))
+
         self._context.do(
-            step,
-            lambda _none: self._review.report_withdrawal([operation_id]),
-            self._model.noticed.emit,
+            step, lambda _none: self._review.report_withdrawal([operation_id]), failed
         )
