@@ -112,16 +112,19 @@ def _show_comparison(phrase: ComparisonPhrase, ceremony: Ceremony) -> None:
     )
 
 
-class CeremonyView(LiveView):
-    """The screen of a live ceremony."""
+class ExecutableView(LiveView):
+    """The base class for a screen with one button that executes the whole operation."""
 
-    def __init__(self) -> None:
+    def __init__(self, *parts: QWidget) -> None:
         super().__init__(DropBox())
         self.bar = CeremonyButtons(self.clock, self.more)
         self.act = self.bar.act
-        self.missing = self.bar.missing
         self._next_actions[self.act] = NextAction.EXECUTE
-        self.lay_out((), self.bar)
+        self.lay_out(parts, self.bar)
+
+
+class CeremonyView(ExecutableView):
+    """The screen of a live ceremony."""
 
     def show_scene(self, ceremony: Ceremony, scene: CeremonyViewState, now: datetime) -> None:
         is_ready = isinstance(ceremony.stage, ReadyToExecute)

@@ -11,19 +11,16 @@ from approver_gui.flows.ceremony.batch import BatchStatus, sentence_of
 from approver_gui.flows.ceremony.model import OutcomeUnknown, status_of
 from approver_gui.flows.ceremony.page.execution_steps import signable
 from approver_gui.flows.ceremony.page.headlines import deciding_part
-from approver_gui.flows.ceremony.page.status import NextAction
 from approver_gui.flows.ceremony.transactions import UnsignedTransaction, comparison_digest
 from approver_gui.signing.checks import Verdict
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import Label
-from approver_gui.ui.coordinator.ceremony.live_view import CeremonyButtons
+from approver_gui.ui.coordinator.ceremony.live_view import ExecutableView
 from approver_gui.ui.coordinator.ceremony.outcome_view import EndedView, outcome_detail
 from approver_gui.ui.coordinator.ceremony.texts import verdict_of
 from approver_gui.ui.coordinator.ceremony.widgets import (
     CeremonyStep,
     CeremonyViewState,
-    DropBox,
-    LiveView,
     ResultRow,
     ScrolledView,
 )
@@ -49,17 +46,12 @@ def _show_transaction(
     view.facts.show_text("\n".join((sentence, sha256, *parts)))
 
 
-class TransactionView(LiveView):
+class TransactionView(ExecutableView):
     """The screen of a transaction that has live tokens."""
 
     def __init__(self) -> None:
-        super().__init__(DropBox())
         self.signatures = Label(role="small", wrap=True)
-        self.bar = CeremonyButtons(self.clock, self.more)
-        self.act = self.bar.act
-        self.missing = self.bar.missing
-        self._next_actions[self.act] = NextAction.EXECUTE
-        self.lay_out((self.signatures,), self.bar)
+        super().__init__(self.signatures)
 
     def show_scene(self, status: BatchStatus, state: CeremonyViewState, now: datetime) -> None:
         count = len(status.file_statuses)

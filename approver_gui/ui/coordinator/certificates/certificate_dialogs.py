@@ -203,9 +203,8 @@ class IssueCertificateDialog(OrderDialog):
             self.days.setValue(profile.usual_days)
             self._usual_days = self.days.value()
         text = tr("The holder of this certificate can issue certificates without approvals.")
-        self.ca_warning.tell(text if is_ca else "")
-        for row in (self.ca_warning, self.domains):
-            self.form.setRowVisible(row, is_ca)
+        self.ca_warning.tell_in(self.form, text if is_ca else "")
+        self.form.setRowVisible(self.domains, is_ca)
         self.form.setRowVisible(self.names, not is_ca)
         self.form.setRowVisible(self._names_hint, not is_ca)
         self._suggest_names(replace=self.names.toPlainText() == self._suggested)
@@ -230,8 +229,7 @@ class IssueCertificateDialog(OrderDialog):
             ).format(count=len(csr.names))
         self._names_hint.show_text(hint)
         warnings = root_ca.name_warnings(csr, self._profile(), names) if csr else ()
-        self.left_out.tell(" ".join(map(translate, warnings)))
-        self.form.setRowVisible(self.left_out, bool(warnings))
+        self.left_out.tell_in(self.form, " ".join(map(translate, warnings)))
         self.refresh()
 
     def _read(self, path: Path | None) -> None:

@@ -79,7 +79,7 @@ def test_new_ceremony_page_shows_the_approvals_needed_and_the_time_left(at):
     )
     assert not view.act.isEnabled()
     assert view.act.accessibleDescription() == "2 approvals missing"
-    assert not view.missing.isVisible()
+    assert not view.bar.missing.isVisible()
     assert view.title.text() == "payment-0042.json"
     assert not view.steps.isVisible()
     assert view.phrase.words == to_pgp_words(sha256(ceremony.sheet.body).digest())[:8]
@@ -312,7 +312,7 @@ def test_buttons_are_disabled_while_waiting_for_cluster(at):
     view.act.click()
     at.stage.bot.waitUntil(at.stage.reached.is_set, timeout=60_000)
     assert not any(button.isEnabled() for button in (view.act, view.give_up, view.hand_out))
-    assert view.missing.text() == "Waiting for a response..."
+    assert view.bar.missing.text() == "Waiting for a response..."
     assert view.bar.waiting.isVisible()
     view.act.clicked.emit()  # a second click, from any source
     assert at.stage.reached.wait(60)

@@ -68,12 +68,7 @@ class DefaultKey(QObject):
         form.addRow(note)
         form.setRowVisible(note, False)
 
-        def render() -> None:
-            text = self._why_not_selected()
-            note.tell(text)
-            form.setRowVisible(note, bool(text))
-
-        self._selected.connect(render)
+        self._selected.connect(lambda: note.tell_in(form, self._why_not_selected()))
 
     def _why_not_selected(self) -> str:
         names = self._choice.names
@@ -143,10 +138,9 @@ class DefaultKey(QObject):
         self._selected.emit()
 
     def _default(self) -> KeyName | None:
-        names = self._choice.names
         suggested = self._suggested
         key = self.keys.default_key(
-            self._purposes, names, None if self._only_for else suggested
+            self._purposes, self._choice.names, None if self._only_for else suggested
         )
         if suggested and self._only_for and {*self._purposes} <= {self._only_for, None}:
             return suggested
