@@ -160,7 +160,7 @@ def test_qr_image_is_saved_without_overwriting(panel, stage):
     stage.choose(target)
     panel.save.click()
     assert read_picture(target.read_bytes()) == split(CONTENT).texts
-    assert "Image saved to" in visible_text(panel)
+    assert "Saved to" in visible_text(panel)
     stage.choose(target)
     panel.save.click()
     assert stage.dialog(QMessageBox).text() == "Cannot write the file"

@@ -15,7 +15,7 @@ from approver_gui.ui.approver.inbox.rows import note_of, state_of
 from approver_gui.ui.approver.request_rows import shown_id, shown_name
 from approver_gui.ui.controls.dialogs import PlainDialog, TaskDialog, ask_to_discard
 from approver_gui.ui.controls.layouts import FlowLayout, hbox, vbox
-from approver_gui.ui.controls.qr_codes import CodePanel
+from approver_gui.ui.controls.qr_codes import CodePanel, CodePanelDialog
 from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import MAX_LABEL_CHARACTERS, Label, button, text_view
 
@@ -115,16 +115,12 @@ class OperationDialog(TaskDialog):
             self._set_working(working=False)
 
 
-class ReplyCodeDialog(TaskDialog):
+class ReplyCodeDialog(CodePanelDialog):
     """A dialog that shows a stored reply as QR codes."""
 
     def __init__(self, content: bytes, parent: QWidget | None) -> None:
-        super().__init__(tr("Your signed reply"), "", parent)
-        self.note(tr("Let the coordinator scan this before you close the dialog."))
-        self.code = CodePanel("reply")
-        self.code.place_in(self)
-        self.cancel.setText(tr("Close"))
-        self.primary.hide()
+        advice = tr("Let the coordinator scan this before you close the dialog.")
+        super().__init__(tr("Your signed reply"), advice, CodePanel("reply"), parent)
         self.code.show_content(content, ANSWER_VERSION)
 
 
