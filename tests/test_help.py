@@ -19,16 +19,15 @@ from tests.guides import HELP_FOLDER, ROOT, find_in_source, heading_slugs
 VERDICTS = ("GOOD", "DOUBT", "STOP", "NOTE")
 _ENGLISH = ("**Passed:**", "**Warning:**", "**Stop:**")
 _GERMAN = ("**Bestanden:**", "**Warnung:**", "**Stopp:**")
-_WHOLE, _GANZ = ("**Compared:**", "**What to do:**"), ("**Verglichen w", "**Was tun:**")
-# For each page: its check prefixes, the labels required once per section, and its verdict
-# labels.
+_ADVICE, _GERMAN_ADVICE = "**What to do:**", "**Was tun:**"
+# For each page: its check prefixes, the label required once per section, and its verdicts.
 LABELS = {
-    "checks.md": ("TSXVK", _WHOLE, (*_ENGLISH, "**Note:**")),
-    "checks.de.md": ("TSXVK", _GANZ, (*_GERMAN, "**Hinweis:**")),
-    "certificates.md": ("C", _WHOLE, _ENGLISH),
-    "certificates.de.md": ("C", _GANZ, _GERMAN),
-    "merging.md": ("M", _WHOLE[1:], _ENGLISH),
-    "merging.de.md": ("M", _GANZ[1:], _GERMAN),
+    "checks.md": ("TSXVK", _ADVICE, (*_ENGLISH, "**Note:**")),
+    "checks.de.md": ("TSXVK", _GERMAN_ADVICE, (*_GERMAN, "**Hinweis:**")),
+    "certificates.md": ("C", _ADVICE, _ENGLISH),
+    "certificates.de.md": ("C", _GERMAN_ADVICE, _GERMAN),
+    "merging.md": ("M", _ADVICE, _ENGLISH),
+    "merging.de.md": ("M", _GERMAN_ADVICE, _GERMAN),
 }
 
 
@@ -63,7 +62,9 @@ def test_guide_documents_exactly_the_verdicts_of_each_check():
         for *verdicts, check in [re.findall(r"[TSXVK]\d+|good|note|doubt|stop", call)]
         for word in verdicts  # Both verdicts of "(good if ... else doubt)(".
     }
-    assert explicit | short == explained("checks.md")
+    # The introduction explains a pass, so an entry may leave it out.
+    assert explained("checks.md") <= explicit | short
+    assert {verdict for _check, verdict in (explicit | short) - explained("checks.md")} == {"GOOD"}
     explicit = find_in_source(r'"(M\d+)", (?:Verdict\.|_)(GOOD|DOUBT|STOP)')
     # Chosen at run time.
     one_sentence = {(check, "DOUBT") for check in ("M12", "M13", "M14", "M28")}
@@ -79,7 +80,7 @@ def test_check_sections_are_sorted_by_id_and_complete(page):
     )
     assert explained(page) == explained(page.replace(".de.", "."))
     for check_id, text in check_sections.items():
-        assert {text.count(label) for label in LABELS[page][1]} == {1}, check_id
+        assert text.count(LABELS[page][1]) == 1, check_id
 
 
 @pytest.mark.parametrize("page", LABELS)
