@@ -64,7 +64,9 @@ def test_guide_documents_exactly_the_verdicts_of_each_check():
     }
     # The introduction explains a pass, so an entry may leave it out.
     assert explained("checks.md") <= explicit | short
-    assert {verdict for _check, verdict in (explicit | short) - explained("checks.md")} == {"GOOD"}
+    assert {verdict for _check, verdict in (explicit | short) - explained("checks.md")} == {
+        "GOOD"
+    }
     explicit = find_in_source(r'"(M\d+)", (?:Verdict\.|_)(GOOD|DOUBT|STOP)')
     # Chosen at run time.
     one_sentence = {(check, "DOUBT") for check in ("M12", "M13", "M14", "M28")}
