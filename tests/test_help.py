@@ -82,7 +82,10 @@ def test_check_sections_are_sorted_by_id_and_complete(page):
     )
     assert explained(page) == explained(page.replace(".de.", "."))
     for check_id, text in check_sections.items():
-        assert text.count(LABELS[page][1]) == 1, check_id
+        # A check that can only pass needs no advice.
+        can_fail = any(label in text for label in LABELS[page][2][1:])
+        assert any(label in text for label in LABELS[page][2]), check_id
+        assert text.count(LABELS[page][1]) in ({1} if can_fail else {0, 1}), check_id
 
 
 @pytest.mark.parametrize("page", LABELS)
