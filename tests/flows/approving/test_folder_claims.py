@@ -3,6 +3,8 @@
 
 import shutil
 import time
+from concurrent.futures import ThreadPoolExecutor
+from contextvars import copy_context
 from dataclasses import replace
 
 import pytest
@@ -229,8 +231,9 @@ def test_removing_the_drive_ends_no_warning_and_does_not_prevent_signing(approve
 def test_silent_drive_does_not_prevent_the_check_before_signing(approver, silence):
     opened = approver.open_token()
     silence(approver.drive)
-    with time_limit(0.2):
-        assert flagged_checks(approver.flow.require(opened, USER1)) == set()
+    with time_limit(0.2), ThreadPoolExecutor(1) as worker:
+        checking = worker.submit(copy_context().run, approver.flow.require, opened, USER1)
+    assert flagged_checks(checking.result()) == set()
     assert silence.blocked
 
 
