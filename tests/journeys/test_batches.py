@@ -7,7 +7,7 @@ from hashlib import sha256
 import pytest
 from PySide6.QtCore import QEvent, QObject, Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QApplication, QMessageBox
 
 from approver_gui.flows.approving.states import TokenSaved
 from approver_gui.ui.approver.review.dialogs import RejectDialog, SignBatchDialog
@@ -130,6 +130,37 @@ def test_three_archives_take_eight_words_one_passphrase_and_at_most_six_clicks(
     coordinator.page.take_files(sorted(stage.drive.rglob("*.signed*")))
     coordinator.settle()
     sign_ready_files(coordinator, "3 of 3")
+
+
+def test_checksum_list_applies_to_every_file_after_the_drive_is_removed(coordinator, people):
+    request_tokens(coordinator)
+    person = people[0]
+    DRIVE.send(coordinator, person)
+    person.stage.drive.rename(person.stage.folder / "removed")
+    paste_checksums(person)
+    assert statuses(person) == [MATCHES] * 3
+
+
+@pytest.mark.long
+def test_checksum_list_that_came_with_the_batch_needs_a_confirmation(coordinator, people):
+    request_tokens(coordinator)
+    person = people[0]
+    stage = person.stage
+    stage.drives.append(stage.drive)
+    DRIVE.send(coordinator, person)
+    view = person.batch_view
+
+    def choose_list_in(folder):
+        (path := folder / "SHA256SUMS").write_text(CHECKSUMS)
+        stage.choose(path)
+        person.press(view.checksum.choose_list)
+        assert MATCHES not in statuses(person)
+
+    choose_list_in(person.page.batch.entries[0].opened.path.parent)
+    assert "proves nothing" in visible_text(view)
+    choose_list_in(stage.drive)
+    person.press(view.findChild(QMessageBox).button(QMessageBox.StandardButton.Yes))
+    assert statuses(person) == [MATCHES] * 3
 
 
 @pytest.mark.long

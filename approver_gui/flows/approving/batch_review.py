@@ -172,6 +172,11 @@ class BatchReview:
         return tuple(entry.opened for entry in self.entries if not entry.is_decided)
 
     @property
+    def comparable(self) -> tuple[TokenOpened, ...]:
+        """The files to which a checksum list can apply."""
+        return tuple(entry.opened for entry in self.entries if entry.opened.checksum)
+
+    @property
     def next_unseen(self) -> TokenOpened | None:
         return next((it.opened for it in self.entries if it.state is EntryState.UNSEEN), None)
 

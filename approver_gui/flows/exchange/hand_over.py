@@ -43,14 +43,14 @@ def hand_over[T](files: Iterable[T], sheet_of: Callable[[T], OperationRequest]) 
 
 
 def can_share_batch(first: OperationRequest, second: OperationRequest) -> bool:
-    """Return whether both are tokens, or both requests, from one requester for one key."""
+    """Return whether both are tokens, or both requests, of one requester, key and reason."""
     if any(sheet.payload is None or sheet.is_transaction for sheet in (first, second)):
         return False
     return _batch_fields(first) == _batch_fields(second)
 
 
 def _batch_fields(sheet: OperationRequest) -> tuple[object, ...]:
-    return bool(sheet.token), sheet.cluster, sheet.key, sheet.requester.lower()
+    return bool(sheet.token), sheet.cluster, sheet.key, sheet.requester.lower(), sheet.reason
 
 
 def _subject(sheet: OperationRequest) -> tuple[str, str]:

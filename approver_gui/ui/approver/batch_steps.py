@@ -81,10 +81,9 @@ class BatchSteps:
             self._page.change_batch(changed)
 
     def _compare(self, source: str | Path) -> None:
-        if batch := self._page.batch:
-            files = (entry.opened for entry in batch.entries)
-            if first := next((opened for opened in files if opened.checksum), None):
-                self.comparison.compare(first, source)
+        if self._page.batch and (files := self._page.batch.comparable):
+            others = tuple(it.attached_sheet for it in files[1:] if it.attached_sheet)
+            self.comparison.compare(files[0], source, others)
 
     def _ask_to_sign(self) -> None:
         self.view.checksum.field.submit_typed()  # The field may still have the focus.

@@ -54,9 +54,9 @@ class FileWordsDialog(TaskDialog):
         super().__init__(tr("Compare each file's own words"), "", parent)
         self.note(
             tr(
-                "The other person may have another number of files after a renewal, or see no"
-                " number in an earlier version. That is no reason to reject. Compare the words"
-                " of each file that is to be approved."
+                "A different number of files, or no number, is no reason to reject. Compare"
+                " each file's own words. Approve only the files whose words are the same on"
+                " both sides."
             )
         )
         columns: list[Column[FileWords]] = [

@@ -63,8 +63,9 @@ def signed_names(approver, batch, **options):
 
 
 def compare(approver, batch, text):
-    origin = ChecksumOrigin(is_for_batch=True)
-    list(approver.flow.comparing_checksum(batch.entries[0].opened, text, origin))
+    first, *others = batch.comparable
+    origin = ChecksumOrigin(others=tuple(it.attached_sheet for it in others))
+    list(approver.flow.comparing_checksum(first, text, origin))
     return batch.check_again(approver.flow)
 
 
@@ -161,3 +162,19 @@ def test_renewed_tokens_are_signed_only_if_the_repetition_is_accepted(approver):
         names = signed_names(approver, batch)
     assert (states(batch), names) == (["REPEATED"] * 2, [])
     assert signed_names(approver, batch, accepts_repeats=True) == ["a.txt", "b.txt"]
+
+
+def test_tick_for_renewed_tokens_approves_an_operation_only_once(approver):
+    first, _sheet = send(approver, "a.txt", b"Same\n")
+    approver.approve(approver.flow.open(first))
+    approver.clock.move(minutes=11)
+    first, _sheet = send(approver, "a.txt", b"Same\n")
+    send(approver, "b.txt", b"Same\n")
+    batch = open_batch(approver, first)
+    assert signed_names(approver, batch, accepts_repeats=True) == ["a.txt"]
+
+
+def test_files_with_different_reasons_in_a_downloads_folder_are_no_batch(approver):
+    first, _sheet = send(approver, "a.txt", reason="Salaries")
+    send(approver, "b.txt", reason="Suppliers")
+    assert not isinstance(open_batch(approver, first), BatchReview)

@@ -148,12 +148,11 @@ def compare_and_report(
         reference = _Reference(_parse(data), data)
     content = attached.preview.raw if attached.preview else b""
     own = _compare_file(attached, content, reference, is_chosen=not origin.is_for_batch)
-    batch = []
-    if (reference.checksums and origin.compares_neighbours) or reference.is_on_drive:
+    batch: Sequence[AttachedSheet] = origin.others or ()
+    if not origin.is_for_batch and (reference.checksums or reference.is_on_drive):
         batch = time_limited(attached.path.parent, lambda: batch_of(attached))
     others = yield from time_limited_steps(
-        attached.path.parent,
-        _compare_batch(batch if origin.compares_neighbours else (), reference),
+        attached.path.parent, _compare_batch(batch, reference)
     )
     others = [it for it in others if not _is_compared_namesake(it.attached, attached, journal)]
 

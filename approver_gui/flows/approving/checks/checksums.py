@@ -63,8 +63,13 @@ class ChecksumOrigin:
     places: tuple[Path, ...] = ()  # drives and shared folders that the caller knows of
     needs_confirmation: bool = False  # whether an unconfirmed match is left unrecorded
     is_confirmed: bool = False  # whether the approver says that it is from the author
-    is_for_batch: bool = False  # whether only a line with the file's name applies to it
-    compares_neighbours: bool = True  # whether a list also applies to the batch's other files
+    # A batch's other files to compare. If None, they are searched for in the folder.
+    others: tuple[AttachedSheet, ...] | None = None
+
+    @property
+    def is_for_batch(self) -> bool:
+        """Whether no file was chosen, so that only a line with a file's name applies to it."""
+        return self.others is not None
 
 
 def compared_hash(sheet: OperationRequest) -> Hash:

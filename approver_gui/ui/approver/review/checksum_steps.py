@@ -13,6 +13,7 @@ from approver_gui.errors import ApproverError
 from approver_gui.flows.approving.checks.checksums import ChecksumOrigin, ChecksumOutcome
 from approver_gui.flows.approving.checks.judging import TokenOpened
 from approver_gui.flows.approving.folder_search import HashingProgress
+from approver_gui.flows.approving.related_files import AttachedSheet
 from approver_gui.flows.approving.states import ChecksumCompared
 from approver_gui.text import safe_text
 from approver_gui.ui.approver.context import ApproverContext
@@ -44,15 +45,22 @@ class ChecksumSteps:
         self._question: QMessageBox | None = None
 
     def compare(
-        self, opened: TokenOpened, source: str | Path, *, is_confirmed: bool = False
+        self,
+        opened: TokenOpened,
+        source: str | Path,
+        others: tuple[AttachedSheet, ...] | None = None,
+        *,
+        is_confirmed: bool = False,
     ) -> None:
+        """Compare a file. A batch's page also passes its ``others``."""
+
         def steps() -> Iterator[HashingProgress | ChecksumCompared]:
             places = (*self._context.drives(), *([Path(inbox)] if inbox else []))
             origin = ChecksumOrigin(
                 places,
                 needs_confirmation=True,
                 is_confirmed=is_confirmed,
-                is_for_batch=not isinstance(self._review, ReviewView),
+                others=others,
             )
             yield from self._context.approving.comparing_checksum(opened, source, origin)
 
@@ -64,7 +72,7 @@ class ChecksumSteps:
 
         self.stop()
         inbox = self._context.settings.inbox_folder
-        search = BackgroundSearch(steps(), partial(self._on_progress, source))
+        search = BackgroundSearch(steps(), partial(self._on_progress, source, others))
         self._search = search
         self._review.set_comparing(True)
         self._review.checksum.show_notice(tr("Checking..."), "clock")
@@ -81,7 +89,10 @@ class ChecksumSteps:
             self._review.checksum.show_notice("")
 
     def _on_progress(
-        self, source: str | Path, updates: Sequence[HashingProgress | ChecksumCompared]
+        self,
+        source: str | Path,
+        others: tuple[AttachedSheet, ...] | None,
+        updates: Sequence[HashingProgress | ChecksumCompared],
     ) -> None:
         update = updates[-1]
         if isinstance(update, HashingProgress):
@@ -100,14 +111,16 @@ class ChecksumSteps:
             mark = "doubt" if is_inconclusive or update.warnings else "note"
             self._review.checksum.show_notice("\n".join(map(translate, remarks)), mark)
         if update.is_unconfirmed:
-            self._ask_about_origin(update, Path(source))
+            self._ask_about_origin(update, Path(source), others)
 
-    def _ask_about_origin(self, result: ChecksumCompared, path: Path) -> None:
+    def _ask_about_origin(
+        self, result: ChecksumCompared, path: Path, others: tuple[AttachedSheet, ...] | None
+    ) -> None:
         def answered() -> None:
             self._question = None
             box.deleteLater()
             if box.clickedButton() is box.button(choices.Yes):
-                self.compare(result.opened, path, is_confirmed=True)
+                self.compare(result.opened, path, others, is_confirmed=True)
 
         choices = QMessageBox.StandardButton
         question = tr(
