@@ -129,11 +129,13 @@ def every_payment_scene(stage: Stage, size: tuple[int, int]) -> Iterator[Scene]:
     yield "payments: selected row", stage.window
     stage.click(review.card.details)
     yield "payments: technical details", stage.window
-    for month, text in enumerate((b"limit = 5000", b"limit = 9000"), 1):
+    for month, limit in enumerate((5000, 9000), 1):
+        text = f"region = north-east\ncurrency = EUR\napprovers = 2\nlimit = {limit}\n".encode()
         stage.open_files(write_payload(stage.drive / f"limits-{month}", "limits.txt", text))
         if month == 1:
             stage.approve("Confirmed by phone")
-    review.content._chips.buttons()[2].click()
+    assert review.content.changes.isVisible()
+    review.content.changes.click()
     yield "text: differences", stage.window
     yield from _checksum_scenes(stage)
     whole = WholeScreen([encode_grid("A QR CODE", 1)])
