@@ -5,6 +5,9 @@ The Debian package and the Windows installer have no OpenSSL for ``hashlib``, wh
 to seven times slower than ``cryptography``. Small values can still use ``hashlib``.
 """
 
+import hashlib
+import os
+
 
 class Hasher:
     """An incremental SHA-2 hash, with the names and methods of ``hashlib``."""
@@ -23,3 +26,19 @@ class Hasher:
 
     def hexdigest(self) -> str:
         return self.digest().hex()
+
+
+def has_sha256() -> bool:
+    """Return whether OpenSSL's configuration lets both libraries compute SHA-256."""
+    try:
+        hashlib.sha256()
+    except ValueError:
+        return False
+    if "OPENSSL_CONF" in os.environ:  # cryptography's own OpenSSL reads no other file.
+        from cryptography.exceptions import InternalError
+
+        try:
+            Hasher()
+        except InternalError:
+            return False
+    return True
