@@ -13,7 +13,7 @@ from pathlib import Path
 from PySide6.QtWidgets import QApplication
 
 from approver_gui.airgap import Airgap
-from approver_gui.flows.approving.checks.judging import TokenOpened
+from approver_gui.flows.approving.checks.token_opened import TokenOpened
 from approver_gui.flows.approving.states import TokenSaved
 from approver_gui.journal import Journal
 from approver_gui.keys.store import KeyStore, no_keyring

@@ -40,7 +40,7 @@ from tooling.sample_operation import add_token, supplier_payment, write_operatio
 
 from approver_gui import dependencies
 from approver_gui.airgap import Airgap
-from approver_gui.flows.approving.checks.judging import TokenOpened
+from approver_gui.flows.approving.checks.token_opened import TokenOpened
 from approver_gui.flows.practice.cluster_session import ClusterPracticeSession
 from approver_gui.flows.practice.samples import SAMPLES, SampleFile
 from approver_gui.flows.practice.session import REQUESTER, PracticeStage, simulated_token

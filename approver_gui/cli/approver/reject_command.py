@@ -20,7 +20,7 @@ from approver_gui.cli.token_output import (
     show_token_start,
 )
 from approver_gui.errors import FileAccessError, RefusedError, UsageError
-from approver_gui.flows.approving.checks.judging import TokenOpened
+from approver_gui.flows.approving.checks.token_opened import TokenOpened
 from approver_gui.flows.approving.flow import ApproverFlow
 from approver_gui.flows.approving.replies import unused_reply_path
 from approver_gui.flows.files import require_writable

@@ -22,9 +22,9 @@ from approver_gui.flows.approving.batches import (
 )
 from approver_gui.flows.approving.checks.checksums import ChecksumOutcome
 from approver_gui.flows.approving.checks.claim_checks import REJECTED
-from approver_gui.flows.approving.checks.judging import TokenOpened
 from approver_gui.flows.approving.checks.preconditions import UnseenConsent, is_content_unseen
 from approver_gui.flows.approving.checks.reviews import REPEAT_ACKNOWLEDGEMENT
+from approver_gui.flows.approving.checks.token_opened import TokenOpened
 from approver_gui.flows.approving.flow import ApproverFlow
 from approver_gui.flows.approving.folder_search import HashingProgress
 from approver_gui.flows.approving.inbox.request_list import earlier_outcome

@@ -5,14 +5,16 @@ Repeating the steps changes nothing. If they are interrupted, they are completed
 in ``unfinished_decisions`` before the reply is returned, and before another file is checked.
 """
 
+__lazy_modules__ = ["approver_gui.flows.approving.checks.reviews"]
+
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime
 
 from approver_gui.errors import FileAccessError, JournalError
-from approver_gui.flows.approving.checks.judging import TokenOpened
 from approver_gui.flows.approving.checks.reviews import retract
+from approver_gui.flows.approving.checks.token_opened import TokenOpened
 from approver_gui.flows.approving.profiles.earlier_payloads import EarlierPayloads
 from approver_gui.flows.approving.record import AcceptedRequest, records_of
 from approver_gui.flows.approving.related_files import RelatedFiles

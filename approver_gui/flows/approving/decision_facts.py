@@ -5,7 +5,6 @@ Their names are a stored format.
 """
 
 from approver_gui.flows.approving.checks.claim_checks import with_rejections_as_warnings
-from approver_gui.flows.approving.checks.judging import TokenOpened
 from approver_gui.flows.approving.checks.preconditions import UnseenConsent, lacks_preview
 from approver_gui.flows.approving.checks.record_checks import (
     asked_facts,
@@ -18,6 +17,7 @@ from approver_gui.flows.approving.checks.reviews import (
     history_facts,
     rejected_facts,
 )
+from approver_gui.flows.approving.checks.token_opened import TokenOpened
 from approver_gui.flows.approving.record import (
     POLICY,
     REQUEST,

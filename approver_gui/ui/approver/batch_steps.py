@@ -8,7 +8,7 @@ from typing import Protocol
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.approving.batch_review import BatchReview
-from approver_gui.flows.approving.checks.judging import TokenOpened
+from approver_gui.flows.approving.checks.token_opened import TokenOpened
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.decisions import DecisionPage, DecisionSteps
 from approver_gui.ui.approver.review.batch_view import BatchReviewView

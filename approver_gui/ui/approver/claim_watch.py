@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from PySide6.QtCore import QObject, Signal
 from PySide6.QtWidgets import QApplication
 
-from approver_gui.flows.approving.checks.judging import TokenOpened
+from approver_gui.flows.approving.checks.token_opened import TokenOpened
 from approver_gui.flows.approving.folder_claims import look_again
 from approver_gui.ui.controls.worker import Timer, Worker, ignore
 

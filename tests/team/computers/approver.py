@@ -9,7 +9,7 @@ from pathlib import Path
 
 from approver_gui import settings
 from approver_gui.cli.exit_codes import ExitCode
-from approver_gui.flows.approving.checks.judging import TokenOpened
+from approver_gui.flows.approving.checks.token_opened import TokenOpened
 from approver_gui.flows.approving.code_exchange import content_of, keep_received, pack_files
 from approver_gui.flows.approving.flow import ApproverFlow
 from approver_gui.flows.approving.inbox.rows import InboxNote, InboxRow, InboxState

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from PySide6.QtWidgets import QApplication, QFileDialog, QPushButton
 
-from approver_gui.flows.approving.checks.judging import TokenOpened
+from approver_gui.flows.approving.checks.token_opened import TokenOpened
 from approver_gui.journal import JournalEvent
 from approver_gui.tokens import operation_file
 from approver_gui.ui.approver.combine_page import SaveRejectedDialog

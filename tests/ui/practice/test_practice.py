@@ -15,7 +15,7 @@ from PySide6.QtWidgets import QApplication
 
 from approver_gui.airgap import detect_airgap
 from approver_gui.errors import RefusedError
-from approver_gui.flows.approving.checks.judging import TokenOpened
+from approver_gui.flows.approving.checks.token_opened import TokenOpened
 from approver_gui.flows.ceremony.transactions import finished_transaction
 from approver_gui.flows.cluster.cluster_connection import Embedded
 from approver_gui.flows.practice.session import PracticeStage
@@ -413,7 +413,7 @@ import os, sys
 from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QApplication, QLabel, QMainWindow
 from approver_gui import dependencies, launcher, no_network
-from approver_gui.flows.approving.checks.judging import TokenOpened
+from approver_gui.flows.approving.checks.token_opened import TokenOpened
 from approver_gui.settings import AppFolders
 from approver_gui.ui.practice.first_lesson import FirstLessonGuide
 

@@ -6,6 +6,8 @@
 - A match applies only to the same operation and file name, so it includes a request's tokens.
 """
 
+__lazy_modules__ = ["approver_gui.parsing.checksum_lists"]
+
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from enum import Enum, auto

@@ -2,7 +2,7 @@
 """The card and title that identify a payload in a dialog if its content cannot be shown."""
 
 from approver_gui.flows.approving.checks.checksums import ChecksumOutcome
-from approver_gui.flows.approving.checks.judging import TokenOpened
+from approver_gui.flows.approving.checks.token_opened import TokenOpened
 from approver_gui.payloads.preview import Coverage
 from approver_gui.text import safe_text, say
 from approver_gui.ui.controls.blocks import Surface

@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QMessageBox
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.approving.checks.checksums import ChecksumOrigin, ChecksumOutcome
-from approver_gui.flows.approving.checks.judging import TokenOpened
+from approver_gui.flows.approving.checks.token_opened import TokenOpened
 from approver_gui.flows.approving.folder_search import HashingProgress
 from approver_gui.flows.approving.related_files import AttachedSheet
 from approver_gui.flows.approving.states import ChecksumCompared

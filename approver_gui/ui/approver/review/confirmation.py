@@ -9,9 +9,9 @@ from PySide6.QtWidgets import QWidget
 
 from approver_gui.errors import ApproverError
 from approver_gui.flows.approving.checks.checksums import ChecksumOutcome
-from approver_gui.flows.approving.checks.judging import TokenOpened
 from approver_gui.flows.approving.checks.preconditions import UnseenConsent
 from approver_gui.flows.approving.checks.reviews import REPEAT_ACKNOWLEDGEMENT
+from approver_gui.flows.approving.checks.token_opened import TokenOpened
 from approver_gui.flows.approving.overview import overview
 from approver_gui.flows.approving.record import AcceptedRequest
 from approver_gui.flows.approving.states import PendingSignature

@@ -12,7 +12,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QSizePolicy
 
 from approver_gui.flows.approving.checks.correction_checks import QUESTION, finding_about
-from approver_gui.flows.approving.checks.judging import TokenOpened
+from approver_gui.flows.approving.checks.token_opened import TokenOpened
 from approver_gui.flows.approving.signer import MissingKey
 from approver_gui.signing.checks import (
     RECORD_BYTES,
