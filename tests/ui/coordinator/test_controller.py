@@ -142,7 +142,7 @@ def test_page_signals_navigate_to_other_pages(logged_in_ui):
     assert controller.operation.isVisible()
     controller.operation.left.emit()
     assert controller.ceremony.isVisible()
-    controller.ceremony.report_asked.emit(ceremony.id)
+    controller.ceremony.ending.report_asked.emit(ceremony.id)
     logged_in_ui.settle()
     assert tabs.currentIndex() == EVIDENCE
     logged_in_ui.do(lambda flow: flow.session.close())

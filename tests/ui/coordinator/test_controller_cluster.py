@@ -93,7 +93,7 @@ def test_window_offers_to_save_the_signature_of_a_closed_ceremony_until_it_is_sa
     assert not stage.controller.unsaved.isVisible()  # the page itself shows it
 
     stage.do(lambda flow: flow.forget(ceremony.id))
-    stage.controller.ceremony.put_away.emit()
+    stage.controller.ceremony.ending.removed.emit()
     stage.settle()
     assert stage.controller.unsaved.isVisible()
     path = tmp_path / "payment.sig"
