@@ -113,7 +113,7 @@ def send_the_first_token(day):
     day.cus.click("Request token")
     day.expect("unsent", blue="Copy to")
     day.cus.click_and_choose("Copy to USB drive", day.drive)
-    day.expect("sent", blue="Add files")
+    day.expect("sent", blue="Add replies")
 
 
 def approve_as_ann(day):
@@ -134,7 +134,7 @@ def expire_with_one_approval(day):
     ann.click("Import key")
     approve_as_ann(day)
     day.cus.read("1 of 2 approvals")
-    day.expect("sent", blue="Add files")
+    day.expect("sent", blue="Add replies")
     copy = shutil.copy(day.token(1), day.team.private / "token.json")
     day.shift += timedelta(minutes=11)
     day.cus.read("Token expired")
@@ -146,7 +146,7 @@ def receive_a_late_signature_and_a_rejection(day, late):
     day.cus.click("Request new token")
     shutil.copy(late, day.token(2).parent)
     day.cus.read("Signed the previous token")
-    day.expect("sent", "late", blue="Add files")
+    day.expect("sent", "late", blue="Add replies")
     day.laptop.window.open_files([day.token(2)])
     day.ann.click("Reject")
     day.ann.type("Reason", REASON)

@@ -111,7 +111,9 @@ def _has_executed(cluster) -> bool:
 
 def _send_and_wait(user: _User) -> None:
     user.click("Copy to")
-    user.wait_for_replies(lambda: user.choose_from_more("Add files", *user.exchange.approvals))
+    user.wait_for_replies(
+        lambda: user.choose_from_more("Add replies", *user.exchange.approvals)
+    )
 
 
 @contextmanager
@@ -244,7 +246,7 @@ def _with_drives(stage: SetupStage, exchange: Exchange) -> Iterator[None]:
 
 
 def _add_mail(user: _User) -> None:
-    user.click_and_choose("Add files", *user.exchange.approvals)
+    user.click_and_choose("Add replies", *user.exchange.approvals)
 
 
 @contextmanager

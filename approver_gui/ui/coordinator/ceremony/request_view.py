@@ -98,7 +98,8 @@ class RequestView(LiveView):
             tr("The review ended at {time}.")
             if request.is_expired
             else tr(
-                "Open for review until {time}. The countdown starts when you request the token."
+                "Open for review until {time}. Once you request the token, approvers have ten"
+                " minutes to confirm."
             )
         )
         self.period.tell(period.format(time=local_time(request.until)))

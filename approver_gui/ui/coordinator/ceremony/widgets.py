@@ -536,7 +536,7 @@ class ReplyCard(QWidget):
         self.approver_statuses = ApproverCards()
         self.hand_out = QAction(tr("Copy to USB drive..."), self)
         self.show_code = QAction(tr("Show QR code..."), self)
-        self.add_files = QAction(tr("Add files..."), self)
+        self.add_files = QAction(tr("Add replies..."), self)
         self.read_code = QAction(tr("Scan QR code..."), self)
         self.send_button = action_button(self.hand_out)
         self.add_button = action_button(self.add_files)

@@ -21,11 +21,21 @@ _MAX_NOTES = 3
 
 
 class ExportPeriodDialog(TaskDialog):
-    """A dialog that asks for a period and a new folder, and then shows the result."""
+    """A dialog that asks for a period and a new folder, and then shows the result.
+
+    ``since`` and ``until`` are the dates by which the list is filtered.
+    """
 
     has_badge = False  # The export covers all clusters.
 
-    def __init__(self, context: CoordinatorContext, worker: Worker, parent: QWidget) -> None:
+    def __init__(
+        self,
+        context: CoordinatorContext,
+        worker: Worker,
+        parent: QWidget,
+        since: date | None = None,
+        until: date | None = None,
+    ) -> None:
         super().__init__(tr("Export a period for an auditor"), tr("Export..."), parent)
         self._context = context
         self._worker = worker
@@ -35,7 +45,8 @@ class ExportPeriodDialog(TaskDialog):
             " complete journals, which also cover other periods."
         )
         self.note(text)
-        periods = usual_periods(context.clock().astimezone(UTC).date())
+        today = context.clock().astimezone(UTC).date()
+        periods = usual_periods(today)
         self._periods = [*periods.values()]
         self.preset = ComboBox(items=[*map(translate, periods), tr("Other dates")])
         self.first = QLineEdit()
@@ -51,6 +62,10 @@ class ExportPeriodDialog(TaskDialog):
         self.put_below(self.outcome)
         self.preset.currentIndexChanged.connect(self._fill)
         self._fill(0)
+        if since or until:
+            self.preset.setCurrentIndex(len(periods))
+            self.first.setText(str(since or ""))
+            self.last.setText(str(until or today))
 
     def _fill(self, preset: int) -> None:
         for period in self._periods[preset : preset + 1]:

@@ -301,7 +301,7 @@ class TeamPage(FileDropPage):
         self.quorum_bar = TableToolBar(self.quorums, "keys")
         self.quorum_bar.export_button.setText(tr("Save keys as CSV..."))
         self.quorum_bar.arranged.connect(self._select_chosen)
-        text = tr("A key is missing here if none of its users has logged in on this computer.")
+        text = tr("Only keys whose owner or users have logged in on this computer are listed.")
         self.unlisted = Label(text, role="muted", wrap=True)
         self.key_panel = KeyPanel(self.context, self.trouble)
         self.panel = PersonPanel(can_change=self.context.recognition is not None)

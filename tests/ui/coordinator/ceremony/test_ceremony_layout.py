@@ -20,6 +20,7 @@ from approver_gui.keys.roster import dump
 from approver_gui.ui.coordinator.ceremony.page import CeremonyPage
 from tests.flows.cluster_harness import a_roster
 from tests.hsm.approvers import approved_sheet
+from tests.ui.coordinator.chosen_files import ChosenFileWindow
 from tests.ui.findings import visible_text
 
 MOST_WORDS = 60
@@ -77,7 +78,7 @@ def test_each_step_of_an_honest_ceremony_is_short_and_has_one_main_button(stage)
     assert_calm(page, "Copy to stick", most_words=70)
     place = page.view.act.geometry()
     stage.press(page.view.send_button)
-    assert_calm(page, "Add files...", most_words=70)
+    assert_calm(page, "Add replies...", most_words=70)
     assert "Drop or paste replies here" in visible_text(page)
     assert page.view.box.watch.currentText() == "stick"
     approve(stage, page)
@@ -90,11 +91,21 @@ def test_each_step_of_an_honest_ceremony_is_short_and_has_one_main_button(stage)
     assert page.outcome.verification.isVisible()
 
 
+def test_form_explains_the_choice_between_a_review_and_a_token(logged_in_ui):
+    window = ChosenFileWindow(logged_in_ui)
+    window.choose()
+    assert "A token lasts ten minutes" in window.text
+    window.press(window.form.review)
+    assert "approvers have ten minutes to confirm" in window.text
+    window.choose(window.write(b"Notes", "notes.txt"), key="free-key")
+    assert "ten minutes" not in window.text
+
+
 def test_rare_actions_are_in_the_menu(stage):
     page = request_archive(stage)
     viewing = {"View content", "Activity log", "Technical details"}
     sending = {"Copy to stick", "Copy with options...", "Show QR code...", "Read aloud"}
-    others = {"Add files...", "Scan QR code...", "New operation...", "Cancel operation..."}
+    others = {"Add replies...", "Scan QR code...", "New operation...", "Cancel operation..."}
     assert menu_of(page.view) == viewing | sending | others
     approve(stage, page)
     stage.press(page.view.act)

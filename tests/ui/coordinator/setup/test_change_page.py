@@ -48,7 +48,7 @@ def test_admin_sees_the_stored_keys_with_their_date(stage):
 
     shown = {row[1]: row for row in rows(stage.page.quorums.rows)}
     assert shown[KEY][:5] == ["1", KEY, "2 of 3", "2026-03-14", ", ".join(USERS)]
-    assert "A key is missing here if" in visible_text(stage.page)
+    assert "Only keys whose owner or users" in visible_text(stage.page)
     assert statuses(stage)[USERS[1]] == "can approve"
     assert {row[1]: row[4] for row in rows(stage.page.rows)}["admin"] == ""
 

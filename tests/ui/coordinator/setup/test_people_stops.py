@@ -277,7 +277,7 @@ def test_file_chooser_closes_when_reply_is_found(visiting):
     visiting.enter_password()
     visiting.write_reply()
     choosers = visiting.when_modal(QFileDialog, lambda _dialog: visiting.page.controller.poll())
-    visiting.click(button_of(visiting, "Add files..."))
+    visiting.click(button_of(visiting, "Add replies..."))
     assert len(choosers) == 1
     visiting.press("Register key")
 
