@@ -154,7 +154,7 @@ def test_one_of_several_drives_must_be_chosen(visiting):
     visiting.drives += (other,)
     visiting.type_password()
     visiting.poll()
-    assert not visiting.page.progress.primary.isEnabled()
+    visiting.bot.waitUntil(lambda: not visiting.page.progress.primary.isEnabled())
     choose_from_menu(visiting, "Choose a drive or folder...", "other")
     visiting.press()
     assert visiting.stop.token.saved.path.parent == other
@@ -164,7 +164,8 @@ def test_one_of_several_drives_must_be_chosen(visiting):
     visiting.settle()
     assert visiting.stop.token.saved.path.parent == visiting.drive
     assert visiting.context.settings.hand_over_folder == str(visiting.drive)
-    assert visiting.page.window().findChild(DriveWatch).destination == visiting.drive
+    watch = visiting.page.window().findChild(DriveWatch)  # It scans on its own timer.
+    visiting.bot.waitUntil(lambda: watch.destination == visiting.drive)
 
 
 def test_key_is_registered_only_after_its_words_are_shown(visiting):
