@@ -10,13 +10,7 @@ from pathlib import Path
 from random import Random
 
 import pytest
-from PySide6.QtWidgets import (
-    QAbstractButton,
-    QApplication,
-    QComboBox,
-    QLineEdit,
-    QPlainTextEdit,
-)
+from PySide6.QtWidgets import QApplication, QComboBox, QLineEdit, QPlainTextEdit
 
 from approver_gui.flows.ceremony.operations.payload import MAX_KEPT_BYTES
 from tests.flows.ceremony.recipients import openssl_succeeds
@@ -85,21 +79,13 @@ def approve_release(journey: SetupJourney, name: str, checksums: str) -> None:
     computer = journey.approvers[name]
     computer.drives = [journey.tokens]
     approver = journey.user_of(computer)
-    is_pasted = False
-    for _ in range(FILE_COUNT):
-        approver.click("Review")
-        approver.find(QAbstractButton, "Approve")
-        fields = approver.controls(QPlainTextEdit, "The author's checksum")
-        if fields and not is_pasted:
-            QApplication.clipboard().setText(checksums)
-            fields[0].paste()
-            is_pasted = True
-        approver.click(r"Approve\.\.\.")
-        if approver.controls(QLineEdit, "Passphrase"):
-            approver.type("Passphrase", PASSPHRASE)
-        approver.click("Approve")
-        approver.read("Approval saved")
-    assert is_pasted
+    approver.click("Review")
+    QApplication.clipboard().setText(checksums)
+    approver.find(QPlainTextEdit, "The author's checksum").paste()
+    approver.click(f"Approve {FILE_COUNT} files")
+    approver.type("Passphrase", PASSPHRASE)
+    approver.click("Approve")
+    approver.read(f"{FILE_COUNT} approvals saved")
     approver.click("Done")
     computer.drives = []
 
