@@ -194,7 +194,7 @@ class PolicyPanel(Panel):
         self._collect()
 
     def _collect(self, dialog: PolicyApprovalsDialog | None = None) -> None:
-        paths = ask_files(self, tr("Open signed files for a policy change"))
+        paths = ask_files(self, tr("Add signed files"))
         if not paths:
             return
 
@@ -557,7 +557,7 @@ class TeamPage(FileDropPage):
 
     def export_roster(self) -> None:
         if path := ask_new_file(self, tr("Export roster"), "roster.json"):
-            message = tr("Roster saved to {path}").format(path=path)
+            message = tr("Saved to {path}").format(path=path)
             self.trouble.show_trouble(None)
             self._do(
                 lambda _flow: self.people.export(path), lambda _none: self.said.emit(message)

@@ -338,7 +338,7 @@ def test_roster_export_never_overwrites_a_file(coordinator_ui, page):
     coordinator_ui.choose(target)
     with coordinator_ui.bot.waitSignal(page.said) as blocker:
         page.export.click()
-    assert blocker.args == [f"Roster saved to {target}"]
+    assert blocker.args == [f"Saved to {target}"]
     assert target.read_bytes() == dump(a_roster())
     coordinator_ui.choose(target)
     coordinator_ui.press(page.export)
