@@ -32,7 +32,7 @@ from approver_gui.journal import Journal
 from approver_gui.signing.checks import Verdict
 from approver_gui.signing.token_file import ServiceToken
 from approver_gui.system import IS_WINDOWS
-from approver_gui.text import safe_text, say
+from approver_gui.text import say
 from approver_gui.tokens.approval_count import FileFinding
 from approver_gui.tokens.codec import comparison_digest, dump, token_start
 from approver_gui.tokens.rejection import Rejection
@@ -65,7 +65,7 @@ from approver_gui.ui.controls.layouts import (
 from approver_gui.ui.controls.page_stack import ScrollArea, scaled
 from approver_gui.ui.controls.panels import DropArea, EdgeFrame, MessageBar, MessagePanel
 from approver_gui.ui.controls.screen_reader import announce
-from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.theme import tr, translate, window_text
 from approver_gui.ui.controls.widgets import (
     ElidedLabel,
     Heading,
@@ -678,7 +678,7 @@ class OtherTokensPanel(MessagePanel):
     def _add_link(self, file: InputFile, token: ServiceToken) -> None:
         label = tr("Switch to {file}").format(file=button_words(self._name_of(file)))
         link = button(label, partial(self._switch_to, token), role="link")
-        description = safe_text(f"{file.name}: {describe_token(token)}")
+        description = window_text(f"{file.name}: {describe_token(token)}")
         link.setToolTip(plain_tip(description))
         link.setAccessibleDescription(description)
         self._link_row.addWidget(link)
@@ -734,7 +734,7 @@ class SetAsidePanel(MessagePanel):
 def _names(files: Sequence[InputFile]) -> str:
     """List the names of the newest files."""
     newest = sorted(files, key=lambda file: file.modified_s or 0, reverse=True)
-    names = [safe_text(PurePath(file.name).name) for file in newest[:_MOST_NAMED]]
+    names = [window_text(PurePath(file.name).name) for file in newest[:_MOST_NAMED]]
     if len(files) > _MOST_NAMED:
         names.append("\u2026")
     return ", ".join(names)

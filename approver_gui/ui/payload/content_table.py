@@ -38,10 +38,10 @@ from approver_gui.payloads.main_list import (
 from approver_gui.payloads.payment_rows import SAME_PAYMENT, RowChange, RowState
 from approver_gui.payloads.payments import amounts
 from approver_gui.payloads.preview import Payment, RowMark, Value
-from approver_gui.text import safe_text, say
+from approver_gui.text import say
 from approver_gui.ui.controls.page_stack import font_scale, scaled
 from approver_gui.ui.controls.tables import Index, share_width
-from approver_gui.ui.controls.theme import colours, drawn, tr, translate
+from approver_gui.ui.controls.theme import colours, drawn, tr, translate, window_text
 from approver_gui.ui.controls.widgets import plain_tip
 from approver_gui.ui.payload.sections import MAX_COLUMNS, cell_text, shortened
 
@@ -458,7 +458,7 @@ class ContentModel(QAbstractTableModel):
 
     def shown(self, position: int, column: int) -> str:
         text = self.columns[column].text(self.rows[position])
-        return safe_text(text if self.entries.is_transaction else shortened(text))
+        return window_text(text if self.entries.is_transaction else shortened(text))
 
     def lines(self, position: int, column: int) -> list[str]:
         """Return the lines of text to draw in a cell.
@@ -490,7 +490,7 @@ class ContentModel(QAbstractTableModel):
 
     def findings(self, row: int) -> list[str]:
         """Return a row's findings or change, and its last payment date if it has one."""
-        texts = [safe_text(self._status(row))]
+        texts = [window_text(self._status(row))]
         if day := self._last_paid(row):
             texts.append(tr("last on {day}").format(day=day))
         return texts
@@ -573,7 +573,7 @@ class ContentModel(QAbstractTableModel):
         self, section: int, orientation: Qt.Orientation, role: int = _Role.DisplayRole
     ) -> object:
         if orientation is Qt.Orientation.Horizontal and role == _Role.DisplayRole:
-            return safe_text(shortened(self.columns[section].title))
+            return window_text(shortened(self.columns[section].title))
         if orientation is Qt.Orientation.Horizontal and role == _Role.TextAlignmentRole:
             return self.columns[section].alignment
         return None
@@ -653,7 +653,7 @@ class ContentTable(QTableView):
         orders = menu.addMenu(tr("Sort by"))
         for at, column in enumerate(self.rows.columns):
             if column.title:
-                title = safe_text(shortened(column.title)).replace("&", "&&")
+                title = window_text(shortened(column.title)).replace("&", "&&")
                 order = descending if column.kind in ("amount", "last") else ascending
                 orders.addAction(title, partial(header.setSortIndicator, at, order))
         menu.popup(self.viewport().mapToGlobal(place))

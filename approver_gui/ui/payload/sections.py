@@ -28,7 +28,7 @@ from approver_gui.payloads.preview import (
     PreviewSection,
     Value,
 )
-from approver_gui.text import local_time, safe_text
+from approver_gui.text import local_time
 from approver_gui.ui.controls.layouts import (
     FlowLayout,
     clear,
@@ -40,7 +40,7 @@ from approver_gui.ui.controls.layouts import (
 )
 from approver_gui.ui.controls.page_stack import ScrollArea, scaled
 from approver_gui.ui.controls.tables import Column, Table
-from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.theme import tr, translate, window_text
 from approver_gui.ui.controls.widgets import MAX_LABEL_CHARACTERS, Label, button, set_accessible
 from approver_gui.ui.controls.worker import Timer
 from approver_gui.ui.payload.paged_text import PagedText
@@ -82,7 +82,7 @@ def shortened(text: str) -> str:
 
 def _one_line(value: Value) -> str:
     """Escape line feeds, so that one value cannot look like two fields."""
-    return cell_text(value).replace("\n", safe_text("\n"))
+    return cell_text(value).replace("\n", window_text("\n"))
 
 
 def fields_text(fields: Iterable[Cells]) -> str:
@@ -125,13 +125,13 @@ def cells_table(
         return shortened(f"({count}) " * (count > 1) + "; ".join(texts))
 
     count = len(headings) or len(lines[0])
-    titles = [safe_text(shortened(cell_text(heading))) for heading in headings[:MAX_COLUMNS]]
+    titles = [window_text(shortened(cell_text(heading))) for heading in headings[:MAX_COLUMNS]]
     titles = titles or [""] * min(count, MAX_COLUMNS)
     columns = [Column(heading, partial(cell, index)) for index, heading in enumerate(titles)]
     if other_fields or count > MAX_COLUMNS:
         columns.append(Column(tr("Other fields"), remaining))
     table = Table(columns, title, headings=bool(headings), most=VISIBLE_ROWS, one_line=True)
-    table.whole = whole
+    table.whole = range(whole)
     table.setFrameShape(QFrame.Shape.NoFrame)
     table.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
     table.show_rows(range(len(lines)))
@@ -375,4 +375,4 @@ def comparison_words(compared: Comparison) -> str:
             "This file is not identical to {name}, which you approved for this key at {time},"
             " but no changed field or line can be listed."
         )
-    return message.format(name=safe_text(last.name), time=local_time(last.at))
+    return message.format(name=window_text(last.name), time=local_time(last.at))

@@ -76,7 +76,7 @@ def test_narrow_table_keeps_its_leading_columns_at_full_width(model, show):
     assert view.selectionBehavior() is QAbstractItemView.SelectionBehavior.SelectRows
     assert not view.tabKeyNavigation()
     assert view.horizontalHeader().isHidden()
-    view.whole = 1
+    view.whole = (0,)
     view.resize(400, 200)
     view.need([300, 300])
     assert view.columnWidth(0) == 300

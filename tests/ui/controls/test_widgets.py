@@ -20,6 +20,7 @@ from approver_gui.ui.controls.theme import (
     apply_style_sheet,
     colours,
     set_appearance,
+    translate,
 )
 from approver_gui.ui.controls.widgets import (
     DigestLabel,
@@ -70,6 +71,13 @@ def test_label_shows_untrusted_text_escaped_and_without_markup(qapp):
     label = Label("Until 2026-03-14T12:00:00Z, in /media/stick/long-name.crt.", wrap=True)
     pieces = label.text().split("\u200b")  # times and file extensions are not split
     assert (pieces[0], pieces[-1]) == ("Until 2026-03-14T12:00:00Z, in /", "crt.")
+
+
+def test_omitted_characters_are_counted_in_the_language_of_the_window(german):
+    message = say("key {key}").format(key="x" * 1999)
+    assert translate(message).endswith("x... (noch 1799 Zeichen)")
+    assert Label("x" * 2001).text().endswith("x... (noch 1 Zeichen)")
+    assert str(message).endswith("x... (1799 more characters)")
 
 
 @pytest.mark.parametrize(

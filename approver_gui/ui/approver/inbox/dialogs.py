@@ -10,13 +10,13 @@ from approver_gui.flows.approving.code_exchange import ANSWER_VERSION
 from approver_gui.flows.approving.inbox.rows import InboxRow, InboxState
 from approver_gui.flows.approving.record import PENDING_LIMIT, InboxReminder
 from approver_gui.system import supports_qr_codes
-from approver_gui.text import Sentence, safe_text
+from approver_gui.text import Sentence
 from approver_gui.ui.approver.inbox.rows import note_of, state_of
 from approver_gui.ui.approver.request_rows import shown_id, shown_name
 from approver_gui.ui.controls.dialogs import PlainDialog, TaskDialog, ask_to_discard
 from approver_gui.ui.controls.layouts import FlowLayout, hbox, vbox
 from approver_gui.ui.controls.qr_codes import CodePanel, CodePanelDialog
-from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.theme import tr, translate, window_text
 from approver_gui.ui.controls.widgets import MAX_LABEL_CHARACTERS, Label, button, text_view
 
 
@@ -130,7 +130,7 @@ class UnlistedFilesDialog(PlainDialog):
     def __init__(self, problems: Sequence[Sentence], parent: QWidget | None) -> None:
         title = tr("Some files are not listed")
         super().__init__(title, parent, 760, 440)
-        lines = (safe_text(translate(problem), MAX_LABEL_CHARACTERS) for problem in problems)
+        lines = (window_text(translate(problem), MAX_LABEL_CHARACTERS) for problem in problems)
         self.text = text_view(title, "\n\n".join(lines))
         heading = Label(title, role="question", wrap=True)
         close = hbox(None, button(tr("Close"), self.close))

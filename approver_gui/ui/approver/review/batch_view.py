@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QWidget
 
 from approver_gui.flows.approving.batch_review import BatchEntry, BatchReview, EntryState
 from approver_gui.flows.approving.folder_search import HashingProgress
+from approver_gui.flows.approving.inbox.token_queue import MAX_FILES
 from approver_gui.signing.checks import Finding, Verdict
 from approver_gui.tokens.findings import sort_by_severity
 from approver_gui.ui.approver.review.view import sheet_claims
@@ -133,7 +134,8 @@ class BatchReviewView(QWidget):
             Column(tr("Content"), _content),
             Column(tr("Status"), _status, _colour),
         )
-        self.table = Table(columns, tr("Files of the batch"), one_line=True)
+        self.table = Table(columns, tr("Files of the batch"), wraps=True)
+        self.table.fitted = MAX_FILES
         self.table.spare = (1,)
         self.table.draw_as_card()
         self.table.setMinimumHeight(scaled(_TABLE_HEIGHT))

@@ -3,12 +3,12 @@
 
 from PySide6.QtWidgets import QPlainTextEdit, QTabWidget, QWidget
 
-from approver_gui.text import grouped_hex, safe_text, to_pgp_words
+from approver_gui.text import grouped_hex, to_pgp_words
 from approver_gui.tokens.codec import Token, digests, dump
 from approver_gui.ui.approver.review.decision_bar import format_signed_data
 from approver_gui.ui.controls.dialogs import PlainDialog
 from approver_gui.ui.controls.layouts import hbox, vbox
-from approver_gui.ui.controls.theme import tr
+from approver_gui.ui.controls.theme import tr, window_text
 from approver_gui.ui.controls.widgets import (
     button,
     copy_text,
@@ -34,7 +34,7 @@ class BytesDialog(PlainDialog):
             (tr("Signed data"), format_signed_data(token)),
             (tr("JSON (unverified)"), dump(token).decode("ascii")),
         ):
-            lines = (safe_text(line, 20_000) for line in text.split("\n"))
+            lines = (window_text(line, 20_000) for line in text.split("\n"))
             page = text_view(title, "\n".join(lines))
             set_property(page, "fixed", value=True)
             page.setLineWrapMode(QPlainTextEdit.LineWrapMode.NoWrap)

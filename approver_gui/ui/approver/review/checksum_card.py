@@ -4,10 +4,10 @@
 from approver_gui.flows.approving.checks.checksums import ChecksumOutcome
 from approver_gui.flows.approving.checks.token_opened import TokenOpened
 from approver_gui.payloads.preview import Coverage
-from approver_gui.text import safe_text, say
+from approver_gui.text import say
 from approver_gui.ui.controls.blocks import Surface
 from approver_gui.ui.controls.layouts import vbox
-from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.theme import tr, translate, window_text
 from approver_gui.ui.controls.widgets import Label
 from approver_gui.ui.payload.checksum_view import ChecksumSummary
 
@@ -49,7 +49,7 @@ class DecisionChecksumCard(Surface):
         self._unstated = unstated
         self.summary = ChecksumSummary()
         payload = opened.attached_sheet.file.sheet.payload if opened.attached_sheet else None
-        name = safe_text(payload.name) if payload else ""
+        name = window_text(payload.name) if payload else ""
         claim = tr('The sender calls it "{name}".').format(name=name)
         vbox(self, self.summary, Label(claim, role="muted", wrap=True), spacing=4, margin=10)
         self.show_result(opened)

@@ -15,11 +15,10 @@ from approver_gui.flows.approving.checks.token_opened import TokenOpened
 from approver_gui.flows.approving.folder_search import HashingProgress
 from approver_gui.flows.approving.related_files import AttachedSheet
 from approver_gui.flows.approving.states import ChecksumCompared
-from approver_gui.text import safe_text
 from approver_gui.ui.approver.context import ApproverContext
 from approver_gui.ui.approver.review.view import ReviewView
 from approver_gui.ui.controls.screen_reader import announce
-from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.theme import tr, translate, window_text
 from approver_gui.ui.controls.widgets import add_help_key
 from approver_gui.ui.controls.worker import BackgroundSearch
 
@@ -126,7 +125,7 @@ class ChecksumSteps:
         question = tr(
             "Did you get {name} from the author? It is on the drive or shared folder that"
             " brought this operation, so the sender could have put it there."
-        ).format(name=safe_text(path.name))
+        ).format(name=window_text(path.name))
         box = QMessageBox(
             QMessageBox.Icon.Question,
             tr("Compare checksum"),

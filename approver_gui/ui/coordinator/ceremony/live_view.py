@@ -14,7 +14,7 @@ from approver_gui.flows.ceremony.late_rejections import (
     late_status,
     late_verdict,
 )
-from approver_gui.flows.ceremony.model import Ceremony, ReadyToExecute
+from approver_gui.flows.ceremony.model import Ceremony, CoordinatorState, ReadyToExecute
 from approver_gui.flows.ceremony.operations.kinds import SignPayload
 from approver_gui.flows.ceremony.page.execution_steps import is_vetoed, signable
 from approver_gui.flows.ceremony.page.status import NextAction
@@ -22,13 +22,13 @@ from approver_gui.flows.ceremony.rejections.objections import rejected_by
 from approver_gui.flows.ceremony.sheets import token_words
 from approver_gui.flows.gate.objections import rejection_words
 from approver_gui.signing.checks import Verdict
-from approver_gui.text import Sentence, nested_sentences, safe_text, say
+from approver_gui.text import Sentence, nested_sentences, say
 from approver_gui.tokens.codec import comparison_digest, token_start
 from approver_gui.ui.controls.blocks import ComparisonPhrase, MoreMenu, action_button
 from approver_gui.ui.controls.layouts import FlowLayout
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.tables import Column, Table
-from approver_gui.ui.controls.theme import mark, mark_colour, tr, translate
+from approver_gui.ui.controls.theme import mark, mark_colour, tr, translate, window_text
 from approver_gui.ui.controls.widgets import (
     Label,
     button,
@@ -41,6 +41,7 @@ from approver_gui.ui.coordinator.ceremony.texts import (
     facts,
     missing,
     signing_details,
+    with_key_label,
 )
 from approver_gui.ui.coordinator.ceremony.verification_row import VerificationRow
 from approver_gui.ui.coordinator.ceremony.widgets import (
@@ -86,15 +87,19 @@ class CeremonyButtons(Footer):
         width = self.width() - 2 * self.lines.contentsMargins().left()
         self.act.setText(words_for(self._words, self.act, width))
 
-    def show_ceremony(self, ceremony: Ceremony, *, is_acting: bool) -> None:
+    def show_ceremony(
+        self, ceremony: Ceremony, session: CoordinatorState | None, *, is_acting: bool
+    ) -> None:
         is_ready = isinstance(ceremony.stage, ReadyToExecute) and not is_vetoed(ceremony)
-        label = translate(ceremony.operation.button())
-        self._words = safe_text(label)
+        label = translate(
+            with_key_label(ceremony.operation.button(), ceremony.operation, session)
+        )
+        self._words = window_text(label)
         if isinstance(ceremony.operation, SignPayload):  # the screen's title names the file
             key = ceremony.operation.key
-            self._words = safe_text(tr("Sign with {key}").format(key=key.label or key.short))
+            self._words = window_text(tr("Sign with {key}").format(key=key.label or key.short))
         self._fit_words()
-        self.act.setToolTip(plain_tip(safe_text(label)))
+        self.act.setToolTip(plain_tip(window_text(label)))
         self.act.setEnabled(is_ready and not is_acting)
         note = tr("Waiting for a response...") if is_acting else translate(missing(ceremony))
         self.missing.tell(note if is_acting else "")
@@ -137,7 +142,7 @@ class CeremonyView(ExecutableView):
         self.headline.setAccessibleDescription(in_line(facts(ceremony.operation)))
         self.segments.show_count(len(ceremony.tally.votes), ceremony.tally.needed)
         _show_comparison(self.phrase, ceremony)
-        self.bar.show_ceremony(ceremony, is_acting=scene.is_acting)
+        self.bar.show_ceremony(ceremony, self.session, is_acting=scene.is_acting)
         self.show_around(scene, lacks_replies=not is_ready or is_vetoed(ceremony))
         self.show_time(ceremony, now)
 

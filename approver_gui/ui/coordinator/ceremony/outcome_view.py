@@ -38,11 +38,11 @@ from approver_gui.flows.ceremony.page.status import (
 )
 from approver_gui.flows.ceremony.receipts import receipt_of
 from approver_gui.flows.ceremony.via_executor import without_known_rejections
-from approver_gui.text import grouped_hex, safe_text
+from approver_gui.text import grouped_hex
 from approver_gui.ui.controls.blocks import action_button
 from approver_gui.ui.controls.layouts import FlowLayout, clear, marked, vbox, widget_of
 from approver_gui.ui.controls.panels import MessagePanel
-from approver_gui.ui.controls.theme import fixed_font, tr, translate
+from approver_gui.ui.controls.theme import fixed_font, tr, translate, window_text
 from approver_gui.ui.controls.widgets import (
     Heading,
     Icon,
@@ -177,7 +177,7 @@ class EndedView(ScrolledView):
             else tr("Saved")
         )
         self.notice.show_status("file", tr("Not saved yet") if is_unsaved else text)
-        self.notice.setToolTip(plain_tip(safe_text(str(path or ""))))
+        self.notice.setToolTip(plain_tip(window_text(str(path or ""))))
         set_property(self.notice.words, "role", "strong" if is_unsaved else "muted")
 
     def _show_approvers(self, ceremonies: Sequence[Ceremony]) -> None:

@@ -25,14 +25,14 @@ from approver_gui.flows.ceremony.page.state import CeremonyPageState, RequestRow
 from approver_gui.flows.ceremony.page.status import PageStatus
 from approver_gui.flows.files import media
 from approver_gui.signing.checks import Verdict
-from approver_gui.text import safe_text, say
+from approver_gui.text import say
 from approver_gui.ui.controls.dialogs import ask_folder
 from approver_gui.ui.controls.fields import SideList
 from approver_gui.ui.controls.layouts import TurningSplitter, vbox, widget_of
 from approver_gui.ui.controls.page_stack import PageStack, scaled
 from approver_gui.ui.controls.panels import EdgeFrame, MessageBar
 from approver_gui.ui.controls.screen_reader import announce
-from approver_gui.ui.controls.theme import mark, tr, translate
+from approver_gui.ui.controls.theme import mark, tr, translate, window_text
 from approver_gui.ui.controls.widgets import Label, plain_tip
 from approver_gui.ui.controls.worker import Timer
 from approver_gui.ui.coordinator.ceremony.late_banner import LateRejectionBanner
@@ -440,7 +440,8 @@ class CeremonyPage(FileDropPage):
             self._render()
 
     def _with_hand_over(self, view: ScrolledView) -> ScrolledView:
-        """Show in a view where the selection's files are, and return the view."""
+        """Give a view the session and the place of the selection's files, and return it."""
+        view.session = self._context.state
         view.show_hand_over(self.board.operation_id(self.board.chosen), self.hand_over.state())
         return view
 
@@ -497,10 +498,11 @@ class CeremonyList(EdgeFrame):
             how = translate(status)
             op_id = board.operation_id(row.id)
             item = self.list.item(at)
-            text = f"{safe_text(name)}\n{how}\n{op_id}".rstrip()
+            text = f"{window_text(name)}\n{how}\n{op_id}".rstrip()
             if item.text() != text:
                 item.setText(text)
-                item.setToolTip(plain_tip(safe_text(f"{name}: {how} ({op_id or row.id})")))
+                item.setToolTip(plain_tip(window_text(f"{name}: {how} ({op_id or row.id})")))
+                self.list.scheduleDelayedItemsLayout()  # the text may need more lines
             item.setIcon(mark(verdict))
         if chosen in row_ids and self.list.currentRow() != row_ids.index(chosen):
             self.list.setCurrentRow(row_ids.index(chosen))

@@ -16,9 +16,11 @@ from approver_gui.flows.ceremony.batch import (
 )
 from approver_gui.flows.ceremony.model import (
     Ceremony,
+    CoordinatorState,
     Deadline,
     DeadlineSource,
     Executed,
+    LoggedIn,
     ReadyToExecute,
     status_of,
 )
@@ -45,6 +47,15 @@ def sentence_of_whole(execution: Execution) -> Sentence:
     if isinstance(operation := execution.operation, SignTransaction):
         return sentence_of([BatchFile(Path(), operation)])
     return operation.sentence()
+
+
+def with_key_label(
+    sentence: Sentence, operation: Operation, state: CoordinatorState | None
+) -> Sentence:
+    """Return a sentence about an operation without a key reference that is not needed."""
+    if operation.key and isinstance(state, LoggedIn):
+        return sentence.format(key=state.cluster_state.key_words(operation.key))
+    return sentence
 
 
 def facts(operation: Operation) -> tuple[Sentence, ...]:

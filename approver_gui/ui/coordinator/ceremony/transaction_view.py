@@ -17,7 +17,7 @@ from approver_gui.ui.controls.theme import tr, translate
 from approver_gui.ui.controls.widgets import Label
 from approver_gui.ui.coordinator.ceremony.live_view import ExecutableView
 from approver_gui.ui.coordinator.ceremony.outcome_view import EndedView, outcome_detail
-from approver_gui.ui.coordinator.ceremony.texts import verdict_of
+from approver_gui.ui.coordinator.ceremony.texts import verdict_of, with_key_label
 from approver_gui.ui.coordinator.ceremony.widgets import (
     CeremonyStep,
     CeremonyViewState,
@@ -32,7 +32,7 @@ def _show_transaction(
     """Update the widgets that a transaction's live and outcome screens have in common."""
     items = status.batch.items
     name = items[0].operation.payload.name
-    sentence = translate(sentence_of(items))
+    sentence = translate(with_key_label(sentence_of(items), items[0].operation, view.session))
     view.show_title(name, sentence, state.content)
     line = tr("Signature {part}: ID in the journal {id}, digest {digest}")
     parts = (
@@ -69,7 +69,7 @@ class TransactionView(ExecutableView):
             comparison_digest(slowest, status.ceremonies),
             follows_request=slowest.review is not None,
         )
-        self.bar.show_ceremony(slowest, is_acting=state.is_acting)
+        self.bar.show_ceremony(slowest, self.session, is_acting=state.is_acting)
         self.act.setEnabled(bool(signable(status)) and not state.is_acting)
         self.show_around(state, lacks_replies=not signable(status))
         self.phrase.setVisible(has_tokens)  # The words cover all tokens.

@@ -20,7 +20,7 @@ from approver_gui.flows.ceremony.late_rejections import (
     late_status,
     late_verdict,
 )
-from approver_gui.flows.ceremony.model import Deadline
+from approver_gui.flows.ceremony.model import CoordinatorState, Deadline
 from approver_gui.flows.ceremony.page.drive_copies import HandOverState
 from approver_gui.flows.ceremony.page.event_log import CeremonyEventLog
 from approver_gui.flows.ceremony.page.status import (
@@ -33,7 +33,7 @@ from approver_gui.flows.exchange.watched_folder import FolderContent, FolderStat
 from approver_gui.payloads.display import CONTENT_NOT_SHOWN
 from approver_gui.signing.checks import Finding, Verdict
 from approver_gui.system import supports_qr_codes
-from approver_gui.text import Sentence, safe_text
+from approver_gui.text import Sentence
 from approver_gui.ui.controls.batch_words import BatchPhrase
 from approver_gui.ui.controls.blocks import (
     GAP,
@@ -59,7 +59,7 @@ from approver_gui.ui.controls.layouts import (
 from approver_gui.ui.controls.page_stack import ScrollArea, scaled
 from approver_gui.ui.controls.panels import DropArea, EdgeFrame, MessagePanel
 from approver_gui.ui.controls.tables import FindingsTable
-from approver_gui.ui.controls.theme import colours, tr, translate
+from approver_gui.ui.controls.theme import colours, tr, translate, window_text
 from approver_gui.ui.controls.widgets import (
     CheckLinks,
     ElidedLabel,
@@ -75,6 +75,7 @@ from approver_gui.ui.coordinator.ceremony.adding_files import EventTable, Import
 from approver_gui.ui.coordinator.ceremony.texts import (
     expiry_message,
     facts,
+    with_key_label,
 )
 
 # --- Drop area for signed files ---
@@ -135,7 +136,7 @@ class DropBox(DropArea):
             for at, path in enumerate(known, len(self._no_folder)):
                 self.watch.addItem(button_words(path.name or str(path)).replace("&&", "&"))
                 tip = Qt.ItemDataRole.ToolTipRole
-                self.watch.setItemData(at, safe_text(str(path)), tip)
+                self.watch.setItemData(at, window_text(str(path)), tip)
             self.watch.addItem(tr("Choose a folder..."))
         if choices:
             self.watch.setCurrentIndex(choices.index(folder))
@@ -371,8 +372,8 @@ class ApproverCard(QWidget):
         self.status.show_status(line.mark or "waiting", line.status)
         self.status.setVisible(bool(line.status))
         spoken = ". ".join(filter(None, (line.status, line.detail)))
-        self.setAccessibleName(safe_text(f"{line.name}: {spoken}" if spoken else line.name))
-        self.name.setAccessibleDescription(safe_text(spoken))
+        self.setAccessibleName(window_text(f"{line.name}: {spoken}" if spoken else line.name))
+        self.name.setAccessibleDescription(window_text(spoken))
 
 
 class ApproverCards(QWidget):
@@ -669,6 +670,7 @@ class ScrolledView(QWidget):
         self.log = Disclosure(tr("Activity log"), self.event_table)
         self.operation_id = Label(role="small", focus=True)
         self.facts = Label(role="small", wrap=True, focus=True)
+        self.session: CoordinatorState | None = None  # confirms the labels of keys
         self.technical = vbox(None, self.operation_id, self.facts)
         self.details = Disclosure(tr("Technical details"), self.technical)
         self.view_content = QAction(tr("View content"), self)
@@ -763,7 +765,8 @@ class ScrolledView(QWidget):
     ) -> None:
         operation = execution.operation
         what = tr("ID in the journal: {id}")
-        self.show_title(translate(operation.title()), translate(operation.sentence()), content)
+        summary = with_key_label(operation.sentence(), operation, self.session)
+        self.show_title(translate(operation.title()), translate(summary), content)
         self.facts.show_text(f"{what.format(id=execution.id)}\n{in_line(facts(operation))}")
 
     def show_status(self, status: PageStatus) -> None:

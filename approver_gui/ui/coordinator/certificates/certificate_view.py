@@ -68,6 +68,8 @@ class CertificateList(Surface):
         self.view = Table(columns, name, row=scaled(_ROW_HEIGHT), one_line=True)
         for column in range(4, len(columns)):
             self.view.hideColumn(column)
+        self.view.spare = (1,)
+        self.view.whole = (2, 3)
         self.view.setMinimumHeight(scaled(_LEAST_HEIGHT))
         self.view.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Ignored)
         self.bar = TableToolBar(self.view, "certificates")

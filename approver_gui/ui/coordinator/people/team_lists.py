@@ -16,9 +16,9 @@ from approver_gui.hsm.answers import (
 )
 from approver_gui.hsm.types import KeyClass
 from approver_gui.keys.roster import RosterUser
-from approver_gui.text import local_time, safe_text
+from approver_gui.text import local_time
 from approver_gui.ui.controls.tables import Column, Table, verdict_column
-from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.theme import tr, translate, window_text
 from approver_gui.ui.controls.widgets import MAX_LABEL_CHARACTERS
 from approver_gui.ui.coordinator.ceremony.forms.operation_forms import is_secp256k1
 
@@ -59,7 +59,7 @@ class TeamList[R](Table[R]):
     def details_of(self, row: R) -> str:
         """Return one line for each of a row's details that is known."""
         cells = (
-            (it.title, safe_text(it.text(row), MAX_LABEL_CHARACTERS)) for it in self._details
+            (it.title, window_text(it.text(row), MAX_LABEL_CHARACTERS)) for it in self._details
         )
         return "\n".join(f"{title}: {text}" for title, text in cells if text)
 

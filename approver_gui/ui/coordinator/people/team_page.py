@@ -40,7 +40,7 @@ from approver_gui.flows.setup.running.stops import PartState
 from approver_gui.hsm.types import Role
 from approver_gui.journal import Entry
 from approver_gui.keys.roster import Roster, RosterUser, present_terms
-from approver_gui.text import Sentence, first_words, local_time, safe_text
+from approver_gui.text import Sentence, first_words, local_time
 from approver_gui.tokens.operation_file import MAX_FILE_BYTES
 from approver_gui.tokens.voters import Policy
 from approver_gui.ui.controls.blocks import Disclosure, MoreMenu
@@ -56,7 +56,7 @@ from approver_gui.ui.controls.layouts import FlowLayout, TurningSplitter, hbox, 
 from approver_gui.ui.controls.page_stack import PageStack, ScrollArea
 from approver_gui.ui.controls.panels import MessageBar, MessagePanel, Panel, empty_panel
 from approver_gui.ui.controls.tables import TableToolBar
-from approver_gui.ui.controls.theme import tr, translate
+from approver_gui.ui.controls.theme import tr, translate, window_text
 from approver_gui.ui.controls.widgets import (
     Label,
     button,
@@ -135,7 +135,7 @@ class PolicyPanel(Panel):
                 words=first_words(bytes.fromhex(request.text("rules_sha256"))),
             )
         self._sent.tell(text)
-        self.setAccessibleDescription(safe_text(text))
+        self.setAccessibleDescription(window_text(text))
 
     def _needs_approvals(self) -> bool:
         has_cluster = self._context.keeper.cluster is not None

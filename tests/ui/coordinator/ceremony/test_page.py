@@ -74,9 +74,7 @@ def test_new_ceremony_page_shows_the_approvals_needed_and_the_time_left(at):
     until = "Expires 12:10:00 UTC (assuming 10 minutes)"
     assert view.clock.time_label.accessibleName() == f"10:00 left, {until}"
     assert view.act.text() == "Sign with release-key"
-    assert (
-        view.act.accessibleName() == "Sign payment-0042.json with key release-key (0x220e) now"
-    )
+    assert view.act.accessibleName() == "Sign payment-0042.json with key release-key now"
     assert not view.act.isEnabled()
     assert view.act.accessibleDescription() == "2 approvals missing"
     assert not view.bar.missing.isVisible()

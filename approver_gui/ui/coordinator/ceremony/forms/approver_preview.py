@@ -13,13 +13,13 @@ from approver_gui.flows.approving.checks.content_checks import COMPARISON_ADVICE
 from approver_gui.flows.ceremony.operations.payload import large_file_note
 from approver_gui.flows.ceremony.page.drafts import DraftPreview, OperationDraft, preview_draft
 from approver_gui.signing.checks import Verdict
-from approver_gui.text import grouped_hex, safe_text
+from approver_gui.text import grouped_hex
 from approver_gui.ui.controls.blocks import CaptionedValue, StatusLine, Surface
 from approver_gui.ui.controls.fields import ComboBox
 from approver_gui.ui.controls.layouts import FlowLayout, clear, hbox, vbox, widget_of
 from approver_gui.ui.controls.page_stack import scaled
 from approver_gui.ui.controls.panels import MessageBar, MessagePanel
-from approver_gui.ui.controls.theme import mark, tr, translate
+from approver_gui.ui.controls.theme import mark, tr, translate, window_text
 from approver_gui.ui.controls.widgets import Label, button, set_accessible, set_property
 from approver_gui.ui.controls.worker import Worker
 from approver_gui.ui.payload.checksum_view import is_checksum_the_content
@@ -127,7 +127,7 @@ class ApproverPreview(QWidget):
         self._drafts = drafts
         counts = self._warning_counts
         self._warning_counts = {draft: counts[draft] for draft in drafts if draft in counts}
-        names = [safe_text(draft.name) for draft in drafts]
+        names = [window_text(draft.name) for draft in drafts]
         if names != [self.file.itemText(index) for index in range(self.file.count())]:
             with QSignalBlocker(self.file):
                 self.file.clear()
@@ -143,7 +143,7 @@ class ApproverPreview(QWidget):
 
     def select_next(self, name: str) -> None:
         """Select this file in the next batch that is previewed."""
-        self._next_name = safe_text(name)
+        self._next_name = window_text(name)
 
     def _selected(self) -> OperationDraft | None:
         return self._drafts[self.file.currentIndex()] if self._drafts else None

@@ -8,10 +8,10 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 
 from approver_gui.flows.ceremony.operations.consequences import Consequence
 from approver_gui.flows.gate.objections import Objection, ObjectionError, decide
-from approver_gui.text import Sentence, safe_text
+from approver_gui.text import Sentence
 from approver_gui.tokens.sheet import MAX_REASON_CHARACTERS
 from approver_gui.ui.controls.layouts import clear, vbox, widget_of
-from approver_gui.ui.controls.theme import tr
+from approver_gui.ui.controls.theme import tr, window_text
 from approver_gui.ui.controls.widgets import captioned
 
 
@@ -55,7 +55,7 @@ class ConsentFields(QWidget):
                 text = tr("To abandon key {label} permanently, type its label")
             field = self.labels[label] = QLineEdit()
             field.textChanged.connect(self.changed)
-            caption = text.format(label=safe_text(label))
+            caption = text.format(label=window_text(label))
             self._fields.addWidget(widget_of(captioned(caption, field)))
         with QSignalBlocker(self.reason):
             self.reason.clear()
@@ -71,7 +71,7 @@ class ConsentFields(QWidget):
             text = tr("Key {label} would be blocked. See the summary.")
             if labels[0] in self._lost:
                 text = tr("Key {label} would be lost. See the summary.")
-            return text.format(label=safe_text(labels[0]))
+            return text.format(label=window_text(labels[0]))
         try:
             decide(self._objections, self.reason.text(), self._objections)
         except ObjectionError:
