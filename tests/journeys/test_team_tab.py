@@ -63,7 +63,7 @@ def test_coordinator_finds_who_can_approve_and_how_many_can_be_lost(setup_journe
     assert shown(people)["robin"]["Approves"] == "payments-key"
 
     click_row(keys, "payments-key")
-    user.read("Losing two more approvers would lock you out permanently")
+    user.read("Losing two approvers would lock you out permanently")
     assert "0x" not in user.text
     click_row(people, "robin")
     user.read("Can approve: payments-key")

@@ -249,9 +249,9 @@ def test_requesters_are_barred_only_if_the_policy_says_so():
     ("users", "verdict", "lacking", "words"),
     [
         (2, STOP, 3, "Locked out: 3 approvals are required, but only 2 can approve"),
-        (3, DOUBT, 2, "Losing one more approver would lock you out permanently: 3 approvals"),
-        (4, DOUBT, 1, "Losing two more approvers would lock you out permanently"),
-        (5, GOOD, 0, "Losing 3 more approvers would lock you out permanently"),
+        (3, DOUBT, 2, "Losing one approver would lock you out permanently: 3 approvals"),
+        (4, DOUBT, 1, "Losing two approvers would lock you out permanently"),
+        (5, GOOD, 0, "Losing 3 approvers would lock you out permanently"),
         (6, GOOD, 0, "3 approvals are required and 6 can approve"),
     ],
 )

@@ -29,7 +29,10 @@ class VerificationRow(QWidget):
         self._text = saved.command
         advice = [*saved.limitations]
         if saved.command:
-            message = say("To verify, run the command in {file} next to the signed content.")
+            message = say(
+                "To verify, run the command in {file} next to the signed content. OpenSSL uses"
+                " the signature's binary copy."
+            )
             advice.append(message.format(file=saved.command_name))
         if saved.copies:
             message = say("Give recipients the signed content, which was saved as {files}.")

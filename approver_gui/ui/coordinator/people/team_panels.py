@@ -166,7 +166,7 @@ class KeyPanel(ScrollArea):
         self._mark.draw(mark_name(status.verdict))
         self._name.show_text(translate(status.subject))
         lines = [" ".join(map(translate, status.explanation()))]
-        if status.quorum and status.quorum.names:
+        if status.quorum and status.quorum.needed > 1 and status.quorum.names:
             lines.append(tr("Approvers: {names}").format(names=", ".join(status.quorum.names)))
         if status.listed_at:
             lines.append(

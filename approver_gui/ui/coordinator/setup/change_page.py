@@ -178,8 +178,8 @@ class _ExecutorCommandsView(ManualView):
 class _ChangeFinishedView(LastView):
     def __init__(self, controller: SetupController, stop: stops.FinishedStop) -> None:
         about = tr(
-            "Click Finish to see who can approve now. If other computers use the roster, export"
-            " it for them."
+            "Click Finish to see who can approve now. If other computers use the roster (the"
+            " list of approvers and their public keys), export it for them."
         )
         rows = controller.progress.changes if controller.progress else ()
         is_whole = all(row.state is not PartState.SKIPPED for row in rows)

@@ -16,7 +16,6 @@ from approver_gui.flows.setup.people.change import (
     PeopleChange,
     pending_change,
 )
-from approver_gui.flows.setup.people.steps import preview
 from approver_gui.flows.setup.running import stops
 from approver_gui.flows.setup.running.stops import ChangeStep, PartState
 from approver_gui.journal import JournalEvent
@@ -25,7 +24,13 @@ from approver_gui.settings import AppFolders
 from approver_gui.tokens.codec import parse
 from approver_gui.tokens.voters import Policy
 from tests.flows.ceremony.replies import token_rejection
-from tests.flows.setup.change_harness import ChangeHarness, replacing_user3, user_config
+from tests.flows.setup.change_harness import (
+    USER3_LEAVES,
+    ChangeHarness,
+    preview_change,
+    replacing_user3,
+    user_config,
+)
 from tests.flows.setup.runs import NOT_NOW, refusing
 from tests.hsm.approvers import key_of
 
@@ -268,9 +273,16 @@ def test_an_owner_who_left_stays_out_of_later_policies(tmp_path):
 @pytest.mark.long
 def test_a_warning_that_only_lost_the_date_of_its_listing_is_not_confirmed_again(tmp_path):
     team = ChangeHarness(tmp_path)
-    change, known = replacing_user3(team), team.flow.services.recognition.known_keys.load()
-    shown = preview(change, team.flow.read_facts().cluster_state, known, team.roster).warnings
+    shown = preview_change(team, USER3_LEAVES).warnings
     assert any("based on the key listing" in str(warning) for warning in shown)
-    team.open(change, shown)
-    team.until(lambda stop: isinstance(stop, stops.VisitStop))
+    team.open(USER3_LEAVES, shown)
+    team.until(lambda stop: isinstance(stop, stops.ApprovalsStop))
     assert not any(isinstance(stop, stops.ReviewStop) for stop in team.seen)
+
+
+@pytest.mark.long
+def test_a_change_warns_about_the_reserve_only_if_it_falls(tmp_path):
+    team = ChangeHarness(tmp_path)
+    assert preview_change(team, replacing_user3(team)).warnings == ()
+    warnings = preview_change(team, USER3_LEAVES).warnings
+    assert any("Key release-key: 2 can approve" in str(it) for it in warnings)

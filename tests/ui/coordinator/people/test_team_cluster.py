@@ -65,7 +65,7 @@ def test_page_lists_users_keys_and_lockout_risk(coordinator_ui, page):
     assert not page.table.selectionModel().hasSelection()
     shown = visible_text(page)
     consequence = "lock you out permanently: 2 approvals are required and 3 can approve."
-    assert f"Losing two more approvers would {consequence}" in shown
+    assert f"Losing two approvers would {consequence}" in shown
     assert "0x22" not in shown
     page.key_panel.details.link.click()
     coordinator_ui.press(page.refresh)  # The key stays selected.
@@ -82,7 +82,7 @@ def test_admin_sees_the_reserve_of_the_admins(coordinator_ui, page):
     coordinator_ui.harness.raise_m()
     coordinator_ui.log_in("admin")
     page.quorums.selectRow(list(details(page.quorums)).index("Admin operations"))
-    assert "Losing two more approvers would lock you out" in visible_text(page.key_panel)
+    assert "Losing two approvers would lock you out" in visible_text(page.key_panel)
     assert not page.key_panel.save_key.isVisible()
 
 
@@ -265,7 +265,7 @@ def test_number_of_problems_and_height_of_the_key_list_are_limited_with_many_key
 
     coordinator_ui.harness.faults[ListKeys] = alter_response(many)
     coordinator_ui.log_in()
-    assert visible_text(page.problems).count("Losing one more") == MAX_WARNINGS
+    assert visible_text(page.problems).count("Losing one approver") == MAX_WARNINGS
     assert f"And {40 - MAX_WARNINGS} more." in visible_text(page)
     assert len(rows(page.quorums.rows)) == 40 + 1
     assert page.quorums.height() < 10 * page.quorums.rowHeight(0)
