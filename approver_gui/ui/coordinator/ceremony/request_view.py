@@ -14,6 +14,7 @@ from approver_gui.flows.ceremony.page.status import NextAction
 from approver_gui.flows.cluster.cluster_state import PASSWORD_REPLACES_KEY
 from approver_gui.flows.exchange.hand_over import FileWords
 from approver_gui.text import Sentence, local_time, say
+from approver_gui.ui.controls.blocks import action_button
 from approver_gui.ui.controls.dialogs import TaskDialog
 from approver_gui.ui.controls.fields import ComboBox
 from approver_gui.ui.controls.layouts import FlowLayout, widget_of
@@ -72,8 +73,8 @@ class RequestView(LiveView):
         self.act = button(tr("Request token"))
         self._next_actions[self.act] = NextAction.REQUEST_TOKEN
         self.bar = Footer()
-        controls = (self.clock, self.missing, self.more, self.act)
-        self.bar.lines.addLayout(FlowLayout(*controls, apart=3, spacing=12))
+        controls = (self.clock, self.missing, self.more, action_button(self.new), self.act)
+        self.bar.lines.addLayout(FlowLayout(*controls, apart=4, spacing=12))
         self.lay_out((self._files,), self.bar)
 
     def show_request(self, request: RequestScene, scene: CeremonyViewState, at: int) -> None:

@@ -123,7 +123,7 @@ def key_list() -> TeamList[QuorumStatus]:
         Column(
             tr("As of"), lambda row: local_time(row.listed_at)[:10] if row.listed_at else ""
         ),
-        Column(tr("Approvers"), lambda row: ", ".join(row.quorum.names) if row.quorum else ""),
+        Column(tr("Approvers"), _approvers),
     )
     details: Sequence[Column[QuorumStatus]] = (
         Column(tr("Key reference"), lambda row: row.reference),
@@ -150,6 +150,11 @@ def _reported(title: str, cell: Callable[[Key], str], *names: str) -> Column[Quo
         )
 
     return Column(title, text)
+
+
+def _approvers(row: QuorumStatus) -> str:
+    """Return the approvers' names. Admins without a quorum act alone, and approve nothing."""
+    return ", ".join(row.quorum.names) if row.quorum and row.quorum.needed > 1 else ""
 
 
 def _kind(row: QuorumStatus) -> str:
