@@ -278,6 +278,7 @@ def test_a_warning_that_only_lost_the_date_of_its_listing_is_not_confirmed_again
     team.open(USER3_LEAVES, shown)
     team.until(lambda stop: isinstance(stop, stops.ApprovalsStop))
     assert not any(isinstance(stop, stops.ReviewStop) for stop in team.seen)
+    team.runner.close()
 
 
 @pytest.mark.long
