@@ -270,6 +270,21 @@ def test_full_review_replaces_the_confirmation_if_chosen_or_if_a_new_warning_app
     assert (page.review.isVisible(), page.state.is_confirmation) == (True, False)
 
 
+@pytest.mark.parametrize("is_ticked", [False, True])
+def test_confirmation_leaves_the_key_unlocked_only_if_the_box_is_ticked(approver, is_ticked):
+    view = approver.page.confirmation
+    review(approver, "march")
+    approver.open_files(send_token(approver, "march"))
+    assert not view.keep.isChecked()
+    if is_ticked:
+        approver.click(view.keep)
+    confirm(approver)
+    assert isinstance(approver.page.state, TokenSaved)
+    approver.open_files(send_token(approver, "march", "renewed"))
+    assert view.isVisible()
+    assert view.passphrase.isVisible() is not is_ticked
+
+
 def test_scanning_a_qr_code_keeps_the_waiting_files_of_a_batch(approver):
     approver.open_files(*(send_request(approver, name) for name in "ab"))
     assert approver.page.queue.read_code.isVisible()

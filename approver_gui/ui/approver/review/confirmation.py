@@ -18,7 +18,7 @@ from approver_gui.flows.approving.states import PendingSignature
 from approver_gui.keys.store import Protection
 from approver_gui.signing.approval import Decision
 from approver_gui.text import local_time
-from approver_gui.ui.approver.review.dialogs import OwnKeys, secret_caption
+from approver_gui.ui.approver.review.dialogs import OwnKeys, keep_unlocked_label, secret_caption
 from approver_gui.ui.approver.review.warning_banner import (
     FindingLines,
     RejectionPanel,
@@ -135,6 +135,7 @@ class ConfirmationView(QWidget):
         self._caption = Label(role="small", wrap=True)
         self.passphrase = SecretField()
         self._caption.setBuddy(self.passphrase)
+        self.keep = CheckBox("")
         self.status = Label(role="small", wrap=True)
         self.countdown = TokenCountdown()
         self.review_again = button(tr("Review again"))
@@ -143,8 +144,8 @@ class ConfirmationView(QWidget):
         buttons = FlowLayout(
             self.countdown, self.review_again, self.reject, self.approve, apart=3
         )
-        fields = (self._advice, self.repeat, self._caption, self.passphrase, self.status)
-        self._answer = vbox(None, *fields, buttons, spacing=4)
+        fields = (self._advice, self.repeat, self._caption, self.passphrase, self.keep)
+        self._answer = vbox(None, *fields, self.status, buttons, spacing=4)
         self._card = Surface()
         self._card.setParent(self)
         self._inside = vbox(self._card, self.area, self._answer, spacing=_SPACING, grows=0)
@@ -157,7 +158,7 @@ class ConfirmationView(QWidget):
     def show_token(self, opened: TokenOpened, keys: OwnKeys, now: datetime) -> None:
         """Show a token whose operation the approver has reviewed. Raises ValueError otherwise.
 
-        The passphrase and the tick are cleared if they were entered for another token.
+        The passphrase and the ticks are cleared if they were entered for another token.
         """
         review = _review_of(opened)
         before, self._opened = self._opened, opened
@@ -182,7 +183,9 @@ class ConfirmationView(QWidget):
         if not self._has_key:
             missing = tr("You reviewed this with key {key}, which is not on this computer.")
             self._caption.show_text(missing.format(key=review.key_name))
-        self.passphrase.setVisible(self._is_locked and self._has_key)
+        self.keep.setText(keep_unlocked_label(keys.settings))
+        for control in (self.passphrase, self.keep):
+            control.setVisible(self._is_locked and self._has_key)
         self.show_time(now)
         self._update_controls()
         self._place_card()
@@ -272,7 +275,7 @@ class ConfirmationView(QWidget):
         self.approve.setEnabled(not missing and not self._is_working)
         self.approve.setAccessibleDescription(missing)
         self.passphrase.setReadOnly(self._is_working)
-        for control in (self.review_again, self.reject, self.repeat):
+        for control in (self.review_again, self.reject, self.repeat, self.keep):
             control.setEnabled(not self._is_working)
 
     def _approve(self) -> None:
@@ -296,6 +299,7 @@ class ConfirmationView(QWidget):
     def _clear_input(self) -> None:
         self.passphrase.setText("")  # unlike clear(), this also empties the undo history
         self.repeat.setChecked(False)
+        self.keep.setChecked(False)
         self._show_status("", "small")
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
