@@ -184,8 +184,8 @@ class ConfirmationView(QWidget):
             missing = tr("You reviewed this with key {key}, which is not on this computer.")
             self._caption.show_text(missing.format(key=review.key_name))
         self.keep.setText(keep_unlocked_label(keys.settings))
-        for control in (self.passphrase, self.keep):
-            control.setVisible(self._is_locked and self._has_key)
+        self.passphrase.setVisible(self._is_locked and self._has_key)
+        self._share_status_line()
         self.show_time(now)
         self._update_controls()
         self._place_card()
@@ -275,7 +275,7 @@ class ConfirmationView(QWidget):
         self.approve.setEnabled(not missing and not self._is_working)
         self.approve.setAccessibleDescription(missing)
         self.passphrase.setReadOnly(self._is_working)
-        for control in (self.review_again, self.reject, self.repeat, self.keep):
+        for control in (self.review_again, self.reject, self.repeat):
             control.setEnabled(not self._is_working)
 
     def _approve(self) -> None:
@@ -295,6 +295,13 @@ class ConfirmationView(QWidget):
     def _show_status(self, text: str, role: str) -> None:
         set_property(self.status, "role", role)
         self.status.show_text(text)
+        self._share_status_line()
+
+    def _share_status_line(self) -> None:
+        """Offer to keep the key unlocked in the status line, while that is empty."""
+        is_offered = not self.passphrase.isHidden() and not self.status.text()
+        self.keep.setVisible(is_offered)
+        self.status.setVisible(not is_offered)
 
     def _clear_input(self) -> None:
         self.passphrase.setText("")  # unlike clear(), this also empties the undo history
@@ -352,7 +359,7 @@ class ConfirmationView(QWidget):
         width = min(scaled(CARD_WIDTH), self.width() - 2 * GAP)
         inside = width - 2 * padding - 2 * self._card.frameWidth()
         bar = self.area.verticalScrollBar().sizeHint().width()
-        line = self.status.fontMetrics().lineSpacing()
+        line = self.keep.sizeHint().height()
         extra = max(self.status.heightForWidth(inside) - line, 0) if self.status.text() else 0
         self.status.setMinimumHeight(line)
         content = self._summary.totalHeightForWidth(inside - bar)
