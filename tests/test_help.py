@@ -112,6 +112,7 @@ def test_every_guide_exists_in_english_and_german():
 
 def test_every_link_points_to_existing_file_and_heading():
     folders = ("approver_gui", "packaging", "resources", "tests")
+    folders += ("approver_gui/hsm", "tests/signing")
     guides = (page for folder in folders for page in (ROOT / folder).glob("*.md"))
     for page in (*ROOT.glob("*.md"), *guides, *HELP_FOLDER.glob("*.md")):
         for link in re.findall(r"\]\(([^)]+)\)", page.read_text("utf-8")):
