@@ -6,7 +6,6 @@ from pathlib import Path
 
 import pytest
 
-from approver_gui.app import _FOR_APPROVERS
 from approver_gui.cli.command_line import COMMANDS, parse_arguments
 
 README = Path(__file__).resolve().parents[2] / "README.md"
@@ -50,6 +49,9 @@ def test_help_fits_the_terminal_and_has_the_example_of_the_readme(help_text, col
 
 def test_help_on_windows_describes_only_the_commands_that_run_there(help_text):
     text = help_text(is_windows=True)
-    assert {*listed_commands(text)} == {*_FOR_APPROVERS, "receipt", "report"} - {None}
+    assert {*listed_commands(text)} == {
+        *("keys", "inspect", "sign", "merge", "reject", "tally", "profile", "code"),
+        *("journal", "backup", "receipt", "report", "address"),
+    }
     assert "only on Linux:\n  --coordinator, --connect, execute," in text
     assert re.findall(r"(?m)^  (approver-gui .+)", text) == readme_example()
