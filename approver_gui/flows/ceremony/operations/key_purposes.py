@@ -19,11 +19,8 @@ from approver_gui.journal import Entry, Fact, Journal, JournalEvent
 from approver_gui.payloads.formats import Purpose, format_of, purpose_of
 from approver_gui.payloads.preview import PayloadPreview
 from approver_gui.text import Sentence, say
-from approver_gui.tokens.sheet import SIGN_TRANSACTION
 
 _SET_UP_TEST = re.compile(r"rehearsal-[A-Za-z0-9-]+\.txt")
-_CA_JOBS = ("certificate to be issued", "certificate revocation list (CRL)")
-"""The values of ``payload_kind`` for a CA's drafts in entries from version 0.2.0."""
 _FILES = {
     Purpose.PAYMENTS: say("payment files"),
     Purpose.CERTIFICATES: say("certificates and CRLs"),
@@ -107,28 +104,15 @@ class _KeyUseIndex:
                 self.uses[entry.text("ceremony")] = replace(use, is_executed=True)
             return
         key = number_in(entry.text("key"))
-        purpose = _recorded_purpose(entry)
-        if key is None or purpose is None:
+        if key is None or entry.text("purpose") not in Purpose:
             return
-        use = SigningUse(entry.text(CLUSTER), key, purpose)
+        use = SigningUse(entry.text(CLUSTER), key, Purpose(entry.text("purpose")))
         if (
             entry.event == JournalEvent.KEY_PURPOSE_SET
         ):  # replaces the purpose from an earlier plan
             self.uses[f"{use.cluster}/{key}"] = replace(use, is_executed=True)
         else:
             self.uses[entry.seal[:ID_DIGITS]] = use
-
-
-def _recorded_purpose(entry: Entry) -> Purpose | None:
-    """Return an entry's purpose, which version 0.2.0 did not record but often implied."""
-    if entry.text("purpose") in set(Purpose):
-        return Purpose(entry.text("purpose"))
-    if entry.text("operation") == SIGN_TRANSACTION:
-        return Purpose.TRANSACTIONS
-    if entry.text("payload_kind") in _CA_JOBS:
-        return Purpose.CERTIFICATES
-    names = {fact.partition("=")[0] for fact in entry.texts("payload_facts")}
-    return Purpose.PAYMENTS if "who pays" in names else None
 
 
 @dataclass(frozen=True, slots=True)
